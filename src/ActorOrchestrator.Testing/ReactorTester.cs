@@ -1,9 +1,10 @@
 using System.Buffers;
-using ActorOrchestrator.Reacting;
-using ActorOrchestrator.State;
-using ActorOrchestrator.Tree;
-using ActorOrchestrator.Txn;
-using ActorOrchestrator.Watching;
+using ActorOrchestrator.Api.Patches;
+using ActorOrchestrator.Deciding.Reactor;
+using ActorOrchestrator.Deciding.State;
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing;

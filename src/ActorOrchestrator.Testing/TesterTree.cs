@@ -1,11 +1,12 @@
 using System.Buffers;
-using ActorOrchestrator.Campaigning;
-using ActorOrchestrator.Carrying;
-using ActorOrchestrator.Diagnostics;
-using ActorOrchestrator.Hosting;
-using ActorOrchestrator.Keys;
-using ActorOrchestrator.Tree;
-using ActorOrchestrator.Txn;
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Api.Patches;
+using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Tree;
 using Google.Protobuf;
 using Microsoft.Extensions.Logging.Abstractions;
 

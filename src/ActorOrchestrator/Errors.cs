@@ -1,4 +1,4 @@
-using ActorOrchestrator.Diagnostics;
+using ActorOrchestrator.Api.Catalogue;
 using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator;

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Carrying;
+using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Testing.Virtual;
 
 namespace ActorOrchestrator.Testing.Clusters;
@@ -18,6 +18,9 @@ internal sealed class SimulatedLoops(VirtualTime time, ProcessGate gate, Random 
     /// <summary>Told of every message before its loop: for checks and for tests that lose messages.</summary>
     public Action<Loop, object>? OnMessage { get; set; }
 
+    /// <summary>Wraps or replaces the loops that are started from now on.</summary>
+    public Func<LoopSpec, LoopSpec> Wrap { get; set; } = static spec => spec;
+
     /// <summary>What loops have thrown.</summary>
     public List<Exception> Faults { get; } = [];
 
@@ -31,7 +34,7 @@ internal sealed class SimulatedLoops(VirtualTime time, ProcessGate gate, Random 
     {
         var loop = new SimulatedLoop(this, name, parent, above);
         _all.Add(loop);
-        loop.Begin(spec);
+        loop.Begin(Wrap(spec));
         return loop;
     }
 

@@ -1,9 +1,9 @@
-using ActorOrchestrator.Carrying;
-using ActorOrchestrator.Diagnostics;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Root;
 using ActorOrchestrator.Testing.Model;
-using ActorOrchestrator.Tree;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -18,7 +18,7 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
 
     public SimulatedProcess(
         ModelEtcd etcd, string name, int seed, OrchestratorOptions options, ILogger? log = null,
-        Action<OrchestratorEvent>? onEvent = null, Law broken = Law.None)
+        Action<OrchestratorEvent>? onEvent = null)
     {
         _etcd = etcd;
         Name = name;
@@ -48,7 +48,6 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
                 Instruments, logs, "simulated", name, _ => TimeSpan.FromSeconds(1)),
             Board = Board,
             Events = new EventHub { Tap = onEvent },
-            Broken = broken,
             Fail = (code, reason, exit) => Failure = new MemberFailure(code, reason, exit),
         };
         _root = Loops.Start(new OrchestratorSpec(Setting), this);

@@ -1,4 +1,5 @@
 using System.Buffers;
+using ActorOrchestrator.Deciding.Watcher;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Clusters;
@@ -47,7 +48,7 @@ public sealed partial class TestCluster
     /// <returns>Null if it is absent.</returns>
     public KeyState? Find(EtcdKey key) =>
         Etcd.Kernel.Store.Range(new RangeRequest { Key = key.Bytes }).Kvs is [var found]
-            ? Watching.WatchCursor.Of(found)
+            ? WatchCursor.Of(found)
             : null;
 
     private void Write(IMessage request) => Time.Inside(() => Etcd.Kernel.Write(request, Writer));

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Running.Actors;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Hosting;

@@ -1,4 +1,5 @@
 using System.Collections;
+using ActorOrchestrator.Api.Options;
 
 namespace ActorOrchestrator.Hosting;
 

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Unicode;
+using ActorOrchestrator.Api.Options;
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Reflection;
+using ActorOrchestrator.Api.Options;
 
 namespace ActorOrchestrator.Hosting;
 

@@ -1,3 +1,5 @@
+using ActorOrchestrator.Api.Options;
+
 namespace ActorOrchestrator.Hosting;
 
 /// <summary>Compares options with what they may be. Pure.</summary>

@@ -1,3 +1,5 @@
+using ActorOrchestrator.Api.Options;
+
 namespace ActorOrchestrator.Hosting;
 
 /// <summary>A value that somebody has written outside the code.</summary>

@@ -1,3 +1,5 @@
+using ActorOrchestrator.Api.Options;
+
 namespace ActorOrchestrator.Hosting;
 
 /// <summary>A key of a configuration that is a tree, with what stands below it. Pure.</summary>

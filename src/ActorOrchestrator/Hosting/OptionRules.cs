@@ -1,3 +1,5 @@
+using ActorOrchestrator.Api.Options;
+
 namespace ActorOrchestrator.Hosting;
 
 /// <summary>What must hold between options, reactors and keys, besides the bounds of each value. Pure.</summary>

@@ -1,10 +1,13 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Security.Cryptography;
-using ActorOrchestrator.Diagnostics;
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Keys;
-using ActorOrchestrator.Tree;
+using ActorOrchestrator.Running.Actors;
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Root;
 using Akka;
 using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;

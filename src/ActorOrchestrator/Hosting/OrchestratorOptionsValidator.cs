@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Etcd;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;

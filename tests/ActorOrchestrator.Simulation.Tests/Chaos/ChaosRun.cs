@@ -2,7 +2,6 @@ using System.Globalization;
 using ActorOrchestrator.Testing.Clusters;
 using ActorOrchestrator.Testing.Model;
 using ActorOrchestrator.Testing.Model.Faults;
-using ActorOrchestrator.Tree;
 
 namespace ActorOrchestrator.Simulation.Tests.Chaos;
 
@@ -86,7 +85,8 @@ internal sealed partial class ChaosRun
         int seed = _random.Next();
         Etcd.Time.Run(() =>
         {
-            var process = new SimulatedProcess(Etcd, name, seed, Options(name, seed), broken: _broken);
+            var process = new SimulatedProcess(Etcd, name, seed, Options(name, seed));
+            process.Loops.Wrap = spec => LawBreaker.Wrap(_broken, spec);
             process.Loops.OnMessage = Laws.OnMessage;
             _all.Add(process);
             return Task.CompletedTask;

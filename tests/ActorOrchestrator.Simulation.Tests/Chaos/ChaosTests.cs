@@ -1,11 +1,9 @@
-using ActorOrchestrator.Tree;
-
 namespace ActorOrchestrator.Simulation.Tests.Chaos;
 
 /// <summary>
 /// Goal: no fault makes the core break a law, and when faults end, it finds its way back.
 /// Method: each seed is a cluster, a plan of faults and an order of things, in virtual time. That the laws are looked
-/// at is shown by trees that break them.
+/// at is shown by wrapped loops that break them.
 /// </summary>
 public sealed class ChaosTests
 {

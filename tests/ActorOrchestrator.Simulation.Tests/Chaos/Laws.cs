@@ -1,8 +1,8 @@
-using ActorOrchestrator.Carrying;
-using ActorOrchestrator.Reacting;
-using ActorOrchestrator.State;
-using ActorOrchestrator.Txn;
-using ActorOrchestrator.Watching;
+using ActorOrchestrator.Api.Snapshots;
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Deciding.Watcher;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Protocols;
 
 namespace ActorOrchestrator.Simulation.Tests.Chaos;
 
@@ -37,7 +37,7 @@ internal sealed class Laws(StoreMirror store, Func<string> where)
             case TxnProtocol.Base at:
                 CheckSnapshot(loop, at.Snapshot);
                 break;
-            case TxnProtocol.Settled settled when loop is StateLoop:
+            case TxnProtocol.Settled settled:
                 foreach (SettledOf group in settled.Groups)
                 {
                     CheckOutcome(group);

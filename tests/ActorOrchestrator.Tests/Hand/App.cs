@@ -1,5 +1,5 @@
-using ActorOrchestrator.Keys;
-using ActorOrchestrator.State;
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Snapshots;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Tests.Hand;

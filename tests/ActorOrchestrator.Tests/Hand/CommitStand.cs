@@ -1,11 +1,13 @@
-using ActorOrchestrator.State;
+using ActorOrchestrator.Deciding.State;
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Deciding.Watcher;
+using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Model.Store;
-using ActorOrchestrator.Tree;
-using ActorOrchestrator.Txn;
-using ActorOrchestrator.Watching;
 using Google.Protobuf;
-using static ActorOrchestrator.Txn.TxnProtocol;
+using static ActorOrchestrator.Running.Protocols.TxnProtocol;
 
 namespace ActorOrchestrator.Tests.Hand;
 

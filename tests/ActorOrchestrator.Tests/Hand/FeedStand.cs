@@ -1,5 +1,6 @@
+using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Watcher;
 using ActorOrchestrator.Testing;
-using ActorOrchestrator.Watching;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Tests.Hand;

@@ -1,5 +1,5 @@
 using System.Runtime.ExceptionServices;
-using ActorOrchestrator.Carrying;
+using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Testing.Virtual;
 
 namespace ActorOrchestrator.Tests.Hand;

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Carrying;
+using ActorOrchestrator.Running.Loops;
 
 namespace ActorOrchestrator.Tests.Hand;
 

@@ -1,12 +1,12 @@
-using ActorOrchestrator.Campaigning;
-using ActorOrchestrator.Diagnostics;
+using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Running.Campaign;
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Model;
-using ActorOrchestrator.Tree;
 using Microsoft.Extensions.Logging;
-using static ActorOrchestrator.Campaigning.CampaignProtocol;
+using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
 
 namespace ActorOrchestrator.Tests.Hand;
 

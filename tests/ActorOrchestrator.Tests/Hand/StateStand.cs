@@ -1,7 +1,6 @@
-using ActorOrchestrator.Reacting;
-using ActorOrchestrator.State;
-using ActorOrchestrator.Txn;
-using ActorOrchestrator.Watching;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.State;
 
 namespace ActorOrchestrator.Tests.Hand;
 

@@ -1,9 +1,9 @@
-using ActorOrchestrator.Campaigning;
-using ActorOrchestrator.Diagnostics;
-using ActorOrchestrator.State;
+using ActorOrchestrator.Api.Snapshots;
+using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Virtual;
-using ActorOrchestrator.Tree;
 
 namespace ActorOrchestrator.Tests.Hand;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Hosting;
 
 namespace ActorOrchestrator.Tests.Hosting;

@@ -1,5 +1,6 @@
+using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.EtcdServer;
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Running.Context;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

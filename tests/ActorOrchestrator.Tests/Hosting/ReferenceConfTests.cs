@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Globalization;
+using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Hosting;
 
 namespace ActorOrchestrator.Tests.Hosting;

@@ -1,10 +1,10 @@
 using ActorOrchestrator;
-using ActorOrchestrator.Campaigning;
-using ActorOrchestrator.Carrying;
-using ActorOrchestrator.Diagnostics;
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Keys;
-using ActorOrchestrator.Tree;
+using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Tree;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Benchmarks.Core;

@@ -1,8 +1,8 @@
 using ActorOrchestrator;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Reacting;
-using ActorOrchestrator.State;
-using ActorOrchestrator.Watching;
+using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.State;
 using Google.Protobuf;
 
 namespace Benchmarks.Core;

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using ActorOrchestrator;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Watching;
+using ActorOrchestrator.Running.Protocols;
 using Benchmarks.Etcd;
 using Google.Protobuf;
 

@@ -1,7 +1,7 @@
 using ActorOrchestrator;
+using ActorOrchestrator.Deciding.State;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.State;
-using ActorOrchestrator.Watching;
 using Google.Protobuf;
 
 namespace Benchmarks.Core;

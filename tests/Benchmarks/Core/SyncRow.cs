@@ -2,9 +2,9 @@ using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Globalization;
 using ActorOrchestrator;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Watching;
 using Benchmarks.Etcd;
 
 namespace Benchmarks.Core;

@@ -1,8 +1,10 @@
 using ActorOrchestrator;
+using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Txn;
-using ActorOrchestrator.Watching;
+using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Txn;
 
 namespace Benchmarks.Core;
 
@@ -67,8 +69,8 @@ internal static class TickRow
     {
         var schema = KeySchema.Under(Prefix);
         KeyFamily<int, long> numbers = schema.Family<int, long>("{id}", Codec.Int64);
-        ActorOrchestrator.Tree.TreeSetting setting = HandLoops.Setting(Prefix, etcd, () => null!);
-        var state = new ActorOrchestrator.State.EtcdState(setting);
+        TreeSetting setting = HandLoops.Setting(Prefix, etcd, () => null!);
+        var state = new EtcdState(setting);
         state.BeginList();
         state.AddPage([.. Enumerable.Range(0, Groups).Select(i => numbers.At(i).Key).Order().Select(key =>
             new KeyState(key, Google.Protobuf.ByteString.CopyFromUtf8("41"), 1, 1))]);

@@ -1,0 +1,32 @@
+using ActorOrchestrator.Api.Options;
+using static ActorOrchestrator.OrchestratorProtocol;
+
+namespace ActorOrchestrator.Api.Commands;
+
+/// <summary>Why a command cannot be done.</summary>
+internal static class Refusals
+{
+    public static Refused NotOwner { get; } = new(
+        "AO-ORC-0101", "This process does not lead. Ask the leader; `ao leader show` names it.");
+
+    public static Refused QueueFull { get; } = new(
+        "AO-ORC-0102", "Too much is waiting already. Send less at once, and repeat when something is done.");
+
+    public static Refused Draining { get; } = new(
+        "AO-ORC-0103", "This process hands its work over. Ask another member.");
+
+    public static Refused NotReady { get; } = new(
+        "AO-ORC-0106", "The reactor has not read its keys yet, or is being restarted. Repeat in a moment.");
+
+    public static Refused Unknown(string? reactor, IEnumerable<string> known) => new(
+        "AO-ORC-0104",
+        reactor is null
+            ? $"There are several reactors. Name one of: {string.Join(", ", known)}."
+            : $"There is no reactor {reactor}. There are: {string.Join(", ", known)}.");
+
+    /// <summary>No reactor was named, and none has all the keys.</summary>
+    public static Refused Nowhere(IEnumerable<ReactorRegistration> reactors) => new(
+        "AO-ORC-0104",
+        "No reactor has all keys of the write. There are: "
+        + $"{string.Join(", ", reactors.Select(one => $"{one.Name} below {one.Prefix}"))}.");
+}

@@ -1,0 +1,142 @@
+using System.Buffers;
+using System.Runtime.ExceptionServices;
+using ActorOrchestrator.Api.Commands;
+using static ActorOrchestrator.OrchestratorProtocol;
+
+namespace ActorOrchestrator;
+
+/// <summary>Writes single keys through an orchestrator: a web request or a command line changes what a reactor works
+/// with.</summary>
+/// <remarks>
+/// Every member can be asked. The leader commits the write for the reactor whose prefix has the key, so it is fenced
+/// like what the reactor decides itself; of several, the one with the longest prefix. Another member asks the leader
+/// through etcd, waits for half of <see cref="OrchestratorOptions.AskTimeout"/>, and then withdraws the write. A
+/// reactor itself returns what it wants to write from <see cref="IReactor.Tick"/>.
+/// </remarks>
+/// <example>
+/// <code>
+/// app.MapPut("/orders/{id}", async (string id, Order order, IOrchestrator orders) =>
+///     await orders.PutAsync(Orders, id, order) is { IsDone: true } ? Results.Ok() : Results.StatusCode(503));
+/// </code>
+/// </example>
+public static class WriteClient
+{
+    /// <summary>Writes a value, whatever the key had before.</summary>
+    /// <param name="orchestrator">Whose reactor has the key.</param>
+    /// <param name="family">The kind of the key.</param>
+    /// <param name="id">Which.</param>
+    /// <param name="value">The value. What its codec throws is thrown here, and nothing is written.</param>
+    /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
+    /// <exception cref="ArgumentException">The id is empty as text.</exception>
+    public static ValueTask<WriteResult> PutAsync<TId, T>(
+        this IOrchestrator orchestrator, KeyFamily<TId, T> family, TId id, T value, CancellationToken cancel = default)
+        where TId : notnull, ISpanParsable<TId>
+    {
+        ArgumentNullException.ThrowIfNull(family);
+        return orchestrator.PutAsync(family.At(id), value, cancel);
+    }
+
+    /// <summary>Writes a value, whatever the key had before.</summary>
+    /// <param name="orchestrator">Whose reactor has the key.</param>
+    /// <param name="key">The key.</param>
+    /// <param name="value">The value. What its codec throws is thrown here, and nothing is written.</param>
+    /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
+    public static ValueTask<WriteResult> PutAsync<T>(
+        this IOrchestrator orchestrator, SingleKey<T> key, T value, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(key);
+
+        // The mistake of a value belongs to who made it, not to the log of the leader.
+        key.Form.Codec.Write(value, new ArrayBufferWriter<byte>());
+        return WriteAsync(orchestrator, "put", key, _ => Patch.Set(value), cancel, isBlind: true);
+    }
+
+    /// <summary>Deletes a key. If it is absent, that is done, too.</summary>
+    /// <inheritdoc cref="PutAsync{TId, T}"/>
+    public static ValueTask<WriteResult> DeleteAsync<TId, T>(
+        this IOrchestrator orchestrator, KeyFamily<TId, T> family, TId id, CancellationToken cancel = default)
+        where TId : notnull, ISpanParsable<TId>
+    {
+        ArgumentNullException.ThrowIfNull(family);
+        return orchestrator.DeleteAsync(family.At(id), cancel);
+    }
+
+    /// <summary>Deletes a key. If it is absent, that is done, too.</summary>
+    /// <inheritdoc cref="PutAsync{T}"/>
+    public static ValueTask<WriteResult> DeleteAsync<T>(
+        this IOrchestrator orchestrator, SingleKey<T> key, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(key);
+        return WriteAsync(orchestrator, "delete", key, static _ => Patch.Delete, cancel, isBlind: true);
+    }
+
+    /// <summary>Changes a key from what it is: no change of others in between is lost.</summary>
+    /// <param name="orchestrator">Whose reactor has the key.</param>
+    /// <param name="family">The kind of the key.</param>
+    /// <param name="id">Which.</param>
+    /// <param name="change">From the old value to the new one: <c>old => Patch.Set(old.OrElse(0) + 1)</c>. It is called
+    /// again when somebody else was faster, maybe on another thread: it only computes. What it throws is thrown here,
+    /// and nothing is written. <see cref="Patch.Abort"/> is answered as <see cref="WriteResult.Refused"/>.</param>
+    /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
+    /// <exception cref="ArgumentException">The id is empty as text.</exception>
+    public static ValueTask<WriteResult> UpdateAsync<TId, T>(
+        this IOrchestrator orchestrator, KeyFamily<TId, T> family, TId id, Func<Lookup<T>, PatchResult<T>> change,
+        CancellationToken cancel = default)
+        where TId : notnull, ISpanParsable<TId>
+    {
+        ArgumentNullException.ThrowIfNull(family);
+        return orchestrator.UpdateAsync(family.At(id), change, cancel);
+    }
+
+    /// <param name="orchestrator">Whose reactor has the key.</param>
+    /// <param name="key">The key.</param>
+    /// <param name="change">From the old value to the new one.</param>
+    /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
+    /// <inheritdoc cref="UpdateAsync{TId, T}"/>
+    public static async ValueTask<WriteResult> UpdateAsync<T>(
+        this IOrchestrator orchestrator, SingleKey<T> key, Func<Lookup<T>, PatchResult<T>> change,
+        CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(key);
+        ArgumentNullException.ThrowIfNull(change);
+        ExceptionDispatchInfo? thrown = null;
+        WriteResult result = await WriteAsync(orchestrator, "update", key, Caught, cancel).ConfigureAwait(false);
+        thrown?.Throw();
+        return result;
+
+        PatchResult<T> Caught(Lookup<T> old)
+        {
+            try
+            {
+                thrown = null;
+                return change(old);
+            }
+            catch (Exception fault)
+            {
+                thrown = ExceptionDispatchInfo.Capture(fault);
+                return Patch.Abort("AO-TXN-3021", fault.Message);
+            }
+        }
+    }
+
+    private static async ValueTask<WriteResult> WriteAsync<T>(
+        IOrchestrator orchestrator, string verb, SingleKey<T> key, Func<Lookup<T>, PatchResult<T>> patch,
+        CancellationToken cancel, bool isBlind = false)
+    {
+        ArgumentNullException.ThrowIfNull(orchestrator);
+
+        // An absent key that leases delete may have come and gone meanwhile: it is absent, and that is all that counts.
+        var owned = new SingleKey<T>(key.Key, key.Form with { Scope = KeyScope.Owned });
+        PatchGroup group = WriteGroup.Of(verb, key.Key).Mutate(owned, patch) with { IsBlind = isBlind };
+        try
+        {
+            return WriteGroup.ResultOf(
+                await orchestrator.AskAsync(new Submit([group]), cancel).ConfigureAwait(false));
+        }
+        catch (TimeoutException)
+        {
+            return new WriteResult.Unknown(
+                "AO-ORC-0105", "The orchestrator has not answered in time. It may still be written.");
+        }
+    }
+}

@@ -1,0 +1,192 @@
+using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Api.Snapshots;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Running.Loops;
+using Akka.Actor;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace ActorOrchestrator;
+
+/// <content>What is added and chosen, rather than set.</content>
+public sealed partial class OrchestratorOptions
+{
+    private readonly List<ViewSlot> _views = [];
+    private readonly List<KeySchema> _schemas = [];
+
+    /// <summary>Makes the client; null takes the container's.</summary>
+    internal Func<IServiceProvider?, IEtcdClient>? Etcd { get; private set; }
+
+    /// <summary>Whether the client ends with the orchestrator.</summary>
+    internal bool OwnsEtcd { get; private set; }
+
+    /// <summary>Uses an etcd that runs somewhere.</summary>
+    /// <param name="address">Such as <c>http://db1:2379,http://db2:2379</c>.</param>
+    /// <param name="configure">Changes the options of the client.</param>
+    /// <exception cref="FormatException">It is no address.</exception>
+    public OrchestratorOptions UseEtcd(string address, Action<EtcdClientOptions>? configure = null)
+    {
+        var parsed = EtcdAddress.Parse(address);
+        return UseEtcd(_ => parsed, configure);
+    }
+
+    /// <summary>Uses the server in this process that <c>AddEmbeddedEtcd</c> has added to the container, before this
+    /// orchestrator.</summary>
+    /// <param name="configure">Changes the options of the client.</param>
+    public OrchestratorOptions UseEmbeddedEtcd(Action<EtcdClientOptions>? configure = null) => UseEtcd(
+        services => services?.GetService<EtcdAddress>() ?? throw new InvalidOperationException(
+            "The container has no embedded etcd. Type services.AddEmbeddedEtcd(\"data\") before the orchestrator."),
+        configure);
+
+    /// <summary>Uses a client that the application has made, and disposes of itself.</summary>
+    public OrchestratorOptions UseEtcd(IEtcdClient client)
+    {
+        ArgumentNullException.ThrowIfNull(client);
+        OwnsEtcd = false;
+        Etcd = _ => client;
+        return this;
+    }
+
+    /// <summary>Takes what code has not set from a HOCON file, below <c>actororchestrator.{name}</c>. All keys stand in
+    /// <c>hocon/reference.conf</c>.</summary>
+    /// <remarks>All other places outweigh files: code, variables such as
+    /// <c>ACTORORCHESTRATOR__ORDERS__SESSIONTTL=10s</c>, the configuration of the host, and the HOCON of the actor
+    /// system. A later file outweighs an earlier one.</remarks>
+    /// <param name="path">From the current folder, or from that of the program.</param>
+    public OrchestratorOptions WithHocon(string path)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(path);
+        Files.Add(path);
+        return this;
+    }
+
+    /// <summary>Adds a reactor, which the container makes.</summary>
+    /// <typeparam name="TReactor">Its name is that of the reactor.</typeparam>
+    /// <param name="prefix">What it watches, and below what it writes.</param>
+    /// <param name="scope">When it runs.</param>
+    /// <param name="configure">How it runs.</param>
+    public OrchestratorOptions AddReactor<TReactor>(
+        KeyPrefix prefix, ReactorScope scope = ReactorScope.Owner, Action<ReactorOptions>? configure = null)
+        where TReactor : class, IReactor => Add(
+            typeof(TReactor).Name, prefix, scope, configure,
+            services => services is null
+                ? Activator.CreateInstance<TReactor>()
+                : ActivatorUtilities.CreateInstance<TReactor>(services));
+
+    /// <summary>Adds a reactor.</summary>
+    /// <param name="name">Unique in the orchestrator.</param>
+    /// <param name="prefix">What it watches, and below what it writes.</param>
+    /// <param name="make">Makes a new one for each tenure.</param>
+    /// <param name="scope">When it runs.</param>
+    /// <param name="configure">How it runs.</param>
+    public OrchestratorOptions AddReactor(
+        string name, KeyPrefix prefix, Func<IReactor> make, ReactorScope scope = ReactorScope.Owner,
+        Action<ReactorOptions>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(make);
+        return Add(name, prefix, scope, configure, _ => make());
+    }
+
+    /// <inheritdoc cref="AddReactor(string, KeyPrefix, Func{IReactor}, ReactorScope, Action{ReactorOptions})"/>
+    /// <param name="name">Unique in the orchestrator.</param>
+    /// <param name="prefix">What it watches, and below what it writes.</param>
+    /// <param name="make">Makes a new one for each tenure, from the container if there is one.</param>
+    /// <param name="scope">When it runs.</param>
+    /// <param name="configure">How it runs.</param>
+    public OrchestratorOptions AddReactor(
+        string name, KeyPrefix prefix, Func<IServiceProvider?, IReactor> make, ReactorScope scope = ReactorScope.Owner,
+        Action<ReactorOptions>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(make);
+        return Add(name, prefix, scope, configure, make);
+    }
+
+    /// <summary>Places an actor of the application below the orchestrator. It is told every
+    /// <see cref="OrchestratorEvent"/>, and can answer its sender with the commands of
+    /// <see cref="OrchestratorProtocol"/>.</summary>
+    /// <remarks>When it fails or stops, it is started again after 1 second, doubling to 30. After 5 times in 5 minutes
+    /// it stays off, and the orchestrator counts as not alive.</remarks>
+    /// <param name="name">Unique in the orchestrator.</param>
+    /// <param name="make">Makes its Props, from the container if there is one.</param>
+    public OrchestratorOptions AddShell(string name, Func<IServiceProvider?, Props> make)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        ArgumentNullException.ThrowIfNull(make);
+        Shells.Add(new ShellRegistration(name, services => new ActorSpec(make(services))));
+        return this;
+    }
+
+    /// <summary>Adds a view to all reactors that are added afterwards.</summary>
+    public OrchestratorOptions AddView<TView>()
+        where TView : class, IView<TView>
+    {
+        _views.Add(ViewSlot.Of<TView>());
+        return this;
+    }
+
+    /// <summary>Tells all reactors that are added afterwards which keys there are. Keys below its prefix that have
+    /// another form are kept in the snapshot, counted in <see cref="TreeStatus.UnknownKeys"/>, and logged when they
+    /// appear (Debug): a newer program may have written them.</summary>
+    public OrchestratorOptions AddSchema(KeySchema schema)
+    {
+        ArgumentNullException.ThrowIfNull(schema);
+        _schemas.Add(schema);
+        return this;
+    }
+
+    /// <summary>Adds a step that brings stored keys towards a newer version. Steps happen in the order of versions,
+    /// then in that of their adding.</summary>
+    /// <param name="to">The version that is reached when all its steps are done; up to
+    /// <see cref="SchemaVersion"/>.</param>
+    /// <param name="migrate">See <see cref="MigrationStep.Migrate"/>.</param>
+    public OrchestratorOptions AddMigration(int to, Func<Snapshot, ImmutableArray<PatchGroup>> migrate)
+    {
+        ArgumentNullException.ThrowIfNull(migrate);
+        Migrations.Add(new MigrationStep(to, migrate));
+        return this;
+    }
+
+    private OrchestratorOptions UseEtcd(
+        Func<IServiceProvider?, EtcdAddress> find, Action<EtcdClientOptions>? configure)
+    {
+        OwnsEtcd = true;
+        Etcd = services =>
+        {
+            var options = new EtcdClientOptions();
+            foreach (EtcdEndpoint endpoint in find(services).Endpoints)
+            {
+                options.Endpoints.Add(endpoint);
+            }
+
+            options.Time = services?.GetService<TimeProvider>() ?? options.Time;
+            options.Log = services?.GetService<ILoggerFactory>()?.CreateLogger<EtcdClient>() ?? options.Log;
+            configure?.Invoke(options);
+            return new EtcdClient(options);
+        };
+        return this;
+    }
+
+    private OrchestratorOptions Add(
+        string name, KeyPrefix prefix, ReactorScope scope, Action<ReactorOptions>? configure,
+        Func<IServiceProvider?, IReactor> make)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        ArgumentNullException.ThrowIfNull(prefix);
+        var options = new ReactorOptions();
+        configure?.Invoke(options);
+        Reactors.Add(new ReactorRegistration(name, prefix, scope, options, Make)
+        {
+            Views = [.. _views],
+            Schemas = [.. _schemas],
+        });
+        return this;
+
+        IReactor Make(IServiceProvider? services)
+        {
+            IReactor made = make(services);
+            options.IdleDefault = made is IKeyReactor ? Limits.KeyReactorIdle : TimeSpan.Zero;
+            return made;
+        }
+    }
+}

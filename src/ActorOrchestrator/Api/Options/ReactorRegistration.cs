@@ -1,0 +1,17 @@
+using ActorOrchestrator.Api.Snapshots;
+
+namespace ActorOrchestrator.Api.Options;
+
+/// <summary>A reactor that was added.</summary>
+/// <param name="Name">Unique in the orchestrator.</param>
+/// <param name="Prefix">What it watches.</param>
+/// <param name="Scope">When it runs.</param>
+/// <param name="Options">How it runs.</param>
+/// <param name="Make">Makes one, from the container if there is one.</param>
+internal sealed record ReactorRegistration(
+    string Name, KeyPrefix Prefix, ReactorScope Scope, ReactorOptions Options, Func<IServiceProvider?, IReactor> Make)
+{
+    public ImmutableArray<ViewSlot> Views { get; init; } = [];
+
+    public ImmutableArray<KeySchema> Schemas { get; init; } = [];
+}

@@ -1,0 +1,124 @@
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Patches;
+
+namespace ActorOrchestrator;
+
+/// <summary>Patches that are committed together or not at all. Immutable: each call answers a new group.</summary>
+/// <remarks>
+/// A patch is a function of its key's old value. It is pure, since it runs again on newer values when somebody else was
+/// faster, and it sees what the patches before it have written.
+/// </remarks>
+public sealed record PatchGroup
+{
+    private PatchGroup(string name) => Name = name;
+
+    /// <summary>By which outcomes, logs and quarantine name it. Unique within a tick; 1 to 512 bytes.</summary>
+    public string Name { get; }
+
+    internal ImmutableArray<PatchStep> Steps { get; private init; } = [];
+
+    internal Isolation? Isolation { get; private init; }
+
+    internal AbsenceGuard? Absence { get; private init; }
+
+    internal KeyPrefix? GuardPrefix { get; private init; }
+
+    internal ImmutableArray<Action> Afterwards { get; private init; } = [];
+
+    /// <summary>Whether it was asked for once: its failure says nothing of the next one with its name.</summary>
+    internal bool IsAsked { get; init; }
+
+    /// <summary>Whether what it writes does not depend on what was there.</summary>
+    internal bool IsBlind { get; init; }
+
+    /// <summary>Begins a group.</summary>
+    public static PatchGroup Named(string name)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        return new PatchGroup(name);
+    }
+
+    /// <summary>Requires something of a key without writing it. The store proves it when the group is
+    /// committed.</summary>
+    public PatchGroup Require<T>(SingleKey<T> key, Func<Lookup<T>, Requirement> check)
+    {
+        ArgumentNullException.ThrowIfNull(key);
+        ArgumentNullException.ThrowIfNull(check);
+        return With(new RequireStep<T>(key, check));
+    }
+
+    /// <inheritdoc cref="Require{T}(SingleKey{T}, Func{Lookup{T}, Requirement})"/>
+    public PatchGroup Require<TId, T>(KeyFamily<TId, T> family, TId id, Func<Lookup<T>, Requirement> check)
+        where TId : notnull, ISpanParsable<TId>
+    {
+        ArgumentNullException.ThrowIfNull(family);
+        return Require(family.At(id), check);
+    }
+
+    /// <summary>Changes a key.</summary>
+    /// <param name="key">The key.</param>
+    /// <param name="patch">From the old value to what becomes of it.</param>
+    public PatchGroup Mutate<T>(SingleKey<T> key, Func<Lookup<T>, PatchResult<T>> patch)
+    {
+        ArgumentNullException.ThrowIfNull(patch);
+        return Mutate(key, (old, _) => patch(old));
+    }
+
+    /// <summary>Changes a key, looking at others.</summary>
+    /// <param name="key">The key.</param>
+    /// <param name="patch">From the old value to what becomes of it; the scope reads other keys.</param>
+    public PatchGroup Mutate<T>(SingleKey<T> key, Func<Lookup<T>, IPatchScope, PatchResult<T>> patch)
+    {
+        ArgumentNullException.ThrowIfNull(key);
+        ArgumentNullException.ThrowIfNull(patch);
+        return With(new MutateStep<T>(key, patch));
+    }
+
+    /// <inheritdoc cref="Mutate{T}(SingleKey{T}, Func{Lookup{T}, PatchResult{T}})"/>
+    public PatchGroup Mutate<TId, T>(KeyFamily<TId, T> family, TId id, Func<Lookup<T>, PatchResult<T>> patch)
+        where TId : notnull, ISpanParsable<TId>
+    {
+        ArgumentNullException.ThrowIfNull(family);
+        return Mutate(family.At(id), patch);
+    }
+
+    /// <inheritdoc cref="Mutate{T}(SingleKey{T}, Func{Lookup{T}, IPatchScope, PatchResult{T}})"/>
+    public PatchGroup Mutate<TId, T>(
+        KeyFamily<TId, T> family, TId id, Func<Lookup<T>, IPatchScope, PatchResult<T>> patch)
+        where TId : notnull, ISpanParsable<TId>
+    {
+        ArgumentNullException.ThrowIfNull(family);
+        return Mutate(family.At(id), patch);
+    }
+
+    /// <summary>Changes a key of no family, as bytes.</summary>
+    public PatchGroup MutateRaw(EtcdKey key, Func<KeyState?, PatchResult<ReadOnlyMemory<byte>>> patch)
+    {
+        ArgumentNullException.ThrowIfNull(patch);
+        var raw = new SingleKey<ReadOnlyMemory<byte>>(key, RawForm);
+        return Mutate(raw, old => patch((old as Lookup<ReadOnlyMemory<byte>>.Found)?.State));
+    }
+
+    /// <summary>Does something outside the store because this group was committed: a job that the group has claimed is
+    /// started, and one that somebody else was faster to claim is not.</summary>
+    /// <param name="act">Called once, on the thread of the tree: it must not wait. Never called unless the outcome is
+    /// <see cref="GroupOutcome.Committed"/>, nor after the tenure has ended. It is lost if the process dies before;
+    /// what must not be lost belongs into the store.</param>
+    public PatchGroup Then(Action act)
+    {
+        ArgumentNullException.ThrowIfNull(act);
+        return this with { Afterwards = Afterwards.Add(act) };
+    }
+
+    /// <summary>Guards the group in another way than the reactor's options say.</summary>
+    /// <param name="isolation">Against whose changes.</param>
+    /// <param name="absence">How absence is proved; null is the level's own way.</param>
+    /// <param name="guardPrefix">For <see cref="Isolation.SerializablePrefix"/>: below what nothing may change; null is
+    /// the reactor's whole prefix.</param>
+    public PatchGroup With(Isolation isolation, AbsenceGuard? absence = null, KeyPrefix? guardPrefix = null) =>
+        this with { Isolation = isolation, Absence = absence, GuardPrefix = guardPrefix };
+
+    private static KeyForm<ReadOnlyMemory<byte>> RawForm { get; } = new("(raw)", Codec.Bytes, KeyScope.Shared);
+
+    internal PatchGroup With(PatchStep step) => this with { Steps = Steps.Add(step) };
+}

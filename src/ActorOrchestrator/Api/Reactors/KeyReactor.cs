@@ -1,0 +1,222 @@
+using System.Runtime.ExceptionServices;
+using ActorOrchestrator.Api.Reactors;
+using ActorOrchestrator.Running.Tree;
+
+namespace ActorOrchestrator;
+
+/// <summary>A reactor that looks at one key at a time: at those that have changed, and at those that wanted to be
+/// looked at again. So a tick costs what has changed, and not what there is.</summary>
+/// <remarks>
+/// <para>
+/// <b>One key delays no other.</b> A key whose group was refused, or whose <see cref="Reconcile"/> threw, is looked at
+/// again when it changes, or after a pause that grows from a second to a minute. What was thrown is in the log, in the
+/// events and in the quarantine, by the name <c>{reactor}/{id}</c>.
+/// </para>
+/// <para>
+/// <b>When it ticks.</b> On changes and when a key is due; without either once a minute, unless
+/// <see cref="ReactorOptions.IdleTickInterval"/> says something else. All that holds for <see cref="IReactor"/> holds
+/// here: it computes, and does nothing else.
+/// </para>
+/// <para>
+/// <b>When the process stops.</b> It waits for keys that are due within a second, and for no others.
+/// </para>
+/// </remarks>
+/// <example>
+/// <code>
+/// sealed class Planner() : KeyReactor&lt;string, Schedule&gt;(Cron.Schedules)
+/// {
+///     protected override KeyResult Reconcile(string id, Schedule value, Snapshot snapshot, TickContext context) =>
+///         value.Next &lt;= context.Now
+///             ? KeyResult.Commit(PatchGroup.Named($"run/{id}").Mutate(Cron.Runs, id, _ => Patch.Set(context.Now)))
+///             : KeyResult.Done.Again(value.Next - context.Now);
+/// }
+/// </code>
+/// </example>
+/// <typeparam name="TId">The id of a key.</typeparam>
+/// <typeparam name="TValue">Its value.</typeparam>
+public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
+    where TId : notnull, ISpanParsable<TId>
+{
+    private readonly KeyFamily<TId, TValue> _keys;
+    private readonly DueKeys<TId> _due = new();
+    private readonly Dictionary<TId, int> _failures = [];
+    private readonly Dictionary<TId, Look> _looks = [];
+    private ImmutableHashSet<(string Id, long Registered)> _members = [];
+    private bool _isWarm;
+
+    /// <param name="keys">The keys that it looks at. Others can lead to them, see <see cref="Affected"/>.</param>
+    protected KeyReactor(KeyFamily<TId, TValue> keys)
+    {
+        ArgumentNullException.ThrowIfNull(keys);
+        _keys = keys;
+    }
+
+    /// <summary>Whether all keys are looked at when a member comes or goes. One that comes back under its old name has
+    /// done both.</summary>
+    /// <value>The default is false.</value>
+    protected virtual bool FollowsMembers => false;
+
+    /// <inheritdoc/>
+    public TickResult Tick(Snapshot snapshot, TickContext context)
+    {
+        ArgumentNullException.ThrowIfNull(snapshot);
+        ArgumentNullException.ThrowIfNull(context);
+        Learn(context);
+        Notice(snapshot, context.Now);
+        var groups = ImmutableArray.CreateBuilder<PatchGroup>();
+        int most = Limits.KeysPerTick;
+        while (groups.Count < Limits.KeysPerTick && most > 0 && _due.Take(context.Now, most: 1) is [var id])
+        {
+            most--;
+            groups.AddRange(LookAt(id, snapshot, context));
+        }
+
+        return new TickResult.Continue(groups.DrainToImmutable())
+        {
+            RequeueAfter = _due.Next is { } next && !(context.Draining && next > context.Now + Limits.DrainWait)
+                ? Later(next - context.Now)
+                : null,
+        };
+    }
+
+    /// <summary>Decides what to change because of one key.</summary>
+    /// <param name="id">The key.</param>
+    /// <param name="value">Its value.</param>
+    /// <param name="snapshot">All keys of the prefix at the same revision.</param>
+    /// <param name="context">Everything that is not in the snapshot.</param>
+    protected abstract KeyResult Reconcile(TId id, TValue value, Snapshot snapshot, TickContext context);
+
+    /// <summary>Decides what to change because a key is gone.</summary>
+    /// <remarks>A key that vanishes while there is no leader is not told to the next one.</remarks>
+    /// <inheritdoc cref="Reconcile" path="/param"/>
+    /// <returns>The default is <see cref="KeyResult.Done"/>.</returns>
+    protected virtual KeyResult Removed(TId id, Snapshot snapshot, TickContext context) => KeyResult.Done;
+
+    /// <summary>Whose turn it is because a key of another family has changed: of a run, its schedule.</summary>
+    /// <param name="change">What has changed.</param>
+    /// <param name="snapshot">All keys as they are now.</param>
+    /// <returns>The default is none.</returns>
+    protected virtual IEnumerable<TId> Affected(KeyChange change, Snapshot snapshot) => [];
+
+    // A reactor may not answer a time of nothing, and one tick at a time leaves others room.
+    private static TimeSpan Later(TimeSpan left) =>
+        TimeSpan.FromTicks(Math.Clamp(left.Ticks, TimeSpan.TicksPerMillisecond, TimeSpan.TicksPerDay));
+
+    /// <summary>Learns what has become of the groups of the last tick: all have settled.</summary>
+    private void Learn(TickContext context)
+    {
+        HashSet<string> refused =
+        [
+            .. context.Settled
+                .Where(settled => settled.Outcome is not (GroupOutcome.Committed or GroupOutcome.Unchanged))
+                .Select(settled => settled.Name),
+        ];
+        foreach ((TId id, Look look) in _looks)
+        {
+            if (look.Result.Groups.Any(group => refused.Contains(group.Name)))
+            {
+                _failures[id] = _failures.GetValueOrDefault(id) + 1;
+                continue; // It is due already, in case that nobody would have told.
+            }
+
+            _failures.Remove(id);
+            if (look.Result.RequeueAfter is { } time)
+            {
+                _due.Set(id, look.At + time);
+            }
+            else
+            {
+                _due.Remove(id);
+            }
+        }
+
+        _looks.Clear();
+    }
+
+    private void Notice(Snapshot snapshot, DateTimeOffset now)
+    {
+        foreach (KeyChange change in snapshot.Changes)
+        {
+            if (_keys.TryParse(change.Key, out TId? own))
+            {
+                _due.Set(own, now);
+                continue;
+            }
+
+            foreach (TId id in Affected(change, snapshot))
+            {
+                _due.Set(id, now);
+            }
+        }
+
+        ImmutableHashSet<(string, long)> members = FollowsMembers
+            ? [.. snapshot.Members.Select(member => (member.Id, member.CreateRevision))]
+            : [];
+
+        // One that takes the place of another which threw is told the latest changes only.
+        bool isLate = !_isWarm && !snapshot.Changes.IsInitial;
+        _isWarm = true;
+        if (isLate || !members.SetEquals(_members))
+        {
+            _members = members;
+            foreach ((TId id, _) in snapshot.All(_keys))
+            {
+                _due.Set(id, now);
+            }
+        }
+    }
+
+    private ImmutableArray<PatchGroup> LookAt(TId id, Snapshot snapshot, TickContext context)
+    {
+        KeyResult result = Try(id, snapshot, context);
+        if (!result.Groups.IsEmpty)
+        {
+            TimeSpan pause = TreeSetting.Doubled(Limits.FaultFirst, Limits.FaultLast, _failures.GetValueOrDefault(id));
+            _due.Set(id, context.Now + pause);
+            _looks[id] = new Look(context.Now, result);
+            return result.Groups;
+        }
+
+        _failures.Remove(id);
+        if (result.RequeueAfter is { } time)
+        {
+            _due.Set(id, context.Now + time);
+        }
+
+        return [];
+    }
+
+    private KeyResult Try(TId id, Snapshot snapshot, TickContext context)
+    {
+        try
+        {
+            return snapshot.Get(_keys, id) switch
+            {
+                Lookup<TValue>.Found found => Reconcile(id, found.Value, snapshot, context),
+                Lookup<TValue>.Absent => Removed(id, snapshot, context),
+                _ => KeyResult.Done, // Its value cannot be read: it is in quarantine until it changes.
+            } ?? throw new InvalidOperationException("It answered null. Type return KeyResult.Done.");
+        }
+        catch (Exception fault)
+        {
+            // A group that throws is told to people, and set aside: so is the key.
+            return KeyResult.Commit(PatchGroup.Named(NameOf(id)).Require(_keys, id, _ =>
+            {
+                ExceptionDispatchInfo.Throw(fault);
+                return Requirement.Met;
+            }));
+        }
+    }
+
+    private string NameOf(TId id)
+    {
+        string name = $"{GetType().Name}/{id}";
+        return name.Length <= Limits.GroupNameBytes / 4 ? name : name[..(Limits.GroupNameBytes / 4)];
+    }
+
+    /// <summary>What a key was answered, until its groups have settled.</summary>
+    private readonly record struct Look(DateTimeOffset At, KeyResult Result);
+}
+
+/// <summary>A reactor that needs no ticks without changes.</summary>
+internal interface IKeyReactor;

@@ -1,0 +1,77 @@
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Snapshots;
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Deciding.Watcher;
+using ActorOrchestrator.Etcd;
+
+namespace ActorOrchestrator;
+
+/// <content>Snapshots for programs that look once, and run no reactor.</content>
+public sealed partial class Snapshot
+{
+    /// <summary>Reads all keys of a prefix as they are now.</summary>
+    /// <param name="etcd">The store.</param>
+    /// <param name="prefix">What the keys begin with: that of the reactor that they belong to.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <returns>A snapshot as a reactor gets it, but without views and changes. Keys of an orchestrator are left out;
+    /// its members are not, if it keeps them where they are by default.</returns>
+    /// <exception cref="EtcdException">The store refused, or was not reached.</exception>
+    public static Task<Snapshot> ReadAsync(
+        IEtcdClient etcd, KeyPrefix prefix, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(etcd);
+        ArgumentNullException.ThrowIfNull(prefix);
+        var options = new OrchestratorOptions();
+        return ReadAsync(etcd, prefix, new ReservedKeys(prefix, options.ReservedPath), options.MemberCodec,
+            cancellationToken);
+    }
+
+    internal static async Task<Snapshot> ReadAsync(
+        IEtcdClient etcd, KeyPrefix prefix, ReservedKeys own, ICodec<MemberInfo> codec, CancellationToken stop)
+    {
+        for (int attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await ReadOnceAsync(etcd, prefix, own, codec, stop).ConfigureAwait(false);
+            }
+            catch (EtcdException compacted) when (compacted.Code is "AO-ETC-0520" && attempt < Limits.ListAttempts)
+            {
+                // The revision of the first page is gone: the keys are read anew at the present one (W3).
+            }
+        }
+    }
+
+    private static async Task<Snapshot> ReadOnceAsync(
+        IEtcdClient etcd, KeyPrefix prefix, ReservedKeys own, ICodec<MemberInfo> codec, CancellationToken stop)
+    {
+        var keys = new List<KeyState>();
+        var members = new MemberBook(codec, TimeSpan.Zero);
+        var membersAt = KeyPrefix.Own(own.Members);
+        KeyMap reserved = KeyMap.Empty;
+        long revision = 0;
+        await foreach (RangePage page in etcd.Kv.RangePagesAsync(prefix.Range, null, stop).ConfigureAwait(false))
+        {
+            revision = page.Revision;
+            foreach (KeyState state in page.Kvs.Select(WatchCursor.Of))
+            {
+                // A hold keeps an absent key occupied: users see it as absent.
+                if (!own.Has(state.Key) && !state.Value.Span.StartsWith(GroupEvaluator.HoldMark.Span))
+                {
+                    keys.Add(state);
+                    continue;
+                }
+
+                reserved = reserved.Set(state);
+                if (membersAt.Contains(state.Key))
+                {
+                    members.Apply(state.Key, state, TimeSpan.Zero);
+                }
+            }
+        }
+
+        return new Snapshot(
+            prefix, revision, KeyMap.FromOrdered(keys), reserved, ChangeSet.None, [], members.Members,
+            ImmutableDictionary<EtcdKey, QuarantinedKey>.Empty);
+    }
+}

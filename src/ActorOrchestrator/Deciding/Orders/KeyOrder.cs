@@ -1,0 +1,50 @@
+using System.Buffers;
+using System.Text.Json.Serialization;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Deciding.Orders;
+
+/// <summary>A write that a member asks the leader for, as it is stored.</summary>
+/// <param name="Key">What is written.</param>
+/// <param name="Value">The value; empty if the key is deleted.</param>
+/// <param name="Template">The kind of the key, for metrics.</param>
+internal sealed record KeyOrder(byte[] Key, byte[] Value, string Template)
+{
+    /// <summary>The lease of the session of whoever commits it.</summary>
+    public const long SessionLease = -1;
+
+    /// <summary>Whether the key is deleted. A null in the place of the value would be stored as an empty one.</summary>
+    public bool IsDelete { get; init; }
+
+    /// <summary>The revision that the key must have, 0 for absent; null for any.</summary>
+    public long? Expected { get; init; }
+
+    /// <summary>The lease that the key gets; null leaves it the one that it has.</summary>
+    public long? Lease { get; init; }
+}
+
+/// <summary>What has become of an order, in its place.</summary>
+/// <param name="Code">Empty if it was carried out.</param>
+/// <param name="Message">Why not.</param>
+/// <param name="HasChanged">False if the key was so already.</param>
+internal sealed record OrderAnswer(string Code, string Message, bool HasChanged);
+
+/// <summary>The contracts of JSON of orders.</summary>
+[JsonSerializable(typeof(KeyOrder))]
+[JsonSerializable(typeof(OrderAnswer))]
+internal sealed partial class OrderJson : JsonSerializerContext;
+
+/// <summary>Orders and answers as bytes.</summary>
+internal static class OrderCodec
+{
+    public static ICodec<KeyOrder> Orders { get; } = Codec.Json(OrderJson.Default.KeyOrder);
+
+    public static ICodec<OrderAnswer> Answers { get; } = Codec.Json(OrderJson.Default.OrderAnswer);
+
+    public static ByteString BytesOf<T>(ICodec<T> codec, T value)
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        codec.Write(value, buffer);
+        return ByteString.CopyFrom(buffer.WrittenSpan);
+    }
+}

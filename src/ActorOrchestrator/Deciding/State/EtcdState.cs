@@ -1,0 +1,174 @@
+using ActorOrchestrator.Api.Snapshots;
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
+
+namespace ActorOrchestrator.Deciding.State;
+
+/// <summary>All keys of a prefix at one revision, and what is computed of them. Pure.</summary>
+internal sealed partial class EtcdState(TreeSetting tree)
+{
+    private readonly EtcdKey _markerKey = tree.Marker;
+    private readonly ChangeLog _log = new();
+    private readonly ViewSet _views = new(tree.Views);
+    private readonly MemberBook _members = new(tree.MemberCodec, tree.MemberGrace);
+    private readonly UnknownKeys _unknown = new(tree.Schemas);
+    private KeyMap _keys = KeyMap.Empty;
+    private KeyMap _reserved = KeyMap.Empty;
+    private KeyMap _orders = KeyMap.Empty;
+    private ImmutableArray<KeyState> _newOrders = [];
+    private readonly KeyPrefix _ordersAt = tree.Reserved.Orders(tree.Reactor);
+    private MarkerTrace _marker = new("", 0, 0);
+    private ImmutableArray<ViewSlot> _broken = [];
+    private readonly DeleteTrace _deletes = new();
+    private bool _hasNews;
+
+    public long Revision { get; private set; }
+
+    public int Count => _keys.Count;
+
+    /// <summary>How many keys have no form that the program knows.</summary>
+    public int UnknownCount => _unknown.Count;
+
+    /// <summary>Whether there is something that the last tick has not seen.</summary>
+    public bool HasChanges => _hasNews || _log.HasChanges;
+
+    /// <summary>When a vanished member is to be dropped; null if none is.</summary>
+    public TimeSpan? NextDrop => _members.NextDrop;
+
+    /// <summary>The last marker that was seen; also one whose lease has taken it away since.</summary>
+    public MarkerTrace Marker => _marker;
+
+    /// <summary>Takes whole revisions in.</summary>
+    public void Apply(long revision, ImmutableArray<FeedChange> changes)
+    {
+        // Nobody sees the map before all are in.
+        object batch = new();
+        foreach (FeedChange change in changes)
+        {
+            Apply(change, batch);
+        }
+
+        Revision = revision;
+    }
+
+    /// <summary>Nothing has happened up to this revision.</summary>
+    public void Advance(long revision) => Revision = Math.Max(Revision, revision);
+
+    /// <summary>Drops members that have been away for too long.</summary>
+    public void DropMembers() => _hasNews |= _members.Drop(tree.Now);
+
+    /// <summary>The views that have broken since the last call.</summary>
+    public ImmutableArray<ViewSlot> TakeBrokenViews()
+    {
+        ImmutableArray<ViewSlot> broken = _broken;
+        _broken = [];
+        return broken;
+    }
+
+    /// <summary>The unknown keys that have appeared since the last call.</summary>
+    public ImmutableArray<EtcdKey> TakeUnknownKeys() => _unknown.TakeNew();
+
+    /// <summary>The writes that members have asked for since the last call.</summary>
+    public ImmutableArray<KeyState> TakeOrders()
+    {
+        ImmutableArray<KeyState> orders = _newOrders;
+        _newOrders = [];
+        return orders;
+    }
+
+    /// <summary>The snapshot for a tick: the next one's changes count from it.</summary>
+    public Snapshot TakeSnapshot()
+    {
+        _hasNews = false;
+        return Make(_log.Take(_keys));
+    }
+
+    /// <summary>The tick that had the snapshot has decided nothing.</summary>
+    public void PutBack(Snapshot snapshot) => _log.PutBack(snapshot.Changes);
+
+    /// <summary>The snapshot for anybody else.</summary>
+    public Snapshot Look() => Make(ChangeSet.None);
+
+    /// <summary>A snapshot to evaluate groups on.</summary>
+    public TxnProtocol.Base AsBase() => new(Look(), _marker);
+
+    /// <summary>Whether one of the keys may have existed since a revision.</summary>
+    public bool WasTouched(ImmutableArray<EtcdKey> keys, long since) => _deletes.MayHave(keys, since);
+
+    private Snapshot Make(ChangeSet changes) =>
+        new(tree.Prefix, Revision, _keys, _reserved, changes, _views.Now, _members.Members, Quarantine)
+        {
+            Orders = _orders,
+        };
+
+    private void Apply(in FeedChange change, object? batch = null)
+    {
+        EtcdKey key = change.Key;
+        if (tree.IsReserved(key))
+        {
+            ApplyReserved(change);
+            return;
+        }
+
+        // A hold keeps an absent key occupied: users see it as absent.
+        KeyState? state = change.State;
+        bool isHold = state is not null && state.Value.Span.StartsWith(GroupEvaluator.HoldMark.Span);
+        SetReserved(key, isHold ? state : null);
+        state = isHold ? null : state;
+
+        KeyState? before = _keys.Find(key);
+        if (before is null && state is null)
+        {
+            return;
+        }
+
+        if (state is null)
+        {
+            _deletes.Note(key, change.Revision);
+        }
+
+        _keys = state is null ? _keys.Remove(key, batch) : _keys.Set(state, batch);
+        _log.Note(key, before, state);
+        _unknown.Note(key, before is not null, state is not null);
+        Quarantine = Quarantine.IsEmpty ? Quarantine : Quarantine.Remove(key);
+        if (!tree.Views.IsEmpty)
+        {
+            _broken = _broken.AddRange(_views.Apply(new KeyChange(key, before, state, IsInitial: false), _keys));
+        }
+    }
+
+    private void ApplyReserved(in FeedChange change)
+    {
+        SetReserved(change.Key, change.State);
+        if (change.Key == _markerKey && change.State is { } marker)
+        {
+            // Another incarnation's marker must not hide that ours was there.
+            string txnId = marker.Value.ToStringUtf8();
+            _marker = txnId.Contains(tree.Incarnation, StringComparison.Ordinal)
+                ? _marker with { TxnId = txnId, Revision = marker.ModRevision }
+                : _marker;
+        }
+        else if (_ordersAt.Contains(change.Key))
+        {
+            _orders = change.State is { } order ? _orders.Set(order) : _orders.Remove(change.Key);
+            _newOrders = change.State is { Version: 1 } asked ? _newOrders.Add(asked) : _newOrders;
+        }
+        else if (tree.Members.Contains(change.Key))
+        {
+            _hasNews |= _members.Apply(change.Key, change.State, tree.Now);
+        }
+    }
+
+    private void SetReserved(EtcdKey key, KeyState? state)
+    {
+        if (state is not null)
+        {
+            _reserved = _reserved.Set(state);
+        }
+        else if (_reserved.Count > 0)
+        {
+            _reserved = _reserved.Remove(key);
+        }
+    }
+}

@@ -1,0 +1,11 @@
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.Tree;
+using Akka.Actor;
+
+namespace ActorOrchestrator.Running.Actors;
+
+/// <summary>Runs the user's reactor. <see cref="ReactLoop"/> decides.</summary>
+internal sealed class ReactorActor(ReactorSpec spec) : LoopActor(spec)
+{
+    public static Props Props(ReactorSpec spec) => Akka.Actor.Props.Create(() => new ReactorActor(spec));
+}

@@ -1,0 +1,11 @@
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Tree;
+using Akka.Actor;
+
+namespace ActorOrchestrator.Running.Actors;
+
+/// <summary>Keeps the snapshot of a tree and decides when it ticks. <see cref="StateLoop"/> decides.</summary>
+internal sealed class StateActor(StateSpec spec) : LoopActor(spec)
+{
+    public static Props Props(StateSpec spec) => Akka.Actor.Props.Create(() => new StateActor(spec));
+}

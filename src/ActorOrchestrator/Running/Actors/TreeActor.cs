@@ -1,0 +1,10 @@
+using ActorOrchestrator.Running.Tree;
+using Akka.Actor;
+
+namespace ActorOrchestrator.Running.Actors;
+
+/// <summary>Parent of the four actors that serve one reactor. <see cref="TreeLoop"/> decides.</summary>
+internal sealed class TreeActor(TreeSpec spec) : LoopActor(spec)
+{
+    public static Props Props(TreeSpec spec) => Akka.Actor.Props.Create(() => new TreeActor(spec));
+}

@@ -1,0 +1,11 @@
+using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Txn;
+using Akka.Actor;
+
+namespace ActorOrchestrator.Running.Actors;
+
+/// <summary>Commits the groups of a tree as fenced transactions. <see cref="CommitLoop"/> decides.</summary>
+internal sealed class TxnActor(TxnSpec spec) : LoopActor(spec)
+{
+    public static Props Props(TxnSpec spec) => Akka.Actor.Props.Create(() => new TxnActor(spec));
+}

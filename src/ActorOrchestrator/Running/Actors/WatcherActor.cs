@@ -1,0 +1,11 @@
+using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Watcher;
+using Akka.Actor;
+
+namespace ActorOrchestrator.Running.Actors;
+
+/// <summary>Streams the keys of a prefix and every change to the state. <see cref="WatchLoop"/> decides.</summary>
+internal sealed class WatcherActor(WatcherSpec spec) : LoopActor(spec)
+{
+    public static Props Props(WatcherSpec spec) => Akka.Actor.Props.Create(() => new WatcherActor(spec));
+}

@@ -1,0 +1,163 @@
+using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Tree;
+using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+
+namespace ActorOrchestrator.Running.Campaign;
+
+/// <summary>Holds one session from its opening to its end: lease, local deadline and member key.</summary>
+/// <remarks>
+/// <para><b>States.</b> Opening, again and again; alive; closing or lost. A lost session is never used again
+/// (E5).</para>
+/// <para>
+/// <b>Pure part.</b> When a lease can no longer be relied on is the client's to compute; the gate asks it at each read.
+/// </para>
+/// <para><b>Failure.</b> Opening goes on for ever, later and later. Whatever ends a session ends the
+/// incarnation.</para>
+/// </remarks>
+internal sealed class SessionLoop : Loop
+{
+    private readonly ICarrier _carrier;
+    private readonly OrchestratorSetting _setting;
+    private readonly SessionSpec _spec;
+    private readonly SessionClient _client;
+    private readonly TimeSpan _since;
+    private EtcdSession? _session;
+    private FenceGate? _gate;
+    private bool _isOver;
+    private bool _isTakenTold;
+    private int _failures;
+
+    public SessionLoop(ICarrier carrier, SessionSpec spec)
+    {
+        _carrier = carrier;
+        _spec = spec;
+        _setting = spec.Setting;
+        _since = _setting.Now;
+        SessionOptions options = new()
+        {
+            Ttl = spec.Ttl,
+            Margin = spec.IsMember ? _setting.Options.LeaseMargin : null,
+            Call = new CallOptions { Deadline = _setting.Options.RequestTimeout },
+        };
+        _client = new SessionClient(
+            _setting.Etcd, options, spec.IsMember ? _setting.MemberKey : null, carrier.Self);
+    }
+
+    public override void Begin() => _client.Open(_setting.MemberValue(_spec.Incarnation));
+
+    public override bool Handle(object message, IPeer sender)
+    {
+        switch (message)
+        {
+            case Opened opened:
+                OnOpened(opened);
+                return true;
+            case Ended ended:
+                OnEnded(ended);
+                return true;
+            case Woken:
+                _client.Open(_setting.MemberValue(_spec.Incarnation));
+                return true;
+            case CloseSession:
+                OnClose();
+                return true;
+            case SessionClosed closed:
+                _carrier.Parent.Tell(closed, _carrier.Self);
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    public override void End()
+    {
+        _gate?.Close();
+        if (_session is { } session && !_isOver)
+        {
+            // Best effort: else the lease ends by itself.
+            _client.Close(session);
+        }
+
+        _client.Dispose();
+    }
+
+    private void OnOpened(Opened opened)
+    {
+        if (opened.Session is { } session)
+        {
+            _session = session;
+            _gate = new FenceGate(null, () => !session.IsLost);
+            if (_isOver)
+            {
+                _client.Close(session);
+                return;
+            }
+
+            _setting.Telemetry.SessionStarted(_spec.Incarnation, session.LeaseId, _spec.IsMember);
+            _carrier.Parent.Tell(
+                new SessionStarted(session, opened.Member, _gate, _spec.Incarnation), _carrier.Self);
+            return;
+        }
+
+        if (opened.IsTaken && !_isTakenTold && _setting.Now - _since > _spec.Ttl)
+        {
+            // The last process of this name may have died a moment ago; after a time to live it is another one.
+            _isTakenTold = true;
+            _setting.Telemetry.MemberIdTaken(_setting.MemberId);
+        }
+        else if (opened.Failure is { } failure)
+        {
+            _setting.Telemetry.SessionRefused(failure.Code, failure.Text, _failures);
+        }
+
+        _carrier.Remind(
+            nameof(Woken), TreeSetting.Doubled(Limits.TransientFirst, Limits.TransientLast, _failures++), new Woken());
+    }
+
+    private void OnEnded(Ended ended)
+    {
+        if (_isOver)
+        {
+            return;
+        }
+
+        _isOver = true;
+        _gate!.Close();
+        _setting.Telemetry.SessionLost(ended.Code, ended.Reason);
+        _client.Close(_session!);
+        _carrier.Parent.Tell(new SessionLost(ended.Code, ended.Reason), _carrier.Self);
+    }
+
+    private void OnClose()
+    {
+        _gate?.Close();
+        bool wasOver = _isOver;
+        _isOver = true;
+        if (_session is { } session && !wasOver)
+        {
+            _client.Close(session);
+        }
+        else
+        {
+            _carrier.Parent.Tell(new SessionClosed(), _carrier.Self);
+        }
+    }
+
+    private sealed record Woken : IInnerMessage;
+}
+
+/// <summary>One session.</summary>
+/// <param name="Setting">Of the orchestrator.</param>
+/// <param name="Incarnation">New for each session.</param>
+/// <param name="IsMember">Whether the member registers under it; else it only holds the markers of standalone trees.
+/// </param>
+internal sealed record SessionSpec(OrchestratorSetting Setting, string Incarnation, bool IsMember) : LoopSpec
+{
+    /// <summary>How long etcd keeps the lease without hearing of us.</summary>
+    public TimeSpan Ttl => IsMember ? Setting.Options.SessionTtl : Limits.StandaloneTtl;
+
+    public override Loop Make(ICarrier carrier) => new SessionLoop(carrier, this);
+}

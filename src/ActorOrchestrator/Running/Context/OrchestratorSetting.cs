@@ -1,0 +1,106 @@
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Deciding.Pacing;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Running.Diagnostics;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Running.Context;
+
+/// <summary>What one orchestrator is made of. It never changes.</summary>
+internal sealed record OrchestratorSetting
+{
+    private readonly OrchestratorOptions _options = null!;
+
+    public required string Name { get; init; }
+
+    /// <summary>Checked before.</summary>
+    public required OrchestratorOptions Options
+    {
+        get => _options;
+        init
+        {
+            _options = value;
+            Root = value.Root ?? value.Reactors[0].Prefix;
+            Reserved = new ReservedKeys(Root, value.ReservedPath);
+            CampaignPace = new TokenBucket(value.CampaignBurst, TimeSpan.FromSeconds(1 / value.CampaignRate));
+            RestartPace = new TokenBucket(value.RestartBurst, value.RestartInterval);
+        }
+    }
+
+    public required string MemberId { get; init; }
+
+    /// <summary>Of the program.</summary>
+    public required string Version { get; init; }
+
+    public required IEtcdClient Etcd { get; init; }
+
+    public required TimeProvider Time { get; init; }
+
+    public required int Seed { get; init; }
+
+    public required OrchestratorTelemetry Telemetry { get; init; }
+
+    /// <summary>What users see of the leadership.</summary>
+    public required LeadershipBoard Board { get; init; }
+
+    /// <summary>Where events go.</summary>
+    public required EventHub Events { get; init; }
+
+    /// <summary>The container, for shells.</summary>
+    public IServiceProvider? Services { get; init; }
+
+    /// <summary>Makes a reactor for each tree.</summary>
+    public ReactorMaker Reactors { get; init; } = new(services: null);
+
+    /// <summary>Told when the orchestrator cannot go on: code, reason, exit code of the process.</summary>
+    public required Action<string, string, int> Fail { get; init; }
+
+    public KeyPrefix Root { get; private init; } = null!;
+
+    public ReservedKeys Reserved { get; private init; } = null!;
+
+    /// <summary>Used by one campaign after the other.</summary>
+    public TokenBucket CampaignPace { get; private init; } = null!;
+
+    /// <summary>Used by the orchestrator alone.</summary>
+    public TokenBucket RestartPace { get; private init; } = null!;
+
+    public string ElectionName => Options.Election ?? Reserved.Election;
+
+    public string MembersPath => Options.Members ?? Reserved.Members;
+
+    public EtcdKey MemberKey => EtcdKey.Of($"{MembersPath}/{IdText.Escape(MemberId)}");
+
+    /// <summary>On the monotonic clock.</summary>
+    public TimeSpan Now => Time.GetElapsedTime(0);
+
+    /// <summary>D10.</summary>
+    public TimeSpan MemberGrace =>
+        Options.SessionTtl / 2 > Limits.MemberGraceMin ? Options.SessionTtl / 2 : Limits.MemberGraceMin;
+
+    /// <summary>What this member says of itself.</summary>
+    public ByteString MemberValue(string incarnation)
+    {
+        var buffer = new System.Buffers.ArrayBufferWriter<byte>();
+        Options.MemberCodec.Write(
+            new MemberInfo(MemberId, Options.Address, Version, incarnation, Time.GetUtcNow()), buffer);
+        return ByteString.CopyFrom(buffer.WrittenSpan);
+    }
+
+    /// <summary>The leader that a candidate key shows. A stranger is known by its key alone.</summary>
+    public LeaderInfo LeaderOf(KeyValue kv)
+    {
+        MemberInfo info;
+        try
+        {
+            info = Options.MemberCodec.Read(kv.Value.Span);
+        }
+        catch (Exception)
+        {
+            info = new MemberInfo(kv.Key.ToStringUtf8(), "", "", "", default);
+        }
+
+        return new LeaderInfo(info, new FenceToken(new EtcdKey(kv.Key), kv.CreateRevision, kv.Lease));
+    }
+}

@@ -1,0 +1,122 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Diagnostics.Metrics;
+
+namespace ActorOrchestrator.Running.Diagnostics;
+
+/// <summary>What an orchestrator counts and measures. Names of keys and groups are never attributes.</summary>
+/// <remarks>The whole name stands at each instrument, so that who looks for it finds it.</remarks>
+internal sealed class Instruments : IDisposable
+{
+    /// <summary>Name of the meter and of the activity source.</summary>
+    public const string Name = "ActorOrchestrator";
+
+    private readonly Meter _meter;
+
+    /// <param name="orchestrator">An attribute of the meter: several orchestrators can live in one process.</param>
+    public Instruments(string orchestrator = "")
+    {
+        _meter = new Meter(Name, version: null, [new KeyValuePair<string, object?>("orchestrator", orchestrator)]);
+        TickDuration = _meter.CreateHistogram<double>(
+            "actororchestrator.tick.duration", "s", "How long the reactor took.");
+        Ticks = _meter.CreateCounter<long>("actororchestrator.ticks", "{tick}", "Ticks, by outcome.");
+        TxnDuration = _meter.CreateHistogram<double>(
+            "actororchestrator.txn.duration", "s", "From a transaction to its answer.");
+        TxnSize = _meter.CreateHistogram<long>("actororchestrator.txn.size", "By", "Bytes of a transaction.");
+        TxnConflicts = _meter.CreateCounter<long>(
+            "actororchestrator.txn.conflicts", "{conflict}", "Guards that did not hold, by the kind of their key.");
+        TxnResolutions = _meter.CreateCounter<long>(
+            "actororchestrator.txn.resolutions", "{resolution}", "Lost answers, by what had become of them.");
+        Patches = _meter.CreateCounter<long>("actororchestrator.patches", "{patch}", "Groups, by outcome.");
+        GroupAttempts = _meter.CreateHistogram<int>(
+            "actororchestrator.group.attempts", "{attempt}", "How often a group was evaluated.");
+        BarrierWait = _meter.CreateHistogram<double>(
+            "actororchestrator.barrier.wait.duration", "s", "From a commit until the watch has delivered it.");
+        Events = _meter.CreateCounter<long>("actororchestrator.watch.events", "{event}", "Events that were taken.");
+        EventsDropped = _meter.CreateCounter<long>(
+            "actororchestrator.watch.events.dropped", "{event}", "Events that came twice, or of keys outside.");
+        Resyncs = _meter.CreateCounter<long>(
+            "actororchestrator.watch.resyncs", "{resync}", "How often all keys were read anew, by reason.");
+        ListDuration = _meter.CreateHistogram<double>(
+            "actororchestrator.list.duration", "s", "How long it took to read all keys.");
+        Campaigns = _meter.CreateCounter<long>(
+            "actororchestrator.campaigns", "{campaign}", "Wins, and tenures by how they ended.");
+        Restarts = _meter.CreateCounter<long>(
+            "actororchestrator.actor.restarts", "{restart}", "Trees that were built anew, by the actor that failed.");
+        Observe();
+    }
+
+    public Histogram<double> TickDuration { get; }
+
+    public Counter<long> Ticks { get; }
+
+    public Histogram<double> TxnDuration { get; }
+
+    public Histogram<long> TxnSize { get; }
+
+    public Counter<long> TxnConflicts { get; }
+
+    public Counter<long> TxnResolutions { get; }
+
+    public Counter<long> Patches { get; }
+
+    public Histogram<int> GroupAttempts { get; }
+
+    public Histogram<double> BarrierWait { get; }
+
+    public Counter<long> Events { get; }
+
+    public Counter<long> EventsDropped { get; }
+
+    public Counter<long> Resyncs { get; }
+
+    public Histogram<double> ListDuration { get; }
+
+    public Counter<long> Campaigns { get; }
+
+    public Counter<long> Restarts { get; }
+
+    /// <summary>Traces of ticks and transactions.</summary>
+    public ActivitySource Activities { get; } = new(Name);
+
+    /// <summary>The trees that run, each with its latest numbers.</summary>
+    public ConcurrentDictionary<string, TreeNumbers> Trees { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>How long the session may still be relied on; asked when somebody measures.</summary>
+    public Func<TimeSpan> SessionRemaining { get; set; } = () => TimeSpan.Zero;
+
+    /// <summary>Whether this process leads; asked when somebody measures.</summary>
+    public Func<bool> IsOwner { get; set; } = () => false;
+
+    public void Dispose()
+    {
+        _meter.Dispose();
+        Activities.Dispose();
+    }
+
+    private void Observe()
+    {
+        _meter.CreateObservableGauge(
+            "actororchestrator.revision.lag", () => Each(tree => tree.Lag), "{revision}",
+            "How many revisions the store is ahead.");
+        _meter.CreateObservableGauge(
+            "actororchestrator.list.keys", () => Each(tree => tree.Keys), "{key}", "Keys of the snapshot.");
+        _meter.CreateObservableUpDownCounter(
+            "actororchestrator.groups.pending", () => Each(tree => tree.Pending), "{group}",
+            "Groups that are not settled.");
+        _meter.CreateObservableUpDownCounter(
+            "actororchestrator.quarantine",
+            () => Each(tree => tree.BadKeys, "key").Concat(Each(tree => tree.BadGroups, "group")), "{entry}",
+            "Keys and groups that are set aside.");
+        _meter.CreateObservableGauge(
+            "actororchestrator.session.remaining", () => SessionRemaining().TotalSeconds, "s",
+            "How long the session may still be relied on.");
+        _meter.CreateObservableGauge(
+            "actororchestrator.owner", () => IsOwner() ? 1 : 0, "1", "1 while this process leads.");
+    }
+
+    private IEnumerable<Measurement<long>> Each(Func<TreeNumbers, long> read, string? kind = null) =>
+        Trees.Select(tree => new Measurement<long>(read(tree.Value), kind is null
+            ? [new KeyValuePair<string, object?>("tree", tree.Key)]
+            : [new KeyValuePair<string, object?>("tree", tree.Key), new KeyValuePair<string, object?>("kind", kind)]));
+}

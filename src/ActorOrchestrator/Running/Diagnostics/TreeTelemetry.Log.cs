@@ -1,0 +1,203 @@
+using Microsoft.Extensions.Logging;
+
+namespace ActorOrchestrator.Running.Diagnostics;
+
+/// <content>Log events 2000 to 3999. The category names the reactor. Keys may be named, values never.</content>
+internal sealed partial class TreeTelemetry
+{
+    private readonly ILogger _log;
+
+    public TreeTelemetry(Instruments instruments, ILogger log, string reactor, TimeSpan slowTick)
+    {
+        _instruments = instruments;
+        _log = log;
+        _reactor = reactor;
+        _tree = new KeyValuePair<string, object?>("tree", reactor);
+        _slowTick = slowTick;
+    }
+
+    [LoggerMessage(
+        2000, LogLevel.Information, "Read {Keys} keys at revision {Revision} in {Elapsed} ({Reason}).",
+        EventName = "ListCompleted")]
+    private partial void ListCompleted(int keys, long revision, TimeSpan elapsed, string reason);
+
+    [LoggerMessage(
+        2001, LogLevel.Warning, "{Code} All keys are read anew: {Reason}.",
+        EventName = "Resync")]
+    private partial void LogResync(string code, ResyncReason reason);
+
+    [LoggerMessage(
+        2002, LogLevel.Warning, "{Code} The watch is opened anew: {Reason}.",
+        EventName = "WatchReplaced")]
+    public partial void WatchReplaced(string code, string reason);
+
+    [LoggerMessage(
+        2003, LogLevel.Warning, "{Code} The history was compacted while the keys were read; this is try {Times}.",
+        EventName = "ListRestarted")]
+    private partial void LogListRestarted(string code, int times);
+
+    [LoggerMessage(
+        2004, LogLevel.Error, "{Code} The keys cannot be read, and it is tried again and again: {Reason}.",
+        EventName = "FeedDegraded")]
+    public partial void FeedDegraded(string code, string reason);
+
+    [LoggerMessage(
+        2005, LogLevel.Error, "{Code} This is another store than before: {Reason}",
+        EventName = "StoreChanged")]
+    public partial void StoreChanged(string code, string reason);
+
+    [LoggerMessage(
+        2007, LogLevel.Error,
+        "{Code} {Missed} keys were different from the store, and no event had told it. They "
+            + "are repaired.",
+        EventName = "AuditDifference")]
+    private partial void LogAuditDifference(string code, int missed);
+
+    [LoggerMessage(
+        2400, LogLevel.Warning,
+        "{Code} The value of {Key} cannot be read and is set aside: {Reason} (revision "
+            + "{Revision}).",
+        EventName = "KeyQuarantined")]
+    private partial void LogKeyQuarantined(string key, string code, string reason, long revision);
+
+    [LoggerMessage(
+        2401, LogLevel.Information, "{Count} keys are no longer set aside: they have changed.",
+        EventName = "KeysReleased")]
+    public partial void KeysReleased(int count);
+
+    [LoggerMessage(
+        2402, LogLevel.Debug, "{Key} has no form that this program knows. It is left as it is.",
+        EventName = "UnknownKey")]
+    public partial void UnknownKey(EtcdKey key);
+
+    [LoggerMessage(
+        2403, LogLevel.Error, "{Code} The view {View} threw twice and is given up: {Reason}.",
+        EventName = "ViewBroken")]
+    private partial void LogViewBroken(string code, string view, string reason);
+
+    [LoggerMessage(
+        2500, LogLevel.Warning, "{Code} A tick took {Elapsed}.",
+        EventName = "SlowTick")]
+    private partial void LogSlowTick(string code, TimeSpan elapsed);
+
+    [LoggerMessage(
+        2501, LogLevel.Error, "{Code} Tick {Tick} takes longer than it may; nothing else of the tree can go on.",
+        EventName = "TickOverBudget")]
+    private partial void LogTickOverBudget(string code, long tick);
+
+    [LoggerMessage(
+        2502, LogLevel.Error,
+        "{Code} The reactor threw in tick {Tick}. Nothing is committed; it is called again "
+            + "later.",
+        EventName = "ReactorThrew")]
+    private partial void LogReactorThrew(string code, long tick, Exception fault);
+
+    [LoggerMessage(
+        2503, LogLevel.Error, "{Code} An effect of the reactor threw. It is not tried again.",
+        EventName = "EffectThrew")]
+    private partial void LogEffectThrew(string code, Exception fault);
+
+    [LoggerMessage(
+        2504, LogLevel.Warning,
+        "{Code} A tick answered {Groups} groups, and the first {Taken} were taken. The others need another tick.",
+        EventName = "GroupsLeftOver")]
+    public partial void GroupsLeftOver(string code, int groups, int taken);
+
+    [LoggerMessage(
+        2505, LogLevel.Warning, "{Code} The same has happened {Count} more times.",
+        EventName = "Repeated")]
+    public partial void Repeated(string code, long count);
+
+    [LoggerMessage(
+        2700, LogLevel.Information, "Ready at revision {Revision}.",
+        EventName = "TreeReady")]
+    public partial void TreeReady(long revision);
+
+    [LoggerMessage(
+        2701, LogLevel.Warning, "{Code} Failed, and is built anew in {After}.",
+        EventName = "TreeRestarted")]
+    private partial void LogTreeRestarted(string code, TimeSpan after, Exception? cause);
+
+    [LoggerMessage(
+        2702, LogLevel.Error, "{Code} Has failed too often and is not built anew here.",
+        EventName = "TreeFailed")]
+    private partial void LogTreeFailed(string code, Exception? cause);
+
+    [LoggerMessage(
+        2703, LogLevel.Information, "Finished: {Report}.",
+        EventName = "TreeFinished")]
+    private partial void LogTreeFinished(FinishReport report);
+
+    [LoggerMessage(
+        2705, LogLevel.Warning, "{Code} Finished with losses: {Report}.",
+        EventName = "TreeFinishedWithLosses")]
+    private partial void LogTreeFinishedWithLosses(string code, FinishReport report);
+
+    [LoggerMessage(
+        3000, LogLevel.Debug, "Evaluated {Groups} groups.",
+        EventName = "Evaluated")]
+    public partial void Evaluated(int groups);
+
+    [LoggerMessage(
+        3001, LogLevel.Debug, "{Guards} guards did not hold; the groups are evaluated again.",
+        EventName = "Conflict")]
+    private partial void LogConflict(int guards);
+
+    [LoggerMessage(
+        3002, LogLevel.Warning,
+        "{Code} No answer to a transaction ({Cause}); its marker will tell whether it was "
+            + "applied.",
+        EventName = "Ambiguous")]
+    private partial void LogAmbiguous(string code, string cause);
+
+    [LoggerMessage(
+        3003, LogLevel.Information, "A lost transaction is resolved: {Outcome}.",
+        EventName = "Resolved")]
+    private partial void LogResolved(string outcome);
+
+    [LoggerMessage(
+        3004, LogLevel.Warning, "{Code} Group {Group} is rejected: {Reason}.",
+        EventName = "GroupRejected")]
+    public partial void GroupRejected(string group, string code, string reason);
+
+    [LoggerMessage(
+        3005, LogLevel.Warning, "{Code} Group {Group} is set aside: {Reason}.",
+        EventName = "GroupQuarantined")]
+    public partial void GroupQuarantined(string group, string code, string reason);
+
+    [LoggerMessage(
+        3006, LogLevel.Error, "{Code} The store says that the tenure is over. Nothing is written any more.",
+        EventName = "Fenced")]
+    public partial void Fenced(string code);
+
+    [LoggerMessage(
+        3007, LogLevel.Error, "{Code} The store is full. Make room; the groups wait.",
+        EventName = "StoreFull")]
+    private partial void LogStoreFull(string code);
+
+    [LoggerMessage(
+        3008, LogLevel.Warning, "{Code} A transaction took {Elapsed} and ended as {Outcome}.",
+        EventName = "SlowTxn")]
+    private partial void LogSlowTxn(string code, TimeSpan elapsed, string outcome);
+
+    [LoggerMessage(
+        3009, LogLevel.Error, "{Code} Nobody can tell whether group {Group} is in the store: {Reason}.",
+        EventName = "Undetermined")]
+    private partial void LogUndetermined(string group, string code, string reason);
+
+    [LoggerMessage(
+        3010, LogLevel.Warning, "{Code} Group {Group} has lost {Conflicts} times in a row.",
+        EventName = "ManyConflicts")]
+    private partial void LogManyConflicts(string code, string group, int conflicts);
+
+    [LoggerMessage(
+        3012, LogLevel.Error,
+        "{Code} etcd lets this process write nothing. The groups wait; a leader makes way for another member: {Reason}",
+        EventName = "Denied")]
+    public partial void Denied(string code, string reason);
+
+    [LoggerMessage(
+        3011, LogLevel.Warning, "{Code} A transaction was not applied ({Cause}) and is sent again: {Reason}",
+        EventName = "Transient")]
+    private partial void LogTransient(string code, string cause, string reason);
+}

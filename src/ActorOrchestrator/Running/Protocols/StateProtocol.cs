@@ -1,0 +1,31 @@
+using ActorOrchestrator.Running.Loops;
+
+namespace ActorOrchestrator.Running.Protocols;
+
+/// <summary>What the state of a tree is told by its parent, and answers to it. Users' commands are those of
+/// <see cref="OrchestratorProtocol"/>.</summary>
+internal static class StateProtocol
+{
+    /// <summary>The others of the tree. They were started after the state, since they must know it.</summary>
+    public sealed record Connect(IPeer Watcher, IPeer Reactor, IPeer Txn) : IInnerMessage;
+
+    /// <summary>Hand the work over: no more submissions. A member's reactor goes on until it finishes by
+    /// itself.</summary>
+    /// <param name="TicksOn">Whether it may tick on, and is told that the process is stopping.</param>
+    public sealed record Wind(bool TicksOn) : IInnerMessage;
+
+    /// <summary>Asks how the state is.</summary>
+    public sealed record GetTreeStatus : IInnerMessage;
+
+    /// <summary>All keys were read for the first time.</summary>
+    public sealed record Loaded(long Revision) : IInnerMessage;
+
+    /// <summary>The reactor has finished; its last groups are being committed.</summary>
+    public sealed record LastGroups : IInnerMessage;
+
+    /// <summary>The reactor has finished, or nothing is left to be committed while the tree winds down.</summary>
+    public sealed record Done(FinishReport Report) : IInnerMessage;
+
+    /// <summary>The reactor goes on failing, and is not to be called any more.</summary>
+    public sealed record ReactorGivenUp(ReactorFault What, string Code, string Reason) : IInnerMessage;
+}

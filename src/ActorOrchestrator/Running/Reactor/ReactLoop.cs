@@ -1,0 +1,67 @@
+using System.Diagnostics;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Tree;
+using static ActorOrchestrator.Running.Protocols.ReactorProtocol;
+
+namespace ActorOrchestrator.Running.Reactor;
+
+/// <summary>Runs the user's reactor.</summary>
+/// <remarks>
+/// <para><b>States.</b> None but the reactor itself: it answers each tick before it takes the next message.</para>
+/// <para><b>Failure.</b> What the reactor throws ends the reactor, not the tree: the next tick gets a new one.</para>
+/// </remarks>
+internal sealed class ReactLoop(ICarrier carrier, TreeSetting tree) : Loop
+{
+    private IReactor? _reactor;
+
+    public override bool Handle(object message, IPeer sender)
+    {
+        if (message is not Tick tick)
+        {
+            return false;
+        }
+
+        sender.Tell(Run(tick), carrier.Self);
+        return true;
+    }
+
+    public override void End() => (_reactor as IDisposable)?.Dispose();
+
+    private ILocalMessage Run(Tick tick)
+    {
+        TimeSpan since = tree.Now;
+        using var budget = new CancellationTokenSource(tree.Options.TickBudget, tree.Time);
+
+        // A tick that only looks whether time has changed something is nobody's trace.
+        using Activity? span = tick.Context.Reasons is TickReasons.Timer
+            ? null
+            : tree.Telemetry.Begin("tick", tick.Causes.AsSpan());
+        ActivityContext trace = span?.Context ?? default;
+        try
+        {
+            _reactor ??= tree.NewReactor();
+            TickContext context = tick.Context with { Budget = budget.Token, Trace = trace };
+            TickResult result = _reactor.Tick(tick.Snapshot, context);
+            return new Ticked(context.Tick, Whole(result), tree.Now - since, trace) { Draining = context.Draining };
+        }
+        catch (Exception fault)
+        {
+            // L11: a faulty reactor must not take the feed and the pending groups with it.
+            span?.SetStatus(ActivityStatusCode.Error, fault.Message);
+            tree.Telemetry.ReactorThrew(tick.Context.Tick, fault);
+            (_reactor as IDisposable)?.Dispose();
+            _reactor = null;
+            return new TickFaulted(tick.Context.Tick, "AO-REA-2502", $"{fault.GetType().Name}: {fault.Message}");
+        }
+    }
+
+    private static TickResult Whole(TickResult? result) => result switch
+    {
+        null => throw new InvalidOperationException("It answered null. Type return TickResult.Nothing."),
+        TickResult.Continue go when go.Groups.IsDefault || go.Effects.IsDefault || go.Effects.Contains(null!) =>
+            throw new InvalidOperationException("It answered a list that is null, or an effect that is."),
+        TickResult.Finished { Groups.IsDefault: true } =>
+            throw new InvalidOperationException("It answered a list that is null."),
+        _ => result,
+    };
+}

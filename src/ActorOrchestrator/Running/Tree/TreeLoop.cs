@@ -1,0 +1,244 @@
+using ActorOrchestrator.Api.Commands;
+using ActorOrchestrator.Deciding.Pacing;
+using ActorOrchestrator.Deciding.Watcher;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Protocols;
+using static ActorOrchestrator.Running.Protocols.TreeProtocol;
+
+namespace ActorOrchestrator.Running.Tree;
+
+/// <summary>Parent of the four that serve one reactor: they begin together and end together.</summary>
+/// <remarks>
+/// <para><b>States.</b> Starting, ready, finishing, finished; failed, while it waits before the four are built
+/// anew.</para>
+/// <para><b>Pure part.</b> <see cref="TreeBackoff"/>.</para>
+/// <para>
+/// <b>Failure.</b> When one of the four throws, all end: what one of them knows, the others have concluded from. New
+/// ones begin with a new list under the same gate. Who fails too often is reported, and not built anew.
+/// </para>
+/// </remarks>
+internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
+{
+    private const string Rebuild = "rebuild";
+    private const string Deadline = "deadline";
+    private const string StopNow = "stop";
+
+    private readonly TreeBackoff _backoff = new();
+    private readonly HashSet<IPeer> _children = [];
+    private IPeer? _state;
+    private Exception? _cause;
+    private string _culprit = "tree";
+    private TreePhase _phase = TreePhase.Starting;
+    private int _builds;
+    private bool _byReactor;
+    private FinishReport _report = FinishReport.None;
+
+    public override bool ChildrenEndTogether => true;
+
+    public override void Begin() => Build();
+
+    public override bool Handle(object message, IPeer sender)
+    {
+        switch (message)
+        {
+            case StateProtocol.Loaded loaded:
+                _phase = _phase is TreePhase.Starting ? TreePhase.Ready : _phase;
+                tree.Telemetry.TreeReady(loaded.Revision);
+                carrier.Parent.Tell(new TreeReady(tree.Reactor, loaded.Revision), carrier.Self);
+                return true;
+            case StateProtocol.LastGroups:
+                // The last groups are committed through anything, but not for ever.
+                _byReactor = _phase is not TreePhase.Finishing;
+                _phase = TreePhase.Finishing;
+                carrier.Remind(Deadline, tree.FinishTimeout, new Woken(Deadline));
+                return true;
+            case StateProtocol.Done done:
+                OnDone(done.Report);
+                return true;
+            case StateProtocol.ReactorGivenUp up:
+                TreeEnd end = up.What is ReactorFault.Resign ? TreeEnd.Resign : TreeEnd.StayOff;
+                carrier.Parent.Tell(new TreeFailed(tree.Reactor, up.Code, up.Reason, end), carrier.Self);
+                return true;
+            case Fenced or TreeFailed:
+                carrier.Parent.Tell((IInnerMessage)message, carrier.Self);
+                return true;
+            case ChildEnded ended:
+                OnChildEnded(ended);
+                return true;
+            case Woken woken:
+                OnWoken(woken.Name);
+                return true;
+            case Finish or Stop when _state is null:
+                _phase = TreePhase.Finished;
+                Report();
+                return true;
+            case Finish finish:
+                OnFinish(finish);
+                return true;
+            case Stop stop:
+                OnStop(stop.Code);
+                return true;
+            case ILocalMessage other:
+                Pass(other, sender);
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    private void Build()
+    {
+        TreeSetting own = tree with { Id = $"{tree.Id}.{++_builds}" };
+        _cause = null;
+        _phase = TreePhase.Starting;
+        _state = Start("state", new StateSpec(own));
+        IPeer txn = Start("txn", new TxnSpec(own, _state));
+        IPeer reactor = Start("reactor", new ReactorSpec(own));
+        IPeer watcher = Start("watcher", new WatcherSpec(own, _state));
+
+        // The state must know the others before etcd's first answer can reach it.
+        _state.Tell(new StateProtocol.Connect(watcher, reactor, txn), carrier.Self);
+        watcher.Tell(new WatcherProtocol.Start(), carrier.Self);
+
+        IPeer Start(string name, LoopSpec spec)
+        {
+            IPeer child = carrier.Start(name, spec);
+            _children.Add(child);
+            return child;
+        }
+    }
+
+    /// <summary>What the four cannot answer now is answered for them.</summary>
+    private void Pass(ILocalMessage message, IPeer sender)
+    {
+        if (_state is { } state)
+        {
+            state.Tell(message, sender);
+        }
+        else if (message is StateProtocol.GetTreeStatus)
+        {
+            sender.Tell(
+                new TreeStatus(tree.Reactor, tree.Scope, _phase)
+                {
+                    Troubles = [new Trouble("AO-TRE-2701", _cause?.Message ?? "", true, TimeSpan.Zero)],
+                },
+                carrier.Self);
+        }
+        else
+        {
+            sender.Tell(Refusals.NotReady, carrier.Self);
+        }
+    }
+
+    private void OnChildEnded(ChildEnded ended)
+    {
+        _children.Remove(ended.Child);
+        if (_cause is null && ended.Cause is { } cause)
+        {
+            // The last part of a path is what the child was started as.
+            (_cause, _culprit) = (cause, ended.Child.ToString()!.Split('/')[^1]);
+        }
+
+        _state = null;
+        if (_children.Count > 0)
+        {
+            return;
+        }
+
+        if (_phase is TreePhase.Finishing or TreePhase.Finished)
+        {
+            Report();
+            return;
+        }
+
+        _phase = TreePhase.Failed;
+        string reason = _cause?.Message ?? "its actors were stopped";
+        TimeSpan? pause = _cause is StoreChangedException ? null : _backoff.Next(tree.Now);
+        if (pause is { } least)
+        {
+            TimeSpan after = tree.Around(least);
+            tree.Telemetry.TreeRestarted(_culprit, _cause, after);
+            carrier.Parent.Tell(
+                new Happened([new OrchestratorEvent.TreeRestarted(tree.Reactor, "AO-TRE-2701", reason)
+                {
+                    At = tree.Time.GetUtcNow(),
+                }]),
+                carrier.Self);
+            carrier.Remind(Rebuild, after, new Woken(Rebuild));
+        }
+        else if (_cause is StoreChangedException changed)
+        {
+            tree.Telemetry.StoreChanged(changed.Code, reason);
+            carrier.Parent.Tell(
+                new TreeFailed(tree.Reactor, changed.Code, reason, TreeEnd.StoreChanged), carrier.Self);
+        }
+        else
+        {
+            tree.Telemetry.TreeFailed(_cause);
+            carrier.Parent.Tell(new TreeFailed(tree.Reactor, "AO-TRE-2702", reason, TreeEnd.Restart), carrier.Self);
+        }
+    }
+
+    private void OnFinish(Finish finish)
+    {
+        _phase = TreePhase.Finishing;
+        carrier.Remind(Deadline, finish.Deadline, new Woken(Deadline));
+        _state?.Tell(new StateProtocol.Wind(finish.TicksOn), carrier.Self);
+    }
+
+    private void OnStop(string code)
+    {
+        // L6: a lost answer is still looked into, but not for ever.
+        _phase = TreePhase.Finishing;
+        carrier.Remind(StopNow, Limits.StopTimeout, new Woken(StopNow));
+        _state?.Tell(new TxnProtocol.GiveUp(code), carrier.Self);
+    }
+
+    private void OnDone(FinishReport report)
+    {
+        if (_phase is TreePhase.Finished)
+        {
+            return;
+        }
+
+        _report = report;
+        _phase = TreePhase.Finished;
+        StopChildren();
+    }
+
+    private void OnWoken(string name)
+    {
+        switch (name)
+        {
+            case Rebuild when _phase is TreePhase.Failed:
+                Build();
+                break;
+            case Deadline when _phase is TreePhase.Finishing:
+                OnStop("AO-TXN-3016");
+                break;
+            case StopNow when _phase is TreePhase.Finishing:
+                StopChildren();
+                break;
+        }
+    }
+
+    private void StopChildren()
+    {
+        foreach (IPeer child in _children)
+        {
+            carrier.Stop(child);
+        }
+    }
+
+    private void Report()
+    {
+        carrier.Forget(Deadline);
+        carrier.Forget(StopNow);
+        carrier.Forget(Rebuild);
+        tree.Telemetry.TreeFinished(_report);
+        carrier.Parent.Tell(new TreeFinished(tree.Reactor, _report, _byReactor), carrier.Self);
+    }
+
+    /// <summary>A reminder to itself.</summary>
+    private sealed record Woken(string Name) : IInnerMessage;
+}

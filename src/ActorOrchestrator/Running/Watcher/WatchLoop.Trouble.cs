@@ -1,0 +1,50 @@
+using ActorOrchestrator.Deciding.Watcher;
+using ActorOrchestrator.Etcd.Protocol;
+using static ActorOrchestrator.Running.Protocols.WatcherProtocol;
+
+namespace ActorOrchestrator.Running.Watcher;
+
+/// <content>What an operator has to know of the feed.</content>
+internal sealed partial class WatchLoop
+{
+    // One failure is no news; several in a row, or a refusal, are what an operator wants to know.
+    private void Degraded(string code, string reason, bool isSure = true)
+    {
+        if (!_isDegraded && (isSure || _failures >= Limits.ListAttempts))
+        {
+            _isDegraded = true;
+            _tree.Telemetry.FeedDegraded(code, reason);
+            _state.Tell(new FeedDegraded(code, reason), _carrier.Self);
+        }
+    }
+
+    private void Recovered()
+    {
+        _failures = 0;
+        if (_isDegraded)
+        {
+            _isDegraded = false;
+            _state.Tell(new FeedRecovered(), _carrier.Self);
+        }
+    }
+
+    /// <summary>W12: what was concluded from another store must not be written into this one.</summary>
+    /// <param name="header">Of an answer.</param>
+    /// <param name="atLeast">What it must have reached if it is linearizable; else 0.</param>
+    private void CheckStore(ResponseHeader header, long atLeast)
+    {
+        if (_clusterId != 0 && header.ClusterId != 0 && header.ClusterId != _clusterId)
+        {
+            throw new StoreChangedException(
+                "AO-WAT-2005", $"The cluster id was {_clusterId:x} and is {header.ClusterId:x}.");
+        }
+
+        if (header.Revision < atLeast)
+        {
+            throw new StoreChangedException(
+                "AO-WAT-2006", $"The store was at revision {atLeast} and is at {header.Revision}.");
+        }
+
+        _clusterId = header.ClusterId != 0 ? header.ClusterId : _clusterId;
+    }
+}

@@ -1,0 +1,59 @@
+using System.Globalization;
+using System.Reflection;
+using System.Text;
+using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Tests.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace ActorOrchestrator.Tests.Running.Diagnostics;
+
+/// <summary>
+/// Goal: who reads a log line finds its id in the reference, and every warning leads to the catalogue of errors.
+/// Method: <c>docs/reference/logs.md</c> is printed from the attributes of the log methods.
+/// </summary>
+public sealed class LogReferenceTests
+{
+    private const string Head = """
+        # Log events of an orchestrator
+
+        The category is `ActorOrchestrator.{orchestrator}`, and `ActorOrchestrator.{orchestrator}.{reactor}` for what
+        happens to one reactor. `{Code}` is explained in the [catalogue of errors](../errors.md). Keys may be named,
+        values never. This file is printed from the code.
+
+        | id | level | name | message |
+        | --- | --- | --- | --- |
+
+        """;
+
+    private static readonly LoggerMessageAttribute[] Events =
+    [
+        .. from type in new[] { typeof(OrchestratorTelemetry), typeof(TreeTelemetry) }
+           from method in type.GetMethods(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+           let attribute = method.GetCustomAttribute<LoggerMessageAttribute>()
+           where attribute is not null
+           orderby attribute.EventId
+           select attribute,
+    ];
+
+    [Fact]
+    public void The_reference_is_what_the_code_logs()
+    {
+        var text = new StringBuilder(Head.ReplaceLineEndings("\n"));
+        foreach (LoggerMessageAttribute one in Events)
+        {
+            text.Append(
+                CultureInfo.InvariantCulture, $"| {one.EventId} | {one.Level} | {one.EventName} | {one.Message} |\n");
+        }
+
+        Checkout.Is("docs/reference/logs.md", text.ToString());
+    }
+
+    [Fact]
+    public void Warnings_and_errors_carry_a_code()
+    {
+        Assert.NotEmpty(Events);
+        Assert.All(
+            Events.Where(one => one.Level >= LogLevel.Warning),
+            one => Assert.Contains("{Code}", one.Message, StringComparison.Ordinal));
+    }
+}

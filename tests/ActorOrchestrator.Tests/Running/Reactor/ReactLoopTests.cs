@@ -1,0 +1,93 @@
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Tests.Hand;
+using static ActorOrchestrator.Running.Protocols.ReactorProtocol;
+
+namespace ActorOrchestrator.Tests.Running.Reactor;
+
+/// <summary>
+/// Goal: whatever a reactor does, its tick has one answer, and the tree lives on (L11, T3, T4, T8).
+/// Method: reactors that answer, throw and take their time, called by the real loop.
+/// </summary>
+public sealed class ReactLoopTests
+{
+    private readonly TreeStand _stand = new();
+    private readonly HandPeer _state = new("state");
+    private readonly List<Reactor> _made = [];
+    private Func<TickContext, TickResult> _tick = _ => TickResult.Nothing;
+
+    public ReactLoopTests() => _stand.Carrier.Carry(new ReactLoop(_stand.Carrier, _stand.Setting with
+    {
+        NewReactor = () =>
+        {
+            _made.Add(new Reactor(this));
+            return _made[^1];
+        },
+    }));
+
+    [Fact]
+    public void T8_One_reactor_serves_all_ticks_of_a_tree()
+    {
+        Assert.Same(TickResult.Nothing, Tick<Ticked>(1).Result);
+        Assert.Equal(2, Tick<Ticked>(2).Tick);
+
+        Assert.False(Assert.Single(_made).IsDisposed);
+    }
+
+    [Fact]
+    public void L11_A_reactor_that_throws_is_replaced()
+    {
+        _tick = _ => throw new InvalidOperationException("no");
+        TickFaulted faulted = Tick<TickFaulted>(1);
+        _tick = _ => TickResult.Nothing;
+        Tick<Ticked>(2);
+
+        Assert.Equal((1, "AO-REA-2502", "InvalidOperationException: no"), (faulted.Tick, faulted.Code, faulted.Reason));
+        Assert.Equal([true, false], _made.Select(reactor => reactor.IsDisposed));
+    }
+
+    [Fact]
+    public void L11_An_answer_with_holes_is_a_fault_of_the_reactor_and_of_nobody_else()
+    {
+        TickResult?[] holes =
+        [
+            null, new TickResult.Continue(default), new TickResult.Finished(default),
+            new TickResult.Continue([]) { Effects = default },
+            new TickResult.Continue([]) { Effects = [null!] },
+        ];
+        foreach (TickResult? hole in holes)
+        {
+            _tick = _ => hole!;
+            Assert.Equal("AO-REA-2502", Tick<TickFaulted>(1).Code);
+        }
+    }
+
+    [Fact]
+    public void T4_A_tick_learns_that_its_budget_is_used_up_and_is_not_aborted()
+    {
+        _tick = context =>
+        {
+            _stand.Time.Advance(_stand.Setting.Options.TickBudget - TimeSpan.FromTicks(1));
+            Assert.False(context.Budget.IsCancellationRequested);
+            _stand.Time.Advance(TimeSpan.FromSeconds(1));
+            Assert.True(context.Budget.IsCancellationRequested);
+            return TickResult.Nothing;
+        };
+
+        Assert.Equal(TimeSpan.FromSeconds(31) - TimeSpan.FromTicks(1), Tick<Ticked>(1).Took);
+    }
+
+    private T Tick<T>(long number)
+    {
+        _stand.Carrier.Tell(new Tick(App.At(7), new TickContext(number, TickReasons.Timer, default), []), _state);
+        return _state.Expect<T>();
+    }
+
+    private sealed class Reactor(ReactLoopTests test) : IReactor, IDisposable
+    {
+        public bool IsDisposed { get; private set; }
+
+        public TickResult Tick(Snapshot snapshot, TickContext context) => test._tick(context);
+
+        public void Dispose() => IsDisposed = true;
+    }
+}
