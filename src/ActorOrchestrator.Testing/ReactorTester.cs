@@ -1,10 +1,12 @@
 using System.Buffers;
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Api.Patches;
+using ActorOrchestrator.Deciding.Orders;
 using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Running.Protocols;
-using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Deciding.Watcher;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing;
@@ -33,8 +35,13 @@ namespace ActorOrchestrator.Testing;
 /// </example>
 public sealed class ReactorTester
 {
+    private const string Member = "tester";
+    private const long Lease = 1;
+
     private readonly IReactor _reactor;
-    private readonly TreeSetting _tree;
+    private readonly ReactorOptions _options;
+    private readonly SnapshotForm _form;
+    private readonly TxnChain _txns;
     private readonly EtcdState _state;
     private readonly TickAudit _audit;
     private readonly GroupEvaluator _evaluator;
@@ -57,13 +64,17 @@ public sealed class ReactorTester
         orchestrator?.Invoke(options);
         options.AddReactor("tested", prefix, () => reactor, configure: configure);
         _reactor = reactor;
-        _tree = TesterTree.Of(options, options.Reactors[^1], Clock);
-        _audit = new TickAudit(_tree);
-        _evaluator = new GroupEvaluator(_tree.Lease, _tree.Options.WriteIdentical);
-        _state = new EtcdState(_tree);
+        ReactorRegistration added = options.Reactors[^1];
+        TreeKeys keys = added.KeysOf(options, Member);
+        Fence = new FenceToken(keys.Election.Key($"{Lease}"), 1, Lease);
+        _options = added.Options;
+        _form = new SnapshotForm(keys, Member, options.MemberCodec, Limits.MemberGraceMin) { Views = added.Views };
+        _txns = new TxnChain(TxnForm.Of(Fence, Lease, keys, _options), Member);
+        _audit = new TickAudit(keys);
+        _evaluator = new GroupEvaluator(Lease, _options.WriteIdentical);
+        _state = new EtcdState(_form, Clock);
         _state.BeginList();
         _state.CompleteList(1);
-        Fence = _tree.Fence;
     }
 
     /// <summary>What the reactor gets as the time. It moves only when it is told to.</summary>
@@ -119,10 +130,10 @@ public sealed class ReactorTester
 
     /// <summary>Registers a member, or lets one say something new of itself.</summary>
     public void Join(string id, string address = "") =>
-        Put(TesterTree.MemberKey(_tree, id), TesterTree.MemberValue(_tree, id, address));
+        Put(MemberKey(id), OrderCodec.BytesOf(_form.MemberCodec, new(id, address, "1", id, Clock.GetUtcNow())));
 
     /// <summary>Lets a member vanish. It is leaving until the clock has moved by 5 seconds.</summary>
-    public void Leave(string id) => Delete(TesterTree.MemberKey(_tree, id));
+    public void Leave(string id) => Delete(MemberKey(id));
 
     /// <summary>Runs the reactor once, and commits its groups.</summary>
     public TickReport Tick()
@@ -167,6 +178,8 @@ public sealed class ReactorTester
         return new TickReport(result, [.. _settled]);
     }
 
+    private EtcdKey MemberKey(string id) => EtcdKey.Of(_form.Keys.Members.Text + IdText.Escape(id));
+
     private TickReasons Reasons()
     {
         TickReasons reasons = _ticks == 0 ? TickReasons.First
@@ -180,13 +193,14 @@ public sealed class ReactorTester
     private GroupOutcome Commit(PatchGroup group)
     {
         Snapshot at = _state.Look();
-        var guarding = Guarding.Of(group, _tree.Options.Isolation, _tree.Options.AbsenceGuard, _tree.Prefix);
+        _txns.Rebase(at);
+        var guarding = Guarding.Of(group, _options.Isolation, _options.AbsenceGuard, at.Prefix);
         Evaluation evaluation = _evaluator.Evaluate(new Overlay(at), group, guarding, attempt: 1);
         _state.SetAside(at.Malformed.Take());
         switch (evaluation)
         {
-            case Evaluation.Ready ready when TesterTree.MisfitOf(_tree, at, ready.Scope, guarding) is { } limit:
-                return new GroupOutcome.Rejected(limit, "it does not fit into a transaction. Split the group.");
+            case Evaluation.Ready ready when _txns.MisfitOf(ready.Scope, guarding) is { } misfit:
+                return misfit;
             case Evaluation.Ready ready:
                 Apply(ready.Scope.Writes);
                 return new GroupOutcome.Committed(_state.Revision, Attempts: 1);

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Testing;
 public sealed record TickReport(TickResult Result, ImmutableArray<SettledGroup> Groups)
 {
     /// <summary>What has become of each group, and why.</summary>
-    public override string ToString() => OrchestratorProtocol.TextOf(Groups);
+    public override string ToString() => ListText.Of(Groups);
 
     /// <summary>What has become of a group.</summary>
     /// <exception cref="ArgumentException">The reactor answered no such group; the message has those that it did.

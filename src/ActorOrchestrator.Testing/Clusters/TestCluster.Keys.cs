@@ -1,5 +1,4 @@
 using System.Buffers;
-using ActorOrchestrator.Deciding.Watcher;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Clusters;
@@ -48,7 +47,7 @@ public sealed partial class TestCluster
     /// <returns>Null if it is absent.</returns>
     public KeyState? Find(EtcdKey key) =>
         Etcd.Kernel.Store.Range(new RangeRequest { Key = key.Bytes }).Kvs is [var found]
-            ? WatchCursor.Of(found)
+            ? KeyState.Of(found)
             : null;
 
     private void Write(IMessage request) => Time.Inside(() => Etcd.Kernel.Write(request, Writer));

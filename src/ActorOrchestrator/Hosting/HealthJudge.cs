@@ -13,7 +13,7 @@ internal static class HealthJudge
             new HealthFinding(HealthStatus.Unhealthy, trouble.Code, trouble.Reason, trouble.Since)),
         .. from tree in status.Trees
            from trouble in tree.Troubles
-           where tree is { Phase: TreePhase.Failed, IsOff: true } || trouble.Code is "AO-ORC-0105"
+           where tree is { Phase: TreePhase.Failed, IsOff: true } || tree.IsSilent
            select Of(tree, trouble, HealthStatus.Unhealthy),
     ];
 

@@ -24,7 +24,7 @@ internal static partial class KnowledgeOfAkka
     {
         { Name: var name } when ActorOrProtocol.IsMatch(name) => Role.Actor,
         { Name: "Program.cs" } => Role.Wiring,
-        { Path: var path } when path.Contains("/Hosting/", StringComparison.Ordinal) => Role.Wiring,
+        { Path: var path } when Wires.IsMatch(path) => Role.Wiring,
         // A hosted service is the edge, where asking is allowed.
         _ when source.Says(": BackgroundService") || source.Says(": IHostedService") => Role.Wiring,
         { Name: var name } when ServiceOrLog.IsMatch(name) => Role.Service,
@@ -46,6 +46,13 @@ internal static partial class KnowledgeOfAkka
 
     [GeneratedRegex(@"^\s*(global )?using (static )?(\w+ = )?Akka\b", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex UsingAkka { get; }
+
+    // Beside hosting: where the core meets the application's own actors and tasks.
+    [GeneratedRegex(
+        @"/Hosting/|/Running/Actors/|/(IOrchestrator|OrchestratorOptions\.Adding|EventHub|LeadershipBoard)\.cs$",
+        RegexOptions.ExplicitCapture,
+        1000)]
+    private static partial Regex Wires { get; }
 
     // Migrations have tasks of their own: only a type is meant.
     [GeneratedRegex(

@@ -1,7 +1,5 @@
 using System.Globalization;
-using ActorOrchestrator.Testing.Clusters;
 using ActorOrchestrator.Testing.Model;
-using ActorOrchestrator.Testing.Model.Faults;
 
 namespace ActorOrchestrator.Simulation.Tests.Chaos;
 
@@ -37,6 +35,7 @@ internal sealed partial class ChaosRun
         _store = new StoreMirror(Etcd);
         Laws = new Laws(
             _store, () => string.Create(CultureInfo.InvariantCulture, $"seed {seed} at {Etcd.Time.Elapsed}"));
+        Etcd.Kernel.Store.Compacting = FollowStore;
     }
 
     public ModelEtcd Etcd { get; }
@@ -121,11 +120,7 @@ internal sealed partial class ChaosRun
         while (Laws.Broken is null && Etcd.Time.NextDue is { } due && due <= until)
         {
             Etcd.Time.AdvanceToNext();
-            foreach ((long revision, ImmutableArray<Event> events) in _store.Follow())
-            {
-                Laws.OnRevision(revision, events);
-            }
-
+            FollowStore();
             Laws.Hold(
                 _operatorsMeddle || Live.Count(process => process.Board.IsLeader) <= 1, "L9 two lead at once");
         }
@@ -133,6 +128,14 @@ internal sealed partial class ChaosRun
         if (Laws.Broken is null)
         {
             Etcd.Time.Advance(until - Etcd.Time.Elapsed);
+        }
+    }
+
+    private void FollowStore()
+    {
+        foreach ((long revision, ImmutableArray<Event> events) in _store.Follow())
+        {
+            Laws.OnRevision(revision, events);
         }
     }
 

@@ -3,7 +3,10 @@ using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Running.Protocols;
-using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Running.Watcher;
 using static ActorOrchestrator.Running.Protocols.TxnProtocol;
 
 namespace ActorOrchestrator.Simulation.Tests.Chaos;
@@ -21,7 +24,7 @@ internal static class LawBreaker
         (Law.OneEvaluation, TxnSpec) => ChangeSteps(spec, steps => steps.Select(step => new RunTwice(step))),
         (Law.ExactlyOnce, TxnSpec) => Falsify(spec, GuessNotApplied()),
         (Law.Atomic, TxnSpec) => ChangeSteps(spec, steps => steps.Take(1)),
-        (Law.Fenced, TxnSpec txn) => txn with { Tree = txn.Tree with { Fence = null } },
+        (Law.Fenced, TxnSpec txn) => txn with { Permit = txn.Permit with { Fence = null } },
         (Law.OneLeader, CampaignSpec campaign) => new Wrapped(spec, message => KeepLeading(message, campaign)),
         (Law.NothingSilent, StateSpec) => Falsify<Settled>(spec, settled =>
             settled with { Groups = settled.Groups.RemoveAll(group => group.Outcome is GroupOutcome.Aborted) }),

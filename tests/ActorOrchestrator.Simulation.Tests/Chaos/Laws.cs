@@ -157,7 +157,7 @@ internal sealed class Laws(StoreMirror store, Func<string> where)
     private static bool IsUsers(KeyValue kv) =>
         kv.Key.ToStringUtf8() is var key && key.StartsWith("/app/", StringComparison.Ordinal)
         && !key.Contains("/__ao__/", StringComparison.Ordinal)
-        && !kv.Value.Span.StartsWith(GroupEvaluator.HoldMark.Span);
+        && !kv.Value.Span.StartsWith(KeyState.HoldMark);
 
     private static KeyValue? Leader(ImmutableSortedDictionary<string, KeyValue> state) => state.Values
         .Where(kv => kv.Key.ToStringUtf8().StartsWith("/app/__ao__/owner/", StringComparison.Ordinal))

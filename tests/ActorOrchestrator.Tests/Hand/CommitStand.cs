@@ -1,8 +1,6 @@
 using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
-using ActorOrchestrator.Running.Protocols;
-using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Model.Store;
@@ -20,23 +18,24 @@ internal sealed class CommitStand
     private BaseWanted? _wanted;
     private long _origins;
 
-    public CommitStand(Action<ReactorOptions>? configure = null, Func<TreeSetting, TreeSetting>? change = null)
+    public CommitStand(Action<ReactorOptions>? configure = null, Func<TxnSpec, TxnSpec>? change = null)
     {
         Tree = new TreeStand(configure);
-        Setting = change?.Invoke(Tree.Setting) ?? Tree.Setting;
+        Spec = Tree.Spec.Txn(State, 1);
+        Spec = change?.Invoke(Spec) ?? Spec;
         Store = new ModelStore(new ModelLimits());
         Store.Grant(new LeaseGrantRequest { ID = TreeStand.Fence.LeaseId, TTL = 10 }, () => 0);
         Put(TreeStand.Fence.Key.ToString(), "m", TreeStand.Fence.LeaseId);
-        _cache = new EtcdState(Setting);
+        _cache = Tree.NewState();
         _cache.BeginList();
         _cache.CompleteList(1);
         Deliver();
-        Tree.Carrier.Carry(new CommitLoop(Tree.Carrier, State, Setting));
+        Tree.Carrier.Carry(new CommitLoop(Tree.Carrier, Spec));
     }
 
     public TreeStand Tree { get; }
 
-    public TreeSetting Setting { get; }
+    public TxnSpec Spec { get; }
 
     public ModelStore Store { get; }
 
@@ -95,7 +94,7 @@ internal sealed class CommitStand
 
     public void Commit(params ImmutableArray<PatchGroup> groups)
     {
-        Tell(new Commit(++_origins, _cache.AsBase(), groups));
+        Tell(new Commit(++_origins, Base.Of(_cache), groups));
     }
 
     public void Tell(ILocalMessage message)
@@ -154,7 +153,7 @@ internal sealed class CommitStand
         if (_wanted is { } wanted && wanted.IsMetBy(_cache.Look()))
         {
             _wanted = null;
-            Tell(_cache.AsBase() with { WasTouched = _cache.WasTouched(wanted.Held, wanted.HeldSince) });
+            Tell(Base.Of(_cache) with { WasTouched = _cache.WasTouched(wanted.Held, wanted.HeldSince) });
         }
     }
 
@@ -167,7 +166,7 @@ internal sealed class CommitStand
             Key = App.Prefix.Range.Key,
             RangeEnd = App.Prefix.Range.End,
         });
-        _cache.AddPage([.. all.Kvs.Select(WatchCursor.Of)]);
+        _cache.AddPage([.. all.Kvs.Select(KeyState.Of)]);
         _cache.CompleteList(Store.Revision);
     }
 
@@ -203,7 +202,7 @@ internal sealed class CommitStand
         {
             long revision = events[0].Kv.ModRevision;
             _cache.Apply(revision, [.. events.Select(one => new FeedChange(
-                new EtcdKey(one.Kv.Key), one.Type is Event.Types.EventType.Delete ? null : WatchCursor.Of(one.Kv),
+                new EtcdKey(one.Kv.Key), one.Type is Event.Types.EventType.Delete ? null : KeyState.Of(one.Kv),
                 revision))]);
         }
     }

@@ -16,7 +16,7 @@ internal sealed class FeedStand
     public FeedStand(Action<ReactorOptions>? configure = null)
     {
         Tree = new TreeStand(configure);
-        Tree.Carrier.Carry(new WatchLoop(Tree.Carrier, State, Tree.Setting));
+        Tree.Carrier.Carry(new WatchLoop(Tree.Carrier, Tree.Spec.Watcher(State)));
         Tree.Carrier.Tell(new WatcherProtocol.Start(), Tree.Carrier.Parent);
     }
 

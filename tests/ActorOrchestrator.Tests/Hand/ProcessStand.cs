@@ -1,5 +1,4 @@
 using ActorOrchestrator.Api.Options;
-using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;

@@ -1,4 +1,5 @@
-using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.State;
 
@@ -14,7 +15,7 @@ internal sealed class StateStand
             options.IdleTickInterval = Timeout.InfiniteTimeSpan; // Ticks have a reason that the test knows.
             configure?.Invoke(options);
         });
-        Loop = new StateLoop(Tree.Carrier, Tree.Setting with { Scope = scope });
+        Loop = new StateLoop(Tree.Carrier, Tree.Spec.State with { Tree = Tree.Context with { Scope = scope } });
         Tree.Carrier.Carry(Loop);
         Tell(new StateProtocol.Connect(Watcher, Reactor, Txn));
     }

@@ -1,7 +1,15 @@
+using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Deciding.Pacing;
+using ActorOrchestrator.Deciding.State;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.State;
 using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Running.Watcher;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Virtual;
 
@@ -17,34 +25,20 @@ internal sealed class TreeStand
         var options = new ReactorOptions();
         configure?.Invoke(options);
         Carrier = new HandCarrier(Time);
-        Setting = new TreeSetting
+        var keys = TreeKeys.Of(App.Prefix, App.Reserved, "m", "r");
+        var telemetry = new TreeTelemetry(new Instruments(), Log, "r", options.SlowTick);
+        Context = new TreeContext("r", ReactorScope.Owner, options, keys, Time, telemetry, new Pauses(new Random(1)));
+        Form = new SnapshotForm(keys, "inc", Codec.Json(MemberJson.Default.MemberInfo), TimeSpan.FromSeconds(5))
         {
-            Reactor = "r",
-            Scope = ReactorScope.Owner,
-            Options = options,
-            Prefix = App.Prefix,
-            Reserved = App.Reserved,
-            Id = "1",
-            MemberId = "m",
-            Incarnation = "inc",
-            Fence = Fence,
-            Gate = new FenceGate(null, () => true),
-            Lease = Fence.LeaseId,
-            Etcd = Etcd.CreateClient(),
-            Time = Time,
-            Random = new Random(1),
-            Telemetry = new TreeTelemetry(new Instruments(), Log, "r", options.SlowTick),
-            NewReactor = () => throw new InvalidOperationException("No test of a loop runs a reactor."),
             Views = views,
-            Election = KeyPrefix.Own(App.Reserved.Election),
-            Members = KeyPrefix.Own(App.Reserved.Members),
-            MemberCodec = Codec.Json(MemberJson.Default.MemberInfo),
-            MemberGrace = TimeSpan.FromSeconds(5),
-            RequestTimeout = TimeSpan.FromSeconds(5),
-            TxnTimeout = TimeSpan.FromSeconds(10),
-            FinishTimeout = TimeSpan.FromSeconds(30),
-            Root = Root,
         };
+        IEtcdClient etcd = Etcd.CreateClient();
+        Spec = new TreeSpec(
+            new StateSpec(Context, Form, Permit, () => etcd.Status.Revision, Root),
+            new ReactorSpec(Context, () => throw new InvalidOperationException("No test of a loop runs a reactor.")),
+            state => new WatcherSpec(Context, etcd, TimeSpan.FromSeconds(5), state),
+            (state, build) => new TxnSpec(Context, Permit, etcd, TimeSpan.FromSeconds(10), $"{build}", state),
+            TimeSpan.FromSeconds(30));
     }
 
     public HandEtcd Etcd { get; } = new();
@@ -57,7 +51,15 @@ internal sealed class TreeStand
 
     public RecordingLog Log { get; } = new();
 
-    public TreeSetting Setting { get; init; }
+    public TreeContext Context { get; }
 
-    public EtcdKey Marker => Setting.Marker;
+    public SnapshotForm Form { get; }
+
+    public WritePermit Permit { get; } = new("inc", Fence, new FenceGate(null, () => true), Fence.LeaseId);
+
+    public TreeSpec Spec { get; }
+
+    public EtcdKey Marker => Context.Keys.Marker;
+
+    public EtcdState NewState() => new(Form, Time);
 }

@@ -67,7 +67,7 @@ public sealed class HealthJudgeTests
     public void Only_what_stays_off_or_does_not_answer_asks_for_a_new_process()
     {
         TreeStatus failed = Tree(TreePhase.Failed, Trouble("AO-TRE-2702", true));
-        TreeStatus silent = Tree(TreePhase.Failed, Trouble("AO-ORC-0105", true));
+        TreeStatus silent = Tree(TreePhase.Failed, Trouble("AO-ORC-0105", true)) with { IsSilent = true };
 
         Assert.Empty(HealthJudge.Live(Status(failed)));
         Assert.Equal(

@@ -1,10 +1,12 @@
 using ActorOrchestrator;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.State;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Benchmarks.Core;
@@ -34,8 +36,8 @@ internal sealed class HandLoops
         }
     }
 
-    /// <summary>What the loops of a tree share.</summary>
-    public static TreeSetting Setting(KeyPrefix prefix, IEtcdClient etcd, Func<IReactor> reactor)
+    /// <summary>The state of a standalone tree.</summary>
+    public static StateSpec State(KeyPrefix prefix)
     {
         var options = new ReactorOptions
         {
@@ -43,34 +45,14 @@ internal sealed class HandLoops
             IdleTickInterval = Timeout.InfiniteTimeSpan,
         };
         var reserved = new ReservedKeys(prefix, "__ao__", options.ShardSegments);
-        return new TreeSetting
-        {
-            Reactor = "bench",
-            Scope = ReactorScope.Standalone,
-            Options = options,
-            Prefix = prefix,
-            Reserved = reserved,
-            Id = "1",
-            MemberId = "bench",
-            Incarnation = "0123456789abcdef",
-            Fence = null,
-            Gate = new FenceGate(null, static () => true),
-            Lease = 1,
-            Etcd = etcd,
-            Time = EtcdDefaults.Clock,
-            Random = new Random(1),
-            Telemetry = new TreeTelemetry(
-                new Instruments(), NullLogger.Instance, "bench", TimeSpan.FromSeconds(10)),
-            NewReactor = reactor,
-            Election = KeyPrefix.Own(reserved.Election),
-            Members = KeyPrefix.Own(reserved.Members),
-            MemberCodec = new OrchestratorOptions().MemberCodec,
-            MemberGrace = TimeSpan.FromSeconds(5),
-            RequestTimeout = TimeSpan.FromSeconds(5),
-            TxnTimeout = TimeSpan.FromSeconds(10),
-            FinishTimeout = TimeSpan.FromSeconds(30),
-            Root = Nobody,
-        };
+        var keys = TreeKeys.Of(prefix, reserved, "bench", "bench");
+        var telemetry = new TreeTelemetry(new Instruments(), NullLogger.Instance, "bench", TimeSpan.FromSeconds(10));
+        var permit = new WritePermit("0123456789abcdef", null, new FenceGate(null, static () => true), Lease: 1);
+        return new StateSpec(
+            new TreeContext(
+                "bench", ReactorScope.Standalone, options, keys, EtcdDefaults.Clock, telemetry, new(new Random(1))),
+            new SnapshotForm(keys, permit.Incarnation, new OrchestratorOptions().MemberCodec, TimeSpan.FromSeconds(5)),
+            permit, static () => 0, Nobody);
     }
 
     internal sealed class Carrier(HandLoops all) : ICarrier, IPeer

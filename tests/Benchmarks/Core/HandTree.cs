@@ -1,5 +1,5 @@
 using ActorOrchestrator;
-using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.Reactor;
 using ActorOrchestrator.Running.State;
@@ -18,18 +18,19 @@ internal sealed class HandTree
     private readonly Random _random;
     private long _revision = 1;
 
-    public HandTree(KeyPrefix prefix, int keys, int seed, IEtcdClient etcd)
+    public HandTree(KeyPrefix prefix, int keys, int seed)
     {
         _random = new Random(seed);
         _keys = [.. Enumerable.Range(0, keys).Select(i => Store.Key(prefix.Text, i))];
-        var setting = HandLoops.Setting(prefix, etcd, () => new Ticks((snapshot, _) =>
+        StateSpec state = HandLoops.State(prefix);
+        var counter = new ReactorSpec(state.Tree, () => new Ticks((snapshot, _) =>
         {
             // Whoever looks at what has changed pays for it here, and has it in order.
             Ticks += snapshot.Changes.Count >= 0 ? 1 : 0;
             return TickResult.Nothing;
         }));
-        _state = _loops.Add(carrier => new StateLoop(carrier, setting));
-        HandLoops.Carrier reactor = _loops.Add(carrier => new ReactLoop(carrier, setting));
+        _state = _loops.Add(state.Make);
+        HandLoops.Carrier reactor = _loops.Add(counter.Make);
         _state.Tell(new StateProtocol.Connect(HandLoops.Nobody, reactor, HandLoops.Nobody), HandLoops.Nobody);
         _state.Tell(new WatcherProtocol.ListBegan(null), HandLoops.Nobody);
         _state.Tell(new WatcherProtocol.ListPage([.. _keys.Select(State)]), HandLoops.Nobody);

@@ -46,7 +46,7 @@ internal static class IngestRow
     // From the client's batches on: cursor, state and ticks.
     private static double InMemory(int size, int seed)
     {
-        var tree = new HandTree(Prefix, Keys, seed, null!);
+        var tree = new HandTree(Prefix, Keys, seed);
         var cursor = new WatchCursor(Prefix);
         var value = ByteString.CopyFrom(new byte[ValueBytes]);
         var random = new Random(seed);

@@ -1,6 +1,5 @@
 using ActorOrchestrator;
 using ActorOrchestrator.Deciding.State;
-using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd.Protocol;
 using Google.Protobuf;
 
@@ -23,7 +22,7 @@ internal static class MemoryRow
         double limit = ((2 * data) + (200.0 * Keys)) / Mega;
         byte[][] pages = [.. Enumerable.Range(0, Keys / PageKeys).Select(page => Page(page, seed))];
         long before = GC.GetTotalMemory(forceFullCollection: true);
-        var state = new EtcdState(HandLoops.Setting(Prefix, null!, () => null!));
+        var state = new EtcdState(HandLoops.State(Prefix).Form, TimeProvider.System);
         double loading = Read(state, pages) - before;
         yield return new Figure("while it loads; peer: keys and values", loading / Mega, "MB") { Peer = data / Mega }
             .AtMost(limit);
@@ -46,7 +45,7 @@ internal static class MemoryRow
         state.BeginList();
         foreach (byte[] page in pages)
         {
-            state.AddPage([.. RangeResponse.Parser.ParseFrom(page).Kvs.Select(WatchCursor.Of)]);
+            state.AddPage([.. RangeResponse.Parser.ParseFrom(page).Kvs.Select(KeyState.Of)]);
             most = Math.Max(most, GC.GetTotalMemory(forceFullCollection: true));
         }
 

@@ -3,7 +3,7 @@ using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Protocols;
-using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.State;
 using ActorOrchestrator.Running.Txn;
 
 namespace Benchmarks.Core;
@@ -22,8 +22,8 @@ internal static class TickRow
     {
         var nowhere = new EtcdEndpoint("nowhere", 1, Tls: false);
         await using var etcd = new EtcdClient(new EtcdClientOptions { Endpoints = { nowhere } }, new SilentTransport());
-        var large = new HandTree(Prefix, Keys, seed, etcd);
-        var small = new HandTree(Prefix, FewKeys, seed, etcd);
+        var large = new HandTree(Prefix, Keys, seed);
+        var small = new HandTree(Prefix, FewKeys, seed);
         (int, int, double)[] all = [(0, 2_000, 20), (100, 200, 500), (10_000, 4, 40_000)];
         foreach ((int changes, int times, double limit) in all)
         {
@@ -69,8 +69,9 @@ internal static class TickRow
     {
         var schema = KeySchema.Under(Prefix);
         KeyFamily<int, long> numbers = schema.Family<int, long>("{id}", Codec.Int64);
-        TreeSetting setting = HandLoops.Setting(Prefix, etcd, () => null!);
-        var state = new EtcdState(setting);
+        StateSpec spec = HandLoops.State(Prefix);
+        var commits = new TxnSpec(spec.Tree, spec.Permit, etcd, TimeSpan.FromSeconds(10), "1", HandLoops.Nobody);
+        var state = new EtcdState(spec.Form, spec.Tree.Time);
         state.BeginList();
         state.AddPage([.. Enumerable.Range(0, Groups).Select(i => numbers.At(i).Key).Order().Select(key =>
             new KeyState(key, Google.Protobuf.ByteString.CopyFromUtf8("41"), 1, 1))]);
@@ -80,8 +81,8 @@ internal static class TickRow
             ImmutableArray<PatchGroup> groups = [.. Enumerable.Range(0, Groups).Select(i =>
                 PatchGroup.Named($"add-{i}").Mutate(numbers, i, old => Patch.Set(old.OrElse(0) + 1)))];
             var loops = new HandLoops();
-            HandLoops.Carrier txn = loops.Add(carrier => new CommitLoop(carrier, HandLoops.Nobody, setting));
-            txn.Tell(new TxnProtocol.Commit(1, state.AsBase(), groups), HandLoops.Nobody);
+            HandLoops.Carrier txn = loops.Add(commits.Make);
+            txn.Tell(new TxnProtocol.Commit(1, TxnProtocol.Base.Of(state), groups), HandLoops.Nobody);
             GC.Collect();
             TimeSpan start = Figure.Cpu;
             loops.Run();

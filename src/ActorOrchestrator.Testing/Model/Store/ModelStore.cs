@@ -36,6 +36,9 @@ internal sealed class ModelStore
     /// <summary>The last compacted revision; −1 before the first compaction, as HashKV shows it (M7).</summary>
     public long CompactRevision => _history.CompactRevision;
 
+    /// <summary>Called before history is dropped: the last chance to read it.</summary>
+    public Action? Compacting { get; set; }
+
     /// <summary>Bytes of what is stored.</summary>
     public long SizeInUse => _history.Size + ((long)_leases.Count * QuotaCost.OfLease);
 
@@ -131,6 +134,7 @@ internal sealed class ModelStore
             throw new ModelException(EtcdErrorTexts.FutureRevision);
         }
 
+        Compacting?.Invoke();
         _history.Compact(revision);
     }
 

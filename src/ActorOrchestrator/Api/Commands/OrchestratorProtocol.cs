@@ -40,7 +40,7 @@ public static class OrchestratorProtocol
 
         /// <summary>The names of the groups.</summary>
         public override string ToString() =>
-            $"submit {TextOf(Groups.IsDefault ? [] : Groups.Select(group => group?.Name ?? "null"))}";
+            $"submit {ListText.Of(Groups.IsDefault ? [] : Groups.Select(group => group?.Name ?? "null"))}";
     }
 
     /// <summary>Hands something to the next tick.</summary>
@@ -120,7 +120,7 @@ public static class OrchestratorProtocol
     public sealed record Submitted(ImmutableArray<SettledGroup> Groups) : ISubmitReply
     {
         /// <summary>What has become of each group, and why.</summary>
-        public override string ToString() => TextOf(Groups.IsDefault ? [] : Groups);
+        public override string ToString() => ListText.Of(Groups.IsDefault ? [] : Groups);
     }
 
     /// <summary>The next tick has it.</summary>
@@ -165,7 +165,7 @@ public static class OrchestratorProtocol
         : IQuarantineReply
     {
         /// <summary>Each key and group, and why.</summary>
-        public override string ToString() => TextOf(
+        public override string ToString() => ListText.Of(
             Keys.Select(key => $"{key.Key}: {key.Code}  {key.Reason}")
                 .Concat(Groups.Select(group => $"{group.Name}: {group.Code}  {group.Reason}")));
     }
@@ -184,8 +184,4 @@ public static class OrchestratorProtocol
     /// <param name="Message">Why, and what to do.</param>
     public sealed record Refused(string Code, string Message) : IExplainReply, ISnapshotReply, ITickReply, ISubmitReply,
         IInputReply, IPauseReply, IResyncReply, IQuarantineReply, ISubscribeReply, ILeaderReply;
-
-    // Lists of records print as the name of their type.
-    internal static string TextOf<T>(IEnumerable<T> items) =>
-        string.Join("; ", items) is { Length: > 0 } text ? text : "nothing";
 }

@@ -29,7 +29,7 @@ public sealed record OrchestratorStatus(
 
     /// <summary>The member, its reactors, and what is not as it should be.</summary>
     public override string ToString() =>
-        $"{Name} at {MemberId}: {Phase}{(IsLeader ? ", leads" : "")}; {OrchestratorProtocol.TextOf(Trees)}"
+        $"{Name} at {MemberId}: {Phase}{(IsLeader ? ", leads" : "")}; {ListText.Of(Trees)}"
         + string.Concat(Troubles.Select(trouble => $"; {trouble}"));
 }
 
@@ -101,6 +101,9 @@ public sealed record TreeStatus(string Reactor, ReactorScope Scope, TreePhase Ph
     /// <summary>What is not as it should be; empty if nothing is.</summary>
     public ImmutableArray<Trouble> Troubles { get; init; } = [];
 
+    /// <summary>Whether the tree did not answer, so that nothing else is known of it.</summary>
+    internal bool IsSilent { get; init; }
+
     /// <summary>What it does, and what is not as it should be.</summary>
     public override string ToString() =>
         $"{Reactor}: {Phase} at revision {Revision}" + string.Concat(Troubles.Select(trouble => $", {trouble}"));
@@ -148,11 +151,6 @@ public sealed record Trouble(string Code, string Reason, bool IsFatal, TimeSpan 
 /// <param name="Reason">For people.</param>
 /// <param name="TriedAgainIn">When one try is allowed, also if nothing changes.</param>
 public sealed record QuarantinedGroup(string Name, string Code, string Reason, TimeSpan TriedAgainIn);
-
-/// <summary>Who leads.</summary>
-/// <param name="Member">What the leader says of itself; of a stranger only the key is known.</param>
-/// <param name="Token">Proves its tenure.</param>
-public sealed record LeaderInfo(MemberInfo Member, FenceToken Token);
 
 /// <summary>What has become of the groups of a tree, when it ends.</summary>
 /// <param name="Committed">In the store.</param>

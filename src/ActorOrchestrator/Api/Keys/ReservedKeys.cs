@@ -7,6 +7,8 @@ namespace ActorOrchestrator.Api.Keys;
 /// <summary>The keys that an orchestrator keeps for itself, below <c>{prefix}__ao__/</c>. Pure.</summary>
 internal sealed class ReservedKeys
 {
+    public const string DefaultPath = "__ao__";
+
     private readonly int _below;
     private readonly byte[] _segment;
     private readonly int _shardSegments;

@@ -2,7 +2,6 @@ using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Running.Loops;
 using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -113,7 +112,7 @@ public sealed partial class OrchestratorOptions
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
         ArgumentNullException.ThrowIfNull(make);
-        Shells.Add(new ShellRegistration(name, services => new ActorSpec(make(services))));
+        Shells.Add(new ActorRegistration(name, make));
         return this;
     }
 

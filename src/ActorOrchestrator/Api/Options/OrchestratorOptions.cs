@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
 
 namespace ActorOrchestrator;
@@ -20,7 +21,7 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>The path below each prefix that belongs to the orchestrator.</summary>
     /// <value>The default is <c>__ao__</c>; 1 to 4 segments.</value>
-    public string ReservedPath { get; set => field = Sources.ByCode(value); } = "__ao__";
+    public string ReservedPath { get; set => field = Sources.ByCode(value); } = ReservedKeys.DefaultPath;
 
     /// <summary>The name of this process among the members.</summary>
     /// <value>The default is empty: the machine's name, the process id and something random. One segment of up to 128
@@ -122,7 +123,7 @@ public sealed partial class OrchestratorOptions
     internal List<ReactorRegistration> Reactors { get; } = [];
 
     /// <summary>See <c>AddShell</c>.</summary>
-    internal List<ShellRegistration> Shells { get; } = [];
+    internal List<ActorRegistration> Shells { get; } = [];
 
     /// <summary>The steps that bring stored keys from version to version, see <c>AddMigration</c>.</summary>
     internal List<MigrationStep> Migrations { get; } = [];

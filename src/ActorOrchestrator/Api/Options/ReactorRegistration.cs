@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Snapshots;
 
 namespace ActorOrchestrator.Api.Options;
@@ -14,4 +15,7 @@ internal sealed record ReactorRegistration(
     public ImmutableArray<ViewSlot> Views { get; init; } = [];
 
     public ImmutableArray<KeySchema> Schemas { get; init; } = [];
+
+    public TreeKeys KeysOf(OrchestratorOptions orchestrator, string member) =>
+        TreeKeys.Of(Prefix, new ReservedKeys(Prefix, orchestrator.ReservedPath, Options.ShardSegments), member, Name);
 }

@@ -1,6 +1,5 @@
 using System.Runtime.ExceptionServices;
 using ActorOrchestrator.Api.Reactors;
-using ActorOrchestrator.Running.Tree;
 
 namespace ActorOrchestrator;
 
@@ -171,7 +170,7 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
         KeyResult result = Try(id, snapshot, context);
         if (!result.Groups.IsEmpty)
         {
-            TimeSpan pause = TreeSetting.Doubled(Limits.FaultFirst, Limits.FaultLast, _failures.GetValueOrDefault(id));
+            TimeSpan pause = Backoff.Doubled(Limits.FaultFirst, Limits.FaultLast, _failures.GetValueOrDefault(id));
             _due.Set(id, context.Now + pause);
             _looks[id] = new Look(context.Now, result);
             return result.Groups;

@@ -28,6 +28,6 @@ public sealed record KeyResult
     }
 
     /// <summary>The names of the groups, and when the key is looked at again.</summary>
-    public override string ToString() => OrchestratorProtocol.TextOf(Groups.Select(group => group.Name))
+    public override string ToString() => ListText.Of(Groups.Select(group => group.Name))
         + (RequeueAfter is { } time ? $", again after {time}" : "");
 }

@@ -47,7 +47,7 @@ public abstract record TickResult
     public sealed record Faulted(string Code, string Reason) : TickResult;
 
     private static string TextOf(ImmutableArray<PatchGroup> groups) =>
-        OrchestratorProtocol.TextOf(groups.IsDefault ? [] : groups.Select(group => group?.Name ?? "null"));
+        ListText.Of(groups.IsDefault ? [] : groups.Select(group => group?.Name ?? "null"));
 }
 
 /// <summary>Something to be done outside the store because of a decision, such as telling an actor.</summary>

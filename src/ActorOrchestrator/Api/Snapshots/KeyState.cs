@@ -1,4 +1,5 @@
 using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Etcd.Protocol;
 using Google.Protobuf;
 
 namespace ActorOrchestrator;
@@ -45,6 +46,15 @@ public sealed class KeyState
 
     /// <summary>The lease that it ends with; 0 for none.</summary>
     public long LeaseId { get; }
+
+    /// <summary>What the values of holds begin with; no user's value may.</summary>
+    internal static ReadOnlySpan<byte> HoldMark => "\0AO-HOLD\0"u8;
+
+    /// <summary>Whether it only keeps an absent key occupied. Users see such a key as absent.</summary>
+    internal bool IsHold => Value.Span.StartsWith(HoldMark);
+
+    internal static KeyState Of(KeyValue kv) =>
+        new(new EtcdKey(kv.Key), kv.Value, kv.CreateRevision, kv.ModRevision, kv.Version, kv.Lease);
 
     /// <summary>The value as its codec reads it.</summary>
     internal Lookup<T> Read<T>(KeyForm<T> form)

@@ -1,8 +1,7 @@
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Snapshots;
-using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator;
 
@@ -21,9 +20,8 @@ public sealed partial class Snapshot
     {
         ArgumentNullException.ThrowIfNull(etcd);
         ArgumentNullException.ThrowIfNull(prefix);
-        var options = new OrchestratorOptions();
-        return ReadAsync(etcd, prefix, new ReservedKeys(prefix, options.ReservedPath), options.MemberCodec,
-            cancellationToken);
+        var own = new ReservedKeys(prefix, ReservedKeys.DefaultPath);
+        return ReadAsync(etcd, prefix, own, Codec.Json(MemberJson.Default.MemberInfo), cancellationToken);
     }
 
     internal static async Task<Snapshot> ReadAsync(
@@ -35,7 +33,8 @@ public sealed partial class Snapshot
             {
                 return await ReadOnceAsync(etcd, prefix, own, codec, stop).ConfigureAwait(false);
             }
-            catch (EtcdException compacted) when (compacted.Code is "AO-ETC-0520" && attempt < Limits.ListAttempts)
+            catch (EtcdException compacted)
+                when (compacted.Class is ErrorClass.Gone && attempt < Limits.ListAttempts)
             {
                 // The revision of the first page is gone: the keys are read anew at the present one (W3).
             }
@@ -53,10 +52,10 @@ public sealed partial class Snapshot
         await foreach (RangePage page in etcd.Kv.RangePagesAsync(prefix.Range, null, stop).ConfigureAwait(false))
         {
             revision = page.Revision;
-            foreach (KeyState state in page.Kvs.Select(WatchCursor.Of))
+            foreach (KeyState state in page.Kvs.Select(KeyState.Of))
             {
                 // A hold keeps an absent key occupied: users see it as absent.
-                if (!own.Has(state.Key) && !state.Value.Span.StartsWith(GroupEvaluator.HoldMark.Span))
+                if (!own.Has(state.Key) && !state.IsHold)
                 {
                     keys.Add(state);
                     continue;

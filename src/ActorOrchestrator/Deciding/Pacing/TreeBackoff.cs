@@ -1,5 +1,3 @@
-using ActorOrchestrator.Running.Tree;
-
 namespace ActorOrchestrator.Deciding.Pacing;
 
 /// <summary>How long a tree that failed waits before it is built anew, and when it is not any more. Pure.</summary>
@@ -19,6 +17,6 @@ internal sealed class TreeBackoff
         _failures.Enqueue(now);
         return _failures.Count > Limits.Rebuilds
             ? null
-            : TreeSetting.Doubled(Limits.RebuildFirst, Limits.RebuildLast, _failures.Count - 1);
+            : Backoff.Doubled(Limits.RebuildFirst, Limits.RebuildLast, _failures.Count - 1);
     }
 }

@@ -1,12 +1,12 @@
 using System.Text;
+using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Patches;
 using ActorOrchestrator.Deciding.Orders;
-using ActorOrchestrator.Running.Tree;
 
 namespace ActorOrchestrator.Deciding.Reactor;
 
 /// <summary>Looks at the groups of a tick or of a submission before they are promised anything. Pure.</summary>
-internal sealed class TickAudit(TreeSetting tree)
+internal sealed class TickAudit(TreeKeys keys)
 {
     /// <summary>There are more groups than a tick may have.</summary>
     public const string TooMany = "AO-REA-2504";
@@ -71,11 +71,11 @@ internal sealed class TickAudit(TreeSetting tree)
                 continue;
             }
 
-            if (!tree.Prefix.Contains(step.Key) || step.Key.Bytes.Length > Limits.KeyBytes || tree.IsReserved(step.Key))
+            if (!keys.Prefix.Contains(step.Key) || step.Key.Bytes.Length > Limits.KeyBytes || keys.IsReserved(step.Key))
             {
                 return (
                     "AO-TXN-3014",
-                    $"the key {step.Key} is not below {tree.Prefix}, is the orchestrator's own, or is too long.");
+                    $"the key {step.Key} is not below {keys.Prefix}, is the orchestrator's own, or is too long.");
             }
         }
 

@@ -48,7 +48,7 @@ internal readonly record struct TickFacts
 
     public bool IsTicking { get; init; }
 
-    /// <summary>Groups that are not settled.</summary>
+    /// <summary>Groups that are not settled; no tick before they are (L4).</summary>
     public int Pending { get; init; }
 
     /// <summary>The tree's own last write.</summary>

@@ -1,6 +1,5 @@
 using ActorOrchestrator.Api.Snapshots;
-using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Deciding.Watcher;
 
 namespace ActorOrchestrator.Deciding.State;
 
@@ -85,7 +84,7 @@ internal sealed partial class EtcdState
     }
 
     private bool IsOwn(KeyState state) =>
-        tree.IsReserved(state.Key) || state.Value.Span.StartsWith(GroupEvaluator.HoldMark.Span);
+        form.Keys.IsReserved(state.Key) || state.IsHold;
 
     // All at once: the map is built in one go, and no change is noted for each key.
     private void Load(List<KeyState> keys, List<KeyState> own)
@@ -97,7 +96,7 @@ internal sealed partial class EtcdState
         }
 
         _keys = KeyMap.FromOrdered(keys);
-        foreach (KeyState state in tree.Views.IsEmpty && tree.Schemas.IsEmpty ? [] : keys)
+        foreach (KeyState state in form.Views.IsEmpty && form.Schemas.IsEmpty ? [] : keys)
         {
             _unknown.Note(state.Key, wasThere: false, isThere: true);
             _broken = _broken.AddRange(_views.Apply(new KeyChange(state.Key, null, state, IsInitial: true), _keys));

@@ -1,23 +1,19 @@
 using ActorOrchestrator.Api.Snapshots;
-using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Running.Protocols;
-using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Deciding.Watcher;
 
 namespace ActorOrchestrator.Deciding.State;
 
 /// <summary>All keys of a prefix at one revision, and what is computed of them. Pure.</summary>
-internal sealed partial class EtcdState(TreeSetting tree)
+internal sealed partial class EtcdState(SnapshotForm form, TimeProvider time)
 {
-    private readonly EtcdKey _markerKey = tree.Marker;
     private readonly ChangeLog _log = new();
-    private readonly ViewSet _views = new(tree.Views);
-    private readonly MemberBook _members = new(tree.MemberCodec, tree.MemberGrace);
-    private readonly UnknownKeys _unknown = new(tree.Schemas);
+    private readonly ViewSet _views = new(form.Views);
+    private readonly MemberBook _members = new(form.MemberCodec, form.MemberGrace);
+    private readonly UnknownKeys _unknown = new(form.Schemas);
     private KeyMap _keys = KeyMap.Empty;
     private KeyMap _reserved = KeyMap.Empty;
     private KeyMap _orders = KeyMap.Empty;
     private ImmutableArray<KeyState> _newOrders = [];
-    private readonly KeyPrefix _ordersAt = tree.Reserved.Orders(tree.Reactor);
     private MarkerTrace _marker = new("", 0, 0);
     private ImmutableArray<ViewSlot> _broken = [];
     private readonly DeleteTrace _deletes = new();
@@ -56,7 +52,7 @@ internal sealed partial class EtcdState(TreeSetting tree)
     public void Advance(long revision) => Revision = Math.Max(Revision, revision);
 
     /// <summary>Drops members that have been away for too long.</summary>
-    public void DropMembers() => _hasNews |= _members.Drop(tree.Now);
+    public void DropMembers() => _hasNews |= _members.Drop(time.GetElapsedTime(0));
 
     /// <summary>The views that have broken since the last call.</summary>
     public ImmutableArray<ViewSlot> TakeBrokenViews()
@@ -90,14 +86,11 @@ internal sealed partial class EtcdState(TreeSetting tree)
     /// <summary>The snapshot for anybody else.</summary>
     public Snapshot Look() => Make(ChangeSet.None);
 
-    /// <summary>A snapshot to evaluate groups on.</summary>
-    public TxnProtocol.Base AsBase() => new(Look(), _marker);
-
     /// <summary>Whether one of the keys may have existed since a revision.</summary>
     public bool WasTouched(ImmutableArray<EtcdKey> keys, long since) => _deletes.MayHave(keys, since);
 
     private Snapshot Make(ChangeSet changes) =>
-        new(tree.Prefix, Revision, _keys, _reserved, changes, _views.Now, _members.Members, Quarantine)
+        new(form.Keys.Prefix, Revision, _keys, _reserved, changes, _views.Now, _members.Members, Quarantine)
         {
             Orders = _orders,
         };
@@ -105,7 +98,7 @@ internal sealed partial class EtcdState(TreeSetting tree)
     private void Apply(in FeedChange change, object? batch = null)
     {
         EtcdKey key = change.Key;
-        if (tree.IsReserved(key))
+        if (form.Keys.IsReserved(key))
         {
             ApplyReserved(change);
             return;
@@ -113,7 +106,7 @@ internal sealed partial class EtcdState(TreeSetting tree)
 
         // A hold keeps an absent key occupied: users see it as absent.
         KeyState? state = change.State;
-        bool isHold = state is not null && state.Value.Span.StartsWith(GroupEvaluator.HoldMark.Span);
+        bool isHold = state is not null && state.IsHold;
         SetReserved(key, isHold ? state : null);
         state = isHold ? null : state;
 
@@ -132,7 +125,7 @@ internal sealed partial class EtcdState(TreeSetting tree)
         _log.Note(key, before, state);
         _unknown.Note(key, before is not null, state is not null);
         Quarantine = Quarantine.IsEmpty ? Quarantine : Quarantine.Remove(key);
-        if (!tree.Views.IsEmpty)
+        if (!form.Views.IsEmpty)
         {
             _broken = _broken.AddRange(_views.Apply(new KeyChange(key, before, state, IsInitial: false), _keys));
         }
@@ -141,22 +134,22 @@ internal sealed partial class EtcdState(TreeSetting tree)
     private void ApplyReserved(in FeedChange change)
     {
         SetReserved(change.Key, change.State);
-        if (change.Key == _markerKey && change.State is { } marker)
+        if (change.Key == form.Keys.Marker && change.State is { } marker)
         {
             // Another incarnation's marker must not hide that ours was there.
             string txnId = marker.Value.ToStringUtf8();
-            _marker = txnId.Contains(tree.Incarnation, StringComparison.Ordinal)
+            _marker = txnId.Contains(form.Incarnation, StringComparison.Ordinal)
                 ? _marker with { TxnId = txnId, Revision = marker.ModRevision }
                 : _marker;
         }
-        else if (_ordersAt.Contains(change.Key))
+        else if (form.Keys.Orders.Contains(change.Key))
         {
             _orders = change.State is { } order ? _orders.Set(order) : _orders.Remove(change.Key);
             _newOrders = change.State is { Version: 1 } asked ? _newOrders.Add(asked) : _newOrders;
         }
-        else if (tree.Members.Contains(change.Key))
+        else if (form.Keys.Members.Contains(change.Key))
         {
-            _hasNews |= _members.Apply(change.Key, change.State, tree.Now);
+            _hasNews |= _members.Apply(change.Key, change.State, time.GetElapsedTime(0));
         }
     }
 

@@ -1,5 +1,3 @@
-using ActorOrchestrator.Running.Tree;
-
 namespace ActorOrchestrator.Deciding.State;
 
 /// <summary>Groups, by name, that would fail again. Pure.</summary>
@@ -28,7 +26,7 @@ internal sealed class GroupQuarantine
             Release(_asides.MinBy(one => one.Value.Until).Key);
         }
 
-        TimeSpan pause = TreeSetting.Doubled(Limits.FaultFirst, Limits.FaultLast, tries);
+        TimeSpan pause = Backoff.Doubled(Limits.FaultFirst, Limits.FaultLast, tries);
         var aside = new Aside(code, reason, [.. group.Steps.Select(step => step.Key)], now + pause, tries)
         {
             IsForbidden = isForbidden,

@@ -1,7 +1,5 @@
 using System.Buffers;
-using System.Text;
 using ActorOrchestrator.Api.Patches;
-using Google.Protobuf;
 
 namespace ActorOrchestrator.Deciding.Txn;
 
@@ -11,9 +9,6 @@ namespace ActorOrchestrator.Deciding.Txn;
 /// <param name="writeIdentical">Sends values also when they are already there.</param>
 internal sealed class GroupEvaluator(long lease, bool writeIdentical)
 {
-    /// <summary>What the values of holds begin with; no user's value may.</summary>
-    public static readonly ByteString HoldMark = ByteString.CopyFrom("\0AO-HOLD\0", Encoding.ASCII);
-
     private readonly ArrayBufferWriter<byte> _buffer = new();
 
     /// <param name="overlay">What the groups before it have left; it is not changed.</param>
@@ -57,7 +52,7 @@ internal sealed class GroupEvaluator(long lease, bool writeIdentical)
         switch (step.Run(scope.Find(step.Key), scope))
         {
             case StepResult.Write { State: var state }:
-                if (state.Value.Span.StartsWith(HoldMark.Span))
+                if (state.IsHold)
                 {
                     return Rejected("AO-TXN-3013", $"The value for {step.Key} begins with the bytes that mark a hold.");
                 }

@@ -12,7 +12,7 @@ internal static class HoldPlan
     {
         string txnId = plan.TxnId + ":hold";
         var value = ByteString.CopyFrom(
-            [.. GroupEvaluator.HoldMark.Span, .. ByteString.CopyFromUtf8(txnId).Span]);
+            [.. KeyState.HoldMark, .. ByteString.CopyFromUtf8(txnId).Span]);
         var request = new TxnRequest();
         request.Compare.AddRange(plan.Request.Compare);
         request.Failure.AddRange(plan.Request.Failure);

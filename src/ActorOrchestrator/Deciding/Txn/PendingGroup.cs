@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorOrchestrator.Running.Protocols;
 
 namespace ActorOrchestrator.Deciding.Txn;
 
@@ -26,9 +25,6 @@ internal sealed class PendingGroup(long origin, PatchGroup group, Guarding guard
 
     /// <summary>Since when one of its keys is held by somebody else; null if none is.</summary>
     public TimeSpan? HeldSince { get; set; }
-
-    /// <summary>Why it wants to be tried later.</summary>
-    public string LaterReason { get; set; } = "";
 
     public SettledOf As(GroupOutcome outcome, bool quarantine = false) =>
         new(origin, group.Name, outcome, Attempts, quarantine ? group : null);

@@ -42,7 +42,7 @@ internal sealed class TxnDraft
         _bytes = _compares.Sum(TxnParts.SizeOf) + _reads.Sum(TxnParts.SizeOf) + TxnParts.SizeOf(_writes[form.Marker]!);
     }
 
-    /// <summary>Takes a group in, if the transaction then still is within the limits.</summary>
+    /// <summary>Takes a whole group in (L7), if the transaction then still is within the limits.</summary>
     /// <returns>Null if it was taken; else the code of the limit, and nothing has changed.</returns>
     public string? TryAdd(PatchScope group, Guarding guarding)
     {

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Patches;
 
 namespace ActorOrchestrator.Deciding.Txn;
 
@@ -10,4 +11,14 @@ namespace ActorOrchestrator.Deciding.Txn;
 /// <param name="MaxOps">Of each of the three lists; inclusive.</param>
 /// <param name="MaxBytes">Of the whole request; inclusive.</param>
 internal sealed record TxnForm(
-    FenceToken? Fence, EtcdKey Marker, long Lease, ReservedKeys Reserved, int MaxOps, int MaxBytes);
+    FenceToken? Fence, EtcdKey Marker, long Lease, ReservedKeys Reserved, int MaxOps, int MaxBytes)
+{
+    public static TxnForm Of(FenceToken? fence, long lease, TreeKeys keys, ReactorOptions options) =>
+        new(fence, keys.Marker, lease, keys.Reserved, options.MaxOps, options.MaxRequestBytes);
+
+    /// <summary>The outcome of a group that exceeds a limit by itself.</summary>
+    public GroupOutcome.Rejected TooLarge(string code, PatchScope group) => new(
+        code,
+        $"it guards {group.Guarded.Count} and writes {group.Writes.Count} keys; a transaction takes {MaxOps} "
+        + $"operations and {MaxBytes} bytes. Split the group.");
+}

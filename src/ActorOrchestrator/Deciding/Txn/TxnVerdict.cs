@@ -2,7 +2,7 @@ using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator.Deciding.Txn;
 
-/// <summary>What etcd's answer to a transaction means. Pure.</summary>
+/// <summary>What has become of a transaction. Pure.</summary>
 internal abstract record TxnVerdict
 {
     private TxnVerdict()
@@ -32,13 +32,13 @@ internal abstract record TxnVerdict
 
         if (plan.HasFence && fence?.CreateRevision != plan.Request.Compare[0].CreateRevision)
         {
-            return new Fenced("AO-TXN-3007");
+            return new Fenced(FenceLoss.KeyGone);
         }
 
         if (marker is not null && marker.ModRevision != plan.MarkerRevision
             && !marker.Value.ToStringUtf8().Contains(incarnation, StringComparison.Ordinal))
         {
-            return new Fenced("AO-TXN-3008");
+            return new Fenced(FenceLoss.MarkerTaken);
         }
 
         var failed = ImmutableArray.CreateBuilder<SeenKey>();
@@ -62,7 +62,8 @@ internal abstract record TxnVerdict
         return new Conflict(failed.ToImmutable());
     }
 
-    private static KeyValue? Found(TxnResponse answer, int index) =>
+    /// <summary>The key that one of the reads of a transaction has found; null if none.</summary>
+    public static KeyValue? Found(TxnResponse answer, int index) =>
         answer.Responses[index].ResponseRange.Kvs is [var first, ..] ? first : null;
 
     /// <summary>It is in the store.</summary>
@@ -70,10 +71,39 @@ internal abstract record TxnVerdict
 
     /// <summary>The tenure is over, or somebody else writes in our name. Nothing was written, and nothing may
     /// be.</summary>
-    public sealed record Fenced(string Code) : TxnVerdict;
+    public sealed record Fenced(FenceLoss Loss) : TxnVerdict
+    {
+        public string Code => Loss switch
+        {
+            FenceLoss.KeyGone => "AO-TXN-3007",
+            FenceLoss.MarkerTaken => "AO-TXN-3008",
+            _ => "AO-SES-1501",
+        };
+    }
 
     /// <summary>Somebody was faster.</summary>
     public sealed record Conflict(ImmutableArray<SeenKey> Failed) : TxnVerdict;
+
+    /// <summary>A key that had to be absent existed for a moment before it was held.</summary>
+    public sealed record Touched : TxnVerdict;
+
+    /// <summary>It was not applied, and from this revision on it cannot be.</summary>
+    public sealed record NotApplied(long Revision) : TxnVerdict;
+
+    /// <summary>It was not applied, and is not sent again because the tree stops.</summary>
+    public sealed record Withdrawn : TxnVerdict;
+
+    /// <summary>The answer was lost, and so is the history that would tell.</summary>
+    public sealed record Undetermined : TxnVerdict;
+
+    /// <summary>etcd refuses something in it.</summary>
+    public sealed record Refused(StoreFailure Why) : TxnVerdict;
+
+    /// <summary>etcd lets this process write nothing at all.</summary>
+    public sealed record Denied : TxnVerdict;
+
+    /// <summary>Only the watch can tell, once it has come that far.</summary>
+    public sealed record NeedsBase(BaseWanted Wanted) : TxnVerdict;
 }
 
 /// <summary>A guard that did not hold.</summary>

@@ -1,10 +1,9 @@
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Running.Protocols;
 
 namespace ActorOrchestrator.Deciding.Watcher;
 
-/// <summary>Knows up to where events were taken, and takes each once. Pure.</summary>
+/// <summary>Knows up to where events were taken, and takes each once (L2). Pure.</summary>
 /// <param name="prefix">Keys outside it are not ours.</param>
 internal sealed class WatchCursor(KeyPrefix prefix)
 {
@@ -43,7 +42,7 @@ internal sealed class WatchCursor(KeyPrefix prefix)
             else
             {
                 changes.Add(new FeedChange(
-                    key, one.Type is Event.Types.EventType.Delete ? null : Of(one.Kv), one.Kv.ModRevision));
+                    key, one.Type is Event.Types.EventType.Delete ? null : KeyState.Of(one.Kv), one.Kv.ModRevision));
             }
 
             complete = Math.Max(complete, one.Kv.ModRevision);
@@ -52,7 +51,4 @@ internal sealed class WatchCursor(KeyPrefix prefix)
         Watermark = complete;
         return changes.DrainToImmutable();
     }
-
-    public static KeyState Of(KeyValue kv) =>
-        new(new EtcdKey(kv.Key), kv.Value, kv.CreateRevision, kv.ModRevision, kv.Version, kv.Lease);
 }

@@ -1,7 +1,11 @@
 using System.Reflection;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.State;
 using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Running.Watcher;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Running.Actors;

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Running.Reactor;
-using ActorOrchestrator.Running.Tree;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Running.Actors;

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Running.State;
-using ActorOrchestrator.Running.Tree;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Running.Actors;

@@ -1,4 +1,3 @@
-using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Running.Txn;
 using Akka.Actor;
 

@@ -3,7 +3,6 @@ using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
 using Google.Protobuf;
 using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
 
@@ -64,7 +63,7 @@ internal sealed class CampaignClient(IEtcdClient etcd, string election, IPeer lo
         }
         catch (Exception failure)
         {
-            campaigned = new Campaigned(null, StoreFailures.Of(failure));
+            campaigned = new Campaigned(null, StoreFailure.Of(failure));
         }
 
         Tell(campaigned);
@@ -87,7 +86,7 @@ internal sealed class CampaignClient(IEtcdClient etcd, string election, IPeer lo
         }
         catch (Exception failure)
         {
-            Tell(new Observed(null, StoreFailures.Of(failure)));
+            Tell(new Observed(null, StoreFailure.Of(failure)));
         }
     }
 
@@ -101,7 +100,7 @@ internal sealed class CampaignClient(IEtcdClient etcd, string election, IPeer lo
         catch (Exception failure)
         {
             // etcd refuses to delete the key: only the end of the session can take it away.
-            Tell(new ResignRefused(StoreFailures.Of(failure)));
+            Tell(new ResignRefused(StoreFailure.Of(failure)));
         }
     }
 

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Running.Loops;
 using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Campaign;
@@ -21,7 +22,7 @@ internal sealed partial class CampaignLoop
         }
         else
         {
-            _carrier.Remind(Takeover, _setting.Options.TakeoverDelay, new Woken(Takeover));
+            _carrier.Remind<TakeoverDue>(_setting.Options.TakeoverDelay);
         }
     }
 
@@ -52,7 +53,7 @@ internal sealed partial class CampaignLoop
         {
             if (wasLeading)
             {
-                _carrier.Parent.Tell(new Retired("AO-CAM-1002", "the leader key was deleted"), _carrier.Self);
+                _carrier.Parent.Tell(new Retired(KeyStays: false), _carrier.Self);
             }
 
             Campaign();
@@ -63,7 +64,7 @@ internal sealed partial class CampaignLoop
     {
         _staysOut = stayOut;
         _isGivenBackAsked = true;
-        _carrier.Forget(Takeover);
+        _carrier.Forget<TakeoverDue>();
         switch (_phase)
         {
             case Phase.Queued:

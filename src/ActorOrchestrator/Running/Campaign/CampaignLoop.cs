@@ -21,10 +21,6 @@ namespace ActorOrchestrator.Running.Campaign;
 /// </remarks>
 internal sealed partial class CampaignLoop : Loop
 {
-    private const string Pace = "pace";
-    private const string Takeover = "takeover";
-    private const string Observe = "observe";
-
     private readonly ICarrier _carrier;
     private readonly OrchestratorSetting _setting;
     private readonly SessionStarted _session;
@@ -81,7 +77,7 @@ internal sealed partial class CampaignLoop : Loop
                 return true;
             case ResignRefused refused:
                 _setting.Telemetry.ResignRefused(refused.Failure.Code, refused.Failure.Text);
-                _carrier.Parent.Tell(new Retired("AO-CAM-1004", refused.Failure.Text), _carrier.Self);
+                _carrier.Parent.Tell(new Retired(KeyStays: true), _carrier.Self);
                 return true;
             case GiveBack back:
                 OnGiveBack(back.StayOut);
@@ -90,11 +86,17 @@ internal sealed partial class CampaignLoop : Loop
                 _staysOut = false;
                 Campaign();
                 return true;
-            case Woken woken:
-                OnWoken(woken.Name);
+            case PaceDue:
+                Campaign();
+                return true;
+            case ObserveDue:
+                _client.Observe();
+                return true;
+            case TakeoverDue when _phase is Phase.TakingOver:
+                Lead();
                 return true;
             default:
-                return false;
+                return message is TakeoverDue;
         }
     }
 
@@ -116,7 +118,7 @@ internal sealed partial class CampaignLoop : Loop
         if (!_setting.CampaignPace.MayTake(_setting.Now))
         {
             _phase = Phase.Pacing;
-            _carrier.Remind(Pace, _setting.CampaignPace.NextAt - _setting.Now, new Woken(Pace));
+            _carrier.Remind<PaceDue>(_setting.CampaignPace.NextAt - _setting.Now);
             return;
         }
 
@@ -167,7 +169,7 @@ internal sealed partial class CampaignLoop : Loop
         if (observed.State is not { } state)
         {
             _setting.Telemetry.CampaignFailed(observed.Failure!.Code, observed.Failure.Text, _failures++);
-            _carrier.Remind(Observe, Limits.TransientLast, new Woken(Observe));
+            _carrier.Remind<ObserveDue>(Limits.TransientLast);
             return;
         }
 
@@ -181,23 +183,11 @@ internal sealed partial class CampaignLoop : Loop
         _carrier.Parent.Tell(new LeaderSeen(leader), _carrier.Self);
     }
 
-    private void OnWoken(string name)
-    {
-        if (name.Equals(Pace, StringComparison.Ordinal))
-        {
-            Campaign();
-        }
-        else if (name.Equals(Observe, StringComparison.Ordinal))
-        {
-            _client.Observe();
-        }
-        else if (_phase is Phase.TakingOver)
-        {
-            Lead();
-        }
-    }
+    private sealed record PaceDue : IInnerMessage;
 
-    private sealed record Woken(string Name) : IInnerMessage;
+    private sealed record ObserveDue : IInnerMessage;
+
+    private sealed record TakeoverDue : IInnerMessage;
 }
 
 /// <summary>The campaign of one session.</summary>

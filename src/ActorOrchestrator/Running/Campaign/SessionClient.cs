@@ -50,7 +50,7 @@ internal sealed class SessionClient(IEtcdClient etcd, SessionOptions options, Et
         }
         catch (Exception failure)
         {
-            opened = new Opened(null, null, StoreFailures.Of(failure), IsTaken: false);
+            opened = new Opened(null, null, StoreFailure.Of(failure), IsTaken: false);
         }
 
         if (opened.Session is null && session is not null)

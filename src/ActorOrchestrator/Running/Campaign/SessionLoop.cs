@@ -2,7 +2,6 @@ using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Tree;
 using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Campaign;
@@ -114,7 +113,7 @@ internal sealed class SessionLoop : Loop
         }
 
         _carrier.Remind(
-            nameof(Woken), TreeSetting.Doubled(Limits.TransientFirst, Limits.TransientLast, _failures++), new Woken());
+            nameof(Woken), Backoff.Doubled(Limits.TransientFirst, Limits.TransientLast, _failures++), new Woken());
     }
 
     private void OnEnded(Ended ended)

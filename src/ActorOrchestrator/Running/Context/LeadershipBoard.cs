@@ -15,6 +15,7 @@ internal sealed class LeadershipBoard : ILeadership, ILeaderWorks
     private int _works;
     private Action? _onIdle;
 
+    /// <summary>L9: false from the local deadline of the lease on, before another process can lead.</summary>
     public bool IsLeader => Token is not null;
 
     public FenceToken? Token => !_isResigning && _tenure is { } tenure && tenure.Gate.IsOpen ? tenure.Token : null;

@@ -24,7 +24,6 @@ internal sealed record OrchestratorSetting
             Root = value.Root ?? value.Reactors[0].Prefix;
             Reserved = new ReservedKeys(Root, value.ReservedPath);
             CampaignPace = new TokenBucket(value.CampaignBurst, TimeSpan.FromSeconds(1 / value.CampaignRate));
-            RestartPace = new TokenBucket(value.RestartBurst, value.RestartInterval);
         }
     }
 
@@ -62,9 +61,6 @@ internal sealed record OrchestratorSetting
 
     /// <summary>Used by one campaign after the other.</summary>
     public TokenBucket CampaignPace { get; private init; } = null!;
-
-    /// <summary>Used by the orchestrator alone.</summary>
-    public TokenBucket RestartPace { get; private init; } = null!;
 
     public string ElectionName => Options.Election ?? Reserved.Election;
 

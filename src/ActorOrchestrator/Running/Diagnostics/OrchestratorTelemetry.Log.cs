@@ -1,4 +1,3 @@
-using ActorOrchestrator.Running.Campaign;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Running.Diagnostics;

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Running.Campaign;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Running.Diagnostics;

@@ -6,13 +6,15 @@ namespace ActorOrchestrator.Running.Diagnostics;
 /// these of their requests to etcd.</content>
 internal sealed partial class TreeTelemetry
 {
+    public bool IsTraced => _instruments.Activities.HasListeners();
+
     /// <summary>Begins a span. It is the current one until <see cref="Detach"/>, or until it ends.</summary>
     /// <param name="name">What is done.</param>
     /// <param name="causes">Of what caused it: the first is its parent, the others are linked.</param>
     /// <returns>Null if nobody listens; then it costs nothing.</returns>
     public Activity? Begin(string name, params ReadOnlySpan<ActivityContext> causes)
     {
-        if (!_instruments.Activities.HasListeners())
+        if (!IsTraced)
         {
             return null;
         }

@@ -1,6 +1,6 @@
 using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Running.Protocols;
 
 namespace ActorOrchestrator.Running.Diagnostics;
 
@@ -111,8 +111,9 @@ internal sealed partial class TreeTelemetry
         }
     }
 
-    public void Resolved(string outcome)
+    public void Resolved(TxnVerdict verdict)
     {
+        string outcome = verdict is TxnVerdict.NotApplied ? "not_applied" : Lower(verdict.GetType().Name);
         _instruments.TxnResolutions.Add(1, _tree, Tag("outcome", outcome));
         LogResolved(outcome);
     }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 
 namespace ActorOrchestrator.Running.Protocols;
@@ -32,7 +33,8 @@ internal static class CampaignProtocol
     public sealed record LeaderSeen(LeaderInfo? Leader) : IInnerMessage;
 
     /// <summary>The tenure is over without having been given back.</summary>
-    public sealed record Retired(string Code, string Reason) : IInnerMessage;
+    /// <param name="KeyStays">Whether etcd refused to delete the leader key; else another client deleted it.</param>
+    public sealed record Retired(bool KeyStays) : IInnerMessage;
 
     /// <summary>Give the leadership back, or leave the queue. All work is done.</summary>
     /// <param name="StayOut">Whether not to stand in the queue again.</param>

@@ -12,7 +12,7 @@ internal static class StateProtocol
     /// <summary>Hand the work over: no more submissions. A member's reactor goes on until it finishes by
     /// itself.</summary>
     /// <param name="TicksOn">Whether it may tick on, and is told that the process is stopping.</param>
-    public sealed record Wind(bool TicksOn) : IInnerMessage;
+    public sealed record HandOver(bool TicksOn) : IInnerMessage;
 
     /// <summary>Asks how the state is.</summary>
     public sealed record GetTreeStatus : IInnerMessage;

@@ -1,3 +1,5 @@
+using ActorOrchestrator.Deciding.Txn;
+
 namespace ActorOrchestrator.Running.Protocols;
 
 /// <summary>The conversation between a tree and the orchestrator.</summary>
@@ -20,7 +22,7 @@ internal static class TreeProtocol
     public sealed record TreeFailed(string Reactor, string Code, string Reason, TreeEnd What) : IInnerMessage;
 
     /// <summary>A transaction was refused by the fence: the tenure or session is over for the store.</summary>
-    public sealed record Fenced(string Code) : IInnerMessage;
+    public sealed record Fenced(FenceLoss Loss) : IInnerMessage;
 
     /// <summary>Hand the work over, then say <see cref="TreeFinished"/>.</summary>
     /// <param name="Deadline">Then what is left is given up.</param>

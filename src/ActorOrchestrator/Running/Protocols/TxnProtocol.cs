@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Running.State;
 
 namespace ActorOrchestrator.Running.Protocols;
 
@@ -26,6 +26,8 @@ internal static class TxnProtocol
     {
         /// <summary>Whether a key that is held may have existed in between.</summary>
         public bool WasTouched { get; init; }
+
+        public static Base Of(EtcdState state) => new(state.Look(), state.Marker);
     }
 
     /// <summary>Commit what is pending, take nothing more, then say <see cref="Closed"/>.</summary>
@@ -57,24 +59,3 @@ internal static class TxnProtocol
     /// <param name="Failure">Why there was none.</param>
     public sealed record Answered(long Number, TxnResponse? Answer, StoreFailure? Failure) : IInnerMessage;
 }
-
-/// <summary>A group that is done.</summary>
-/// <param name="Origin">Whose it was.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Outcome">What has become of it.</param>
-/// <param name="Attempts">How often it was evaluated.</param>
-/// <param name="Quarantine">Whether the name is to be set aside, because the same group would fail again.</param>
-internal sealed record SettledOf(
-    long Origin, string Name, GroupOutcome Outcome, int Attempts, PatchGroup? Quarantine = null) : IInnerMessage;
-
-/// <summary>The last marker of a tree that the watch has delivered.</summary>
-/// <param name="TxnId">The transaction that wrote it; empty for none.</param>
-/// <param name="Revision">When.</param>
-/// <param name="Since">From which revision on none can have been missed.</param>
-internal sealed record MarkerTrace(string TxnId, long Revision, long Since) : IInnerMessage;
-
-/// <summary>A request to etcd has failed.</summary>
-/// <param name="Class">What can be done about it.</param>
-/// <param name="Code">Of the client, such as AO-ETC-0530.</param>
-/// <param name="Text">For people.</param>
-internal sealed record StoreFailure(ErrorClass Class, string Code, string Text) : IInnerMessage;

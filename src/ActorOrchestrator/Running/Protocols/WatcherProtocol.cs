@@ -1,3 +1,5 @@
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 
@@ -30,7 +32,7 @@ internal static class WatcherProtocol
     public sealed record Advanced(long Revision, bool IsSure) : IInnerMessage;
 
     /// <summary>The feed cannot read, and goes on trying.</summary>
-    public sealed record FeedDegraded(string Code, string Reason) : IInnerMessage;
+    public sealed record FeedDegraded(StoreFailure Why) : IInnerMessage;
 
     /// <summary>The feed reads again.</summary>
     public sealed record FeedRecovered : IInnerMessage;
@@ -51,9 +53,3 @@ internal static class WatcherProtocol
     /// <summary>What a watch delivers, or why it has ended.</summary>
     public sealed record BatchRead(long Number, WatchBatch? Batch, StoreFailure? Failure) : IInnerMessage;
 }
-
-/// <summary>A key has changed.</summary>
-/// <param name="Key">The key.</param>
-/// <param name="State">As it is now; null if it was deleted.</param>
-/// <param name="Revision">When.</param>
-internal readonly record struct FeedChange(EtcdKey Key, KeyState? State, long Revision);

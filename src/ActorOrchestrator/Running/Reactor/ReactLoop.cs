@@ -1,6 +1,6 @@
 using System.Diagnostics;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Tree;
 using static ActorOrchestrator.Running.Protocols.ReactorProtocol;
 
 namespace ActorOrchestrator.Running.Reactor;
@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Running.Reactor;
 /// <para><b>States.</b> None but the reactor itself: it answers each tick before it takes the next message.</para>
 /// <para><b>Failure.</b> What the reactor throws ends the reactor, not the tree: the next tick gets a new one.</para>
 /// </remarks>
-internal sealed class ReactLoop(ICarrier carrier, TreeSetting tree) : Loop
+internal sealed class ReactLoop(ICarrier carrier, TreeContext tree, Func<IReactor> newReactor) : Loop
 {
     private IReactor? _reactor;
 
@@ -39,7 +39,7 @@ internal sealed class ReactLoop(ICarrier carrier, TreeSetting tree) : Loop
         ActivityContext trace = span?.Context ?? default;
         try
         {
-            _reactor ??= tree.NewReactor();
+            _reactor ??= newReactor();
             TickContext context = tick.Context with { Budget = budget.Token, Trace = trace };
             TickResult result = _reactor.Tick(tick.Snapshot, context);
             return new Ticked(context.Tick, Whole(result), tree.Now - since, trace) { Draining = context.Draining };

@@ -1,10 +1,8 @@
 using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Running.Root;
@@ -40,7 +38,7 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
         }
         catch (Exception failure)
         {
-            StoreFailure told = StoreFailures.Of(failure);
+            var told = StoreFailure.Of(failure);
             answer = new Refused(told.Code, told.Text);
         }
 
@@ -56,7 +54,7 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
         }
         catch (Exception failure)
         {
-            read = new SchemaRead(0, StoreFailures.Of(failure));
+            read = new SchemaRead(0, StoreFailure.Of(failure));
         }
 
         loop.Tell(read, loop);
@@ -72,7 +70,7 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
         }
         catch (Exception failure)
         {
-            read = new SchemaRead(from, StoreFailures.Of(failure)) { IsMigration = true };
+            read = new SchemaRead(from, StoreFailure.Of(failure)) { IsMigration = true };
         }
 
         loop.Tell(read, loop);

@@ -1,89 +1,106 @@
-using System.Globalization;
 using ActorOrchestrator.Deciding.Campaign;
-using ActorOrchestrator.Running.Campaign;
+using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using static ActorOrchestrator.OrchestratorProtocol;
 using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Root;
 
 /// <summary>The root: holds session and campaign, and decides which trees run.</summary>
 /// <remarks>
-/// <para>
-/// <b>States.</b> Starting, running, restarting, draining, stopped. An incarnation is the time of one session; what
-/// depended on a lost one is stopped, and begins anew with the next.
+/// <para><b>States.</b> <see cref="OrchestratorPhase"/>. An incarnation is the time of one session; what depended on a
+/// lost one is stopped, and restarts with the next. It routes messages to its parts; each knows only those before it.
 /// </para>
 /// <para><b>Pure parts.</b> <see cref="TreePlan"/>, <see cref="SchemaPlan"/>, the pace of incarnations.</para>
-/// <para><b>Failure.</b> A lost session, a lost key and a failed tree are events, and each has its way back.</para>
+/// <para><b>Failure.</b> A lost session, a lost key and a failed tree are events; see <see cref="Supervisor"/>.</para>
 /// </remarks>
-internal sealed partial class OrchestratorLoop : Loop
+internal sealed class OrchestratorLoop : Loop
 {
-    private const string NewSession = "session";
-    private const string NewPlan = "plan";
-
-    private readonly ICarrier _carrier;
     private readonly OrchestratorSetting _setting;
     private readonly OrchestratorClient _client;
     private readonly OrderClient _orders;
-    private readonly Random _random;
-    private readonly ImmutableArray<TreeSlot> _slots;
-    private OrchestratorPhase _phase = OrchestratorPhase.Starting;
-    private IPeer? _sessionLoop;
-    private IPeer? _standaloneLoop;
-    private IPeer? _campaign;
-    private SessionStarted? _session;
-    private SessionStarted? _standalone;
-    private Leading? _leading;
-    private LeaderInfo? _leader;
-    private long _made;
+    private readonly RootState _state;
+    private readonly Listeners _listeners;
+    private readonly Sessions _sessions;
+    private readonly Trees _trees;
+    private readonly SchemaGate _schema;
+    private readonly Candidacy _candidacy;
+    private readonly Shutdown _shutdown;
+    private readonly Supervisor _supervisor;
+    private readonly StatusCollector _status;
+    private readonly CommandRouter _router;
 
     public OrchestratorLoop(ICarrier carrier, OrchestratorSetting setting)
     {
-        _carrier = carrier;
         _setting = setting;
         _client = new OrchestratorClient(setting, carrier.Self);
         _orders = new OrderClient(setting, carrier.Self);
-        _random = new Random(setting.Seed);
-        _slots = [.. setting.Options.Reactors.Select(reactor => new TreeSlot(reactor))];
-        _shells = [.. setting.Options.Shells.Select(shell => new Shell(shell))];
+        _state = new RootState(setting);
+        _listeners = new Listeners(carrier, setting, _state);
+        _sessions = new Sessions(carrier, setting, _state);
+        _trees = new Trees(carrier, setting, _state);
+        _schema = new SchemaGate(carrier, setting, _state, _client, _trees, _listeners);
+        _candidacy = new Candidacy(carrier, setting, _state, _trees, _listeners);
+        _shutdown = new Shutdown(carrier, setting, _state, _sessions, _trees, _candidacy, _listeners);
+        _supervisor = new Supervisor(carrier, setting, _state, _sessions, _trees, _candidacy, _shutdown, _listeners);
+        _status = new StatusCollector(carrier, setting, _state, _trees, _listeners);
+        _router = new CommandRouter(carrier, _state, _trees, _orders);
     }
-
-    private TimeSpan Now => _setting.Now;
-
-    private bool HasOwners => _slots.Any(slot => slot.Scope is ReactorScope.Owner && slot.OffBecause is null);
 
     public override void Begin()
     {
-        _phaseAt = Now;
         _setting.Telemetry.LeaderIs(_setting.Board);
-        if (!HasOwners)
+        if (!_trees.Owners.Any())
         {
             _setting.Board.NeverLead();
         }
 
-        StartShells();
-        StartSession();
-        if (_slots.Any(slot => slot.Scope is ReactorScope.Standalone))
+        _listeners.StartActors();
+        _sessions.OpenMember();
+        if (_trees.Slots.Any(slot => slot.Scope is ReactorScope.Standalone))
         {
-            _standaloneLoop = StartSession(isMember: false);
+            _sessions.OpenStandalone();
         }
     }
 
-    public override bool Handle(object message, IPeer sender)
-    {
-        bool isKnown = HandleLife(message, sender) || HandleTree(message, sender) || HandleCommand(message, sender);
-        NotePhase();
-        return isKnown;
-    }
+    public override bool Handle(object message, IPeer sender) =>
+        _supervisor.Handle(message, sender) || HandleRequest(message, sender) || HandleLife(message, sender)
+        || _candidacy.Handle(message, sender) || _shutdown.Handle(message, sender) || _status.Handle(message, sender);
 
     public override void End()
     {
         _setting.Board.End();
         _client.Dispose();
         _orders.Dispose();
-        AnswerAll(_resigners, new ResignedByExpiry());
-        AnswerAll(_drainers, new DrainTimedOut(_report));
+        _candidacy.EndResign(TenureEnd.SessionLost);
+        _shutdown.End();
+    }
+
+    private bool HandleRequest(object message, IPeer sender)
+    {
+        switch (message)
+        {
+            case ITreeCommand command:
+                _router.Route(command, sender);
+                return true;
+            case OrchestratorProtocol.GetLeader:
+                _client.ReadLeader(sender);
+                return true;
+            case Sessions.SessionDue:
+                _sessions.OpenMember();
+                return true;
+            case Trees.PlanDue:
+                _trees.Plan();
+                return true;
+            case Listeners.RestartDue:
+                _listeners.StartActors();
+                return true;
+            case SchemaGate.ReadDue:
+                _client.ReadSchema();
+                return true;
+            default:
+                return false;
+        }
     }
 
     /// <summary>What session and campaign say.</summary>
@@ -94,151 +111,69 @@ internal sealed partial class OrchestratorLoop : Loop
             case SessionStarted started:
                 OnSessionStarted(started);
                 return true;
-            case SessionLost lost:
-                OnSessionLost(lost.Code, lost.Reason, sender);
+            case SessionLost when _sessions.IsStandalone(sender):
+                _sessions.OpenStandalone();
+                _trees.Plan();
                 return true;
-            case SessionClosed:
-                OnSessionClosed(sender);
+            case SessionLost lost when _sessions.IsMember(sender):
+                // The gate was closed when the session was lost; here the rest follows (E5).
+                _listeners.Publish(new OrchestratorEvent.SessionLost(lost.Code, lost.Reason));
+                _supervisor.EndIncarnation();
                 return true;
-            case Leading when _isResigning:
-                return true; // E14: it was won a moment too late, and is given back.
-            case Leading leading:
-                _leading = leading;
+            case Leading leading when !_state.IsResigning: // E14: else it was won a moment too late, and is given back.
+                _candidacy.OnTenure(leading);
                 _client.ReadSchema();
-                Plan();
+                _trees.Plan();
                 return true;
             case Retired retired:
                 OnRetired(retired);
                 return true;
-            case LeaderSeen seen:
-                OnLeaderSeen(seen.Leader);
-                return true;
             case GivenBack back:
-                OnGivenBack(back.End);
+                _candidacy.EndResign(back.End);
+                _shutdown.Continue();
+                _trees.Plan();
                 return true;
             case SchemaRead read:
-                OnSchema(read);
-                return true;
-            case Woken woken:
-                OnWoken(woken.Name);
+                OnSchemaRead(read);
                 return true;
             default:
-                return false;
+                return message is SessionLost or Leading;
         }
-    }
-
-    private void StartSession()
-    {
-        if (_phase is OrchestratorPhase.Draining or OrchestratorPhase.Stopped || _sessionLoop is not null)
-        {
-            return;
-        }
-
-        // A sick process must not hammer the store; a healthy one must come back fast.
-        if (!_setting.RestartPace.MayTake(Now))
-        {
-            _carrier.Remind(NewSession, _setting.RestartPace.NextAt - Now, new Woken(NewSession));
-            return;
-        }
-
-        _setting.RestartPace.Take(Now);
-        _sessionLoop = StartSession(isMember: true);
-    }
-
-    private IPeer StartSession(bool isMember)
-    {
-        string incarnation = _random.NextInt64().ToString("x16", CultureInfo.InvariantCulture);
-        string name = string.Create(CultureInfo.InvariantCulture, $"session-{++_made}");
-        return _carrier.Start(name, new SessionSpec(_setting, incarnation, isMember));
     }
 
     private void OnSessionStarted(SessionStarted started)
     {
-        if (started.Member is null)
+        _sessions.OnStarted(started);
+        if (started.Member is not null)
         {
-            _standalone = started;
-        }
-        else
-        {
-            _session = started;
-            _setting.Telemetry.SessionIs(started.Session);
-            _phase = _phase is OrchestratorPhase.Draining ? _phase : OrchestratorPhase.Running;
-            Happened(new OrchestratorEvent.SessionStarted(started.Incarnation, started.Session.LeaseId));
+            _listeners.Publish(new OrchestratorEvent.SessionStarted(started.Incarnation, started.Session.LeaseId));
             _client.ReadSchema();
-            StandIfWanted();
+            _candidacy.Join();
         }
 
-        Plan();
-    }
-
-    /// <summary>The gate was closed when the session was lost; here the rest follows (E5).</summary>
-    private void OnSessionLost(string code, string reason, IPeer sender)
-    {
-        if (sender.Equals(_standaloneLoop))
-        {
-            _carrier.Stop(_standaloneLoop!);
-            _standalone = null;
-            _standaloneLoop = StartSession(isMember: false);
-            Plan();
-            return;
-        }
-
-        if (!sender.Equals(_sessionLoop))
-        {
-            return;
-        }
-
-        Happened(new OrchestratorEvent.SessionLost(code, reason));
-        EndIncarnation();
-    }
-
-    /// <summary>Ends all that depends on the session, and begins another one.</summary>
-    private void EndIncarnation()
-    {
-        _session?.Gate.Close();
-        _session = null;
-        _setting.Telemetry.SessionIs(null);
-        _leading = null;
-        Stop(ref _campaign);
-        Stop(ref _sessionLoop);
-        AnswerAll(_resigners, new ResignedByExpiry());
-        EndResign();
-        OnLeaderSeen(null);
-        Plan();
-        if (_phase is OrchestratorPhase.Draining)
-        {
-            GoOnDraining();
-        }
-        else
-        {
-            _phase = OrchestratorPhase.Restarting;
-            StartSession();
-        }
+        _trees.Plan();
     }
 
     private void OnRetired(Retired retired)
     {
-        _leading = null;
-        Plan();
-        if (retired.Code is "AO-CAM-1004")
+        _candidacy.OnTenure(null);
+        _trees.Plan();
+        if (retired.KeyStays)
         {
-            // The key stays until its lease ends, and nobody can lead until then.
-            EndIncarnation();
+            // No other process can lead until the lease of the key ends.
+            _supervisor.EndIncarnation();
         }
     }
 
-    private void OnLeaderSeen(LeaderInfo? leader)
+    private void OnSchemaRead(SchemaRead read)
     {
-        if (leader?.Token != _leader?.Token)
+        if (!_schema.OnRead(read))
         {
-            _leader = leader;
-            bool isSelf = leader is not null && leader.Token.LeaseId == _session?.Session.LeaseId;
-            Happened(new OrchestratorEvent.LeadershipChanged(leader, isSelf));
+            _state.Phase = OrchestratorPhase.Stopped;
+            _candidacy.StopCampaign();
+            _sessions.DropMember();
         }
     }
-
-    /// <summary>A reminder to itself.</summary>
-    private sealed record Woken(string Name) : IInnerMessage;
 }
 
 /// <summary>The root of an orchestrator.</summary>

@@ -1,17 +1,14 @@
 using System.Globalization;
 using ActorOrchestrator.Api.Commands;
-using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Api.Patches;
 using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.Deciding.Orders;
 using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Running.Root;
@@ -48,7 +45,7 @@ internal sealed class OrderClient(OrchestratorSetting setting, IPeer loop) : IDi
         catch (Exception failure)
         {
             // Nobody was asked yet.
-            StoreFailure told = StoreFailures.Of(failure);
+            var told = StoreFailure.Of(failure);
             outcome = new GroupOutcome.Abandoned(told.Code, told.Text);
         }
 
@@ -58,8 +55,7 @@ internal sealed class OrderClient(OrchestratorSetting setting, IPeer loop) : IDi
     /// <summary>Computes the write here, since a function cannot be sent, and again when others were faster.</summary>
     private async Task<GroupOutcome> WriteAsync(PatchGroup group, ReactorRegistration reactor)
     {
-        var reserved = new ReservedKeys(reactor.Prefix, setting.Options.ReservedPath);
-        KeyPrefix orders = reserved.Orders(reactor.Name);
+        KeyPrefix orders = reactor.KeysOf(setting.Options, setting.MemberId).Orders;
         for (int attempt = 1; ; attempt++)
         {
             (Snapshot now, long waiting) = await ReadAsync(group.Steps[0].Key, reactor.Prefix, orders)
@@ -112,8 +108,8 @@ internal sealed class OrderClient(OrchestratorSetting setting, IPeer loop) : IDi
             .ConfigureAwait(false);
 
         // A hold keeps an absent key occupied: users see it as absent (8.4).
-        KeyMap keys = read.Responses[0].ResponseRange.Kvs.Select(WatchCursor.Of)
-            .Where(state => !state.Value.Span.StartsWith(GroupEvaluator.HoldMark.Span))
+        KeyMap keys = read.Responses[0].ResponseRange.Kvs.Select(KeyState.Of)
+            .Where(state => !state.IsHold)
             .Aggregate(KeyMap.Empty, (map, state) => map.Set(state));
         var now = new Snapshot(
             prefix, read.Header.Revision, keys, KeyMap.Empty, ChangeSet.None, [], MemberSet.Empty,
@@ -138,7 +134,7 @@ internal sealed class OrderClient(OrchestratorSetting setting, IPeer loop) : IDi
         }
         catch (Exception failure)
         {
-            StoreFailure told = StoreFailures.Of(failure);
+            var told = StoreFailure.Of(failure);
             return new GroupOutcome.Undetermined(told.Code, told.Text);
         }
         finally

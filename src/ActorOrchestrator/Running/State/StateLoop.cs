@@ -1,228 +1,228 @@
-using ActorOrchestrator.Api.Snapshots;
-using ActorOrchestrator.Deciding.Pacing;
+using ActorOrchestrator.Api.Commands;
 using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Deciding.State;
-using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Running.Protocols;
-using ActorOrchestrator.Running.Tree;
-using static ActorOrchestrator.Running.Protocols.StateProtocol;
+using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Running.State;
 
-/// <summary>Keeps the snapshot of a tree, and decides when its reactor ticks and on what its groups are
-/// evaluated.</summary>
+/// <summary>Keeps the snapshot of a tree, and decides when its reactor ticks and on what its groups are evaluated.
+/// </summary>
 /// <remarks>
-/// <para>
-/// <b>States.</b> Loading until all keys were read once, then ready; while they are read anew, nothing is decided on
-/// the old ones. <see cref="TickGate"/> says at each moment why no tick runs.
-/// </para>
-/// <para><b>Pure parts.</b> <see cref="EtcdState"/>, <see cref="TickGate"/>, <see cref="GroupQuarantine"/>.</para>
-/// <para><b>Failure.</b> A bad value, group or tick is set aside, told, and stops nothing else (L11).</para>
+/// <para><b>States.</b> Loading, then ready. It routes messages to its parts; each knows only those before it.</para>
+/// <para><b>Pure parts.</b> <see cref="EtcdState"/>, <see cref="TickGate"/>, <see cref="TickSchedule"/>.</para>
+/// <para><b>Failure.</b> A bad value, group or tick is quarantined and reported, and stops nothing else (L11).</para>
 /// </remarks>
-internal sealed partial class StateLoop : Loop
+internal sealed class StateLoop : Loop
 {
     private readonly ICarrier _carrier;
-    private readonly TreeSetting _tree;
-    private readonly EtcdState _state;
-    private readonly TickAudit _audit;
-    private readonly TreeNumbers _numbers;
-    private IPeer _watcher = null!;
-    private IPeer _reactor = null!;
-    private IPeer _txn = null!;
-    private bool _isLoaded;
-    private bool _isListing;
-    private long _heardOf;
-    private ResyncReason? _listReason;
-    private (Trouble What, TimeSpan At)? _feedTrouble;
+    private readonly TreeContext _tree;
+    private readonly TickInbox _inbox = new();
+    private readonly TreeReporter _reporter;
+    private readonly Feed _feed;
+    private readonly TxnLink _txn;
+    private readonly OpenGroups _groups;
+    private readonly Ticker _ticker;
+    private readonly Submissions _submissions;
+    private readonly OrderQueue _orders;
+    private readonly SnapshotReaders _readers;
+    private readonly TreeInspector _inspector;
 
-    public StateLoop(ICarrier carrier, TreeSetting tree)
+    public StateLoop(ICarrier carrier, StateSpec spec)
     {
-        _carrier = carrier;
-        _tree = tree;
-        _state = new EtcdState(tree);
-        _audit = new TickAudit(tree);
-        _bucket = new TokenBucket(tree.Options.TickBurst, tree.Options.TickInterval);
-        _numbers = tree.Telemetry.Show(() => tree.Etcd.Status.Revision);
-        _lag = new LagWatch(tree.Options.LagLimit);
+        (_carrier, _tree) = (carrier, spec.Tree);
+        _reporter = new TreeReporter(carrier, _tree, spec.Root);
+        _feed = new Feed(carrier, _tree, new EtcdState(spec.Form, _tree.Time), _reporter);
+        _txn = new TxnLink(carrier, _tree, _feed, _reporter.Troubles);
+        _groups = new OpenGroups(carrier, spec, _txn, _feed.BadGroups, _inbox, _reporter);
+        _ticker = new Ticker(carrier, spec, _feed, _txn, _groups, _inbox, _reporter.Troubles);
+        _submissions = new Submissions(carrier, _feed, _groups, _ticker);
+        _orders = new OrderQueue(_feed, _submissions, spec.Permit.Lease);
+        _readers = new SnapshotReaders(carrier, _tree, _feed);
+        _inspector = new TreeInspector(spec, _feed, _groups, _ticker, _reporter.Troubles);
     }
 
-    private TimeSpan Now => _tree.Now;
+    private TickSchedule Schedule => _ticker.Schedule;
 
     public override bool Handle(object message, IPeer sender)
     {
-        if (!HandleFeed(message) && !HandleTree(message) && !HandleCommand(message, sender))
-        {
-            return false;
-        }
-
-        TakeOrders();
-        Look();
-        long revision = Math.Max(_heardOf, _state.Revision);
-        _numbers.Set(revision, _state.Count, _pending, _state.Quarantine.Count, _groups.Count);
-        return true;
+        bool isKnown = _feed.Handle(message) || HandleWork(message, sender) || _readers.Handle(message, sender)
+            || HandleCommand(message, sender);
+        _orders.SubmitAll();
+        Advance();
+        _inspector.UpdateMetrics();
+        return isKnown;
     }
 
-    /// <summary>What the watcher says.</summary>
-    private bool HandleFeed(object message)
+    /// <summary>Answers all who still wait.</summary>
+    public override void End()
+    {
+        _inspector.RemoveMetrics();
+        _reporter.Summarize();
+        _groups.End();
+        _submissions.Refuse();
+        _feed.End();
+        _readers.End();
+    }
+
+    /// <summary>Does whatever the last message has made possible. Nothing is polled.</summary>
+    private void Advance()
+    {
+        if (_feed.State.NextDrop <= _tree.Now)
+        {
+            _feed.State.DropMembers();
+        }
+
+        if (Schedule.IsOver && _groups.Count == 0)
+        {
+            _txn.Finish();
+        }
+
+        _readers.Serve();
+        _txn.Serve();
+        _submissions.ReleaseIfNoTickComes();
+        _ticker.TickIfDue();
+    }
+
+    private bool HandleWork(object message, IPeer sender)
     {
         switch (message)
         {
-            case WatcherProtocol.Changed changed:
-                OnChanged(changed);
-                return true;
-            case WatcherProtocol.Advanced advanced:
-                _heardOf = advanced.Revision;
-                if (advanced.IsSure)
-                {
-                    _state.Advance(advanced.Revision);
-                }
-
-                return true;
-            case WatcherProtocol.ListBegan began:
-                _isListing = true;
-                _listReason = began.Reason;
-                _state.BeginList();
-                return true;
-            case WatcherProtocol.ListPage page:
-                _state.AddPage(page.States);
-                return true;
-            case WatcherProtocol.ListCompleted completed:
-                OnListed(completed.Revision);
-                return true;
-            case WatcherProtocol.FeedDegraded degraded:
-                OnDegraded(degraded.Code, degraded.Reason);
-                return true;
-            case WatcherProtocol.FeedRecovered:
-                _feedTrouble = null;
-                return true;
-            default:
-                return false;
-        }
-    }
-
-    /// <summary>What the others of the tree say.</summary>
-    private bool HandleTree(object message)
-    {
-        switch (message)
-        {
-            case Connect connect:
-                (_watcher, _reactor, _txn) = (connect.Watcher, connect.Reactor, connect.Txn);
+            case StateProtocol.Connect others:
+                (_feed.Watcher, _ticker.Reactor, _txn.Txn) = others;
                 return true;
             case ReactorProtocol.Ticked ticked:
                 OnTicked(ticked);
+                _submissions.Release();
                 return true;
             case ReactorProtocol.TickFaulted faulted:
-                OnFaulted(faulted.Code, faulted.Reason);
+                _ticker.Fail(faulted.Code, faulted.Reason, threw: true);
+                _submissions.Release();
                 return true;
             case TxnProtocol.Settled settled:
-                OnSettled(settled);
+                _txn.OnSettled(settled.Barrier);
+                _groups.OnSettled(settled.Groups);
                 return true;
             case TxnProtocol.Troubled troubled:
-                _txnTrouble = (troubled.What, _txnTrouble is var (_, since) ? since : Now);
+                _txn.OnTroubled(troubled.What);
                 return true;
             case TxnProtocol.AwaitBase wish:
-                _wanted = wish.Wanted;
+                _txn.Wanted = wish.Wanted;
                 return true;
-            case TxnProtocol.Closed:
-                OnClosed();
+            case Submit submit:
+                _submissions.Add(submit, sender);
                 return true;
-            case Wind wind:
-                OnWind(wind.TicksOn);
+            case Resync:
+                _feed.Resync(sender);
+                return true;
+            case StateProtocol.HandOver handOver:
+                OnHandOver(handOver.TicksOn);
                 return true;
             case TxnProtocol.GiveUp giveUp:
-                RefuseHeld();
-                _isWound = true;
-                _txn.Tell(giveUp, _carrier.Self);
+                Schedule.IsOver = true;
+                _submissions.Refuse();
+                _txn.GiveUp(giveUp);
                 return true;
-            case Woken woken:
-                OnWoken(woken.Name);
+            case TxnProtocol.Closed:
+                _carrier.TellParent(new StateProtocol.Done(_groups.Report));
+                return true;
+            case Ticker.TickDue:
+                _ticker.OnTickDue();
+                return true;
+            case Ticker.BudgetOver:
+                _ticker.OnBudgetOver();
+                return true;
+            case TxnLink.ChaseDue:
+                _txn.Chase();
+                return true;
+            case TreeReporter.SummaryDue:
+                _reporter.Summarize();
                 return true;
             default:
                 return false;
         }
     }
 
-    private void OnChanged(WatcherProtocol.Changed changed)
+    private bool HandleCommand(object message, IPeer sender)
     {
-        int before = _state.Quarantine.Count;
-        _state.Apply(changed.Revision, changed.Changes);
-        foreach (FeedChange change in _groups.Count == 0 ? [] : changed.Changes)
+        ILocalMessage? answer = message switch
         {
-            _groups.OnChange(change.Key);
+            StateProtocol.GetTreeStatus => _inspector.Status(),
+            Explain => _inspector.Explain(),
+            TickNow or SendInput when Schedule.IsOver => Refusals.Draining,
+            TickNow now => OnTickNow(now),
+            SendInput input => _inbox.IsFull ? Refusals.QueueFull : OnInput(input),
+            PauseTicks => new Paused(Already: !Schedule.Pause(true)),
+            ResumeTicks => new Resumed(Already: !Schedule.Pause(false)),
+            GetQuarantine => _inspector.Quarantine(),
+            ReleaseQuarantine release => new Released(_feed.Release(release.What)),
+            _ => null,
+        };
+        if (answer is not null)
+        {
+            _carrier.Send(sender, answer);
         }
 
-        if (_state.Quarantine.Count < before)
-        {
-            _tree.Telemetry.KeysReleased(before - _state.Quarantine.Count);
-        }
-
-        _watcher.Tell(new WatcherProtocol.Applied(), _carrier.Self);
-        TellFindings();
+        return answer is not null;
     }
 
-    private void OnDegraded(string code, string reason)
+    private void OnTicked(ReactorProtocol.Ticked ticked)
     {
-        bool isDenied = StoreFailures.IsDenial(code);
-        _feedTrouble = (new Trouble(code, reason, IsFatal: !_isLoaded || isDenied, TimeSpan.Zero), Now);
-        if (isDenied && _tree.Scope is ReactorScope.Owner)
-        {
-            // Another member may have the right to read.
-            _carrier.Parent.Tell(
-                new TreeProtocol.TreeFailed(_tree.Reactor, code, reason, TreeEnd.Denied), _carrier.Self);
-        }
-    }
+        _tree.Telemetry.Ticked(ticked.Result, ticked.Took);
 
-    private void OnListed(long revision)
-    {
-        _isListing = false;
-        (int changes, int missed) = _state.CompleteList(revision);
-        TellFindings();
-        Answer(_resyncs, new OrchestratorProtocol.Resynced(revision, changes));
-        if (!_isLoaded)
+        // A reactor that is told that the process stops, and wants nothing, has nothing to hand over.
+        bool isDone = ticked.Draining
+            && ticked.Result is TickResult.Continue { Groups.IsEmpty: true, Effects.IsEmpty: true, RequeueAfter: null };
+        switch (isDone ? TickResult.Finish() : ticked.Result)
         {
-            _isLoaded = true;
-            _carrier.Parent.Tell(new Loaded(revision), _carrier.Self);
-            return;
-        }
-
-        if (missed > 0 && _listReason is not ResyncReason.Compacted)
-        {
-            _tree.Telemetry.AuditDifference(missed);
-        }
-
-        ResyncReason reason = _listReason ?? ResyncReason.Requested;
-        Happened(new OrchestratorEvent.Resynced(_tree.Reactor, reason, revision, changes));
-    }
-
-    private void TellFindings()
-    {
-        foreach (ViewSlot view in _state.TakeBrokenViews())
-        {
-            _tree.Telemetry.ViewBroken(view.Type.Name, view.Fault!);
-            _brokenViews = _brokenViews.Add(view.Type.Name);
-        }
-
-        foreach (EtcdKey key in _state.TakeUnknownKeys())
-        {
-            _tree.Telemetry.UnknownKey(key);
+            case TickResult.Continue go:
+                _ticker.Succeed(go.RequeueAfter);
+                _reporter.TickReturned(go.Groups.Length);
+                _groups.Take(new Origin(null, go.Effects), go.Groups, ticked.Trace);
+                break;
+            case TickResult.Finished last:
+                _ticker.Succeed(null);
+                Schedule.IsOver = true;
+                _carrier.TellParent(new StateProtocol.LastGroups());
+                _submissions.Refuse();
+                _reporter.TickReturned(last.Groups.Length);
+                _groups.Take(new Origin(null, []), last.Groups, ticked.Trace);
+                break;
+            case TickResult.Faulted faulted:
+                _ticker.Fail(faulted.Code, faulted.Reason, threw: false);
+                break;
+            default:
+                throw new InvalidOperationException($"Unknown tick result {ticked.Result}.");
         }
     }
 
-    private void Happened(OrchestratorEvent what) =>
-        _tree.Root.Tell(new TreeProtocol.Happened([what with { At = _tree.Time.GetUtcNow() }]), _carrier.Self);
-
-    private void Answer(List<IPeer> askers, ILocalMessage answer)
+    private void OnHandOver(bool ticksOn)
     {
-        foreach (IPeer asker in askers)
+        Schedule.IsDraining = true;
+        _submissions.Refuse();
+        if (!ticksOn)
         {
-            asker.Tell(answer, _carrier.Self);
+            Schedule.IsOver = true;
+            _txn.Finish();
         }
-
-        askers.Clear();
     }
 
-    /// <summary>A reminder to itself.</summary>
-    private sealed record Woken(string Name) : IInnerMessage;
+    private ITickReply OnTickNow(TickNow now)
+    {
+        Schedule.IsRequested = true;
+        _inbox.AddCause(now.Trace);
+        Advance();
+        return _ticker.Current is { } tick && !Schedule.IsRequested
+            ? new TickStarted(Schedule.Ticks, tick.Snapshot.Revision)
+            : new TickDeferred(_inspector.WaitsFor);
+    }
+
+    private InputAccepted OnInput(SendInput input)
+    {
+        _inbox.AddInput(input.Payload);
+        _inbox.AddCause(input.Trace);
+        return new InputAccepted();
+    }
 }

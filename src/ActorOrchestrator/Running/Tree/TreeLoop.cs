@@ -1,6 +1,7 @@
 using ActorOrchestrator.Api.Commands;
 using ActorOrchestrator.Deciding.Pacing;
 using ActorOrchestrator.Deciding.Watcher;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Running.Protocols;
 using static ActorOrchestrator.Running.Protocols.TreeProtocol;
@@ -17,14 +18,10 @@ namespace ActorOrchestrator.Running.Tree;
 /// ones begin with a new list under the same gate. Who fails too often is reported, and not built anew.
 /// </para>
 /// </remarks>
-internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
+internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec parts) : Loop
 {
-    private const string Rebuild = "rebuild";
-    private const string Deadline = "deadline";
-    private const string StopNow = "stop";
-
     private readonly TreeBackoff _backoff = new();
-    private readonly HashSet<IPeer> _children = [];
+    private readonly Dictionary<IPeer, string> _children = [];
     private IPeer? _state;
     private Exception? _cause;
     private string _culprit = "tree";
@@ -50,7 +47,7 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
                 // The last groups are committed through anything, but not for ever.
                 _byReactor = _phase is not TreePhase.Finishing;
                 _phase = TreePhase.Finishing;
-                carrier.Remind(Deadline, tree.FinishTimeout, new Woken(Deadline));
+                carrier.Remind<GiveUpDue>(parts.FinishTimeout);
                 return true;
             case StateProtocol.Done done:
                 OnDone(done.Report);
@@ -65,8 +62,8 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
             case ChildEnded ended:
                 OnChildEnded(ended);
                 return true;
-            case Woken woken:
-                OnWoken(woken.Name);
+            case RebuildDue or GiveUpDue or StopDue:
+                OnReminder(message);
                 return true;
             case Finish or Stop when _state is null:
                 _phase = TreePhase.Finished;
@@ -88,13 +85,12 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
 
     private void Build()
     {
-        TreeSetting own = tree with { Id = $"{tree.Id}.{++_builds}" };
         _cause = null;
         _phase = TreePhase.Starting;
-        _state = Start("state", new StateSpec(own));
-        IPeer txn = Start("txn", new TxnSpec(own, _state));
-        IPeer reactor = Start("reactor", new ReactorSpec(own));
-        IPeer watcher = Start("watcher", new WatcherSpec(own, _state));
+        _state = Start("state", parts.State);
+        IPeer txn = Start("txn", parts.Txn(_state, ++_builds));
+        IPeer reactor = Start("reactor", parts.Reactor);
+        IPeer watcher = Start("watcher", parts.Watcher(_state));
 
         // The state must know the others before etcd's first answer can reach it.
         _state.Tell(new StateProtocol.Connect(watcher, reactor, txn), carrier.Self);
@@ -103,7 +99,7 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
         IPeer Start(string name, LoopSpec spec)
         {
             IPeer child = carrier.Start(name, spec);
-            _children.Add(child);
+            _children.Add(child, name);
             return child;
         }
     }
@@ -132,11 +128,10 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
 
     private void OnChildEnded(ChildEnded ended)
     {
-        _children.Remove(ended.Child);
+        _children.Remove(ended.Child, out string? name);
         if (_cause is null && ended.Cause is { } cause)
         {
-            // The last part of a path is what the child was started as.
-            (_cause, _culprit) = (cause, ended.Child.ToString()!.Split('/')[^1]);
+            (_cause, _culprit) = (cause, name!);
         }
 
         _state = null;
@@ -156,7 +151,7 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
         TimeSpan? pause = _cause is StoreChangedException ? null : _backoff.Next(tree.Now);
         if (pause is { } least)
         {
-            TimeSpan after = tree.Around(least);
+            TimeSpan after = tree.Pauses.Around(least);
             tree.Telemetry.TreeRestarted(_culprit, _cause, after);
             carrier.Parent.Tell(
                 new Happened([new OrchestratorEvent.TreeRestarted(tree.Reactor, "AO-TRE-2701", reason)
@@ -164,7 +159,7 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
                     At = tree.Time.GetUtcNow(),
                 }]),
                 carrier.Self);
-            carrier.Remind(Rebuild, after, new Woken(Rebuild));
+            carrier.Remind<RebuildDue>(after);
         }
         else if (_cause is StoreChangedException changed)
         {
@@ -182,15 +177,15 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
     private void OnFinish(Finish finish)
     {
         _phase = TreePhase.Finishing;
-        carrier.Remind(Deadline, finish.Deadline, new Woken(Deadline));
-        _state?.Tell(new StateProtocol.Wind(finish.TicksOn), carrier.Self);
+        carrier.Remind<GiveUpDue>(finish.Deadline);
+        _state?.Tell(new StateProtocol.HandOver(finish.TicksOn), carrier.Self);
     }
 
     private void OnStop(string code)
     {
         // L6: a lost answer is still looked into, but not for ever.
         _phase = TreePhase.Finishing;
-        carrier.Remind(StopNow, Limits.StopTimeout, new Woken(StopNow));
+        carrier.Remind<StopDue>(Limits.StopTimeout);
         _state?.Tell(new TxnProtocol.GiveUp(code), carrier.Self);
     }
 
@@ -206,17 +201,17 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
         StopChildren();
     }
 
-    private void OnWoken(string name)
+    private void OnReminder(object reminder)
     {
-        switch (name)
+        switch (reminder)
         {
-            case Rebuild when _phase is TreePhase.Failed:
+            case RebuildDue when _phase is TreePhase.Failed:
                 Build();
                 break;
-            case Deadline when _phase is TreePhase.Finishing:
+            case GiveUpDue when _phase is TreePhase.Finishing:
                 OnStop("AO-TXN-3016");
                 break;
-            case StopNow when _phase is TreePhase.Finishing:
+            case StopDue when _phase is TreePhase.Finishing:
                 StopChildren();
                 break;
         }
@@ -224,7 +219,7 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
 
     private void StopChildren()
     {
-        foreach (IPeer child in _children)
+        foreach (IPeer child in _children.Keys)
         {
             carrier.Stop(child);
         }
@@ -232,13 +227,16 @@ internal sealed class TreeLoop(ICarrier carrier, TreeSetting tree) : Loop
 
     private void Report()
     {
-        carrier.Forget(Deadline);
-        carrier.Forget(StopNow);
-        carrier.Forget(Rebuild);
+        carrier.Forget<GiveUpDue>();
+        carrier.Forget<StopDue>();
+        carrier.Forget<RebuildDue>();
         tree.Telemetry.TreeFinished(_report);
         carrier.Parent.Tell(new TreeFinished(tree.Reactor, _report, _byReactor), carrier.Self);
     }
 
-    /// <summary>A reminder to itself.</summary>
-    private sealed record Woken(string Name) : IInnerMessage;
+    private sealed record RebuildDue : IInnerMessage;
+
+    private sealed record GiveUpDue : IInnerMessage;
+
+    private sealed record StopDue : IInnerMessage;
 }

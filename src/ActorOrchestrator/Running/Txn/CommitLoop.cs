@@ -1,65 +1,45 @@
-using ActorOrchestrator.Api.Patches;
+using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
-using ActorOrchestrator.Running.Tree;
 using static ActorOrchestrator.Running.Protocols.TxnProtocol;
 
 namespace ActorOrchestrator.Running.Txn;
 
 /// <summary>Commits the groups of one tree, in their order, each exactly once or not at all.</summary>
 /// <remarks>
-/// <para>
-/// <b>States.</b> Idle; waiting for a base; pausing after conflicts; in flight; resolving a lost answer; closed. One
-/// request is under way at most.
-/// </para>
-/// <para>
-/// <b>An attempt</b> evaluates all pending groups on one base, packs what they want into transactions and sends these
-/// one after another. A conflict ends it: what is left is evaluated again on a base that has seen the other's change.
-/// </para>
-/// <para><b>Failure.</b> Each answer of etcd has one class (<see cref="StoreFailures"/>) and one reaction.</para>
+/// <para><b>States.</b> <see cref="CommitPhase"/>. An <i>attempt</i> evaluates all pending groups on one base, packs
+/// them into transactions and sends these one at a time. A conflict ends it; what is left gets a newer base.</para>
+/// <para><b>Pure parts.</b> <see cref="PendingGroups"/>, <see cref="TxnPacker"/>, <see cref="LostTxn"/>.</para>
+/// <para><b>Failure.</b> Each transaction ends in one <see cref="TxnVerdict"/>, which has one reaction.</para>
 /// </remarks>
-internal sealed partial class CommitLoop : Loop
+internal sealed class CommitLoop : Loop
 {
     private readonly ICarrier _carrier;
-    private readonly IPeer _state;
-    private readonly TreeSetting _tree;
-    private readonly TxnForm _form;
-    private readonly TxnClient _client;
-    private readonly GroupEvaluator _evaluator;
-    private readonly List<PendingGroup> _pending = [];
-    private readonly Queue<(PendingGroup Of, Evaluation Evaluation)> _ready = new();
-    private readonly List<SettledOf> _settled = [];
-    private readonly HashSet<string> _waiting = new(StringComparer.Ordinal);
-    private Phase _phase = Phase.Idle;
-    private Ledger? _ledger;
-    private long _markerRevision;
-    private long _barrier;
-    private long _txns;
+    private readonly TreeContext _tree;
+    private readonly FenceGate _gate;
+    private readonly TxnChain _chain;
+    private readonly PendingGroups _pending;
+    private readonly TxnPacker _packer;
+    private readonly TxnAlarms _alarms;
+    private readonly TxnSender _sender;
+    private readonly TxnWriter _writer;
+    private readonly StateLink _state;
+    private bool _pausesFirst;
 
-    public CommitLoop(ICarrier carrier, IPeer state, TreeSetting tree)
+    public CommitLoop(ICarrier carrier, TxnSpec spec)
     {
-        _carrier = carrier;
-        _state = state;
-        _tree = tree;
-        _form = new TxnForm(
-            tree.Fence, tree.Marker, tree.Lease, tree.Reserved, tree.Options.MaxOps,
-            tree.Options.MaxRequestBytes);
-        _client = new TxnClient(tree.Etcd, tree.TxnTimeout, carrier.Self);
-        _evaluator = new GroupEvaluator(tree.Lease, tree.Options.WriteIdentical);
+        (_carrier, _tree, _gate) = (carrier, spec.Tree, spec.Permit.Gate);
+        var form = TxnForm.Of(spec.Permit.Fence, spec.Permit.Lease, _tree.Keys, _tree.Options);
+        _chain = new TxnChain(form, $"{spec.Permit.Incarnation}.{spec.TreeId}");
+        _pending = new PendingGroups(_chain, _tree.Options);
+        _packer = new TxnPacker(_chain, _pending);
+        _alarms = new TxnAlarms(carrier, _tree, spec.State);
+        _sender = new TxnSender(carrier, spec, _chain, _alarms);
+        _writer = new TxnWriter(_sender, _chain, _alarms);
+        _state = new StateLink(carrier, spec, _chain, _pending, _sender);
     }
-
-    private enum Phase
-    {
-        Idle,
-        WaitingForBase,
-        Pausing,
-        InFlight,
-        Resolving,
-        Closed,
-    }
-
-    private TimeSpan Now => _tree.Now;
 
     public override bool Handle(object message, IPeer sender)
     {
@@ -68,157 +48,176 @@ internal sealed partial class CommitLoop : Loop
             case Commit commit:
                 OnCommit(commit);
                 return true;
-            case Base at:
+            case Base at when _state.Phase is CommitPhase.WaitingForBase:
                 OnBase(at);
                 return true;
             case Answered answered:
-                OnAnswered(answered);
+                React(_writer.Continue(_sender.OnAnswered(answered)));
                 return true;
-            case Woken woken:
-                OnWoken(woken);
+            case TxnSender.ResendDue:
+                React(_writer.Continue(_sender.OnResendDue(_state.GivenUp is not null)));
+                return true;
+            case StateLink.RetryDue when _state.Phase is CommitPhase.Pausing or CommitPhase.WaitingForBase:
+                _state.AwaitBase();
                 return true;
             case Finish:
-                _isClosing = true;
-                GoOn();
+                _state.IsClosing = true;
+                Resume();
                 return true;
             case GiveUp giveUp:
-                OnGiveUp(giveUp.Code);
+                _state.GiveUp(giveUp.Code);
                 return true;
             default:
-                return false;
+                return message is Base or StateLink.RetryDue; // They are late.
         }
     }
 
-    public override void End()
-    {
-        _span?.Dispose();
-        _client.Dispose();
-    }
+    public override void End() => _sender.Dispose();
 
     private void OnCommit(Commit commit)
     {
         foreach (PatchGroup group in commit.Groups)
         {
-            _pending.Add(new PendingGroup(
-                commit.Origin, group,
-                Guarding.Of(group, _tree.Options.Isolation, _tree.Options.AbsenceGuard, _tree.Prefix))
-            {
-                Trace = commit.Trace,
-            });
+            var guarding = Guarding.Of(group, _tree.Options.Isolation, _tree.Options.AbsenceGuard, _tree.Keys.Prefix);
+            _pending.Add(new PendingGroup(commit.Origin, group, guarding) { Trace = commit.Trace });
         }
 
-        if (_phase is Phase.Closed)
+        if (_state.Phase is CommitPhase.Closed)
         {
-            SettleAll("AO-TXN-3007", "the tree may not write any more");
+            _state.Abandon("AO-TXN-3007", "the tree may not write any more");
         }
-        else if (_phase is Phase.Idle && commit.Base is { } at && at.Snapshot.Revision >= _barrier)
+        else if (_state.Phase is CommitPhase.Idle && commit.Base?.Snapshot is { } at && at.Revision >= _chain.Barrier)
         {
             Attempt(at);
         }
         else
         {
-            GoOn();
+            Resume();
+        }
+    }
+
+    private void Resume()
+    {
+        if (_state.Phase is CommitPhase.Idle or CommitPhase.Closed && _pending.Count == 0)
+        {
+            _state.CloseIfAsked();
+        }
+        else if (_state.Phase is CommitPhase.Idle
+            || (_state is { Phase: CommitPhase.WaitingForBase, Wanted.Seen: [] } && !_writer.IsBusy))
+        {
+            _state.AwaitBase();
         }
     }
 
     private void OnBase(Base at)
     {
-        if (_phase is Phase.WaitingForBase)
+        if (_writer.IsBusy)
         {
-            OnBaseThatWasAwaited(at);
+            _state.Phase = CommitPhase.Writing;
+            React(_writer.OnBase(at));
+        }
+        else if (_pausesFirst)
+        {
+            _pausesFirst = false;
+            _state.Pause(_tree.Pauses.AfterConflicts(_alarms.Conflicts));
+        }
+        else
+        {
+            Attempt(at.Snapshot);
         }
     }
 
-    /// <summary>Evaluates every pending group once, on one base (L5).</summary>
-    private void Attempt(Base at)
+    private void Attempt(Snapshot at)
     {
-        _carrier.Forget(Retry);
-        _ready.Clear();
-        _isMarkerAllowed = false;
-        _ledger = new Ledger(at.Snapshot, _tree.Reserved);
-        _markerRevision = at.Snapshot.Reserved.Find(_form.Marker)?.ModRevision ?? 0;
-        var overlay = new Overlay(at.Snapshot);
-        _waiting.Clear();
-        foreach (PendingGroup pending in _pending.ToArray())
-        {
-            // A group may overtake one that waits, but not one of its own name.
-            if (_waiting.Contains(pending.Group.Name))
-            {
-                continue;
-            }
-
-            // Such a group needs a base that nothing of this attempt has made old.
-            if (pending.Guarding.Isolation is Isolation.SerializablePrefix && _ready.Count > 0)
-            {
-                break;
-            }
-
-            pending.Attempts++;
-            if (Evaluate(overlay, pending) is not { } evaluation)
-            {
-                _waiting.Add(pending.Group.Name);
-                continue;
-            }
-
-            _ready.Enqueue((pending, evaluation));
-            if (pending.Guarding.Isolation is Isolation.SerializablePrefix)
-            {
-                break;
-            }
-        }
-
+        _carrier.Forget<StateLink.RetryDue>();
+        _writer.BeginAttempt();
+        _packer.Begin(_pending.Evaluate(at, _tree.Now));
         _tree.Telemetry.Evaluated(_pending.Count);
-        SendNext();
+        WriteNext();
     }
 
-    /// <returns>Null if the group waits.</returns>
-    private Evaluation? Evaluate(Overlay overlay, PendingGroup pending)
+    private void WriteNext()
     {
-        Evaluation evaluation = _evaluator.Evaluate(overlay, pending.Group, pending.Guarding, pending.Attempts);
-        switch (evaluation)
+        bool hasWrites = _packer.MoveToWrites();
+        if (_state.CloseIfGivenUp())
         {
-            case Evaluation.Later later:
-                pending.LaterSince ??= Now;
-                pending.LaterReason = later.Reason;
-                return Now - pending.LaterSince < _tree.Options.RetryLaterMax
-                    ? null
-                    : new Evaluation.Over(
-                        new GroupOutcome.Abandoned(
-                            "AO-TXN-3020", $"it wanted to be tried later for too long: {later.Reason}"),
-                        IsFault: false);
-            case Evaluation.Ready ready when IsHeldByOthers(ready.Scope, pending):
-                return null;
-            case Evaluation.Ready ready when MisfitOf(ready.Scope, pending.Guarding) is { } code:
-                return new Evaluation.Over(
-                    new GroupOutcome.Rejected(code, MisfitReason(ready.Scope)), IsFault: true);
-            case Evaluation.Ready ready:
-                overlay.Accept(ready.Scope);
+            return;
+        }
+
+        if (!hasWrites)
+        {
+            EndAttempt();
+        }
+        else if (_packer.Pack() is { } plan)
+        {
+            _state.Phase = CommitPhase.Writing;
+            _sender.Reset(_packer.Packed.Select(group => group.Of.Trace));
+            React(_writer.Write(plan));
+        }
+        else
+        {
+            _state.AwaitBase();
+        }
+    }
+
+    private void EndAttempt()
+    {
+        _state.Phase = CommitPhase.Idle;
+        _state.Report();
+        if (_pending is { Count: > 0, AreAllWaiting: true })
+        {
+            _state.AwaitBase(BaseWanted.After(_chain.Known));
+            _carrier.Remind<StateLink.RetryDue>(Limits.RetryLaterPause);
+            return;
+        }
+
+        Resume();
+    }
+
+    private void React(TxnVerdict? verdict)
+    {
+        switch (verdict)
+        {
+            case TxnVerdict.Committed:
+                _alarms.Conflicts = _alarms.Denials = 0;
+                _packer.OnCommitted();
+                _state.Report();
+                WriteNext();
+                break;
+            case TxnVerdict.Conflict conflict:
+                // C6. A pause after every conflict would leave the store to the process that is nearest to it.
+                _alarms.OnConflict(_packer.Packed.First().Of.Group.Name);
+                _pausesFirst = _alarms.Conflicts % 2 == 0;
+                _state.AwaitBase(new BaseWanted(_chain.Barrier, conflict.Failed));
+                break;
+            case TxnVerdict.Touched:
+                _alarms.Conflicts++;
+                _state.AwaitBase();
+                break;
+            case TxnVerdict.NeedsBase open:
+                _state.AwaitBase(open.Wanted);
+                break;
+            case TxnVerdict.Refused refused when !_packer.Blame(refused.Why):
+                WriteNext();
+                break;
+            case TxnVerdict.Refused { Why: var why } when why.Is(EtcdErrorTexts.CorruptCluster):
+                throw new InvalidOperationException($"AO-TXN-3006  etcd says that its members differ: {why.Text}");
+            case TxnVerdict.Denied when _state.GivenUp is null:
+                _state.Pause(_tree.Pauses.AfterFailures(_alarms.Denials));
+                break;
+            case TxnVerdict.Undetermined:
+                _packer.OnUndetermined();
+                React(new TxnVerdict.NotApplied(_chain.Barrier)); // For the groups behind it.
+                break;
+            case TxnVerdict.NotApplied when _state.GivenUp is null && !_gate.IsOpen:
+                _state.CloseFenced(new TxnVerdict.Fenced(FenceLoss.KeyGone));
+                break;
+            case TxnVerdict.Fenced fenced:
+                _state.CloseFenced(fenced);
+                break;
+            case TxnVerdict.NotApplied or TxnVerdict.Refused or TxnVerdict.Denied or TxnVerdict.Withdrawn:
+                _state.AwaitBase();
                 break;
         }
-
-        pending.LaterSince = null;
-        return evaluation;
     }
-
-    // What does not fit even alone is found before others have seen its writes. Most groups are far from it.
-    private string? MisfitOf(PatchScope scope, Guarding guarding)
-    {
-        const int OpsOfAKey = 2;
-        int ops = (scope.Guarded.Count + scope.Writes.Count + 2) * OpsOfAKey;
-        long bytes = ops * 512L;
-        foreach (KeyState? written in scope.Writes.Values)
-        {
-            bytes += written?.Value.Length ?? 0;
-        }
-
-        return ops < _form.MaxOps && bytes < _form.MaxBytes
-            ? null
-            : new TxnDraft(_form, _ledger!, TxnId(_txns + 1), _markerRevision).TryAdd(scope, guarding);
-    }
-
-    private string MisfitReason(PatchScope scope) =>
-        $"it guards {scope.Guarded.Count} and writes {scope.Writes.Count} keys; a transaction takes {_form.MaxOps} "
-        + $"operations and {_form.MaxBytes} bytes. Split the group.";
-
-    private string TxnId(long number) => $"{_tree.Incarnation}.{_tree.Id}.{number}";
 }

@@ -43,7 +43,7 @@ internal sealed class TxnClient(IEtcdClient etcd, TimeSpan timeout, IPeer loop) 
         }
         catch (Exception failure)
         {
-            answered = new TxnProtocol.Answered(number, null, StoreFailures.Of(failure));
+            answered = new TxnProtocol.Answered(number, null, StoreFailure.Of(failure));
         }
 
         Tell(answered);

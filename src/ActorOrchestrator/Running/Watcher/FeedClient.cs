@@ -65,7 +65,7 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
         }
         catch (Exception failure)
         {
-            read = new WatcherProtocol.PageRead(number, null, StoreFailures.Of(failure));
+            read = new WatcherProtocol.PageRead(number, null, StoreFailure.Of(failure));
         }
 
         Tell(read);
@@ -83,7 +83,7 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
         }
         catch (Exception failure)
         {
-            read = new WatcherProtocol.BatchRead(number, null, StoreFailures.Of(failure));
+            read = new WatcherProtocol.BatchRead(number, null, StoreFailure.Of(failure));
         }
 
         Tell(read);

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd.Protocol;
 using static ActorOrchestrator.Running.Protocols.WatcherProtocol;
@@ -8,13 +9,13 @@ namespace ActorOrchestrator.Running.Watcher;
 internal sealed partial class WatchLoop
 {
     // One failure is no news; several in a row, or a refusal, are what an operator wants to know.
-    private void Degraded(string code, string reason, bool isSure = true)
+    private void Degraded(StoreFailure why, bool isSure = true)
     {
         if (!_isDegraded && (isSure || _failures >= Limits.ListAttempts))
         {
             _isDegraded = true;
-            _tree.Telemetry.FeedDegraded(code, reason);
-            _state.Tell(new FeedDegraded(code, reason), _carrier.Self);
+            _tree.Telemetry.FeedDegraded(why.Code, why.Text);
+            _state.Tell(new FeedDegraded(why), _carrier.Self);
         }
     }
 

@@ -1,6 +1,6 @@
 using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Running.Protocols;
 using static ActorOrchestrator.Running.Protocols.WatcherProtocol;
 
 namespace ActorOrchestrator.Running.Watcher;
@@ -84,7 +84,7 @@ internal sealed partial class WatchLoop
 
     private void OnWatchEnded(StoreFailure failure)
     {
-        if (failure.Code is StoreFailures.Compacted)
+        if (failure.Is(EtcdErrorTexts.Compacted))
         {
             _tree.Telemetry.Resyncing(ResyncReason.Compacted);
             List(ResyncReason.Compacted);
@@ -93,8 +93,8 @@ internal sealed partial class WatchLoop
 
         _isAsking = true; // There is nothing to be asked until it is opened anew.
         _tree.Telemetry.WatchReplaced(failure.Code, failure.Text);
-        Degraded(failure.Code, failure.Text, isSure: failure.Class is ErrorClass.Permanent);
-        _carrier.Remind(nameof(Woken), _tree.TransientPause(_failures++, storeFull: false), new Woken());
+        Degraded(failure, isSure: failure.Class is ErrorClass.Permanent);
+        _carrier.Remind(nameof(Woken), _tree.Pauses.AfterFailures(_failures++), new Woken());
     }
 
     private void OnProbe(bool reconnect)
@@ -141,6 +141,6 @@ internal sealed partial class WatchLoop
     private void AskForTheRevision()
     {
         _askedAt = _cursor.Watermark;
-        _client.Read(_number, new RangeRequest { Key = _tree.Marker.Bytes, KeysOnly = true });
+        _client.Read(_number, new RangeRequest { Key = _tree.Keys.Marker.Bytes, KeysOnly = true });
     }
 }

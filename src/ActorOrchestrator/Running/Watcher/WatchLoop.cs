@@ -1,9 +1,8 @@
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
-using ActorOrchestrator.Running.Tree;
 using static ActorOrchestrator.Running.Protocols.WatcherProtocol;
 
 namespace ActorOrchestrator.Running.Watcher;
@@ -22,7 +21,7 @@ internal sealed partial class WatchLoop : Loop
 {
     private readonly ICarrier _carrier;
     private readonly IPeer _state;
-    private readonly TreeSetting _tree;
+    private readonly TreeContext _tree;
     private readonly FeedClient _client;
     private readonly PagePlan _pages;
     private readonly WatchCursor _cursor;
@@ -36,15 +35,16 @@ internal sealed partial class WatchLoop : Loop
     private long _number;
     private ulong _clusterId;
 
-    public WatchLoop(ICarrier carrier, IPeer state, TreeSetting tree)
+    public WatchLoop(ICarrier carrier, WatcherSpec spec)
     {
+        TreeContext tree = spec.Tree;
         _carrier = carrier;
-        _state = state;
+        _state = spec.State;
         _tree = tree;
-        _client = new FeedClient(tree.Etcd, tree.Prefix.Range, tree.RequestTimeout, carrier.Self);
+        _client = new FeedClient(spec.Etcd, tree.Keys.Prefix.Range, spec.Timeout, carrier.Self);
         _pages = new PagePlan(
-            tree.Prefix.Range, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes);
-        _cursor = new WatchCursor(tree.Prefix);
+            tree.Keys.Prefix.Range, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes);
+        _cursor = new WatchCursor(tree.Keys.Prefix);
     }
 
     private enum Phase
@@ -133,7 +133,7 @@ internal sealed partial class WatchLoop : Loop
         }
 
         _listed += page.Kvs.Count;
-        _state.Tell(new ListPage([.. page.Kvs.Select(WatchCursor.Of)]), _carrier.Self);
+        _state.Tell(new ListPage([.. page.Kvs.Select(KeyState.Of)]), _carrier.Self);
         if (!more)
         {
             _lists = 0;
@@ -152,13 +152,13 @@ internal sealed partial class WatchLoop : Loop
             return; // The next silence asks again.
         }
 
-        if (failure.Code is StoreFailures.Compacted)
+        if (failure.Is(EtcdErrorTexts.Compacted))
         {
             _tree.Telemetry.ListRestarted(++_lists);
             if (_lists >= Limits.ListAttempts)
             {
                 _pages.Restart();
-                Degraded("AO-WAT-2004", "compaction is faster than the list");
+                Degraded(failure with { Code = "AO-WAT-2004", Text = "compaction is faster than the list" });
             }
             else
             {
@@ -169,15 +169,15 @@ internal sealed partial class WatchLoop : Loop
         else if (failure.Class is ErrorClass.Permanent)
         {
             _pages.Restart();
-            Degraded(failure.Code, failure.Text);
+            Degraded(failure);
         }
         else
         {
             _pages.Lose();
-            Degraded(failure.Code, failure.Text, isSure: false);
+            Degraded(failure, isSure: false);
         }
 
-        _carrier.Remind(nameof(Woken), _tree.TransientPause(_failures++, storeFull: false), new Woken());
+        _carrier.Remind(nameof(Woken), _tree.Pauses.AfterFailures(_failures++), new Woken());
     }
 
     private void OnResync(ResyncReason reason)

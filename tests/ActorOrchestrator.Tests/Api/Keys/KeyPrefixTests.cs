@@ -1,5 +1,3 @@
-using ActorOrchestrator.Etcd;
-
 namespace ActorOrchestrator.Tests.Api.Keys;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Api.Keys;
-using ActorOrchestrator.Etcd;
 
 namespace ActorOrchestrator.Tests.Api.Keys;
 

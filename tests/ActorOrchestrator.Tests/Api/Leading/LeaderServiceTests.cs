@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using ActorOrchestrator.Etcd;
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,4 @@
 using ActorOrchestrator.Deciding.Pacing;
-using ActorOrchestrator.Running.Tree;
-using ActorOrchestrator.Tests.Hand;
 
 namespace ActorOrchestrator.Tests.Deciding.Pacing;
 
@@ -38,23 +36,23 @@ public sealed class TreeBackoffTests
         var last = TimeSpan.FromSeconds(1);
 
         Assert.Equal([5, 5, 10, 20], Enumerable.Range(-1, 4).Select(
-            times => TreeSetting.Doubled(first, last, times).TotalMilliseconds));
-        Assert.Equal(last, TreeSetting.Doubled(first, last, 8));
-        Assert.Equal(last, TreeSetting.Doubled(first, last, int.MaxValue));
+            times => Backoff.Doubled(first, last, times).TotalMilliseconds));
+        Assert.Equal(last, Backoff.Doubled(first, last, 8));
+        Assert.Equal(last, Backoff.Doubled(first, last, int.MaxValue));
     }
 
     [Fact]
     public void Pauses_are_spread_within_their_bounds()
     {
-        TreeSetting tree = new TreeStand().Setting;
+        var pauses = new Pauses(new Random(1));
 
-        ExpectSpread(2.5, 5, () => tree.ConflictPause(2));
-        ExpectSpread(5, 10, () => tree.ConflictPause(4));
-        ExpectSpread(40, 80, () => tree.ConflictPause(100));
-        ExpectSpread(25, 75, () => tree.TransientPause(0, storeFull: false));
-        ExpectSpread(2_500, 7_500, () => tree.TransientPause(50, storeFull: false));
-        ExpectSpread(30_000, 90_000, () => tree.TransientPause(50, storeFull: true));
-        ExpectSpread(800, 1_200, () => tree.Around(TimeSpan.FromSeconds(1)));
+        ExpectSpread(2.5, 5, () => pauses.AfterConflicts(2));
+        ExpectSpread(5, 10, () => pauses.AfterConflicts(4));
+        ExpectSpread(40, 80, () => pauses.AfterConflicts(100));
+        ExpectSpread(25, 75, () => pauses.AfterFailures(0, storeFull: false));
+        ExpectSpread(2_500, 7_500, () => pauses.AfterFailures(50, storeFull: false));
+        ExpectSpread(30_000, 90_000, () => pauses.AfterFailures(50, storeFull: true));
+        ExpectSpread(800, 1_200, () => pauses.Around(TimeSpan.FromSeconds(1)));
     }
 
     // All draws lie between the two, and come near both.

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Tests.Deciding.Reactor;
 /// </summary>
 public sealed class TickAuditTests
 {
-    private readonly TickAudit _audit = new(new TreeStand().Setting);
+    private readonly TickAudit _audit = new(new TreeStand().Context.Keys);
 
     [Theory]
     [InlineData("", "/app/a", "AO-REA-2505")]
@@ -22,7 +22,7 @@ public sealed class TickAuditTests
     [InlineData("bad", "/app/people/m", "AO-TXN-3014")]
     public void T5_A_bad_group_is_rejected_alone(string name, string key, string code)
     {
-        TickAudit audit = new(new TreeStand().Setting with
+        TickAudit audit = new(new TreeStand().Context.Keys with
         {
             Election = KeyPrefix.Own("/app/election"),
             Members = KeyPrefix.Own("/app/people"),

@@ -1,5 +1,5 @@
 using ActorOrchestrator.Deciding.State;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Tests.Hand;
 using FsCheck;
 using FsCheck.Fluent;
@@ -12,7 +12,7 @@ namespace ActorOrchestrator.Tests.Deciding.State;
 /// </summary>
 public sealed class EtcdStateListingTests
 {
-    private readonly EtcdState _state = new(new TreeStand().Setting);
+    private readonly EtcdState _state = new TreeStand().NewState();
 
     [Fact]
     public void W1_Nothing_is_there_before_all_pages_are()
@@ -38,7 +38,7 @@ public sealed class EtcdStateListingTests
             numbers => numbers.Index().Take(7).ToDictionary(one => one.Index, one => one.Item));
         Prop.ForAll(stores.ToArbitrary(), stores.ToArbitrary(), (before, after) =>
         {
-            var state = new EtcdState(new TreeStand().Setting);
+            var state = new TreeStand().NewState();
             List(state, 10, [.. before.OrderBy(one => one.Key).Select(one => At(one.Key, one.Value))]);
             Snapshot first = state.TakeSnapshot();
 

@@ -1,5 +1,5 @@
 using ActorOrchestrator.Deciding.State;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Tests.Hand;
 
 namespace ActorOrchestrator.Tests.Deciding.State;
@@ -13,7 +13,7 @@ public sealed class EtcdStateTests
     private readonly TreeStand _stand = new();
     private readonly EtcdState _state;
 
-    public EtcdStateTests() => _state = new EtcdState(_stand.Setting);
+    public EtcdStateTests() => _state = _stand.NewState();
 
     [Fact]
     public void D5_Snapshots_do_not_move_when_events_are_applied()
@@ -37,7 +37,7 @@ public sealed class EtcdStateTests
         Apply(11, App.Number("a", 2, 11));
 
         Assert.Empty(_state.Look().Changes);
-        Assert.Empty(_state.AsBase().Snapshot.Changes);
+        Assert.Empty(_state.Look().Changes);
         Assert.True(_state.HasChanges);
         Assert.Single(_state.TakeSnapshot().Changes);
         Assert.False(_state.HasChanges);
@@ -96,7 +96,7 @@ public sealed class EtcdStateTests
         Apply(12, App.State(_stand.Marker, "inc.1.7", 12));
         Delete(13, _stand.Marker);
 
-        Assert.Equal(new MarkerTrace("inc.1.7", 12, 10), _state.AsBase().Marker);
+        Assert.Equal(new MarkerTrace("inc.1.7", 12, 10), _state.Marker);
     }
 
     [Fact]

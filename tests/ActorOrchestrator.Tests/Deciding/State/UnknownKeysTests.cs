@@ -1,5 +1,5 @@
 using ActorOrchestrator.Deciding.State;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Tests.Hand;
 
 namespace ActorOrchestrator.Tests.Deciding.State;
@@ -10,8 +10,9 @@ namespace ActorOrchestrator.Tests.Deciding.State;
 /// </summary>
 public sealed class UnknownKeysTests
 {
-    private readonly EtcdState _state =
-        new(new TreeStand().Setting with { Schemas = [App.Schema, KeySchema.Under(KeyPrefix.Of("/other"))] });
+    private readonly EtcdState _state = new(
+        new TreeStand().Form with { Schemas = [App.Schema, KeySchema.Under(KeyPrefix.Of("/other"))] },
+        new TreeStand().Time);
 
     [Fact]
     public void D8_Unknown_keys_are_kept_counted_and_told_once()

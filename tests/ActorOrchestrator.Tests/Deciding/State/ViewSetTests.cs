@@ -44,7 +44,7 @@ public sealed class ViewSetTests
     public void D9_Reading_a_broken_view_throws_and_the_rest_of_the_snapshot_works()
     {
         var stand = new TreeStand(views: [ViewSlot.Of<Sum>(), ViewSlot.Of<Never>()]);
-        var state = new EtcdState(stand.Setting);
+        var state = stand.NewState();
         state.BeginList();
         state.AddPage([App.Number("a", 3, 4)]);
         state.CompleteList(10);

@@ -1,6 +1,5 @@
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Etcd;
 
 namespace ActorOrchestrator.Tests.Deciding.Txn;
 

@@ -57,7 +57,7 @@ public sealed class TxnVerdictTests
             _stand.Put(TreeStand.Fence.Key.ToString(), "m");
         }
 
-        Assert.Equal(new TxnVerdict.Fenced("AO-TXN-3007"), Read());
+        Assert.Equal(new TxnVerdict.Fenced(FenceLoss.KeyGone), Read());
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class TxnVerdictTests
     {
         _stand.Put(Marker, "other.1.1");
 
-        Assert.Equal(new TxnVerdict.Fenced("AO-TXN-3008"), Read());
+        Assert.Equal(new TxnVerdict.Fenced(FenceLoss.MarkerTaken), Read());
     }
 
     [Theory]

@@ -1,6 +1,4 @@
 using ActorOrchestrator.Deciding.Watcher;
-using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Tests.Hand;
 using FsCheck;
 using FsCheck.Fluent;

@@ -31,7 +31,7 @@ public sealed class ForgottenReminderTests() : TestKit(
 
     private sealed record Said(string Text) : ILocalMessage;
 
-    private sealed record Hurrying(IPeer Test, Action Advance) : TreeSpec((TreeSetting)null!)
+    private sealed record Hurrying(IPeer Test, Action Advance) : TreeSpec(null!, null!, null!, null!, default!)
     {
         public override Loop Make(ICarrier carrier) => new HurryingLoop(carrier, Test, Advance);
     }

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Running.Actors;
 using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.State;
 using ActorOrchestrator.Running.Tree;
 using Akka.Actor;
 using Akka.TestKit.Xunit2;
@@ -136,12 +137,12 @@ public sealed class LoopActorTests : TestKit
     private sealed record Began(IActorRef Who) : ILocalMessage;
 
     /// <summary>A parent that does what it is told, and tells the test what it learns.</summary>
-    private sealed record Obeying(IPeer Test, bool EndTogether) : TreeSpec((TreeSetting)null!)
+    private sealed record Obeying(IPeer Test, bool EndTogether) : TreeSpec(null!, null!, null!, null!, default!)
     {
         public override Loop Make(ICarrier carrier) => new ObeyingLoop(carrier, Test, EndTogether);
     }
 
-    private sealed record Child(IPeer Test, string Name) : StateSpec((TreeSetting)null!)
+    private sealed record Child(IPeer Test, string Name) : StateSpec(null!, null!, null!, null!, default!)
     {
         public override Loop Make(ICarrier carrier) => new ChildLoop(carrier, Test, Name);
     }

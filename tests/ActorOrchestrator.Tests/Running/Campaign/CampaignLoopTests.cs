@@ -1,4 +1,3 @@
-using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Testing.Model;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
@@ -97,7 +96,7 @@ public sealed class CampaignLoopTests
         Delete(tenure.Token);
 
         Assert.False(tenure.Gate.IsOpen);
-        Assert.Equal("AO-CAM-1002", _a.Told<Retired>().Single().Code);
+        Assert.False(_a.Told<Retired>().Single().KeyStays);
         Assert.Null(Value("/app/__ao__/resigned"));
         _etcd.Time.Advance(Moment);
         Assert.True(_a.IsLeader);

@@ -1,4 +1,3 @@
-using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Testing.Model;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.Running.Protocols.CampaignProtocol;

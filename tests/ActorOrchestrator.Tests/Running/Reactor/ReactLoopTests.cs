@@ -15,13 +15,10 @@ public sealed class ReactLoopTests
     private readonly List<Reactor> _made = [];
     private Func<TickContext, TickResult> _tick = _ => TickResult.Nothing;
 
-    public ReactLoopTests() => _stand.Carrier.Carry(new ReactLoop(_stand.Carrier, _stand.Setting with
+    public ReactLoopTests() => _stand.Carrier.Carry(new ReactLoop(_stand.Carrier, _stand.Context, () =>
     {
-        NewReactor = () =>
-        {
-            _made.Add(new Reactor(this));
-            return _made[^1];
-        },
+        _made.Add(new Reactor(this));
+        return _made[^1];
     }));
 
     [Fact]
@@ -66,7 +63,7 @@ public sealed class ReactLoopTests
     {
         _tick = context =>
         {
-            _stand.Time.Advance(_stand.Setting.Options.TickBudget - TimeSpan.FromTicks(1));
+            _stand.Time.Advance(_stand.Context.Options.TickBudget - TimeSpan.FromTicks(1));
             Assert.False(context.Budget.IsCancellationRequested);
             _stand.Time.Advance(TimeSpan.FromSeconds(1));
             Assert.True(context.Budget.IsCancellationRequested);

@@ -103,7 +103,7 @@ public sealed class StateLoopSubmittingTests
     public void A_member_that_drains_ticks_on_until_its_reactor_finishes()
     {
         _stand.Tick(TickResult.Nothing);
-        _stand.Tell(new StateProtocol.Wind(TicksOn: true));
+        _stand.Tell(new StateProtocol.HandOver(TicksOn: true));
         Assert.True(_stand.Tick(TickResult.Finish()).Context.Draining);
 
         _stand.Txn.Expect<TxnProtocol.Finish>();
@@ -113,7 +113,7 @@ public sealed class StateLoopSubmittingTests
     public void Who_winds_down_at_once_ticks_no_more()
     {
         _stand.Tick(TickResult.Nothing);
-        _stand.Tell(new StateProtocol.Wind(TicksOn: false));
+        _stand.Tell(new StateProtocol.HandOver(TicksOn: false));
         _stand.Txn.Expect<TxnProtocol.Finish>();
         _stand.Change(App.Number("a", 1, 11));
 

@@ -55,7 +55,7 @@ public sealed class StateLoopThenTests
     public void Who_has_lost_the_tenure_does_nothing()
     {
         _stand.Tick(TickResult.Commit(Group("a")));
-        _stand.Tree.Setting.Gate.Close();
+        _stand.Tree.Permit.Gate.Close();
 
         _stand.Settle(_stand.Txn.Expect<TxnProtocol.Commit>(), barrier: 11);
 

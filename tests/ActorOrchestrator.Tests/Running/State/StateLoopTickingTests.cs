@@ -125,7 +125,7 @@ public sealed class StateLoopTickingTests
         int told = 0;
         _stand.List(10);
         _stand.Tick(new TickResult.Continue([StateStand.Group("a")]) { Effects = [new Effect(() => told++)] });
-        _stand.Tree.Setting.Gate.Close();
+        _stand.Tree.Permit.Gate.Close();
 
         _stand.Settle(_stand.Txn.Expect<TxnProtocol.Commit>(), barrier: 10, new GroupOutcome.Abandoned("", ""));
 

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.OrchestratorProtocol;

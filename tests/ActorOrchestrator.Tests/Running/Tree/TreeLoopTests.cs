@@ -1,7 +1,7 @@
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Running.Protocols;
-using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.Running.Protocols.TreeProtocol;
 
@@ -16,7 +16,7 @@ public sealed class TreeLoopTests
     private static readonly FinishReport Report = new(3, 0, 0, 0, 0, 0);
     private readonly TreeStand _stand = new();
 
-    public TreeLoopTests() => _stand.Carrier.Carry(new TreeLoop(_stand.Carrier, _stand.Setting));
+    public TreeLoopTests() => _stand.Carrier.Carry(_stand.Spec.Make(_stand.Carrier));
 
     private HandPeer Parent => _stand.Carrier.Parent;
 
@@ -41,10 +41,8 @@ public sealed class TreeLoopTests
         _stand.Time.Advance(TimeSpan.FromSeconds(0.42));
 
         Assert.Equal(8, _stand.Carrier.Children.Count);
-        TreeSetting[] settings =
-            [.. _stand.Carrier.Children.Select(child => child.Spec).OfType<StateSpec>().Select(spec => spec.Tree)];
-        Assert.Equal(["1.1", "1.2"], settings.Select(tree => tree.Id)); // Their transactions can be told apart.
-        Assert.Same(settings[0].Gate, settings[1].Gate);
+        TxnSpec[] specs = [.. _stand.Carrier.Children.Select(child => child.Spec).OfType<TxnSpec>()];
+        Assert.Equal(["1", "2"], specs.Select(spec => spec.TreeId)); // Their transactions can be told apart.
     }
 
     [Fact]
@@ -91,7 +89,7 @@ public sealed class TreeLoopTests
     {
         State.Expect<StateProtocol.Connect>();
         _stand.Carrier.Tell(new Finish(TimeSpan.FromSeconds(5), TicksOn: true));
-        Assert.True(State.Expect<StateProtocol.Wind>().TicksOn);
+        Assert.True(State.Expect<StateProtocol.HandOver>().TicksOn);
         _stand.Carrier.Tell(new StateProtocol.Done(Report), State);
         Assert.Equal(4, _stand.Carrier.Stopped.Count);
         _stand.Carrier.Tell(new StateProtocol.Done(FinishReport.None), State); // Once is enough.
@@ -108,7 +106,7 @@ public sealed class TreeLoopTests
     {
         State.Expect<StateProtocol.Connect>();
         _stand.Carrier.Tell(new Finish(TimeSpan.FromSeconds(7), TicksOn: false));
-        State.Expect<StateProtocol.Wind>();
+        State.Expect<StateProtocol.HandOver>();
         _stand.Time.Advance(TimeSpan.FromSeconds(7));
         Assert.Equal("AO-TXN-3016", State.Expect<TxnProtocol.GiveUp>().Code);
         Assert.Empty(_stand.Carrier.Stopped);

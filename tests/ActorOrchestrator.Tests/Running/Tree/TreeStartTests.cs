@@ -1,6 +1,6 @@
 using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Running.Protocols;
-using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Reactor;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Tests.Hand;
 using ActorOrchestrator.Tests.Hosting;
@@ -19,7 +19,7 @@ public sealed class TreeStartTests
     [Fact]
     public void The_reactor_ticks_though_etcd_has_answered_before_the_parent_is_done()
     {
-        TreeSetting tree = _stand.Setting with
+        ReactorSpec reactor = _stand.Spec.Reactor with
         {
             NewReactor = () =>
             {
@@ -29,7 +29,7 @@ public sealed class TreeStartTests
         };
         var parent = new SlowParent(_stand);
 
-        parent.Begin(new TreeLoop(parent, tree));
+        parent.Begin((_stand.Spec with { Reactor = reactor }).Make(parent));
 
         Assert.Equal(4, parent.Children);
         Assert.IsType<TreeProtocol.TreeReady>(Assert.Single(parent.Told));

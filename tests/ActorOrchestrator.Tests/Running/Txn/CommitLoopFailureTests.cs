@@ -1,4 +1,5 @@
 using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.Running.Protocols.TxnProtocol;
@@ -13,7 +14,7 @@ public sealed class CommitLoopFailureTests
 {
     private readonly CommitStand _stand = new();
 
-    private FenceGate Gate => _stand.Setting.Gate;
+    private FenceGate Gate => _stand.Tree.Permit.Gate;
 
     [Fact]
     public void L8_A_tree_whose_leader_key_is_gone_writes_nothing_more()
@@ -23,7 +24,7 @@ public sealed class CommitLoopFailureTests
         _stand.Commit(Set("b"));
         _stand.Apply();
 
-        ExpectFenced("AO-TXN-3007");
+        ExpectFenced(FenceLoss.KeyGone, "AO-TXN-3007");
         Assert.Equal(2, _stand.Settled.Count);
         Assert.Equal("(absent)", _stand.ValueOf("/app/n/a"));
         Assert.False(_stand.IsClosed);
@@ -39,7 +40,7 @@ public sealed class CommitLoopFailureTests
         _stand.Commit(Set("a"));
         _stand.Apply();
 
-        ExpectFenced("AO-TXN-3007");
+        ExpectFenced(FenceLoss.KeyGone, "AO-TXN-3007");
     }
 
     [Fact]
@@ -49,7 +50,7 @@ public sealed class CommitLoopFailureTests
         _stand.Commit(Set("a"));
 
         Assert.Null(_stand.Waiting);
-        ExpectFenced("AO-TXN-3007");
+        ExpectFenced(FenceLoss.KeyGone, "AO-TXN-3007");
     }
 
     [Fact]
@@ -61,7 +62,7 @@ public sealed class CommitLoopFailureTests
         _stand.Wait(TimeSpan.FromSeconds(30));
 
         Assert.Null(_stand.Waiting);
-        ExpectFenced("AO-TXN-3007");
+        ExpectFenced(FenceLoss.KeyGone, "AO-TXN-3007");
     }
 
     [Fact]
@@ -71,7 +72,7 @@ public sealed class CommitLoopFailureTests
         _stand.Commit(Set("a"));
         _stand.Apply();
 
-        ExpectFenced("AO-TXN-3008");
+        ExpectFenced(FenceLoss.MarkerTaken, "AO-TXN-3008");
     }
 
     [Fact]
@@ -107,7 +108,7 @@ public sealed class CommitLoopFailureTests
         _stand.Commit(Set("a"));
         _stand.Fail(EtcdErrorTexts.LeaseNotFound);
 
-        ExpectFenced("AO-SES-1501");
+        ExpectFenced(FenceLoss.LeaseGone, "AO-SES-1501");
     }
 
     [Fact]
@@ -232,10 +233,10 @@ public sealed class CommitLoopFailureTests
     private static PatchGroup Set(string id) =>
         PatchGroup.Named(id).Mutate(App.Numbers, id, old => Patch.Set(old.OrElse(0) + 1));
 
-    private void ExpectFenced(string code)
+    private void ExpectFenced(FenceLoss loss, string code)
     {
         Assert.False(Gate.IsOpen);
-        Assert.Equal(code, _stand.Tree.Carrier.Parent.Expect<TreeProtocol.Fenced>().Code);
+        Assert.Equal(loss, _stand.Tree.Carrier.Parent.Expect<TreeProtocol.Fenced>().Loss);
         Assert.All(_stand.Settled, one => Assert.Equal(code, Assert.IsType<GroupOutcome.Abandoned>(one.Outcome).Code));
         Assert.Null(_stand.Waiting);
         Assert.Null(_stand.Wanted);

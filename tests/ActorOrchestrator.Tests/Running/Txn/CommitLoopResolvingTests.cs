@@ -112,7 +112,7 @@ public sealed class CommitLoopResolvingTests
     public void L8_Behind_a_closed_gate_it_is_only_looked_until_nothing_can_be_applied_any_more()
     {
         _stand.Commit(Add());
-        _stand.Setting.Gate.Close();
+        _stand.Tree.Permit.Gate.Close();
         TxnRequest lost = _stand.Lose(isApplied: false);
         foreach (int _ in Enumerable.Range(0, 3))
         {
@@ -135,7 +135,7 @@ public sealed class CommitLoopResolvingTests
         _stand.Apply(); // There is a marker now.
         _stand.Watch();
         _stand.Commit(Add());
-        _stand.Setting.Gate.Close();
+        _stand.Tree.Permit.Gate.Close();
         _stand.Lose(isApplied: false);
         _stand.Delete(TreeStand.Fence.Key.ToString());
         _stand.Apply();
@@ -164,7 +164,7 @@ public sealed class CommitLoopResolvingTests
     {
         _stand.Commit(Add());
         Assert.NotNull(_stand.Waiting);
-        _stand.Wait(_stand.Setting.TxnTimeout);
+        _stand.Wait(_stand.Spec.Timeout);
 
         Assert.StartsWith("resolve:", Assert.Single(_stand.Waiting!.Success).RequestPut.Value.ToStringUtf8());
     }

@@ -53,7 +53,7 @@ public sealed class WatchLoopTests
 
         Assert.InRange(pause, TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(1)); // It grows.
         object[] told = [.. State.TakeAll<object>()];
-        Assert.Equal("AO-WAT-2004", Assert.Single(told.OfType<FeedDegraded>()).Code);
+        Assert.Equal("AO-WAT-2004", Assert.Single(told.OfType<FeedDegraded>()).Why.Code);
         Assert.Empty(told.OfType<FeedRecovered>());
         Assert.Equal(8, told.OfType<ListBegan>().Count());
 
@@ -199,7 +199,7 @@ public sealed class WatchLoopTests
         _stand.Load(10);
         _stand.Cancel(new WatchResponse { CancelReason = EtcdErrorTexts.PermissionDenied.Text });
 
-        Assert.StartsWith("AO-ETC-", State.Expect<FeedDegraded>().Code);
+        Assert.StartsWith("AO-ETC-", State.Expect<FeedDegraded>().Why.Code);
         Assert.Single(_stand.Tree.Log.Of(2002));
         _stand.Tree.Time.Advance(TimeSpan.FromMilliseconds(75));
         Assert.Equal(11, _stand.Watched().StartRevision);

@@ -1,0 +1,14 @@
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Deciding.Pacing;
+using ActorOrchestrator.Running.Diagnostics;
+
+namespace ActorOrchestrator.Running.Context;
+
+/// <summary>What all loops of a tree need. What only one of them needs is in that loop's spec.</summary>
+internal sealed record TreeContext(
+    string Reactor, ReactorScope Scope, ReactorOptions Options, TreeKeys Keys, TimeProvider Time,
+    TreeTelemetry Telemetry, Pauses Pauses)
+{
+    /// <summary>On the monotonic clock.</summary>
+    public TimeSpan Now => Time.GetElapsedTime(0);
+}

@@ -1,0 +1,47 @@
+using ActorOrchestrator.Api.Commands;
+using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Deciding.Orders;
+using ActorOrchestrator.Running.Loops;
+using static ActorOrchestrator.OrchestratorProtocol;
+
+namespace ActorOrchestrator.Running.Root;
+
+/// <summary>Passes a command to the tree of its reactor, in this process or at the leader, or refuses it.</summary>
+internal sealed class CommandRouter(ICarrier carrier, RootState state, Trees trees, OrderClient orders)
+{
+    private IEnumerable<ReactorRegistration> Reactors => trees.Slots.Select(slot => slot.Reactor);
+
+    public void Route(ITreeCommand command, IPeer sender)
+    {
+        switch (trees.Find(command.Reactor ?? DefaultFor(command)), command)
+        {
+            case (null, Submit { Reactor: null }):
+                carrier.Send(sender, Refusals.Nowhere(Reactors));
+                break;
+            case (null, _):
+                carrier.Send(sender, Refusals.Unknown(command.Reactor, Reactors.Select(reactor => reactor.Name)));
+                break;
+            case ({ Scope: ReactorScope.Owner } slot, Submit { Groups: [{ IsAsked: true } write] })
+                when !state.IsLeading || !slot.IsReady:
+                orders.Send(write, slot.Reactor, sender);
+                break;
+            case ({ Scope: ReactorScope.Owner }, Submit or SendInput) when !state.IsLeading:
+                carrier.Send(sender, Refusals.NotOwner);
+                break;
+            case ({ Tree: { } tree }, _):
+                tree.Tell(command, sender);
+                break;
+            case (var slot, Explain):
+                carrier.Send(sender, new Explanation(WaitReason.Fenced, trees.WhyIdle(slot), TimeSpan.Zero, null));
+                break;
+            case (var slot, _):
+                carrier.Send(sender, slot.Scope is ReactorScope.Owner ? Refusals.NotOwner : Refusals.NotReady);
+                break;
+        }
+    }
+
+    private string? DefaultFor(ITreeCommand command) =>
+        trees.Slots is [var only] ? only.Name
+        : command is Submit submit ? ReactorChoice.Of(Reactors, submit.Groups)?.Name
+        : null;
+}

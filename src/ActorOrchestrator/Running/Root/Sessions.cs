@@ -1,0 +1,85 @@
+using System.Globalization;
+using ActorOrchestrator.Deciding.Pacing;
+using ActorOrchestrator.Running.Campaign;
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Loops;
+using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+
+namespace ActorOrchestrator.Running.Root;
+
+/// <summary>The two sessions of a process: the member's, and the one that holds the markers of standalone trees.
+/// </summary>
+internal sealed class Sessions(ICarrier carrier, OrchestratorSetting setting, RootState state)
+{
+    // A sick process must not hammer the store; a healthy one must come back fast.
+    private readonly TokenBucket _pace = new(setting.Options.RestartBurst, setting.Options.RestartInterval);
+    private IPeer? _member;
+    private IPeer? _standalone;
+
+    public bool IsMember(IPeer loop) => loop.Equals(_member);
+
+    public bool IsStandalone(IPeer loop) => loop.Equals(_standalone);
+
+    public void OpenMember()
+    {
+        if (state.IsLeaving || _member is not null)
+        {
+            return;
+        }
+
+        if (!_pace.MayTake(setting.Now))
+        {
+            carrier.Remind<SessionDue>(_pace.NextAt - setting.Now);
+            return;
+        }
+
+        _pace.Take(setting.Now);
+        _member = Open(isMember: true);
+    }
+
+    /// <summary>Opens one, in place of the one before.</summary>
+    public void OpenStandalone()
+    {
+        carrier.StopAndClear(ref _standalone);
+        state.Standalone = null;
+        _standalone = Open(isMember: false);
+    }
+
+    public void OnStarted(SessionStarted started)
+    {
+        if (started.Member is null)
+        {
+            state.Standalone = started;
+            return;
+        }
+
+        state.Session = started;
+        state.Phase = state.IsLeaving ? state.Phase : OrchestratorPhase.Running;
+        setting.Telemetry.SessionIs(started.Session);
+    }
+
+    /// <summary>Ends both in order.</summary>
+    /// <returns>Whether <see cref="SessionClosed"/> will follow.</returns>
+    public bool Close()
+    {
+        carrier.StopAndClear(ref _standalone);
+        _member?.Tell(new CloseSession(), carrier.Self);
+        return _member is not null;
+    }
+
+    public void DropMember()
+    {
+        state.Session?.Gate.Close();
+        state.Session = null;
+        setting.Telemetry.SessionIs(null);
+        carrier.StopAndClear(ref _member);
+    }
+
+    private IPeer Open(bool isMember)
+    {
+        string incarnation = state.Random.NextInt64().ToString("x16", CultureInfo.InvariantCulture);
+        return carrier.Start(state.NameChild("session"), new SessionSpec(setting, incarnation, isMember));
+    }
+
+    public sealed record SessionDue : IInnerMessage;
+}

@@ -1,0 +1,116 @@
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Protocols;
+using static ActorOrchestrator.OrchestratorProtocol;
+
+namespace ActorOrchestrator.Running.Root;
+
+/// <summary>E16: ends the work of a member for good. First the leadership and the trees, then the session.</summary>
+internal sealed class Shutdown(
+    ICarrier carrier, OrchestratorSetting setting, RootState state, Sessions sessions, Trees trees, Candidacy candidacy,
+    Listeners listeners)
+{
+    private readonly List<IPeer> _askers = [];
+
+    private bool IsDraining => state.Phase is OrchestratorPhase.Draining;
+
+    /// <returns>False if the message is not about draining.</returns>
+    public bool Handle(object message, IPeer sender)
+    {
+        switch (message)
+        {
+            case Drain when state.Phase is OrchestratorPhase.Stopped:
+                carrier.Send(sender, new Drained(trees.Report));
+                return true;
+            case Drain drain:
+                _askers.Add(sender);
+                OnDrain(drain);
+                return true;
+            case TreesLate when IsDraining:
+                GiveUp();
+                return true;
+            case CampaignProtocol.SessionClosed when IsDraining && sessions.IsMember(sender):
+            case SessionLate when IsDraining:
+                Complete();
+                return true;
+            default:
+                return message is TreesLate or SessionLate or CampaignProtocol.SessionClosed;
+        }
+    }
+
+    /// <summary>Called whenever something has ended that a drain waits for.</summary>
+    public void Continue()
+    {
+        if (!IsDraining)
+        {
+            return;
+        }
+
+        int left = trees.Live.Count();
+        listeners.Publish(new OrchestratorEvent.DrainProgressed(left));
+        if (left > 0 || state is { IsResigning: true, IsOutOfTime: false })
+        {
+            return;
+        }
+
+        candidacy.StopCampaign();
+        if (sessions.Close())
+        {
+            carrier.Remind<SessionLate>(Limits.StopTimeout);
+        }
+        else
+        {
+            Complete();
+        }
+    }
+
+    public void End() => carrier.AnswerAll(_askers, new DrainTimedOut(trees.Report));
+
+    private void OnDrain(Drain drain)
+    {
+        if (!IsDraining)
+        {
+            TimeSpan timeout = drain.Timeout ?? setting.Options.DrainTimeout;
+            state.Phase = OrchestratorPhase.Draining;
+            candidacy.BeginResign();
+            foreach (TreeSlot slot in trees.Live)
+            {
+                // A member's reactor hands over by itself, tick by tick.
+                trees.End(slot, new TreeProtocol.Finish(timeout, TicksOn: true));
+            }
+
+            carrier.Remind<TreesLate>(timeout + Limits.StopTimeout);
+        }
+
+        if (drain.Force)
+        {
+            GiveUp();
+        }
+
+        Continue();
+    }
+
+    private void GiveUp()
+    {
+        state.IsOutOfTime = true;
+        foreach (TreeSlot slot in trees.Live)
+        {
+            trees.Drop(slot);
+        }
+
+        candidacy.ContinueResign();
+        Continue();
+    }
+
+    private void Complete()
+    {
+        state.Phase = OrchestratorPhase.Stopped;
+        setting.Telemetry.Drained(trees.Report);
+        sessions.DropMember();
+        carrier.AnswerAll(_askers, state.IsOutOfTime ? new DrainTimedOut(trees.Report) : new Drained(trees.Report));
+    }
+
+    private sealed record TreesLate : IInnerMessage;
+
+    private sealed record SessionLate : IInnerMessage;
+}

@@ -1,0 +1,145 @@
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Protocols;
+using static ActorOrchestrator.Running.Protocols.TreeProtocol;
+
+namespace ActorOrchestrator.Running.Root;
+
+/// <summary>Decides what follows when a tree ends, fails or is fenced: a new tree, another leader, or a new session.
+/// </summary>
+internal sealed class Supervisor(
+    ICarrier carrier, OrchestratorSetting setting, RootState state, Sessions sessions, Trees trees, Candidacy candidacy,
+    Shutdown shutdown, Listeners listeners)
+{
+    /// <returns>False if the message is not a tree's, and no child has ended.</returns>
+    public bool Handle(object message, IPeer sender)
+    {
+        switch (message)
+        {
+            case Happened happened:
+                OnHappened(happened.Events);
+                return true;
+            case TreeReady ready when trees.Find(ready.Reactor) is { } slot:
+                (slot.IsReady, slot.Failure) = (true, null);
+                listeners.Publish(new OrchestratorEvent.TreeReady(ready.Reactor, ready.Revision));
+                return true;
+            case TreeFinished finished when trees.Find(sender) is { } slot:
+                OnTreeFinished(slot, finished);
+                return true;
+            case TreeFailed failed when trees.Find(sender) is { } slot:
+                OnTreeFailed(slot, failed);
+                return true;
+            case Fenced { Loss: FenceLoss.KeyGone }:
+                // The watch of the lost key tells the same in a moment. If not, the session is of no use.
+                carrier.Remind<GraceOver>(Limits.FencedGrace);
+                return true;
+            case Fenced:
+            case GraceOver when state is { Tenure.Gate.IsOpen: false } or { Session.Gate.IsOpen: false }:
+                EndIncarnation();
+                return true;
+            case ChildEnded ended when !listeners.OnEnded(ended.Child):
+                OnCrashed(ended.Child, ended.Cause?.Message ?? "its actor has stopped");
+                return true;
+            default:
+                return message is TreeFinished or TreeFailed or GraceOver or ChildEnded;
+        }
+    }
+
+    /// <summary>Ends all that depends on the session, and opens another one.</summary>
+    public void EndIncarnation()
+    {
+        candidacy.StopCampaign();
+        sessions.DropMember();
+        candidacy.OnSessionOver();
+        trees.Plan();
+        state.Phase = state.IsLeaving ? state.Phase : OrchestratorPhase.Restarting;
+        shutdown.Continue();
+        sessions.OpenMember();
+    }
+
+    private void OnHappened(ImmutableArray<OrchestratorEvent> events)
+    {
+        foreach (OrchestratorEvent one in events)
+        {
+            if (one is OrchestratorEvent.TreeRestarted restarted)
+            {
+                trees.Find(restarted.Reactor)!.Restarts++;
+            }
+
+            listeners.Forward(one);
+        }
+    }
+
+    private void OnTreeFinished(TreeSlot slot, TreeFinished finished)
+    {
+        trees.OnFinished(slot, finished.Report);
+        listeners.Publish(new OrchestratorEvent.TreeFinished(slot.Name, finished.Report));
+        if (finished.ByReactor)
+        {
+            slot.OffBecause = slot.Reactor.Options.OnFinished is OnFinished.Stop ? "the reactor has finished" : null;
+            slot.NotBefore = setting.Now + Limits.RebuildFirst;
+            if (slot.Scope is ReactorScope.Owner && state.Tenure is not null)
+            {
+                candidacy.BeginResign();
+            }
+        }
+
+        candidacy.ContinueResign();
+        shutdown.Continue();
+        trees.Plan();
+    }
+
+    private void OnTreeFailed(TreeSlot slot, TreeFailed failed)
+    {
+        // A reactor that throws is no reason to keep work away from the rest of the process.
+        NoteFailure(slot, failed.Code, failed.Reason, isFatal: failed.What is not TreeEnd.Resign);
+        switch (failed.What, slot.Scope)
+        {
+            case (TreeEnd.StayOff, _):
+                slot.OffBecause = $"{failed.Code}: {failed.Reason}";
+                trees.Plan();
+                break;
+            case (TreeEnd.Resign or TreeEnd.Denied, ReactorScope.Owner):
+                candidacy.StepBack();
+                break;
+            case (TreeEnd.Restart, ReactorScope.Owner):
+                trees.Drop(slot);
+                candidacy.StepBack();
+                break;
+            case (_, ReactorScope.Standalone):
+                trees.Drop(slot);
+                slot.NotBefore = setting.Now + Limits.RebuildLast;
+                trees.Plan();
+                break;
+            default:
+                trees.Drop(slot);
+                EndIncarnation();
+                break;
+        }
+    }
+
+    private void OnCrashed(IPeer child, string reason)
+    {
+        if (trees.Find(child) is { } slot)
+        {
+            (slot.Tree, slot.NotBefore) = (null, setting.Now + Limits.RebuildLast);
+            NoteFailure(slot, "AO-TRE-2702", reason, isFatal: true);
+            shutdown.Continue();
+            trees.Plan();
+        }
+        else if (sessions.IsMember(child) || candidacy.IsCampaign(child))
+        {
+            setting.Telemetry.SessionLost("AO-SES-1501", reason);
+            EndIncarnation();
+        }
+    }
+
+    private void NoteFailure(TreeSlot slot, string code, string reason, bool isFatal)
+    {
+        slot.Failure = (new Trouble(code, reason, isFatal, TimeSpan.Zero), setting.Now);
+        setting.Telemetry.TreeGivenUp(slot.Name, code, reason);
+    }
+
+    private sealed record GraceOver : IInnerMessage;
+}

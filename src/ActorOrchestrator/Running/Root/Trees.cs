@@ -1,0 +1,137 @@
+using System.Globalization;
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Deciding.Pacing;
+using ActorOrchestrator.Deciding.State;
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Running.Watcher;
+
+namespace ActorOrchestrator.Running.Root;
+
+/// <summary>Keeps a tree running for each reactor that <see cref="TreePlan"/> wants.</summary>
+internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootState state)
+{
+    public ImmutableArray<TreeSlot> Slots { get; } = [.. setting.Options.Reactors.Select(one => new TreeSlot(one))];
+
+    public IEnumerable<TreeSlot> Live => Slots.Where(slot => slot.Tree is not null);
+
+    /// <summary>The reactors for which this process wants to lead.</summary>
+    public IEnumerable<TreeSlot> Owners => Slots.Where(slot => slot is { Scope: ReactorScope.Owner, OffBecause: null });
+
+    /// <summary>The outcomes of all trees that have finished.</summary>
+    public FinishReport Report { get; private set; } = FinishReport.None;
+
+    public TreeSlot? Find(string? reactor) =>
+        Slots.FirstOrDefault(slot => slot.Name.Equals(reactor, StringComparison.Ordinal));
+
+    /// <summary>Null if it is not a tree, or one that was replaced.</summary>
+    public TreeSlot? Find(IPeer tree) => Slots.FirstOrDefault(slot => tree.Equals(slot.Tree));
+
+    /// <summary>Starts what is wanted and stops what is not. Called whenever something has changed.</summary>
+    public void Plan()
+    {
+        var facts = new TreeFacts(
+            state.Session is not null, state.Standalone is not null, state.IsLeading, state.IsSchemaRight,
+            state.IsLeaving);
+        foreach (TreeSlot slot in Slots)
+        {
+            bool isWanted = slot.OffBecause is null && TreePlan.IsWanted(slot.Scope, facts);
+            if (isWanted && slot.Tree is null && slot.NotBefore > setting.Now)
+            {
+                carrier.Remind<PlanDue>(slot.NotBefore - setting.Now);
+            }
+            else if (isWanted && slot.Tree is null)
+            {
+                Start(slot);
+            }
+            else if (!isWanted && !state.IsLeaving && !state.IsResigning)
+            {
+                End(slot, new TreeProtocol.Stop("AO-TXN-3007"));
+            }
+        }
+    }
+
+    /// <summary>Tells a tree to end, unless it was told before.</summary>
+    public void End(TreeSlot slot, IInnerMessage how)
+    {
+        if (slot is { Tree: { } tree, IsEnding: false })
+        {
+            slot.IsEnding = true;
+            carrier.Send(tree, how);
+        }
+    }
+
+    /// <summary>Stops a tree without waiting for it.</summary>
+    public void Drop(TreeSlot slot)
+    {
+        carrier.Stop(slot.Tree!);
+        slot.Tree = null;
+    }
+
+    public void OnFinished(TreeSlot slot, FinishReport report)
+    {
+        Drop(slot);
+        Report = Report.And(report);
+    }
+
+    /// <summary>Why a reactor has no tree.</summary>
+    public string WhyIdle(TreeSlot slot) => slot switch
+    {
+        { OffBecause: { } off } => off,
+        _ when state.IsLeaving => "this process hands its work over",
+        { Scope: not ReactorScope.Standalone } when state.Session is null => "there is no session with etcd",
+        { Scope: ReactorScope.Owner } when state.Tenure is null => state.IsEvicted
+            ? "this process is evicted from the election"
+            : state.Leader is { } leader ? $"{leader.Member.Id} leads" : "nobody leads yet",
+        _ when !state.IsSchemaRight => "the stored keys have another version, and the leader has not migrated them yet",
+        _ => "it failed a moment ago, and is started again soon",
+    };
+
+    private void Start(TreeSlot slot)
+    {
+        CampaignProtocol.SessionStarted session =
+            slot.Scope is ReactorScope.Standalone ? state.Standalone! : state.Session!;
+        var permit = new WritePermit(session.Incarnation, session.Member, session.Gate, session.Session.LeaseId);
+        if (slot.Scope is ReactorScope.Owner)
+        {
+            permit = permit with { Fence = state.Tenure!.Token, Gate = state.Tenure.Gate };
+        }
+
+        string id = (++slot.Made).ToString(CultureInfo.InvariantCulture);
+        slot.IsEnding = slot.IsReady = false;
+        slot.Tree = carrier.Start($"tree-{IdText.Escape(slot.Name)}-{id}", SpecOf(slot.Reactor, permit, id));
+    }
+
+    private TreeSpec SpecOf(ReactorRegistration reactor, WritePermit permit, string id)
+    {
+        OrchestratorOptions options = setting.Options;
+        TreeKeys keys = reactor.KeysOf(options, setting.MemberId) with
+        {
+            Election = KeyPrefix.Own(setting.ElectionName),
+            Members = KeyPrefix.Own(setting.MembersPath),
+        };
+        var tree = new TreeContext(
+            reactor.Name, reactor.Scope, reactor.Options, keys, setting.Time, setting.Telemetry.Of(reactor.Name),
+            new Pauses(new Random(state.Random.Next())));
+        var form = new SnapshotForm(keys, permit.Incarnation, options.MemberCodec, setting.MemberGrace)
+        {
+            Views = reactor.Views,
+            Schemas = reactor.Schemas,
+        };
+        return new TreeSpec(
+            new StateSpec(tree, form, permit, () => setting.Etcd.Status.Revision, carrier.Self),
+            new ReactorSpec(tree, () => setting.Reactors.Make(reactor)),
+            peer => new WatcherSpec(tree, setting.Etcd, options.RequestTimeout, peer),
+            (peer, build) => new TxnSpec(tree, permit, setting.Etcd, options.TxnTimeout, $"{id}.{build}", peer),
+            options.FinishTimeout);
+    }
+
+    public sealed record PlanDue : IInnerMessage;
+}

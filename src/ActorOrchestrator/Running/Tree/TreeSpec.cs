@@ -1,0 +1,20 @@
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Running.Watcher;
+
+namespace ActorOrchestrator.Running.Tree;
+
+/// <summary>What the four loops of one reactor are made of.</summary>
+/// <param name="State">Started first: the watcher and the commit loop must know it.</param>
+/// <param name="Reactor">Runs the user's code.</param>
+/// <param name="Watcher">Given the state.</param>
+/// <param name="Txn">Given the state, and how often the four have been built.</param>
+/// <param name="FinishTimeout">For the last groups of a reactor that has finished.</param>
+internal record TreeSpec(
+    StateSpec State, ReactorSpec Reactor, Func<IPeer, WatcherSpec> Watcher, Func<IPeer, int, TxnSpec> Txn,
+    TimeSpan FinishTimeout) : LoopSpec
+{
+    public override Loop Make(ICarrier carrier) => new TreeLoop(carrier, State.Tree, this);
+}
