@@ -46,7 +46,7 @@ internal static class OptionRules
             yield return new OptionFault(
                 "AO-CFG-0001",
                 $"AddMigration(to: {to}) leads beyond schema-version = {options.SchemaVersion}. "
-                    + $"Allowed: 1 to {options.SchemaVersion}. Type o.SchemaVersion = {Math.Max(1, to)}.");
+                    + $"Allowed: 1 to {options.SchemaVersion}. Type o.Advanced.SchemaVersion = {Math.Max(1, to)}.");
         }
     }
 
@@ -88,7 +88,7 @@ internal static class OptionRules
         select new OptionFault(
             "AO-CFG-0004",
             $"The prefix {reactor.Prefix} of {reactor.Name} lies in {options.ReservedPath}, which belongs to the "
-                + "orchestrator. Type another prefix, or another o.ReservedPath.");
+                + "orchestrator. Type another prefix, or another o.Advanced.ReservedPath.");
 
     private static OptionFault Fault(OrchestratorOptions options, string name, string value, string code, string text)
     {

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
 
@@ -7,20 +8,27 @@ namespace ActorOrchestrator;
 /// <remarks>Checked before the first actor starts: all errors are reported at once.</remarks>
 public sealed partial class OrchestratorOptions
 {
+    /// <summary>The options that few programs need. Their keys in configuration have no such level.</summary>
+    public AdvancedOrchestratorOptions Advanced => field ??= new(this);
+
     /// <summary>Below it the orchestrator keeps what its members share: candidates, members, schema version.</summary>
     /// <value>The default is null: the prefix of the first reactor.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public KeyPrefix? Root { get; set => field = Sources.ByCode(value); }
 
     /// <summary>The election: its candidates are the keys <c>{Election}/{lease}</c>.</summary>
     /// <value>The default is null: <c>{Root}__ao__/owner</c>.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public string? Election { get; set => field = Sources.ByCode(value); }
 
     /// <summary>The members are the keys <c>{Members}/{MemberId}</c>.</summary>
     /// <value>The default is null: <c>{Root}__ao__/member</c>.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public string? Members { get; set => field = Sources.ByCode(value); }
 
     /// <summary>The path below each prefix that belongs to the orchestrator.</summary>
     /// <value>The default is <c>__ao__</c>; 1 to 4 segments.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public string ReservedPath { get; set => field = Sources.ByCode(value); } = ReservedKeys.DefaultPath;
 
     /// <summary>The name of this process among the members.</summary>
@@ -30,10 +38,12 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>Where others reach this process; members and observers of the election see it.</summary>
     /// <value>The default is empty.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public string Address { get; set => field = Sources.ByCode(value); } = "";
 
     /// <summary>Reads and writes what members say of themselves.</summary>
     /// <value>The default is JSON.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public ICodec<MemberInfo> MemberCodec { get; set; } = Codec.Json(MemberJson.Default.MemberInfo);
 
     /// <summary>How long etcd waits for a silent member before others can take over.</summary>
@@ -44,41 +54,49 @@ public sealed partial class OrchestratorOptions
     /// <summary>How much earlier the member itself stops.</summary>
     /// <value>The default is null: a fifth of <see cref="SessionTtl"/>. 0.2 seconds to half of it.</value>
     [Allowed("200ms", "session-ttl / 2")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan? LeaseMargin { get; set => field = Sources.ByCode(value); }
 
     /// <summary>How many campaigns a second, over all causes.</summary>
     /// <value>The default is 1; 0.05 to 10.</value>
     [Allowed("0.05", "10")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public double CampaignRate { get; set => field = Sources.ByCode(value); } = 1;
 
     /// <summary>How many campaigns may follow each other at once.</summary>
     /// <value>The default is 2; 1 to 10.</value>
     [Allowed("1", "10")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public int CampaignBurst { get; set => field = Sources.ByCode(value); } = 2;
 
     /// <summary>How long a new leader waits when the old one has not resigned, but its key was deleted.</summary>
     /// <value>The default is 0; 0 to <see cref="SessionTtl"/>. Failover after a crash takes that much longer.</value>
     [Allowed("0s", "session-ttl")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan TakeoverDelay { get; set => field = Sources.ByCode(value); }
 
     /// <summary>How long until another session is begun after two were lost.</summary>
     /// <value>The default is 20 seconds; 1 second to 10 minutes.</value>
     [Allowed("1s", "10m")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan RestartInterval { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(20);
 
     /// <summary>How many sessions may follow each other at once.</summary>
     /// <value>The default is 2; 1 to 10.</value>
     [Allowed("1", "10")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public int RestartBurst { get; set => field = Sources.ByCode(value); } = 2;
 
     /// <summary>How long a leader that resigns may take to commit its last groups.</summary>
     /// <value>The default is 5 seconds; 0 to 10 minutes.</value>
     [Allowed("0s", "10m")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan ResignDrain { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a reactor that has finished may take to commit its last groups.</summary>
     /// <value>The default is 30 seconds; 0 to 10 minutes.</value>
     [Allowed("0s", "10m")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan FinishTimeout { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(30);
 
     /// <summary>How long reactors may take to hand their work over when the process stops.</summary>
@@ -89,25 +107,30 @@ public sealed partial class OrchestratorOptions
     /// <summary>How long one request to etcd may take.</summary>
     /// <value>The default is 5 seconds; 0.1 seconds to 1 minute.</value>
     [Allowed("100ms", "1m")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan RequestTimeout { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long one transaction may take until its answer counts as lost.</summary>
     /// <value>The default is 10 seconds; 0.1 seconds to 1 minute.</value>
     [Allowed("100ms", "1m")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan TxnTimeout { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(10);
 
     /// <summary>How long <see cref="IOrchestrator.AskAsync"/> waits for an answer.</summary>
     /// <value>The default is 10 seconds; 0.1 seconds to 10 minutes.</value>
     [Allowed("100ms", "10m")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan AskTimeout { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(10);
 
     /// <summary>The version of the stored keys that this program understands.</summary>
     /// <value>The default is 1; 1 at least.</value>
     [Allowed("1", "")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public int SchemaVersion { get; set => field = Sources.ByCode(value); } = 1;
 
     /// <summary>Stops the host when the orchestrator cannot go on, instead of living on as unhealthy.</summary>
     /// <value>The default is true.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool StopHostOnFailure { get; set => field = Sources.ByCode(value); } = true;
 
     /// <summary>Where the values came from.</summary>
