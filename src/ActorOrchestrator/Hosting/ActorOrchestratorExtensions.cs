@@ -27,6 +27,11 @@ public static class ActorOrchestratorExtensions
     /// <param name="name">Letters, digits and hyphens. Several orchestrators can live in one process; then
     /// <see cref="IOrchestrator"/> is asked for by name.</param>
     /// <param name="configure">Chooses etcd and adds reactors.</param>
+    /// <example><code>
+    /// services.AddActorOrchestrator("shop", o => o
+    ///     .UseEtcd("http://127.0.0.1:2379")
+    ///     .AddReactor&lt;Restocker&gt;(KeyPrefix.Of("/shop/")));
+    /// </code></example>
     public static IServiceCollection AddActorOrchestrator(
         this IServiceCollection services, string name, Action<OrchestratorOptions> configure)
     {

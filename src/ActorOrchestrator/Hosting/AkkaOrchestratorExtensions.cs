@@ -30,6 +30,10 @@ public static class AkkaOrchestratorExtensions
     /// <param name="prefix">What the reactor watches, and below what it writes.</param>
     /// <param name="configure">Chooses etcd.</param>
     /// <param name="reactor">How the reactor runs.</param>
+    /// <example><code>
+    /// services.AddAkka("app", akka => akka.WithOrchestrator&lt;Restocker&gt;(
+    ///     "shop", KeyPrefix.Of("/shop/"), o => o.UseEtcd("http://127.0.0.1:2379")));
+    /// </code></example>
     public static AkkaConfigurationBuilder WithOrchestrator<TReactor>(
         this AkkaConfigurationBuilder builder,
         string name,

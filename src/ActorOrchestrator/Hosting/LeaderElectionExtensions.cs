@@ -16,6 +16,9 @@ public static class LeaderElectionExtensions
     /// <param name="name">Letters, digits and hyphens. Its keys are below <c>/{name}/</c>, unless
     /// <see cref="OrchestratorOptions.Root"/> is set.</param>
     /// <param name="configure">Chooses etcd.</param>
+    /// <example><code>
+    /// services.AddLeaderElection("billing", o => o.UseEtcd("http://127.0.0.1:2379"));
+    /// </code></example>
     public static IServiceCollection AddLeaderElection(
         this IServiceCollection services, string name, Action<OrchestratorOptions> configure)
     {

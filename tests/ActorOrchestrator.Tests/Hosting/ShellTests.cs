@@ -16,7 +16,7 @@ public sealed class ShellTests : TestKit
         OrchestratorOptions options = new OrchestratorOptions()
             .UseEtcd(Hosts.Nowhere())
             .AddReactor<Teller>(Hosts.Prefix)
-            .AddShell("clerk", _ => ShellActor.Props(TestActor));
+            .AddActor("clerk", _ => ShellActor.Props(TestActor));
         await using var orchestrator = new Orchestrator("bank", options, services: null);
         orchestrator.Start(Sys);
 

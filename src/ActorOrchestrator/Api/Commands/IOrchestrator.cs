@@ -4,6 +4,10 @@ namespace ActorOrchestrator;
 
 /// <summary>An orchestrator, as applications see it. Registered under its name; also without a name when there is one.
 /// </summary>
+/// <example><code>
+/// WriteResult result = await orchestrator.PutAsync(Stock, "tea", 5);
+/// OrchestratorStatus status = await orchestrator.AskAsync(new OrchestratorProtocol.GetStatus());
+/// </code></example>
 public interface IOrchestrator
 {
     /// <summary>Its name.</summary>

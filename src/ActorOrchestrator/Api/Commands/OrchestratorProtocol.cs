@@ -85,13 +85,16 @@ public static class OrchestratorProtocol
         : ICommand<IQuarantineReply>, ITreeCommand;
 
     /// <summary>Sends the sender each new snapshot, until it ends or unsubscribes. The next one comes only after
-    /// <see cref="Seen"/>, and is then the newest.</summary>
+    /// <see cref="ReadyForSnapshot"/>, and is then the newest.</summary>
     public sealed record Subscribe(string? Reactor = null) : ICommand<ISubscribeReply>, ITreeCommand;
 
     /// <summary>Ends a subscription of the sender.</summary>
     public sealed record Unsubscribe(string? Reactor = null) : ICommand<ISubscribeReply>, ITreeCommand;
 
     /// <summary>The subscriber is ready for the next snapshot.</summary>
+    public sealed record ReadyForSnapshot(string? Reactor = null) : ITreeCommand;
+
+    /// <summary>The older name of <see cref="ReadyForSnapshot"/>.</summary>
     public sealed record Seen(string? Reactor = null) : ITreeCommand;
 
     /// <summary>A leader, as etcd has it.</summary>

@@ -57,7 +57,7 @@ public static class Codec
     /// <remarks>It looks at the type while the program runs. A program that is trimmed or compiled ahead of time takes
     /// <see cref="Json{T}(JsonTypeInfo{T})"/>. The JSON value <c>null</c> is malformed: an absent value is an absent
     /// key.</remarks>
-    /// <example><code>schema.Family&lt;string, Order&gt;("order/{id}", Codec.Json&lt;Order&gt;())</code></example>
+    /// <example><code>schema.Table&lt;string, Order&gt;("order/{id}", Codec.Json&lt;Order&gt;())</code></example>
     /// <param name="options">Null for the usual ones.</param>
     [RequiresUnreferencedCode("The members of the type must not be trimmed. Pass a generated contract instead.")]
     [RequiresDynamicCode("Code is made while the program runs. Pass a generated contract instead.")]

@@ -4,6 +4,10 @@ namespace ActorOrchestrator;
 
 /// <summary>Names the kinds of keys below a prefix, with the types of their ids and values.</summary>
 /// <remarks>Made once, in a static field. Two families cannot have a key in common.</remarks>
+/// <example><code>
+/// static readonly KeySchema Shop = KeySchema.Under(KeyPrefix.Of("/shop/"));
+/// static readonly KeyFamily&lt;string, long&gt; Stock = Shop.Table&lt;string, long&gt;("stock/{item}", Codec.Int64);
+/// </code></example>
 public sealed class KeySchema
 {
     private readonly List<KeyTemplate> _templates = [];
@@ -21,7 +25,7 @@ public sealed class KeySchema
         return new KeySchema(prefix);
     }
 
-    /// <summary>Names a kind of keys.</summary>
+    /// <summary>Declares a table: keys of one kind, each with an id and a value.</summary>
     /// <typeparam name="TId">The id, as text in the key. A slash in it is written as <c>%2F</c>.</typeparam>
     /// <typeparam name="T">The value.</typeparam>
     /// <param name="template">Below the prefix, such as <c>account/{id}</c>; <c>info/{path*}</c> takes all segments
@@ -30,12 +34,17 @@ public sealed class KeySchema
     /// <param name="scope">Who may delete such keys.</param>
     /// <exception cref="ArgumentException">AO-CFG-0006: a key could belong to two families. Or the template is not
     /// usable.</exception>
-    public KeyFamily<TId, T> Family<TId, T>(string template, ICodec<T> codec, KeyScope scope = KeyScope.Owned)
+    public KeyFamily<TId, T> Table<TId, T>(string template, ICodec<T> codec, KeyScope scope = KeyScope.Owned)
         where TId : notnull, ISpanParsable<TId>
     {
         ArgumentNullException.ThrowIfNull(codec);
         return new KeyFamily<TId, T>(Add(template, one: false), new KeyForm<T>(template, codec, scope));
     }
+
+    /// <summary>The older name of <see cref="Table"/>.</summary>
+    /// <inheritdoc cref="Table"/>
+    public KeyFamily<TId, T> Family<TId, T>(string template, ICodec<T> codec, KeyScope scope = KeyScope.Owned)
+        where TId : notnull, ISpanParsable<TId> => Table<TId, T>(template, codec, scope);
 
     /// <summary>Names one key.</summary>
     /// <param name="path">Below the prefix, such as <c>settings</c>.</param>
@@ -65,7 +74,7 @@ public sealed class KeySchema
         if (template.HasHole == one)
         {
             throw new ArgumentException(
-                one ? $"\"{text}\" names many keys: type Family." : $"\"{text}\" names one key: type Single.",
+                one ? $"\"{text}\" names many keys: type Table." : $"\"{text}\" names one key: type Single.",
                 nameof(text));
         }
 

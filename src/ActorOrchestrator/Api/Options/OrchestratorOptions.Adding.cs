@@ -24,6 +24,9 @@ public sealed partial class OrchestratorOptions
     /// <param name="address">Such as <c>http://db1:2379,http://db2:2379</c>.</param>
     /// <param name="configure">Changes the options of the client.</param>
     /// <exception cref="FormatException">It is no address.</exception>
+    /// <example><code>
+    /// o.UseEtcd("http://db1:2379,http://db2:2379", client => client.CallDeadline = TimeSpan.FromSeconds(3));
+    /// </code></example>
     public OrchestratorOptions UseEtcd(string address, Action<EtcdClientOptions>? configure = null)
     {
         var parsed = EtcdAddress.Parse(address);
@@ -65,6 +68,9 @@ public sealed partial class OrchestratorOptions
     /// <param name="prefix">What it watches, and below what it writes.</param>
     /// <param name="scope">When it runs.</param>
     /// <param name="configure">How it runs.</param>
+    /// <example><code>
+    /// o.AddReactor&lt;Restocker&gt;(KeyPrefix.Of("/shop/"), configure: r => r.TickInterval = TimeSpan.FromSeconds(1));
+    /// </code></example>
     public OrchestratorOptions AddReactor<TReactor>(
         KeyPrefix prefix, ReactorScope scope = ReactorScope.Owner, Action<ReactorOptions>? configure = null)
         where TReactor : class, IReactor => Add(
@@ -108,13 +114,16 @@ public sealed partial class OrchestratorOptions
     /// it stays off, and the orchestrator counts as not alive.</remarks>
     /// <param name="name">Unique in the orchestrator.</param>
     /// <param name="make">Makes its Props, from the container if there is one.</param>
-    public OrchestratorOptions AddShell(string name, Func<IServiceProvider?, Props> make)
+    public OrchestratorOptions AddActor(string name, Func<IServiceProvider?, Props> make)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
         ArgumentNullException.ThrowIfNull(make);
         Shells.Add(new ActorRegistration(name, make));
         return this;
     }
+
+    /// <summary>The older name of <see cref="AddActor"/>.</summary>
+    public OrchestratorOptions AddShell(string name, Func<IServiceProvider?, Props> make) => AddActor(name, make);
 
     /// <summary>Adds a view to all reactors that are added afterwards.</summary>
     public OrchestratorOptions AddView<TView>()

@@ -145,7 +145,7 @@ public sealed partial class OrchestratorOptions
     /// <summary>The reactors, see <c>AddReactor</c>.</summary>
     internal List<ReactorRegistration> Reactors { get; } = [];
 
-    /// <summary>See <c>AddShell</c>.</summary>
+    /// <summary>See <c>AddActor</c>.</summary>
     internal List<ActorRegistration> Shells { get; } = [];
 
     /// <summary>The steps that bring stored keys from version to version, see <c>AddMigration</c>.</summary>

@@ -179,6 +179,6 @@ public enum ReactorScope
     /// <summary>While the session lives; its transactions prove the member key.</summary>
     Member,
 
-    /// <summary>Always; nothing is proved.</summary>
+    /// <summary>Always; its transactions are not fenced. Also named <c>ReactorScope.Unfenced</c>.</summary>
     Standalone,
 }

@@ -67,6 +67,10 @@ public abstract record PatchResult<T>
     /// <summary>Makes an answer without a value one of this type.</summary>
     public static implicit operator PatchResult<T>(PatchEnd end) => FromPatchEnd(end);
 
+    /// <inheritdoc cref="FromPatchEnd"/>
+    [SuppressMessage("Usage", "CA2225", Justification = "FromPatchEnd accepts it, too.")]
+    public static implicit operator PatchResult<T>(PatchResult result) => FromPatchEnd(result);
+
     /// <summary>Makes an answer without a value one of this type.</summary>
     [SuppressMessage("Design", "CA1000", Justification = "It is the name of the operator above.")]
     public static PatchResult<T> FromPatchEnd(PatchEnd end)

@@ -8,6 +8,11 @@ namespace ActorOrchestrator;
 /// A patch is a function of its key's old value. It is pure, since it runs again on newer values when somebody else was
 /// faster, and it sees what the patches before it have written.
 /// </remarks>
+/// <example><code>
+/// PatchGroup sale = PatchGroup.Named("sell/tea")
+///     .Mutate(Stock, "tea", old => Patch.Set(old.OrElse(0) - 1))
+///     .Then(() => Console.WriteLine("sold"));
+/// </code></example>
 public sealed record PatchGroup
 {
     private PatchGroup(string name) => Name = name;

@@ -16,6 +16,14 @@ namespace ActorOrchestrator;
 /// and later. A failure that is expected is better answered by <see cref="TickResult.Faulted"/>.
 /// </para>
 /// </remarks>
+/// <example><code>
+/// sealed class Restocker : IReactor
+/// {
+///     public TickResult Tick(Snapshot snapshot, TickContext context) => snapshot.Get(Stock, "tea").OrElse(0) == 0
+///         ? TickResult.Commit(PatchGroup.Named("tea").Mutate(Stock, "tea", old => Patch.Set(old.OrElse(0) + 10)))
+///         : TickResult.Nothing;
+/// }
+/// </code></example>
 public interface IReactor
 {
     /// <summary>Decides what to change.</summary>

@@ -1,6 +1,10 @@
 namespace ActorOrchestrator;
 
 /// <summary>What a reactor answers.</summary>
+/// <example><code>
+/// TickResult once = TickResult.Commit(sale);
+/// TickResult again = new TickResult.Continue([sale]) { RequeueAfter = TimeSpan.FromSeconds(5) };
+/// </code></example>
 public abstract record TickResult
 {
     private TickResult()

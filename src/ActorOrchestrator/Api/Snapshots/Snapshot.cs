@@ -56,6 +56,9 @@ public sealed partial class Snapshot
     public KeyState? Find(EtcdKey key) => Keys.Find(key);
 
     /// <summary>The value of an id.</summary>
+    /// <example><code>
+    /// string text = snapshot.Get(Stock, "tea").TryGet(out long left) ? $"{left} left" : "unknown item";
+    /// </code></example>
     public Lookup<T> Get<TId, T>(KeyFamily<TId, T> family, TId id)
         where TId : notnull, ISpanParsable<TId>
     {

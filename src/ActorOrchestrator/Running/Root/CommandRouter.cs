@@ -29,7 +29,7 @@ internal sealed class CommandRouter(ICarrier carrier, RootState state, Trees tre
                 carrier.Send(sender, Refusals.NotOwner);
                 break;
             case ({ Tree: { } tree }, _):
-                tree.Tell(command, sender);
+                tree.Tell(command is ReadyForSnapshot ? new Seen(command.Reactor) : command, sender);
                 break;
             case (var slot, Explain):
                 carrier.Send(sender, new Explanation(WaitReason.Fenced, trees.WhyIdle(slot), TimeSpan.Zero, null));
