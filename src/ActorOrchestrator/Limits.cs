@@ -39,6 +39,9 @@ internal static class Limits
     /// <summary>Writes that wait for the leader of one reactor; more are refused with AO-ORC-0102.</summary>
     public const int OrdersWaiting = 1_000;
 
+    /// <summary>A forwarded input must fit into a request as Base64; more is refused with AO-ORC-0110.</summary>
+    public const int InputBytes = 256 * 1024;
+
     /// <summary>How often an update is computed again because others were faster; then it is refused with AO-ORC-0108.
     /// </summary>
     public const int OrderAttempts = 20;

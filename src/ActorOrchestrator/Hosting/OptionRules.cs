@@ -41,6 +41,12 @@ internal static class OptionRules
                 "AO-CFG-0005", $"Several shells are called {name}. Type another name for all but one.");
         }
 
+        foreach (string name in Twice(options.Inputs.Select(input => input.Name)))
+        {
+            yield return new OptionFault(
+                "AO-CFG-0005", $"Several inputs are called {name}. Type another name for all but one.");
+        }
+
         foreach (int to in options.Migrations.Select(step => step.To).Where(to => to < 1 || to > options.SchemaVersion))
         {
             yield return new OptionFault(

@@ -51,6 +51,7 @@ public sealed class OrchestratorOptionsValidatorTests
     {
         { "AO-CFG-0001  There are 0 reactors. Allowed: 1 to 64.", o => o.Reactors.Clear() },
         { "AO-CFG-0005  Several reactors are called Teller.", o => Add(o, "Teller", "/other/") },
+        { "AO-CFG-0005  Several inputs are called x.", o => o.AddInput("x", Codec.Utf8).AddInput("x", Codec.Int64) },
         { "AO-CFG-0005  Several shells are called x.", o => o.AddShell("x", _ => null!).AddShell("x", _ => null!) },
         { "AO-CFG-0004  The prefix /bank/__ao__/x/ of Spy lies in __ao__", o => Add(o, "Spy", "/bank/__ao__/x/") },
         { "AO-CFG-0001  member-id = \"a/b\" (code) is no segment of a key.", o => o.MemberId = "a/b" },

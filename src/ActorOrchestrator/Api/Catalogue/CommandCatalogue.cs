@@ -61,7 +61,7 @@ internal static class CommandCatalogue
             "This process does not lead.",
             "Submissions and inputs for an owner's reactor are taken by the leader alone; the leadership may have "
                 + "moved a moment ago.",
-            "Ask the leader; GetLeader and the events tell who it is."),
+            "Ask the leader; GetLeader and the events name it. Inputs are forwarded after o.AddInput."),
         new(
             "AO-ORC-0102",
             "Too much is waiting already.",
@@ -104,5 +104,10 @@ internal static class CommandCatalogue
             "No leader has taken a write in time.",
             "Nobody leads, or the leader is busy. The write was withdrawn, and nothing has changed.",
             "Try again. Raise AskTimeout above twice the SessionTtl if writes should outlast the death of a leader."),
+        new(
+            "AO-ORC-0110",
+            "An input cannot be forwarded to the leader.",
+            "Its codec threw, it is larger than 256 KiB, or the leader has no codec of that name.",
+            "Call AddInput with the same name and codec on every member. Store large data in keys."),
     ];
 }

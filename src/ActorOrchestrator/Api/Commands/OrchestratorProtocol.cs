@@ -43,7 +43,8 @@ public static class OrchestratorProtocol
             $"submit {ListText.Of(Groups.IsDefault ? [] : Groups.Select(group => group?.Name ?? "null"))}";
     }
 
-    /// <summary>Hands something to the next tick.</summary>
+    /// <summary>Passes an input to the next tick. A follower forwards it to the leader if its type has a codec, see
+    /// <see cref="OrchestratorOptions.AddInput"/>.</summary>
     /// <param name="Payload">Immutable.</param>
     /// <param name="Reactor">Whose.</param>
     public sealed record SendInput(object Payload, string? Reactor = null) : ICommand<IInputReply>, ITreeCommand
@@ -126,8 +127,13 @@ public static class OrchestratorProtocol
         public override string ToString() => ListText.Of(Groups.IsDefault ? [] : Groups);
     }
 
-    /// <summary>The next tick has it.</summary>
+    /// <summary>The input is queued in memory for the next tick. It is lost if the reactor stops first.</summary>
     public sealed record InputAccepted : IInputReply;
+
+    /// <summary>A forwarded input may or may not reach the leader. Sending it again may deliver it twice.</summary>
+    /// <param name="Code">The code of the failed request to etcd.</param>
+    /// <param name="Message">Why the outcome is unknown.</param>
+    public sealed record InputOutcomeUnknown(string Code, string Message) : IInputReply;
 
     /// <summary>The leadership is given back.</summary>
     public sealed record Resigned : IResignReply;
@@ -183,7 +189,7 @@ public static class OrchestratorProtocol
     public sealed record Unsubscribed : ISubscribeReply;
 
     /// <summary>It cannot be done.</summary>
-    /// <param name="Code">AO-ORC-0101 to 0106.</param>
+    /// <param name="Code">Such as AO-ORC-0101.</param>
     /// <param name="Message">Why, and what to do.</param>
     public sealed record Refused(string Code, string Message) : IExplainReply, ISnapshotReply, ITickReply, ISubmitReply,
         IInputReply, IPauseReply, IResyncReply, IQuarantineReply, ISubscribeReply, ILeaderReply;

@@ -9,6 +9,11 @@ internal static class Refusals
     public static Refused NotOwner { get; } = new(
         "AO-ORC-0101", "This process does not lead. Ask the leader; `ao leader show` names it.");
 
+    public static Refused NoCodec { get; } = NotOwner with
+    {
+        Message = $"{NotOwner.Message} To send this input from any member, type o.AddInput<T>(name, codec).",
+    };
+
     public static Refused QueueFull { get; } = new(
         "AO-ORC-0102", "Too much is waiting already. Send less at once, and repeat when something is done.");
 
@@ -17,6 +22,8 @@ internal static class Refusals
 
     public static Refused NotReady { get; } = new(
         "AO-ORC-0106", "The reactor has not read its keys yet, or is being restarted. Repeat in a moment.");
+
+    public static Refused BadInput(string name, string fault) => new("AO-ORC-0110", $"The input \"{name}\" {fault}");
 
     public static Refused Unknown(string? reactor, IEnumerable<string> known) => new(
         "AO-ORC-0104",

@@ -23,7 +23,7 @@ internal static class WriteGroup
         _ => throw new InvalidOperationException($"One group was submitted, and the answer is {reply}."),
     };
 
-    private static WriteResult ResultOf(GroupOutcome outcome) => outcome switch
+    public static WriteResult ResultOf(GroupOutcome outcome) => outcome switch
     {
         GroupOutcome.Committed done => new WriteResult.Done(done.Revision, HasChanged: true),
         GroupOutcome.Unchanged same => new WriteResult.Done(same.Revision, HasChanged: false),

@@ -125,6 +125,19 @@ public sealed partial class OrchestratorOptions
     /// <summary>The older name of <see cref="AddActor"/>.</summary>
     public OrchestratorOptions AddShell(string name, Func<IServiceProvider?, Props> make) => AddActor(name, make);
 
+    /// <summary>Lets every member send inputs of a type to the leader's reactors. A follower forwards
+    /// <see cref="OrchestratorProtocol.SendInput"/> through etcd; the input is delivered at most once.</summary>
+    /// <param name="name">Identifies the type between members. Unique in the orchestrator.</param>
+    /// <param name="codec">Encodes an input in up to 256 KiB. Not used for inputs sent on the leader.</param>
+    /// <example><code>o.AddInput("restock", Codec.Json&lt;Restock&gt;());</code></example>
+    public OrchestratorOptions AddInput<T>(string name, ICodec<T> codec)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        ArgumentNullException.ThrowIfNull(codec);
+        Inputs.Add(InputCodec.Of(name, codec));
+        return this;
+    }
+
     /// <summary>Adds a view to all reactors that are added afterwards.</summary>
     public OrchestratorOptions AddView<TView>()
         where TView : class, IView<TView>
@@ -181,7 +194,7 @@ public sealed partial class OrchestratorOptions
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
         ArgumentNullException.ThrowIfNull(prefix);
-        var options = new ReactorOptions();
+        var options = new ReactorOptions { Inputs = Inputs };
         configure?.Invoke(options);
         Reactors.Add(new ReactorRegistration(name, prefix, scope, options, Make)
         {

@@ -145,6 +145,9 @@ public sealed partial class OrchestratorOptions
     /// <summary>The reactors, see <c>AddReactor</c>.</summary>
     internal List<ReactorRegistration> Reactors { get; } = [];
 
+    /// <summary>See <c>AddInput</c>.</summary>
+    internal List<InputCodec> Inputs { get; } = [];
+
     /// <summary>See <c>AddActor</c>.</summary>
     internal List<ActorRegistration> Shells { get; } = [];
 

@@ -142,6 +142,9 @@ public sealed class ReactorOptions
     /// <summary>How often a reactor ticks when nothing changes, unless somebody says it.</summary>
     internal TimeSpan IdleDefault { get; set; }
 
+    /// <summary>The orchestrator's own list, so it includes codecs that are added after the reactor.</summary>
+    internal IReadOnlyList<InputCodec> Inputs { get; init; } = [];
+
     /// <summary>Where the values came from.</summary>
     internal OptionSources Sources { get; } = new();
 }

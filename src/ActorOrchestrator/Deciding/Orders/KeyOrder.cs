@@ -21,6 +21,14 @@ internal sealed record KeyOrder(byte[] Key, byte[] Value, string Template)
 
     /// <summary>The lease that the key gets; null leaves it the one that it has.</summary>
     public long? Lease { get; init; }
+
+    /// <summary>The name of the codec if the value is an input for the reactor; null for a write.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Input { get; init; }
+
+    /// <summary>Its key is reserved, so an older leader, which takes it for a write, refuses it.</summary>
+    public static KeyOrder OfInput(string name, byte[] value, KeyPrefix orders) =>
+        new(orders.Key("input").Bytes.ToByteArray(), value, "(input)") { Input = name };
 }
 
 /// <summary>What has become of an order, in its place.</summary>

@@ -15,7 +15,8 @@ internal static class OrderSteps
 
     /// <param name="asked">The key of the order, as it was found.</param>
     /// <param name="session">The lease of the session.</param>
-    public static PatchGroup CarryOut(KeyState asked, long session)
+    /// <param name="takeInput">Makes the group for an order that is an input.</param>
+    public static PatchGroup CarryOut(KeyState asked, long session, Func<KeyState, KeyOrder, PatchGroup> takeInput)
     {
         KeyOrder order;
         try
@@ -28,10 +29,19 @@ internal static class OrderSteps
             return Refuse(asked, "AO-STA-2401", $"The leader cannot read what is asked for: {fault.Message}");
         }
 
+        if (order.Input is not null)
+        {
+            return takeInput(asked, order);
+        }
+
         var write = new WriteStep(order, session);
         return GroupOf(write.Key).With(write).With(new AnswerStep(asked.Key, scope =>
             new OrderAnswer("", "", HasChanged: scope.Writes.ContainsKey(write.Key))));
     }
+
+    /// <summary>Answers that an input is accepted.</summary>
+    public static PatchGroup Accept(KeyState asked) =>
+        GroupOf(asked.Key).With(new AnswerStep(asked.Key, _ => new OrderAnswer("", "", HasChanged: true)));
 
     /// <summary>Answers only.</summary>
     public static PatchGroup Refuse(KeyState asked, string code, string message) =>

@@ -9,6 +9,8 @@ namespace ActorOrchestrator.Running.Root;
 /// <summary>Passes a command to the tree of its reactor, in this process or at the leader, or refuses it.</summary>
 internal sealed class CommandRouter(ICarrier carrier, RootState state, Trees trees, OrderClient orders)
 {
+    private readonly InputClient _inputs = new(orders, carrier.Self);
+
     private IEnumerable<ReactorRegistration> Reactors => trees.Slots.Select(slot => slot.Reactor);
 
     public void Route(ITreeCommand command, IPeer sender)
@@ -25,8 +27,13 @@ internal sealed class CommandRouter(ICarrier carrier, RootState state, Trees tre
                 when !state.IsLeading || !slot.IsReady:
                 orders.Send(write, slot.Reactor, sender);
                 break;
+            case ({ Scope: ReactorScope.Owner } slot, SendInput input)
+                when (!state.IsLeading || slot.Tree is null)
+                    && InputCodec.For(input.Payload, slot.Reactor.Options.Inputs) is { } codec:
+                _ = _inputs.SendAsync(input.Payload, codec, slot.Reactor, sender);
+                break;
             case ({ Scope: ReactorScope.Owner }, Submit or SendInput) when !state.IsLeading:
-                carrier.Send(sender, Refusals.NotOwner);
+                carrier.Send(sender, command is SendInput ? Refusals.NoCodec : Refusals.NotOwner);
                 break;
             case ({ Tree: { } tree }, _):
                 tree.Tell(command is ReadyForSnapshot ? new Seen(command.Reactor) : command, sender);

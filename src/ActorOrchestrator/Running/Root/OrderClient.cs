@@ -29,6 +29,17 @@ internal sealed class OrderClient(OrchestratorSetting setting, IPeer loop) : IDi
     public void Send(PatchGroup group, ReactorRegistration reactor, IPeer asker) =>
         _ = SendAsync(group, reactor, asker);
 
+    /// <summary>Has an encoded input delivered. If it throws, nothing was sent.</summary>
+    public async Task<GroupOutcome> SendInputAsync(string name, byte[] value, ReactorRegistration reactor)
+    {
+        KeyPrefix orders = reactor.KeysOf(setting.Options, setting.MemberId).Orders;
+        RangeResponse waiting = await setting.Etcd.Kv.RangeAsync(CountOf(orders), default, _stopping.Token)
+            .ConfigureAwait(false);
+        return waiting.Count >= Limits.OrdersWaiting
+            ? new GroupOutcome.Abandoned(Refusals.QueueFull.Code, Refusals.QueueFull.Message)
+            : await AskAsync(KeyOrder.OfInput(name, value, orders), orders).ConfigureAwait(false);
+    }
+
     public void Dispose()
     {
         _stopping.Cancel();
@@ -99,11 +110,13 @@ internal sealed class OrderClient(OrchestratorSetting setting, IPeer loop) : IDi
             : order with { Expected = now.Find(key)?.ModRevision ?? 0, Lease = wanted?.LeaseId };
     }
 
+    private static RangeRequest CountOf(KeyPrefix orders) =>
+        new() { Key = orders.Range.Key, RangeEnd = orders.Range.End, CountOnly = true };
+
     /// <summary>Reads the key, and how many orders wait.</summary>
     private async Task<(Snapshot Now, long Waiting)> ReadAsync(EtcdKey key, KeyPrefix prefix, KeyPrefix orders)
     {
-        RangeRequest count = new() { Key = orders.Range.Key, RangeEnd = orders.Range.End, CountOnly = true };
-        TxnResponse read = await Etcd.Txn.Of(TxnParts.Read(key, withValue: true), Op.Get(count))
+        TxnResponse read = await Etcd.Txn.Of(TxnParts.Read(key, withValue: true), Op.Get(CountOf(orders)))
             .CommitAsync(setting.Etcd.Kv, new CallOptions { Repeat = RepeatRule.Idempotent }, _stopping.Token)
             .ConfigureAwait(false);
 
@@ -176,7 +189,7 @@ internal sealed class OrderClient(OrchestratorSetting setting, IPeer loop) : IDi
                 if (change.Type is Event.Types.EventType.Delete)
                 {
                     return new GroupOutcome.Abandoned(
-                        "AO-ORC-0109", $"No leader has taken the write in {Patience}. It is withdrawn.");
+                        "AO-ORC-0109", $"No leader took the request within {Patience}. It was withdrawn.");
                 }
 
                 if (change.Kv.Version > 1)

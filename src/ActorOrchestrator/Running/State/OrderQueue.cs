@@ -1,12 +1,15 @@
 using ActorOrchestrator.Api.Commands;
+using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Deciding.Orders;
+using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Running.Loops;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Running.State;
 
 /// <summary>Carries out what other members ask the leader for.</summary>
-internal sealed class OrderQueue(Feed feed, Submissions submissions, long lease)
+internal sealed class OrderQueue(
+    Feed feed, Submissions submissions, long lease, TickInbox inbox, IReadOnlyList<InputCodec> codecs)
 {
     private readonly Queue<Order> _orders = [];
 
@@ -21,7 +24,7 @@ internal sealed class OrderQueue(Feed feed, Submissions submissions, long lease)
 
         foreach (KeyState asked in feed.State.TakeOrders())
         {
-            _orders.Enqueue(new Order(asked, OrderSteps.CarryOut(asked, lease)));
+            _orders.Enqueue(new Order(asked, OrderSteps.CarryOut(asked, lease, TakeInput)));
         }
 
         for (int left = _orders.Count; left > 0; left--)
@@ -29,6 +32,31 @@ internal sealed class OrderQueue(Feed feed, Submissions submissions, long lease)
             Order order = _orders.Dequeue();
             submissions.Add(new Submit([order.Group]), new OrderAsker(this, order));
         }
+    }
+
+    // An order is answered only once, so delivering after that commit is at most once, across leaders too.
+    // Inputs that are being answered can overfill the inbox; Limits.OrdersWaiting bounds them.
+    private PatchGroup TakeInput(KeyState asked, KeyOrder order)
+    {
+        string name = order.Input ?? "";
+        if (codecs.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal)) is not { } codec)
+        {
+            return Answer(Refusals.BadInput(name, "is unknown to the leader. Type o.AddInput on every member."));
+        }
+
+        try
+        {
+            object input = codec.Read(order.Value);
+            return inbox.IsFull
+                ? Answer(Refusals.QueueFull)
+                : OrderSteps.Accept(asked).Then(() => inbox.AddInput(input));
+        }
+        catch (Exception fault)
+        {
+            return Answer(Refusals.BadInput(name, $"cannot be read by the leader: {fault.Message}"));
+        }
+
+        PatchGroup Answer(Refused refusal) => OrderSteps.Refuse(asked, refusal.Code, refusal.Message);
     }
 
     private void OnOrderDone(Order order, ILocalMessage reply)

@@ -39,7 +39,7 @@ internal sealed class StateLoop : Loop
         _groups = new OpenGroups(carrier, spec, _txn, _feed.BadGroups, _inbox, _reporter);
         _ticker = new Ticker(carrier, spec, _feed, _txn, _groups, _inbox, _reporter.Troubles);
         _submissions = new Submissions(carrier, _feed, _groups, _ticker);
-        _orders = new OrderQueue(_feed, _submissions, spec.Permit.Lease);
+        _orders = new OrderQueue(_feed, _submissions, spec.Permit.Lease, _inbox, _tree.Options.Inputs);
         _readers = new SnapshotReaders(carrier, _tree, _feed);
         _inspector = new TreeInspector(spec, _feed, _groups, _ticker, _reporter.Troubles);
     }

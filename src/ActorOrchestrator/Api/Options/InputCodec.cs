@@ -1,0 +1,17 @@
+using System.Buffers;
+
+namespace ActorOrchestrator.Api.Options;
+
+/// <summary>How inputs of one type are encoded on their way to the leader.</summary>
+internal sealed record InputCodec(
+    string Name, Type Type, Action<object, IBufferWriter<byte>> Write, Func<byte[], object> Read)
+{
+    public static InputCodec Of<T>(string name, ICodec<T> codec) => new(
+        name, typeof(T), (input, to) => codec.Write((T)input, to),
+        bytes => codec.Read(bytes) ?? throw new FormatException("The codec returned null."));
+
+    /// <summary>The codec of the input's own type, else the first of a base type; null if none fits.</summary>
+    public static InputCodec? For(object? input, IReadOnlyList<InputCodec> all) =>
+        all.FirstOrDefault(one => one.Type == input?.GetType())
+        ?? all.FirstOrDefault(one => one.Type.IsInstanceOfType(input));
+}
