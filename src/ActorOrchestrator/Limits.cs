@@ -162,6 +162,9 @@ internal static class Limits
     /// <summary>How long a command waits for a snapshot.</summary>
     public static readonly TimeSpan SnapshotWait = TimeSpan.FromSeconds(5);
 
+    /// <summary>How long idle ticks are measured before their cost is logged: enough to outweigh warm-up.</summary>
+    public static readonly TimeSpan IdleReport = TimeSpan.FromMinutes(1);
+
     /// <summary>How much longer the key of an order lives than it is waited for: enough to withdraw it.</summary>
     public static readonly TimeSpan OrderRest = TimeSpan.FromSeconds(30);
 

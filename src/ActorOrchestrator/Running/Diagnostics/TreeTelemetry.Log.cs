@@ -109,6 +109,14 @@ internal sealed partial class TreeTelemetry
     public partial void Repeated(string code, long count);
 
     [LoggerMessage(
+        2506, LogLevel.Information,
+        "The reactor ticks {Rate:0.##} times a second while nothing changes; its own code takes {Percent:0.###} % of "
+            + "a core for that. To tick only on changes, inputs and RequeueAfter, type "
+            + "configure: r => r.Advanced.IdleTickInterval = Timeout.InfiniteTimeSpan in AddReactor.",
+        EventName = "IdleTicks")]
+    public partial void IdleTicks(double rate, double percent);
+
+    [LoggerMessage(
         2700, LogLevel.Information, "Ready at revision {Revision}.",
         EventName = "TreeReady")]
     public partial void TreeReady(long revision);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
 using static ActorOrchestrator.Running.Protocols.ReactorProtocol;
@@ -12,6 +13,7 @@ namespace ActorOrchestrator.Running.Reactor;
 /// </remarks>
 internal sealed class ReactLoop(ICarrier carrier, TreeContext tree, Func<IReactor> newReactor) : Loop
 {
+    private readonly IdleCost _idle = new();
     private IReactor? _reactor;
 
     public override bool Handle(object message, IPeer sender)
@@ -41,8 +43,15 @@ internal sealed class ReactLoop(ICarrier carrier, TreeContext tree, Func<IReacto
         {
             _reactor ??= newReactor();
             TickContext context = tick.Context with { Budget = budget.Token, Trace = trace };
-            TickResult result = _reactor.Tick(tick.Snapshot, context);
-            return new Ticked(context.Tick, Whole(result), tree.Now - since, trace) { Draining = context.Draining };
+            TickResult result = Whole(_reactor.Tick(tick.Snapshot, context));
+            TimeSpan now = tree.Now;
+            if (tree.Options is { IdleTickInterval: null, IdleDefault.Ticks: 0 }
+                && _idle.Add(context.Reasons, result, now - since, now))
+            {
+                tree.Telemetry.IdleTicks(_idle.TicksPerSecond, _idle.PercentOfCore);
+            }
+
+            return new Ticked(context.Tick, result, now - since, trace) { Draining = context.Draining };
         }
         catch (Exception fault)
         {
