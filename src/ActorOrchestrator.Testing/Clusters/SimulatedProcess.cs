@@ -83,6 +83,9 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
 
     public void Pause() => _gate.Pause();
 
+    /// <summary>Sends a command in the name of a peer, which gets all answers.</summary>
+    public void Send(ILocalMessage command, IPeer from) => _root.Tell(command, from);
+
     public void Resume() => _gate.Resume();
 
     public void Kill()

@@ -37,12 +37,12 @@ public sealed class TwinTests
             members: 1, configure: o => o.AddReactor<Hosting.Teller>(App.Prefix));
         TestMember member = await cluster.LeaderAsync();
         await cluster.AdvanceAsync(TimeSpan.FromSeconds(1));
-        var subscriber = new HandPeer();
-        member.Process.Root.Tell(new Subscribe(), subscriber);
+        var subscriber = new HandPeer("subscriber");
+        member.Process.Send(new Subscribe(), subscriber);
         await cluster.AdvanceAsync(TimeSpan.FromSeconds(1));
         await member.AskAsync(new Submit([PatchGroup.Named("a").Mutate(App.Numbers, "a", _ => Patch.Set(7L))]));
 
-        member.Process.Root.Tell(new ReadyForSnapshot(), subscriber);
+        member.Process.Send(new ReadyForSnapshot(), subscriber);
         await cluster.AdvanceAsync(TimeSpan.FromSeconds(1));
 
         Assert.Equal(7, subscriber.TakeAll<SnapshotIs>()[^1].Snapshot.Get(App.Numbers, "a").OrElse(0));

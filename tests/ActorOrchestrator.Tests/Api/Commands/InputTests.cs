@@ -70,7 +70,7 @@ public sealed class InputTests
         await cluster.PauseAsync(leader);
         Task<IInputReply> reply = other.Send(new SendInput("tea"));
         await cluster.AdvanceAsync(TimeSpan.FromSeconds(1));
-        await cluster.PartitionAsync(other);
+        await cluster.IsolateAsync(other);
         await cluster.ResumeAsync(leader);
         await cluster.RunUntilAsync(() => reply.IsCompleted);
         Assert.IsType<InputOutcomeUnknown>(await reply);
@@ -93,7 +93,7 @@ public sealed class InputTests
                 .AddInput("text", Codec.Utf8).AddInput("number", Codec.Int64);
         });
         TestMember leader = await cluster.LeaderAsync();
-        TestMember other = await cluster.AddAsync(o =>
+        TestMember other = await cluster.AddMemberAsync(o =>
         {
             o.Inputs.RemoveAt(1);
             o.AddInput("number", Codec.Double).AddInput("flag", Codec.Boolean).AddInput("day", Codec.Enum<DayOfWeek>());
