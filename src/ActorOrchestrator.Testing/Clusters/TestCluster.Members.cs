@@ -25,9 +25,9 @@ public sealed partial class TestCluster
         await KillAsync(member).ConfigureAwait(false);
     }
 
-    /// <summary>Starts a member's process anew, under its old name; one that runs is killed before.</summary>
-    /// <remarks>After a kill it is no member before the lease of its former process has ended.</remarks>
-    /// <param name="member">Which.</param>
+    /// <summary>Restarts a member's process under its old name, killing it first if it is running.</summary>
+    /// <remarks>After a kill it cannot register until the lease of its former process has ended.</remarks>
+    /// <param name="member">The member.</param>
     /// <param name="configure">Called after that of the cluster from now on, such as for a newer version; null
     /// leaves it as it was.</param>
     public async Task RestartAsync(TestMember member, Action<OrchestratorOptions>? configure = null)
@@ -36,14 +36,14 @@ public sealed partial class TestCluster
         member.Restart(configure);
     }
 
-    /// <summary>Lets a member's process stand still, as SIGSTOP does, or a long garbage collection.</summary>
+    /// <summary>Suspends a member's process, as SIGSTOP does, or a long garbage collection.</summary>
     public Task PauseAsync(TestMember member)
     {
         Own(member).Process.Pause();
         return Task.CompletedTask;
     }
 
-    /// <summary>Lets a process go on that stands still. What has come meanwhile happens now.</summary>
+    /// <summary>Resumes a suspended process, which then handles what arrived during the pause.</summary>
     public Task ResumeAsync(TestMember member)
     {
         Own(member).Process.Resume();
@@ -95,7 +95,7 @@ public sealed partial class TestCluster
 
     private TestMember Own(TestMember member) => _members.Contains(member)
         ? member
-        : throw new ArgumentException($"{member} is no member of this cluster.", nameof(member));
+        : throw new ArgumentException($"{member} is not a member of this cluster.", nameof(member));
 
     private sealed class IdleReactor : IReactor
     {

@@ -6,13 +6,13 @@ namespace ActorOrchestrator.Testing.Clusters;
 /// <summary>Several members and an etcd in one process, without a port, a thread or a wait.</summary>
 /// <remarks>
 /// <para>
-/// The orchestrators are the real ones; in the place of actors, a single thread carries them, and in the place of etcd
-/// there is a <see cref="ModelEtcd"/>. Time is virtual: it stands still unless a call moves it, and an hour of it costs
-/// next to nothing. The seed decides the order of whatever could happen in another one, so a run with the same seed is
-/// the same run.
+/// The orchestrators are the real ones; instead of actors, a single thread carries them, and instead of etcd there is a
+/// <see cref="ModelEtcd"/>. Time is virtual: it stands still unless a call moves it, and an hour of it costs next to
+/// nothing. The seed decides the order of whatever could happen in another one, so a run with the same seed is the same
+/// run.
 /// </para>
 /// <para>
-/// <b>All calls complete on the calling thread.</b> The tasks that they answer are complete already, so a test reads
+/// <b>All calls complete on the calling thread.</b> The tasks that they return are complete already, so a test reads
 /// like a unit test, and <c>await</c> never leaves its thread. Reactors run inside of these calls. What they throw does
 /// not come out here but is dealt with as in production, and logged. For one thread.
 /// </para>
@@ -48,19 +48,19 @@ public sealed partial class TestCluster : IAsyncDisposable
         Etcd = new ModelEtcd((etcd ?? new ModelEtcdOptions()) with { Seed = seed });
     }
 
-    /// <summary>Print it when a test fails: with it, the same happens again.</summary>
+    /// <summary>Print it when a test fails: it reproduces the run.</summary>
     public int Seed { get; }
 
     /// <summary>The store, with all that can go wrong with it.</summary>
     public ModelEtcd Etcd { get; }
 
-    /// <summary>The clock of everybody.</summary>
+    /// <summary>The clock that all members share.</summary>
     public VirtualTime Time => Etcd.Time;
 
     /// <summary>The members, in the order of their first start; also those that do not run.</summary>
     public IReadOnlyList<TestMember> Members => _members;
 
-    /// <summary>What the members have logged, oldest first, without debugging.</summary>
+    /// <summary>What the members have logged, oldest first, without debug messages.</summary>
     public IReadOnlyList<TestLogLine> Log => _log;
 
     /// <summary>Makes a store and starts members. No time has passed yet.</summary>
@@ -82,25 +82,26 @@ public sealed partial class TestCluster : IAsyncDisposable
         return Task.FromResult(cluster);
     }
 
-    /// <summary>Moves the time.</summary>
+    /// <summary>Advances time.</summary>
     public Task AdvanceAsync(TimeSpan by)
     {
         Time.Advance(by);
         return Task.CompletedTask;
     }
 
-    /// <summary>Moves the time until something holds.</summary>
-    /// <param name="condition">Looked at whenever something has happened.</param>
+    /// <summary>Advances time until a condition holds.</summary>
+    /// <param name="condition">Evaluated whenever something has happened.</param>
     /// <param name="limit">How far the time may move; null is 2 minutes.</param>
     /// <exception cref="TimeoutException">It does not hold; the message has the last lines of the log.</exception>
     public Task RunUntilAsync(Func<bool> condition, TimeSpan? limit = null) =>
         Time.TryRunUntil(condition, limit ?? Patience)
             ? Task.CompletedTask
-            : throw new TimeoutException($"It does not hold after {limit ?? Patience}, with seed {Seed}.{LastLines()}");
+            : throw new TimeoutException($"The condition does not hold after {limit ?? Patience}, with seed "
+                + $"{Seed}.{LastLines()}");
 
-    /// <summary>Moves the time until a member leads.</summary>
+    /// <summary>Advances time until a member leads.</summary>
     /// <param name="limit">How far the time may move; null is 2 minutes.</param>
-    /// <exception cref="TimeoutException">Nobody leads.</exception>
+    /// <exception cref="TimeoutException">There is no leader.</exception>
     public async Task<TestMember> LeaderAsync(TimeSpan? limit = null)
     {
         await RunUntilAsync(() => _members.Exists(member => member.IsLeader), limit).ConfigureAwait(false);

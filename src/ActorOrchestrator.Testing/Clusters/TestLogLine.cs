@@ -5,8 +5,8 @@ namespace ActorOrchestrator.Testing.Clusters;
 
 /// <summary>Something that a member of a <see cref="TestCluster"/> has logged.</summary>
 /// <param name="At">When, since the beginning of the cluster.</param>
-/// <param name="Member">Who.</param>
-/// <param name="Level">How bad it is.</param>
+/// <param name="Member">The member that logged it.</param>
+/// <param name="Level">The log level.</param>
 /// <param name="EventId">Its number, such as 1001 for a won leadership.</param>
 /// <param name="Message">What users read.</param>
 public sealed record TestLogLine(TimeSpan At, string Member, LogLevel Level, int EventId, string Message)

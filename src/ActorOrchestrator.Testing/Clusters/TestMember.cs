@@ -29,10 +29,10 @@ public sealed class TestMember
     /// <summary>Its name: as a member, as a client in faults and histories, and in the log.</summary>
     public string Name { get; }
 
-    /// <summary>Whether its process lives. A process that stands still lives.</summary>
+    /// <summary>Whether its process is running or suspended.</summary>
     public bool IsRunning => !Process.IsDead;
 
-    /// <summary>Whether its process stands still.</summary>
+    /// <summary>Whether its process is suspended.</summary>
     public bool IsPaused => Process.IsPaused;
 
     /// <summary>Whether it would say now that it leads.</summary>
@@ -63,10 +63,10 @@ public sealed class TestMember
 
     internal Action<OrchestratorOptions>? Configure { get; private set; }
 
-    /// <summary>Asks something, and moves the time until the answer is there; see <see cref="OrchestratorProtocol"/>.
+    /// <summary>Asks something, and advances time until the answer arrives; see <see cref="OrchestratorProtocol"/>.
     /// </summary>
-    /// <exception cref="TimeoutException">AO-ORC-0105: no answer in 10 seconds, as it is for the application. What was
-    /// asked may still happen.</exception>
+    /// <exception cref="TimeoutException">AO-ORC-0105: no answer in 10 seconds, as it is for the application. The
+    /// command may still take effect.</exception>
     public Task<TReply> AskAsync<TReply>(ICommand<TReply> command)
         where TReply : class
     {
@@ -78,14 +78,14 @@ public sealed class TestMember
     }
 
     /// <summary>Asks something without moving the time: the answer comes while the cluster runs.</summary>
-    /// <exception cref="InvalidOperationException">The process does not live.</exception>
+    /// <exception cref="InvalidOperationException">The process is not running.</exception>
     public Task<TReply> Send<TReply>(ICommand<TReply> command)
         where TReply : class
     {
         ArgumentNullException.ThrowIfNull(command);
         return IsRunning
             ? Typed<TReply>(Process.Ask(command))
-            : throw new InvalidOperationException($"{Name} does not run. Type await cluster.RestartAsync({Name}).");
+            : throw new InvalidOperationException($"{Name} is not running. Type await cluster.RestartAsync({Name}).");
     }
 
     /// <summary>The name.</summary>

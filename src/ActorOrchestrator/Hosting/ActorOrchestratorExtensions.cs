@@ -17,8 +17,8 @@ public static class ActorOrchestratorExtensions
     /// <remarks>
     /// <para>Uses the actor system of the application if that was added before; else it adds one.</para>
     /// <para>Options that code has not set come from the environment, the section <c>ActorOrchestrator:{name}</c> of
-    /// the host's configuration, and the HOCON of the actor system. Everything that is wrong with them is told at once,
-    /// when the host starts.</para>
+    /// the host's configuration, and the HOCON of the actor system. Everything that is wrong with them is reported at
+    /// once, when the host starts.</para>
     /// <para>When the host stops, the work is handed over while other services stop. One that is added after the
     /// orchestrator can still use it in
     /// <see cref="Microsoft.Extensions.Hosting.IHostedLifecycleService.StoppingAsync"/>.</para>

@@ -17,17 +17,17 @@ public static class AkkaOrchestratorExtensions
     /// <see cref="IRequiredActor{TActor}"/> of <see cref="Orchestrator{TReactor}"/>.</summary>
     /// <remarks>
     /// <para>Reactors and the etcd client come from the container, options that code has not set from the places that
-    /// <see cref="ActorOrchestratorExtensions.AddActorOrchestrator"/> names. What is wrong with them is told at once,
-    /// when the actor system starts.</para>
+    /// <see cref="ActorOrchestratorExtensions.AddActorOrchestrator"/> names. What is wrong with them is reported at
+    /// once, when the actor system starts.</para>
     /// <para>The checks <c>actororchestrator-{name}-live</c> and <c>actororchestrator-{name}-ready</c> are among those
     /// of <c>AddHealthChecks</c>. <see cref="AddOrchestrators"/> makes the orchestrator an <see cref="IOrchestrator"/>
     /// of the container.</para>
     /// </remarks>
     /// <typeparam name="TReactor">The reactor that runs while this process leads; <paramref name="configure"/> can add
     /// more.</typeparam>
-    /// <param name="builder">Of the actor system.</param>
+    /// <param name="builder">The builder of the actor system.</param>
     /// <param name="name">Letters, digits and hyphens; unique in the actor system.</param>
-    /// <param name="prefix">What the reactor watches, and below what it writes.</param>
+    /// <param name="prefix">The prefix that the reactor watches and writes under.</param>
     /// <param name="configure">Chooses etcd.</param>
     /// <param name="reactor">How the reactor runs.</param>
     /// <example><code>
@@ -105,7 +105,7 @@ public static class AkkaOrchestratorExtensions
     }
 }
 
-/// <summary>The key of an orchestrator in Akka's registry. Nobody makes one.</summary>
+/// <summary>The key of an orchestrator in Akka's registry. It is never instantiated.</summary>
 /// <typeparam name="TReactor">The reactor that it was started with.</typeparam>
 public sealed class Orchestrator<TReactor>
     where TReactor : class, IReactor

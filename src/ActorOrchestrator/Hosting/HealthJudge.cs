@@ -25,7 +25,7 @@ internal static class HealthJudge
             OrchestratorPhase.Starting => Whole("AO-SES-1503", "there is no session with etcd yet"),
             OrchestratorPhase.Restarting => Whole("AO-SES-1501", "the session was lost, and the next is being opened"),
             OrchestratorPhase.Draining or OrchestratorPhase.Stopped =>
-                Whole("AO-ORC-0103", "this process hands its work over"),
+                Whole("AO-ORC-0103", "this process is handing over its work"),
             _ => null,
         };
         return whole is { } finding

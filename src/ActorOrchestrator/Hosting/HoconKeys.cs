@@ -82,7 +82,7 @@ internal sealed class HoconKeys
         else
         {
             throw path[^1] is "include"
-                ? new FormatException($"Line {line} has an include, which is not read. Name both files by WithHocon.")
+                ? new FormatException($"Line {line} has an include, which is not read. Pass both files to WithHocon.")
                 : Misplaced();
         }
     }
@@ -139,8 +139,8 @@ internal sealed class HoconKeys
             if (_text.At == before)
             {
                 throw new FormatException(
-                    $"The list that begins in line {line} is not closed before {_text}. Type \"]\" where it ends, and "
-                    + "texts with such signs in quotes.");
+                    $"The list that begins in line {line} is not closed before {_text}. Type \"]\" where it ends, "
+                    + "and values with such characters in quotes.");
             }
         }
     }
@@ -158,5 +158,5 @@ internal sealed class HoconKeys
     }
 
     private FormatException Misplaced() =>
-        new($"{_text} belongs to no key and no value. Type texts with such signs in quotes.");
+        new($"{_text} belongs to no key and no value. Type values with such characters in quotes.");
 }

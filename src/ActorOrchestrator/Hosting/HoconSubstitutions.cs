@@ -36,7 +36,7 @@ internal sealed class HoconSubstitutions
             (int levels, long parts) = Follow(to, level: 1);
             if (levels > HoconKeys.LevelsMax || parts > PartsMax)
             {
-                string fault = parts > PartsMax ? $"stands for more than {PartsMax} texts" : "leads back to itself";
+                string fault = parts > PartsMax ? $"expands to more than {PartsMax} parts" : "refers to itself";
                 throw new FormatException($"${{{string.Join('.', to)}}} in line {line} {fault}. Type the value.");
             }
         }

@@ -101,7 +101,7 @@ internal static class OptionLayers
         string[] all = [.. known];
         string help = Spelling.Nearest(typed, all) is { } nearest ? $"Did you mean {nearest}?"
             : all.Length <= 8 ? $"There are: {string.Join(", ", all)}."
-            : "All keys stand in hocon/reference.conf.";
+            : "All keys are listed in hocon/reference.conf.";
         return new OptionFault("AO-CFG-0002", $"{typed} ({line.Source}) is not a {what}. {help}");
     }
 }

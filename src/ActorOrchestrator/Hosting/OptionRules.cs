@@ -38,7 +38,7 @@ internal static class OptionRules
         foreach (string name in Twice(options.Shells.Select(shell => shell.Name)))
         {
             yield return new OptionFault(
-                "AO-CFG-0005", $"Several shells are called {name}. Type another name for all but one.");
+                "AO-CFG-0005", $"Several actors are called {name}. Type another name for all but one.");
         }
 
         foreach (string name in Twice(options.Inputs.Select(input => input.Name)))
@@ -63,7 +63,7 @@ internal static class OptionRules
         {
             yield return Fault(
                 options, nameof(options.MemberId), member, "AO-CFG-0001",
-                $"is no segment of a key. Allowed: up to {MemberIdMax} printable characters without \"/\".");
+                $"is not a segment of a key. Allowed: up to {MemberIdMax} printable characters without \"/\".");
         }
 
         string[] reserved = options.ReservedPath.Split('/');
@@ -71,7 +71,7 @@ internal static class OptionRules
         {
             yield return Fault(
                 options, nameof(options.ReservedPath), options.ReservedPath, "AO-CFG-0003",
-                $"is no path below a prefix. Allowed: 1 to {ReservedSegmentsMax} segments, as in \"__ao__\".");
+                $"is not a path below a prefix. Allowed: 1 to {ReservedSegmentsMax} segments, as in \"__ao__\".");
         }
 
         foreach ((string name, string? path) in new[]
@@ -83,7 +83,7 @@ internal static class OptionRules
             {
                 yield return Fault(
                     options, name, path, "AO-CFG-0003",
-                    $"is no path of a key. Type it with one slash before each segment: \"/{Repaired(path)}\".");
+                    $"is not a path of a key. Type it with one slash before each segment: \"/{Repaired(path)}\".");
             }
         }
     }

@@ -28,9 +28,9 @@ internal static class OptionText
             OptionKind.Size => ReadSize(text, type),
             OptionKind.Number => ReadNumber(text, type),
             OptionKind.Switch => (ReadSwitch(text), "is neither on nor off."),
-            OptionKind.Choice => (ReadChoice(text, type), $"is none of: {string.Join(", ", Choices(type))}."),
+            OptionKind.Choice => (ReadChoice(text, type), $"is not one of: {string.Join(", ", Choices(type))}."),
             OptionKind.Prefix when KeyPrefix.FaultOf(text) is null => (KeyPrefix.Of(text), ""),
-            OptionKind.Prefix => (null, $"is no prefix. Type \"/{text.Trim('/')}/\"."),
+            OptionKind.Prefix => (null, $"is not a prefix. Type \"/{text.Trim('/')}/\"."),
             _ => (text, ""),
         };
         value = read!;
@@ -75,7 +75,7 @@ internal static class OptionText
 
         if (SplitUnit(text) is not var (number, unit))
         {
-            return (null, "is no duration. Type a number and ms, s, m or h, such as 10s.");
+            return (null, "is not a duration. Type a number and ms, s, m or h, such as 10s.");
         }
 
         long ticks = unit is "d" or "day" or "days" ? TimeSpan.TicksPerDay : TimeUnits.TicksOf(unit);
@@ -83,7 +83,7 @@ internal static class OptionText
         return ticks == 0
             ? (null, unit.Length == 0
                 ? $"has no unit. Type {text}ms or {text}s."
-                : $"has the unit \"{unit}\", which is none. Type ms, s, m or h.")
+                : $"has the unknown unit \"{unit}\". Type ms, s, m or h.")
             : number > most / ticks ? (null, "is too long.") : (new TimeSpan((long)(number * ticks)), "");
     }
 
@@ -91,7 +91,7 @@ internal static class OptionText
     {
         if (SplitUnit(text) is not var (number, unit))
         {
-            return (null, "is no size. Type a number and B, KiB or MiB, such as 64MiB.");
+            return (null, "is not a size. Type a number and B, KiB or MiB, such as 64MiB.");
         }
 
         long bytes = Sizes.FirstOrDefault(size => size.Name.Equals(unit, StringComparison.Ordinal)).Bytes;
@@ -99,7 +99,7 @@ internal static class OptionText
         return bytes == 0
             ? (null, unit.Length == 0
                 ? $"has no unit. Type {text}B or {text}KiB."
-                : $"has the unit \"{unit}\", which is none. Type B, KiB or MiB.")
+                : $"has the unknown unit \"{unit}\". Type B, KiB or MiB.")
             : number > most / bytes ? (null, "is too large.")
             : (Convert.ChangeType(decimal.Floor(number * bytes), type, CultureInfo.InvariantCulture), "");
     }
@@ -112,7 +112,7 @@ internal static class OptionText
         return decimal.TryParse(text, isReal ? Real : Whole, CultureInfo.InvariantCulture, out decimal number)
             && (isReal || (number >= int.MinValue && number <= int.MaxValue))
             ? (Convert.ChangeType(number, type, CultureInfo.InvariantCulture), "")
-            : (null, isReal ? "is no number." : "is no whole number.");
+            : (null, isReal ? "is not a number." : "is not a whole number.");
     }
 
     // JSON's true is "True" in the configuration of a host.

@@ -90,7 +90,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
             }
             catch (Exception missing) when (missing is InvalidOperationException or MissingMethodException)
             {
-                faults.Add($"AO-CFG-0009  The reactor {reactor.Name} cannot be made: {missing.Message}");
+                faults.Add($"AO-CFG-0009  The reactor {reactor.Name} cannot be created: {missing.Message}");
             }
             catch (Exception fault)
             {
@@ -165,8 +165,8 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         catch (AskTimeoutException late)
         {
             throw new TimeoutException(
-                $"AO-ORC-0105  The orchestrator \"{Name}\" has not answered {command.GetType().Name} within {timeout}. "
-                + "It may still happen; the events tell.",
+                $"AO-ORC-0105  The orchestrator \"{Name}\" has not answered {command.GetType().Name} within "
+                + $"{timeout}. It may still take effect; check the events.",
                 late);
         }
     }

@@ -79,10 +79,10 @@ public sealed class OptionLayersTests : IDisposable
                 "AO-CFG-0001 session-ttl = 20 (:3) has no unit. Type 20ms or 20s.",
                 "AO-CFG-0002 Taller (:5) is not a reactor. Did you mean Teller?",
                 "AO-CFG-0002 campain-rate (:2) is not a key. Did you mean campaign-rate?",
-                "AO-CFG-0002 colour (:7) is not a key. All keys stand in hocon/reference.conf.",
+                "AO-CFG-0002 colour (:7) is not a key. All keys are listed in hocon/reference.conf.",
                 "AO-CFG-0002 sesionttl (ACTORORCHESTRATOR__BANK__SESIONTTL) is not a key. Did you mean session-ttl?",
                 "AO-CFG-0002 tick-brust (:6) is not a key. Did you mean tick-burst?",
-                "AO-CFG-0003 root = bank (:4) is no prefix. Type \"/bank/\".",
+                "AO-CFG-0003 root = bank (:4) is not a prefix. Type \"/bank/\".",
             ],
             Faults(file));
     }

@@ -37,7 +37,7 @@ public sealed class OrchestratorOptionsValidatorTests
                     + "Allowed: 1 to 10; 2 is the default.",
                 "AO-CFG-0002  campainrate (ACTORORCHESTRATOR__BANK__CAMPAINRATE) is not a key. "
                     + "Did you mean campaign-rate?",
-                "AO-CFG-0003  election = \"owner/\" (code) is no path of a key. "
+                "AO-CFG-0003  election = \"owner/\" (code) is not a path of a key. "
                     + "Type it with one slash before each segment: \"/owner\".",
                 "AO-CFG-0001  session-ttl = 500 ms (code) is below 2 s. "
                     + "Allowed: 2 s to 1 h, in whole seconds; 10 s is the default.",
@@ -52,11 +52,11 @@ public sealed class OrchestratorOptionsValidatorTests
         { "AO-CFG-0001  There are 0 reactors. Allowed: 1 to 64.", o => o.Reactors.Clear() },
         { "AO-CFG-0005  Several reactors are called Teller.", o => Add(o, "Teller", "/other/") },
         { "AO-CFG-0005  Several inputs are called x.", o => o.AddInput("x", Codec.Utf8).AddInput("x", Codec.Int64) },
-        { "AO-CFG-0005  Several shells are called x.", o => o.AddShell("x", _ => null!).AddShell("x", _ => null!) },
+        { "AO-CFG-0005  Several actors are called x.", o => o.AddShell("x", _ => null!).AddShell("x", _ => null!) },
         { "AO-CFG-0004  The prefix /bank/__ao__/x/ of Spy lies in __ao__", o => Add(o, "Spy", "/bank/__ao__/x/") },
-        { "AO-CFG-0001  member-id = \"a/b\" (code) is no segment of a key.", o => o.MemberId = "a/b" },
-        { "AO-CFG-0003  reserved-path = \"/x\" (code) is no path below a prefix.", o => o.ReservedPath = "/x" },
-        { "AO-CFG-0003  members = \"/\" (code) is no path of a key.", o => o.Members = "/" },
+        { "AO-CFG-0001  member-id = \"a/b\" (code) is not a segment of a key.", o => o.MemberId = "a/b" },
+        { "AO-CFG-0003  reserved-path = \"/x\" (code) is not a path below a prefix.", o => o.ReservedPath = "/x" },
+        { "AO-CFG-0003  members = \"/\" (code) is not a path of a key.", o => o.Members = "/" },
         { "AO-CFG-0001  AddMigration(to: 2) leads beyond schema-version = 1.", o => o.AddMigration(2, _ => []) },
         {
             "AO-CFG-0001  lease-margin = 6 s (code) is above session-ttl / 2. Allowed: 200 ms to session-ttl / 2.",

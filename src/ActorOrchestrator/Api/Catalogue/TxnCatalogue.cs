@@ -14,37 +14,37 @@ internal static class TxnCatalogue
             "Nothing: the transaction's marker tells whether it was applied, and it is never applied twice."),
         new(
             "AO-TXN-3002",
-            "A transaction was not applied or took long.",
+            "A transaction was not applied or was slow.",
             "etcd has no leader, is overloaded or slow.",
-            "Nothing: it is sent again. If it lasts, look at etcd's health and its disks."),
+            "Nothing: it is sent again. If it persists, check etcd's health and its disks."),
         new(
             "AO-TXN-3003",
-            "Nobody can tell whether a group is in the store.",
-            "The answer was lost, and the history that would tell was compacted before it could be read.",
+            "It is unknown whether a group is in the store.",
+            "The answer was lost, and the history that shows the outcome was compacted before it could be read.",
             "Read the keys of the group, and decide again."),
         new(
             "AO-TXN-3004",
             "A group has too many keys or patches.",
-            "A transaction of etcd has a limit of operations, and a group is never split.",
+            "etcd limits the operations of a transaction, and a group is never split.",
             "Split the group, or raise MaxOps together with the server's --max-txn-ops."),
         new(
             "AO-TXN-3005",
             "A group is too large.",
-            "Its values together exceed what a request may have.",
+            "Its values together exceed the request size limit.",
             "Split the group, or raise MaxRequestBytes together with the server's --max-request-bytes."),
         new(
             "AO-TXN-3006",
             "etcd refuses a transaction.",
             "The user may not write a key, or the server's limits are lower than those of the options.",
-            "Do what the reason says. The group is set aside, and tried again when one of its keys changes."),
+            "Do what the reason says. The group is quarantined, and tried again when one of its keys changes."),
         new(
             "AO-TXN-3007",
             "The tenure or session of the writer is over.",
-            "Another one leads, or the session was lost, before the group was committed.",
+            "Another member leads, or the session was lost, before the group was committed.",
             "Nothing: the next leader decides on its own snapshot."),
         new(
             "AO-TXN-3008",
-            "Somebody else writes in the name of this member.",
+            "Another process writes under this member's id.",
             "Two processes have the same MemberId.",
             "Give each process its own MemberId."),
         new(
@@ -54,7 +54,7 @@ internal static class TxnCatalogue
             "Compact and defragment, then disarm the alarm: etcdctl compact, etcdctl defrag, etcdctl alarm disarm."),
         new(
             "AO-TXN-3010",
-            "A group loses against others again and again.",
+            "A group keeps conflicting with other writers.",
             "Many writers change the same keys.",
             "Let one reactor write them, or split the value into several keys."),
         new(
@@ -65,13 +65,13 @@ internal static class TxnCatalogue
         new(
             "AO-TXN-3012",
             "A patch enumerates keys that nothing guards.",
-            "Keys that are added meanwhile would not be noticed.",
+            "Keys that are added concurrently would not be noticed.",
             "Type .With(Isolation.SerializablePrefix) for the group."),
         new(
             "AO-TXN-3013",
             "A value begins with bytes that are reserved.",
             "It looks like the placeholder that keeps an absent key occupied.",
-            "Begin the value with other bytes than a zero and AO-HOLD."),
+            "Do not begin the value with a zero byte and AO-HOLD."),
         new(
             "AO-TXN-3014",
             "A group writes outside its prefix.",
@@ -79,12 +79,12 @@ internal static class TxnCatalogue
             "Use keys below the prefix, or give the reactor a wider one."),
         new(
             "AO-TXN-3015",
-            "A group is set aside.",
+            "A group is quarantined.",
             "A group of this name failed in a way that would repeat itself.",
-            "Repair the cause, which GetQuarantine tells, then send ReleaseQuarantine, or wait for the next try."),
+            "Repair the cause, which GetQuarantine shows, then send ReleaseQuarantine, or wait for the next try."),
         new(
             "AO-TXN-3016",
-            "Work was given up when its time was over.",
+            "Work was abandoned after a timeout.",
             "The process or the leadership ended before all groups were committed.",
             "Raise DrainTimeout, FinishTimeout or ResignDrain. The next leader decides on its own snapshot."),
         new(
@@ -99,18 +99,18 @@ internal static class TxnCatalogue
             "Correct or delete the key, or handle Lookup.Malformed in the patch."),
         new(
             "AO-TXN-3020",
-            "A group wanted to be tried later for too long.",
+            "A group kept returning RetryLater for too long.",
             "What its patch waits for has not happened within RetryLaterMax.",
-            "Answer it again from a later tick, or raise RetryLaterMax."),
+            "Return it again from a later tick, or raise RetryLaterMax."),
         new(
             "AO-TXN-3021",
             "A patch threw.",
-            "The reason tells what.",
-            "Repair the patch. The group is set aside, and tried again when one of its keys changes."),
+            "The reason names the exception.",
+            "Repair the patch. The group is quarantined, and tried again when one of its keys changes."),
         new(
             "AO-TXN-3022",
-            "etcd lets this process write nothing any more.",
-            "The password of its user was changed, or its rights were taken away.",
+            "etcd denies all writes of this process.",
+            "The password of its user was changed, or its permissions were revoked.",
             "Grant the user of the program write permission for the prefix, or start the program with the new "
                 + "password. A leader resigns, and the next one decides on its own snapshot."),
     ];

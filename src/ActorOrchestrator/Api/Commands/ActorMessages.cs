@@ -4,7 +4,7 @@ using Akka.Event;
 namespace ActorOrchestrator;
 
 /// <summary>A message that never leaves its process. It may hold functions and references, so Akka does not serialize
-/// it, also where an application has all messages checked (<c>akka.actor.serialize-messages</c>).</summary>
+/// it, even where an application has all messages checked (<c>akka.actor.serialize-messages</c>).</summary>
 public interface ILocalMessage : INoSerializationVerificationNeeded;
 
 /// <summary>A message between the orchestrator's own actors. When a tree or session ends, some are still under way:

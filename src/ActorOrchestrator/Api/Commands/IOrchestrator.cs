@@ -20,10 +20,12 @@ public interface IOrchestrator
     IActorRef Ref { get; }
 
     /// <summary>Asks something; see <see cref="OrchestratorProtocol"/>.</summary>
-    /// <exception cref="TimeoutException">AO-ORC-0105: no answer in time. What was asked may still happen.</exception>
+    /// <exception cref="TimeoutException">AO-ORC-0105: no answer in time. The command may still take
+    /// effect.</exception>
     ValueTask<TReply> AskAsync<TReply>(ICommand<TReply> command, CancellationToken cancel = default)
         where TReply : class;
 
-    /// <summary>What happens from now on. Who lags by 1,024 events loses the oldest, and is told.</summary>
+    /// <summary>What happens from now on. A reader that lags by 1,024 events loses the oldest, and is
+    /// notified.</summary>
     IAsyncEnumerable<OrchestratorEvent> EventsAsync(CancellationToken cancel = default);
 }

@@ -10,8 +10,8 @@ public abstract record OrchestratorEvent : ILocalMessage
     /// <summary>When, by the wall clock.</summary>
     public DateTimeOffset At { get; init; }
 
-    /// <summary>Another one leads, or nobody.</summary>
-    /// <param name="Leader">Null if nobody does.</param>
+    /// <summary>The leader has changed, or there is none.</summary>
+    /// <param name="Leader">Null if there is no leader.</param>
     /// <param name="IsSelf">Whether it is this process.</param>
     public sealed record LeadershipChanged(LeaderInfo? Leader, bool IsSelf) : OrchestratorEvent;
 
@@ -24,26 +24,26 @@ public abstract record OrchestratorEvent : ILocalMessage
     /// <summary>A tree has read its keys.</summary>
     public sealed record TreeReady(string Reactor, long Revision) : OrchestratorEvent;
 
-    /// <summary>A tree failed and is built anew.</summary>
+    /// <summary>A tree failed and is rebuilt.</summary>
     public sealed record TreeRestarted(string Reactor, string Code, string Reason) : OrchestratorEvent;
 
-    /// <summary>A tree has ended in order.</summary>
+    /// <summary>A tree has ended gracefully.</summary>
     public sealed record TreeFinished(string Reactor, FinishReport Report) : OrchestratorEvent;
 
-    /// <summary>All keys were read anew.</summary>
+    /// <summary>All keys were read again.</summary>
     public sealed record Resynced(string Reactor, ResyncReason Reason, long Revision, int Changes) : OrchestratorEvent;
 
-    /// <summary>A key is set aside, because its value cannot be read.</summary>
+    /// <summary>A key is quarantined, because its value cannot be read.</summary>
     public sealed record KeyQuarantined(string Reactor, QuarantinedKey Key) : OrchestratorEvent;
 
-    /// <summary>A group is set aside, because it would fail again.</summary>
+    /// <summary>A group is quarantined, because it would fail again.</summary>
     public sealed record GroupQuarantined(string Reactor, string Group, string Code, string Reason) : OrchestratorEvent;
 
-    /// <summary>A group is done. Those that had nothing to write are not told; one that is refused at each tick is told
-    /// once.</summary>
+    /// <summary>A group is done. Those that had nothing to write are not reported; one that is refused at each tick is
+    /// reported once.</summary>
     public sealed record GroupSettled(string Reactor, SettledGroup Group) : OrchestratorEvent;
 
-    /// <summary>The member hands its work over.</summary>
+    /// <summary>The member is handing over its work.</summary>
     public sealed record DrainProgressed(int TreesLeft) : OrchestratorEvent;
 
     /// <summary>The stored schema has a new version.</summary>

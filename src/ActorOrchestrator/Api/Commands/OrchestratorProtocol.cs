@@ -7,7 +7,7 @@ namespace ActorOrchestrator;
 /// then gets the answer. Where a reactor can be named, null means the only one.</remarks>
 public static class OrchestratorProtocol
 {
-    /// <summary>Asks how everything is.</summary>
+    /// <summary>Asks for the status of the orchestrator and its reactors.</summary>
     public sealed record GetStatus : ICommand<OrchestratorStatus>;
 
     /// <summary>Asks etcd who leads.</summary>
@@ -17,18 +17,18 @@ public static class OrchestratorProtocol
     public sealed record Explain(string? Reactor = null) : ICommand<IExplainReply>, ITreeCommand;
 
     /// <summary>Asks for a snapshot.</summary>
-    /// <param name="Reactor">Whose.</param>
-    /// <param name="AtLeast">The revision that it must have reached; it is waited for 5 seconds.</param>
+    /// <param name="Reactor">The name of the reactor.</param>
+    /// <param name="AtLeast">The revision that it must have reached; the request waits up to 5 seconds.</param>
     public sealed record GetSnapshot(string? Reactor = null, long AtLeast = 0) : ICommand<ISnapshotReply>, ITreeCommand;
 
-    /// <summary>Ticks also if nothing has changed, and without regard to the rate.</summary>
+    /// <summary>Ticks even if nothing has changed, and ignores the rate limit.</summary>
     public sealed record TickNow(string? Reactor = null) : ICommand<ITickReply>, ITreeCommand
     {
         /// <summary>The trace that it belongs to. <see cref="IOrchestrator.AskAsync"/> sets it.</summary>
         public ActivityContext Trace { get; init; }
     }
 
-    /// <summary>Commits groups as if the reactor had answered them. The reply comes when all are settled.</summary>
+    /// <summary>Commits groups as if the reactor had returned them. The reply comes when all are settled.</summary>
     /// <param name="Groups">1 to 256.</param>
     /// <param name="Reactor">Whose prefix and fence; null is the one with the longest prefix that has all the keys.
     /// </param>
@@ -46,7 +46,7 @@ public static class OrchestratorProtocol
     /// <summary>Passes an input to the next tick. A follower forwards it to the leader if its type has a codec, see
     /// <see cref="OrchestratorOptions.AddInput"/>.</summary>
     /// <param name="Payload">Immutable.</param>
-    /// <param name="Reactor">Whose.</param>
+    /// <param name="Reactor">The name of the reactor.</param>
     public sealed record SendInput(object Payload, string? Reactor = null) : ICommand<IInputReply>, ITreeCommand
     {
         /// <summary>The trace that it belongs to. <see cref="IOrchestrator.AskAsync"/> sets it.</summary>
@@ -59,7 +59,7 @@ public static class OrchestratorProtocol
     /// <summary>Resigns, and stays out of the election until <see cref="CancelEvict"/>.</summary>
     public sealed record Evict(string Reason) : ICommand<Evicted>;
 
-    /// <summary>Lets the member stand in the election again.</summary>
+    /// <summary>Lets the member take part in the election again.</summary>
     public sealed record CancelEvict : ICommand<EvictionCancelled>;
 
     /// <summary>Ends the work of this member for good.</summary>
@@ -67,21 +67,21 @@ public static class OrchestratorProtocol
     /// <param name="Force">Does not wait at all, also for a drain that runs.</param>
     public sealed record Drain(TimeSpan? Timeout = null, bool Force = false) : ICommand<IDrainReply>;
 
-    /// <summary>Holds ticks back. Groups that are pending go on.</summary>
+    /// <summary>Pauses ticks. Pending groups are still committed.</summary>
     public sealed record PauseTicks(string? Reactor = null) : ICommand<IPauseReply>, ITreeCommand;
 
-    /// <summary>Lets ticks go on.</summary>
+    /// <summary>Resumes ticks.</summary>
     public sealed record ResumeTicks(string? Reactor = null) : ICommand<IPauseReply>, ITreeCommand;
 
-    /// <summary>Reads all keys anew.</summary>
+    /// <summary>Reads all keys again.</summary>
     public sealed record Resync(string? Reactor = null) : ICommand<IResyncReply>, ITreeCommand;
 
-    /// <summary>Asks what is set aside.</summary>
+    /// <summary>Asks what is quarantined.</summary>
     public sealed record GetQuarantine(string? Reactor = null) : ICommand<IQuarantineReply>, ITreeCommand;
 
-    /// <summary>Tries again what is set aside.</summary>
+    /// <summary>Tries again what is quarantined.</summary>
     /// <param name="What">A key or the name of a group; null for all.</param>
-    /// <param name="Reactor">Whose.</param>
+    /// <param name="Reactor">The name of the reactor.</param>
     public sealed record ReleaseQuarantine(string? What = null, string? Reactor = null)
         : ICommand<IQuarantineReply>, ITreeCommand;
 
@@ -101,7 +101,7 @@ public static class OrchestratorProtocol
     /// <summary>A leader, as etcd has it.</summary>
     public sealed record LeaderIs(LeaderInfo Leader) : ILeaderReply;
 
-    /// <summary>Nobody leads.</summary>
+    /// <summary>There is no leader.</summary>
     public sealed record NoLeader : ILeaderReply;
 
     /// <summary>Why a reactor does not tick.</summary>
@@ -123,7 +123,7 @@ public static class OrchestratorProtocol
     /// <summary>All groups are settled.</summary>
     public sealed record Submitted(ImmutableArray<SettledGroup> Groups) : ISubmitReply
     {
-        /// <summary>What has become of each group, and why.</summary>
+        /// <summary>The outcome of each group, and why.</summary>
         public override string ToString() => ListText.Of(Groups.IsDefault ? [] : Groups);
     }
 
@@ -149,7 +149,7 @@ public static class OrchestratorProtocol
     public sealed record Evicted(bool Already) : ILocalMessage;
 
     /// <summary>The member may lead again.</summary>
-    /// <param name="Already">Whether it might before.</param>
+    /// <param name="Already">Whether it already could.</param>
     public sealed record EvictionCancelled(bool Already) : ILocalMessage;
 
     /// <summary>All work is done.</summary>
@@ -158,18 +158,18 @@ public static class OrchestratorProtocol
     /// <summary>Time ran out; what was left was given up.</summary>
     public sealed record DrainTimedOut(FinishReport Report) : IDrainReply;
 
-    /// <summary>Ticks are held back.</summary>
+    /// <summary>Ticks are paused.</summary>
     public sealed record Paused(bool Already) : IPauseReply;
 
-    /// <summary>Ticks go on.</summary>
+    /// <summary>Ticks are resumed.</summary>
     public sealed record Resumed(bool Already) : IPauseReply;
 
-    /// <summary>All keys were read anew.</summary>
+    /// <summary>All keys were read again.</summary>
     /// <param name="Revision">At which revision.</param>
     /// <param name="Changes">How many keys were different.</param>
     public sealed record Resynced(long Revision, int Changes) : IResyncReply;
 
-    /// <summary>What is set aside.</summary>
+    /// <summary>What is quarantined.</summary>
     public sealed record QuarantineIs(ImmutableArray<QuarantinedKey> Keys, ImmutableArray<QuarantinedGroup> Groups)
         : IQuarantineReply
     {
@@ -179,7 +179,7 @@ public static class OrchestratorProtocol
                 .Concat(Groups.Select(group => $"{group.Name}: {group.Code}  {group.Reason}")));
     }
 
-    /// <summary>What was set aside is tried again.</summary>
+    /// <summary>What was quarantined is tried again.</summary>
     public sealed record Released(int Count) : IQuarantineReply;
 
     /// <summary>Snapshots will come.</summary>

@@ -1,13 +1,13 @@
 namespace ActorOrchestrator;
 
-/// <summary>How an orchestrator is. A picture of one moment.</summary>
-/// <param name="Name">Of the orchestrator.</param>
-/// <param name="MemberId">Of this process.</param>
+/// <summary>The status of an orchestrator at one moment.</summary>
+/// <param name="Name">The name of the orchestrator.</param>
+/// <param name="MemberId">The member id of this process.</param>
 /// <param name="Phase">What it does as a whole.</param>
-/// <param name="Incarnation">Of the session; empty if there is none.</param>
+/// <param name="Incarnation">The id of the session; empty if there is none.</param>
 /// <param name="SessionRemaining">How long the session may still be relied on without an answer of etcd.</param>
 /// <param name="IsLeader">Whether this process leads.</param>
-/// <param name="Leader">Who leads, as last seen; null if nobody does.</param>
+/// <param name="Leader">Who leads, as last seen; null if there is no leader.</param>
 /// <param name="IsEvicted">Whether it stays out of the election.</param>
 /// <param name="Trees">The reactors that run or should run.</param>
 public sealed record OrchestratorStatus(
@@ -24,10 +24,10 @@ public sealed record OrchestratorStatus(
     /// <summary>For how long <see cref="Phase"/> has been the same.</summary>
     public TimeSpan PhaseSince { get; init; }
 
-    /// <summary>What is not as it should be, besides what the trees say.</summary>
+    /// <summary>Current problems, besides those of the trees.</summary>
     public ImmutableArray<Trouble> Troubles { get; init; } = [];
 
-    /// <summary>The member, its reactors, and what is not as it should be.</summary>
+    /// <summary>The member, its reactors, and current problems.</summary>
     public override string ToString() =>
         $"{Name} at {MemberId}: {Phase}{(IsLeader ? ", leads" : "")}; {ListText.Of(Trees)}"
         + string.Concat(Troubles.Select(trouble => $"; {trouble}"));
@@ -45,14 +45,14 @@ public enum OrchestratorPhase
     /// <summary>Its session was lost, and the next one has to wait.</summary>
     Restarting,
 
-    /// <summary>It hands its work over.</summary>
+    /// <summary>It is handing over its work.</summary>
     Draining,
 
     /// <summary>It has ended.</summary>
     Stopped,
 }
 
-/// <summary>How the tree of one reactor is.</summary>
+/// <summary>The status of one reactor's tree.</summary>
 /// <param name="Reactor">Its name.</param>
 /// <param name="Scope">When it runs.</param>
 /// <param name="Phase">What it does.</param>
@@ -67,7 +67,7 @@ public sealed record TreeStatus(string Reactor, ReactorScope Scope, TreePhase Ph
     /// <summary>How many keys it has.</summary>
     public int Keys { get; init; }
 
-    /// <summary>How many of them have no form that the program knows; 0 without
+    /// <summary>How many of them match no key template of the program; 0 without
     /// <see cref="OrchestratorOptions.AddSchema"/>.</summary>
     public int UnknownKeys { get; init; }
 
@@ -80,10 +80,10 @@ public sealed record TreeStatus(string Reactor, ReactorScope Scope, TreePhase Ph
     /// <summary>How many groups are being committed.</summary>
     public int Pending { get; init; }
 
-    /// <summary>How many keys and groups are set aside.</summary>
+    /// <summary>How many keys and groups are quarantined.</summary>
     public int Quarantined { get; init; }
 
-    /// <summary>How often it was built anew.</summary>
+    /// <summary>How often it was rebuilt.</summary>
     public int Restarts { get; init; }
 
     /// <summary>Whether it stays off until the process is started again.</summary>
@@ -95,16 +95,16 @@ public sealed record TreeStatus(string Reactor, ReactorScope Scope, TreePhase Ph
     /// <summary>The same in one sentence; empty if it ticks.</summary>
     public string WaitsFor { get; init; } = "";
 
-    /// <summary>For how long it has waited for the same.</summary>
+    /// <summary>For how long it has waited for the same reason.</summary>
     public TimeSpan WaitsSince { get; init; }
 
-    /// <summary>What is not as it should be; empty if nothing is.</summary>
+    /// <summary>Current problems; empty if there are none.</summary>
     public ImmutableArray<Trouble> Troubles { get; init; } = [];
 
     /// <summary>Whether the tree did not answer, so that nothing else is known of it.</summary>
     internal bool IsSilent { get; init; }
 
-    /// <summary>What it does, and what is not as it should be.</summary>
+    /// <summary>What it does, and current problems.</summary>
     public override string ToString() =>
         $"{Reactor}: {Phase} at revision {Revision}" + string.Concat(Troubles.Select(trouble => $", {trouble}"));
 }
@@ -130,13 +130,13 @@ public enum TreePhase
     /// <summary>Its reactor has finished.</summary>
     Finished,
 
-    /// <summary>It has failed, and waits before it is built anew.</summary>
+    /// <summary>It has failed, and waits before it is rebuilt.</summary>
     Failed,
 }
 
-/// <summary>Something that is not as it should be.</summary>
+/// <summary>A current problem.</summary>
 /// <param name="Code">Such as AO-WAT-2004.</param>
-/// <param name="Reason">For people.</param>
+/// <param name="Reason">A human-readable explanation.</param>
 /// <param name="IsFatal">Whether the member cannot do its work because of it.</param>
 /// <param name="Since">For how long.</param>
 public sealed record Trouble(string Code, string Reason, bool IsFatal, TimeSpan Since)
@@ -145,20 +145,20 @@ public sealed record Trouble(string Code, string Reason, bool IsFatal, TimeSpan 
     public override string ToString() => $"{Code}  {Reason}";
 }
 
-/// <summary>A group that is set aside because it would fail again.</summary>
+/// <summary>A group that is quarantined because it would fail again.</summary>
 /// <param name="Name">Its name.</param>
 /// <param name="Code">Such as AO-TXN-3005.</param>
-/// <param name="Reason">For people.</param>
-/// <param name="TriedAgainIn">When one try is allowed, also if nothing changes.</param>
+/// <param name="Reason">A human-readable explanation.</param>
+/// <param name="TriedAgainIn">When one try is allowed, even if nothing changes.</param>
 public sealed record QuarantinedGroup(string Name, string Code, string Reason, TimeSpan TriedAgainIn);
 
-/// <summary>What has become of the groups of a tree, when it ends.</summary>
+/// <summary>The outcome of the groups of a tree, when it ends.</summary>
 /// <param name="Committed">In the store.</param>
 /// <param name="Unchanged">Nothing was to be written.</param>
 /// <param name="Aborted">Ended by themselves.</param>
 /// <param name="Rejected">Impossible.</param>
 /// <param name="Abandoned">Given up.</param>
-/// <param name="Undetermined">Nobody knows.</param>
+/// <param name="Undetermined">Outcome unknown.</param>
 public sealed record FinishReport(
     long Committed, long Unchanged, long Aborted, long Rejected, long Abandoned, long Undetermined)
 {
@@ -187,7 +187,7 @@ public sealed record FinishReport(
         GroupOutcome.Rejected => this with { Rejected = Rejected + 1 },
         GroupOutcome.Abandoned => this with { Abandoned = Abandoned + 1 },
         GroupOutcome.Undetermined => this with { Undetermined = Undetermined + 1 },
-        _ => throw new InvalidOperationException($"{outcome} is no outcome."),
+        _ => throw new InvalidOperationException($"{outcome} is not an outcome."),
     };
 
     internal FinishReport And(FinishReport other) => new(

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Api.Commands;
 internal static class Refusals
 {
     public static Refused NotOwner { get; } = new(
-        "AO-ORC-0101", "This process does not lead. Ask the leader; `ao leader show` names it.");
+        "AO-ORC-0101", "This process is not the leader. Ask the leader; `ao leader show` names it.");
 
     public static Refused NoCodec { get; } = NotOwner with
     {
@@ -15,13 +15,13 @@ internal static class Refusals
     };
 
     public static Refused QueueFull { get; } = new(
-        "AO-ORC-0102", "Too much is waiting already. Send less at once, and repeat when something is done.");
+        "AO-ORC-0102", "The queue is full. Send less at once, and retry when earlier requests have completed.");
 
     public static Refused Draining { get; } = new(
-        "AO-ORC-0103", "This process hands its work over. Ask another member.");
+        "AO-ORC-0103", "This process is handing over its work. Ask another member.");
 
     public static Refused NotReady { get; } = new(
-        "AO-ORC-0106", "The reactor has not read its keys yet, or is being restarted. Repeat in a moment.");
+        "AO-ORC-0106", "The reactor has not read its keys yet, or is being restarted. Retry in a moment.");
 
     public static Refused BadInput(string name, string fault) => new("AO-ORC-0110", $"The input \"{name}\" {fault}");
 

@@ -1,17 +1,17 @@
 namespace ActorOrchestrator;
 
-/// <summary>Why all keys are read anew.</summary>
+/// <summary>Why all keys are read again.</summary>
 public enum ResyncReason
 {
     /// <summary>The history that the watch needs is compacted.</summary>
     Compacted,
 
-    /// <summary>A revision that must have come did not come.</summary>
+    /// <summary>An expected revision did not arrive.</summary>
     Silent,
 
     /// <summary>The regular comparison with the store.</summary>
     Audit,
 
-    /// <summary>Somebody asked for it.</summary>
+    /// <summary>It was requested by a command.</summary>
     Requested,
 }

@@ -15,7 +15,7 @@ public enum WaitReason
     /// <summary>The keys are being read for the first time.</summary>
     Loading,
 
-    /// <summary>The keys are being read anew.</summary>
+    /// <summary>The keys are being read again.</summary>
     Resyncing,
 
     /// <summary>A tick is running.</summary>
@@ -36,6 +36,6 @@ public enum WaitReason
     /// <summary>Nothing has changed.</summary>
     NotDue,
 
-    /// <summary>It has ticked a moment ago.</summary>
+    /// <summary>Ticks are rate limited.</summary>
     RateLimited,
 }

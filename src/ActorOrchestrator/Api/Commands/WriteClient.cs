@@ -22,9 +22,9 @@ namespace ActorOrchestrator;
 public static class WriteClient
 {
     /// <summary>Writes a value, whatever the key had before.</summary>
-    /// <param name="orchestrator">Whose reactor has the key.</param>
+    /// <param name="orchestrator">The orchestrator whose reactor owns the key.</param>
     /// <param name="family">The kind of the key.</param>
-    /// <param name="id">Which.</param>
+    /// <param name="id">The id of the key.</param>
     /// <param name="value">The value. What its codec throws is thrown here, and nothing is written.</param>
     /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
     /// <exception cref="ArgumentException">The id is empty as text.</exception>
@@ -37,7 +37,7 @@ public static class WriteClient
     }
 
     /// <summary>Writes a value, whatever the key had before.</summary>
-    /// <param name="orchestrator">Whose reactor has the key.</param>
+    /// <param name="orchestrator">The orchestrator whose reactor owns the key.</param>
     /// <param name="key">The key.</param>
     /// <param name="value">The value. What its codec throws is thrown here, and nothing is written.</param>
     /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
@@ -51,7 +51,7 @@ public static class WriteClient
         return WriteAsync(orchestrator, "put", key, _ => Patch.Set(value), cancel, isBlind: true);
     }
 
-    /// <summary>Deletes a key. If it is absent, that is done, too.</summary>
+    /// <summary>Deletes a key. Deleting an absent key succeeds.</summary>
     /// <inheritdoc cref="PutAsync{TId, T}"/>
     public static ValueTask<WriteResult> DeleteAsync<TId, T>(
         this IOrchestrator orchestrator, KeyFamily<TId, T> family, TId id, CancellationToken cancel = default)
@@ -61,7 +61,7 @@ public static class WriteClient
         return orchestrator.DeleteAsync(family.At(id), cancel);
     }
 
-    /// <summary>Deletes a key. If it is absent, that is done, too.</summary>
+    /// <summary>Deletes a key. Deleting an absent key succeeds.</summary>
     /// <inheritdoc cref="PutAsync{T}"/>
     public static ValueTask<WriteResult> DeleteAsync<T>(
         this IOrchestrator orchestrator, SingleKey<T> key, CancellationToken cancel = default)
@@ -70,12 +70,12 @@ public static class WriteClient
         return WriteAsync(orchestrator, "delete", key, static _ => Patch.Delete, cancel, isBlind: true);
     }
 
-    /// <summary>Changes a key from what it is: no change of others in between is lost.</summary>
-    /// <param name="orchestrator">Whose reactor has the key.</param>
+    /// <summary>Updates a key from its current value, without losing concurrent changes.</summary>
+    /// <param name="orchestrator">The orchestrator whose reactor owns the key.</param>
     /// <param name="family">The kind of the key.</param>
-    /// <param name="id">Which.</param>
+    /// <param name="id">The id of the key.</param>
     /// <param name="change">From the old value to the new one: <c>old => Patch.Set(old.OrElse(0) + 1)</c>. It is called
-    /// again when somebody else was faster, maybe on another thread: it only computes. What it throws is thrown here,
+    /// again when another writer was faster, maybe on another thread: it only computes. What it throws is thrown here,
     /// and nothing is written. <see cref="Patch.Abort"/> is answered as <see cref="WriteResult.Refused"/>.</param>
     /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
     /// <exception cref="ArgumentException">The id is empty as text.</exception>
@@ -88,7 +88,7 @@ public static class WriteClient
         return orchestrator.UpdateAsync(family.At(id), change, cancel);
     }
 
-    /// <param name="orchestrator">Whose reactor has the key.</param>
+    /// <param name="orchestrator">The orchestrator whose reactor owns the key.</param>
     /// <param name="key">The key.</param>
     /// <param name="change">From the old value to the new one.</param>
     /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
@@ -136,7 +136,7 @@ public static class WriteClient
         catch (TimeoutException)
         {
             return new WriteResult.Unknown(
-                "AO-ORC-0105", "The orchestrator has not answered in time. It may still be written.");
+                "AO-ORC-0105", "The orchestrator did not answer in time. It may still be written.");
         }
     }
 }

@@ -31,6 +31,6 @@ internal static class WriteGroup
         GroupOutcome.Rejected no => new WriteResult.Refused(no.Code, no.Reason),
         GroupOutcome.Abandoned no => new WriteResult.Refused(no.Code, no.Reason),
         GroupOutcome.Undetermined open => new WriteResult.Unknown(open.Code, open.Reason),
-        _ => throw new InvalidOperationException($"{outcome} is no outcome."),
+        _ => throw new InvalidOperationException($"{outcome} is not an outcome."),
     };
 }

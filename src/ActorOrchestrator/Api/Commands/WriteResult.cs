@@ -1,6 +1,6 @@
 namespace ActorOrchestrator;
 
-/// <summary>What has become of a write that was asked of an orchestrator.</summary>
+/// <summary>The outcome of a write that was asked of an orchestrator.</summary>
 /// <example>
 /// <code>
 /// if (await orders.PutAsync(Orders, "7", order) is { IsDone: true })
@@ -19,12 +19,12 @@ public abstract record WriteResult
     {
     }
 
-    /// <summary>Whether the store is as it was wanted.</summary>
+    /// <summary>Whether the store has the requested state.</summary>
     public bool IsDone => this is Done;
 
-    /// <summary>The store is as it was wanted.</summary>
-    /// <param name="Revision">The revision of the store at which it was.</param>
-    /// <param name="HasChanged">False if it was so already, and nothing was written.</param>
+    /// <summary>The store has the requested state.</summary>
+    /// <param name="Revision">The revision at which it had that state.</param>
+    /// <param name="HasChanged">False if it had that state already, and nothing was written.</param>
     public sealed record Done(long Revision, bool HasChanged) : WriteResult;
 
     /// <summary>Nothing was written.</summary>

@@ -44,8 +44,7 @@ public static class Codec
     /// <summary>The bytes as they are.</summary>
     public static ICodec<ReadOnlyMemory<byte>> Bytes { get; } = new BytesCodec();
 
-    /// <summary>One of the names of an enumeration, as it is written in C#. A name that it has no more, or not yet, is
-    /// malformed.</summary>
+    /// <summary>One of the names of an enumeration, as it is written in C#. An unknown name is malformed.</summary>
     public static ICodec<T> Enum<T>()
         where T : struct, Enum => new TextCodec<T>(
             value => System.Enum.IsDefined(value) ? $"{value}" : throw NoName(value),
@@ -54,13 +53,13 @@ public static class Codec
                 : throw new FormatException($"{typeof(T).Name} has no '{text}'."));
 
     /// <summary>JSON without a generated contract: names in camel case, enumerations by their names.</summary>
-    /// <remarks>It looks at the type while the program runs. A program that is trimmed or compiled ahead of time takes
+    /// <remarks>It uses reflection. A program that is trimmed or compiled ahead of time takes
     /// <see cref="Json{T}(JsonTypeInfo{T})"/>. The JSON value <c>null</c> is malformed: an absent value is an absent
     /// key.</remarks>
     /// <example><code>schema.Table&lt;string, Order&gt;("order/{id}", Codec.Json&lt;Order&gt;())</code></example>
     /// <param name="options">Null for the usual ones.</param>
     [RequiresUnreferencedCode("The members of the type must not be trimmed. Pass a generated contract instead.")]
-    [RequiresDynamicCode("Code is made while the program runs. Pass a generated contract instead.")]
+    [RequiresDynamicCode("Code is generated at run time. Pass a generated contract instead.")]
     public static ICodec<T> Json<T>(JsonSerializerOptions? options = null) =>
         new JsonCodec<T>((JsonTypeInfo<T>)(options ?? Reflecting.Options).GetTypeInfo(typeof(T)));
 
@@ -118,7 +117,7 @@ public static class Codec
         public long Read(ReadOnlySpan<byte> from) =>
             Utf8Parser.TryParse(from, out long value, out int read) && read == from.Length
                 ? value
-                : throw new FormatException("It is no whole number.");
+                : throw new FormatException("It is not a whole number.");
     }
 
     private sealed class Utf8Codec : ICodec<string>

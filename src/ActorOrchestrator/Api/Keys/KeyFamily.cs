@@ -30,7 +30,7 @@ public sealed class KeyFamily<TId, T>
 
     /// <summary>The id of a key.</summary>
     /// <returns>Whether the key belongs to the family: it is the one that <see cref="At"/> makes of the id. So
-    /// <c>007</c> is no key of a number.</returns>
+    /// <c>007</c> is not a key of a number.</returns>
     public bool TryParse(EtcdKey key, [System.Diagnostics.CodeAnalysis.MaybeNullWhen(false)] out TId id)
     {
         id = default;

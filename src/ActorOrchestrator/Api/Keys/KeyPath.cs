@@ -23,7 +23,7 @@ public interface IKeyPath<TSelf> : ISpanParsable<TSelf>
     static TSelf ISpanParsable<TSelf>.Parse(ReadOnlySpan<char> s, IFormatProvider? provider) =>
         KeyPath.Split(s, TSelf.Length) is { } names
             ? TSelf.Of(names)
-            : throw new FormatException($"\"{s}\" is no path of {TSelf.Length} names.");
+            : throw new FormatException($"\"{s}\" is not a path of {TSelf.Length} names.");
 
     /// <inheritdoc/>
     static bool ISpanParsable<TSelf>.TryParse(ReadOnlySpan<char> s, IFormatProvider? provider, out TSelf result)

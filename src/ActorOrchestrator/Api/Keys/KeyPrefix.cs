@@ -34,7 +34,7 @@ public sealed record KeyPrefix
             : new KeyPrefix(path.EndsWith('/') ? path : path + "/");
     }
 
-    /// <summary>Every key that is stored. It has a name so that nobody watches everything by mistake.</summary>
+    /// <summary>Every key that is stored. It has a name so that the whole store is never watched by mistake.</summary>
     public static KeyPrefix EntireStore() => new("");
 
     /// <summary>A prefix below this one.</summary>
@@ -64,7 +64,7 @@ public sealed record KeyPrefix
     /// <summary>What is wrong with a path, with what to type instead; null if nothing is.</summary>
     internal static string? FaultOf(string path) => path switch
     {
-        "" => "A prefix is not empty. For every key type KeyPrefix.EntireStore().",
+        "" => "A prefix cannot be empty. To watch every key, type KeyPrefix.EntireStore().",
         ['/', ..] when path.Contains("//", StringComparison.Ordinal) =>
             $"The prefix \"{path}\" has an empty segment. Type one slash where there are two.",
         ['/', ..] when path.Any(char.IsControl) =>

@@ -50,7 +50,7 @@ internal sealed class KeyTemplate
         string? fault = segments.Contains("", StringComparer.Ordinal) ? "has an empty segment"
             : holes.Length > 1 ? "has more than one name in braces"
             : holes is [var hole] && !IsHole(segments[hole]) ? "has a name in braces that is not a whole segment"
-            : holes is [var rest] && IsRest(segments[rest]) && rest < segments.Length - 1 ? "goes on after a star"
+            : holes is [var rest] && IsRest(segments[rest]) && rest < segments.Length - 1 ? "continues after a star"
             : null;
         return fault is null
             ? new KeyTemplate(prefix, text, segments, holes is [var at] ? at : -1)
@@ -64,7 +64,7 @@ internal sealed class KeyTemplate
     {
         if (id.Length == 0 || (_isRest && HasEmptySegment(id)))
         {
-            throw new ArgumentException($"\"{id}\" is no id of {Text}: it has an empty segment.", nameof(id));
+            throw new ArgumentException($"\"{id}\" is not an id of {Text}: it has an empty segment.", nameof(id));
         }
 
         byte[] middle = Strict.GetBytes(_isRest ? id : IdText.Escape(id));

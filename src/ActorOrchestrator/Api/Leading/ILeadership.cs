@@ -11,7 +11,7 @@ public interface ILeadership
     /// it.</summary>
     FenceToken? Token { get; }
 
-    /// <summary>Who leads, as last seen; null if nobody does.</summary>
+    /// <summary>Who leads, as last seen; null if there is no leader.</summary>
     LeaderInfo? Leader { get; }
 
     /// <summary>Fires when this process's tenure is over. Cancelled already when it does not lead.</summary>

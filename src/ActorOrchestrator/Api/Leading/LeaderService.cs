@@ -39,7 +39,7 @@ public abstract class LeaderService : BackgroundService
     /// </summary>
     /// <param name="token">Proves the tenure: it grows from leader to leader.</param>
     /// <param name="over">Fires when the process does not lead any more, or is to hand over. Returning before is fine:
-    /// the process goes on leading.</param>
+    /// the process remains the leader.</param>
     protected abstract Task LeadAsync(FenceToken token, CancellationToken over);
 
     /// <inheritdoc/>

@@ -23,7 +23,7 @@ public sealed partial class OrchestratorOptions
     /// <summary>Uses an etcd that runs somewhere.</summary>
     /// <param name="address">Such as <c>http://db1:2379,http://db2:2379</c>.</param>
     /// <param name="configure">Changes the options of the client.</param>
-    /// <exception cref="FormatException">It is no address.</exception>
+    /// <exception cref="FormatException">It is not an address.</exception>
     /// <example><code>
     /// o.UseEtcd("http://db1:2379,http://db2:2379", client => client.CallDeadline = TimeSpan.FromSeconds(3));
     /// </code></example>
@@ -50,8 +50,8 @@ public sealed partial class OrchestratorOptions
         return this;
     }
 
-    /// <summary>Takes what code has not set from a HOCON file, below <c>actororchestrator.{name}</c>. All keys stand in
-    /// <c>hocon/reference.conf</c>.</summary>
+    /// <summary>Takes what code has not set from a HOCON file, below <c>actororchestrator.{name}</c>. All keys are
+    /// listed in <c>hocon/reference.conf</c>.</summary>
     /// <remarks>All other places outweigh files: code, variables such as
     /// <c>ACTORORCHESTRATOR__ORDERS__SESSIONTTL=10s</c>, the configuration of the host, and the HOCON of the actor
     /// system. A later file outweighs an earlier one.</remarks>
@@ -65,7 +65,7 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>Adds a reactor, which the container makes.</summary>
     /// <typeparam name="TReactor">Its name is that of the reactor.</typeparam>
-    /// <param name="prefix">What it watches, and below what it writes.</param>
+    /// <param name="prefix">The prefix that it watches and writes under.</param>
     /// <param name="scope">When it runs.</param>
     /// <param name="configure">How it runs.</param>
     /// <example><code>
@@ -81,7 +81,7 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>Adds a reactor.</summary>
     /// <param name="name">Unique in the orchestrator.</param>
-    /// <param name="prefix">What it watches, and below what it writes.</param>
+    /// <param name="prefix">The prefix that it watches and writes under.</param>
     /// <param name="make">Makes a new one for each tenure.</param>
     /// <param name="scope">When it runs.</param>
     /// <param name="configure">How it runs.</param>
@@ -95,7 +95,7 @@ public sealed partial class OrchestratorOptions
 
     /// <inheritdoc cref="AddReactor(string, KeyPrefix, Func{IReactor}, ReactorScope, Action{ReactorOptions})"/>
     /// <param name="name">Unique in the orchestrator.</param>
-    /// <param name="prefix">What it watches, and below what it writes.</param>
+    /// <param name="prefix">The prefix that it watches and writes under.</param>
     /// <param name="make">Makes a new one for each tenure, from the container if there is one.</param>
     /// <param name="scope">When it runs.</param>
     /// <param name="configure">How it runs.</param>
@@ -157,7 +157,7 @@ public sealed partial class OrchestratorOptions
     }
 
     /// <summary>Adds a step that brings stored keys towards a newer version. Steps happen in the order of versions,
-    /// then in that of their adding.</summary>
+    /// then in the order in which they were added.</summary>
     /// <param name="to">The version that is reached when all its steps are done; up to
     /// <see cref="SchemaVersion"/>.</param>
     /// <param name="migrate">See <see cref="MigrationStep.Migrate"/>.</param>

@@ -11,7 +11,8 @@ public sealed partial class OrchestratorOptions
     /// <summary>The options that few programs need. Their keys in configuration have no such level.</summary>
     public AdvancedOrchestratorOptions Advanced => field ??= new(this);
 
-    /// <summary>Below it the orchestrator keeps what its members share: candidates, members, schema version.</summary>
+    /// <summary>The prefix under which the orchestrator keeps what its members share: candidates, members, schema
+    /// version.</summary>
     /// <value>The default is null: the prefix of the first reactor.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public KeyPrefix? Root { get; set => field = Sources.ByCode(value); }
@@ -41,7 +42,7 @@ public sealed partial class OrchestratorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public string Address { get; set => field = Sources.ByCode(value); } = "";
 
-    /// <summary>Reads and writes what members say of themselves.</summary>
+    /// <summary>Reads and writes the information that members publish.</summary>
     /// <value>The default is JSON.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public ICodec<MemberInfo> MemberCodec { get; set; } = Codec.Json(MemberJson.Default.MemberInfo);
@@ -51,19 +52,19 @@ public sealed partial class OrchestratorOptions
     [Allowed("2s", "1h", InSeconds = true)]
     public TimeSpan SessionTtl { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How much earlier the member itself stops.</summary>
+    /// <summary>How long before its lease expires the member stops working.</summary>
     /// <value>The default is null: a fifth of <see cref="SessionTtl"/>. 0.2 seconds to half of it.</value>
     [Allowed("200ms", "session-ttl / 2")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan? LeaseMargin { get; set => field = Sources.ByCode(value); }
 
-    /// <summary>How many campaigns a second, over all causes.</summary>
+    /// <summary>The maximum number of campaigns per second, whatever their cause.</summary>
     /// <value>The default is 1; 0.05 to 10.</value>
     [Allowed("0.05", "10")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public double CampaignRate { get; set => field = Sources.ByCode(value); } = 1;
 
-    /// <summary>How many campaigns may follow each other at once.</summary>
+    /// <summary>How many campaigns may run back to back.</summary>
     /// <value>The default is 2; 1 to 10.</value>
     [Allowed("1", "10")]
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -75,13 +76,13 @@ public sealed partial class OrchestratorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan TakeoverDelay { get; set => field = Sources.ByCode(value); }
 
-    /// <summary>How long until another session is begun after two were lost.</summary>
+    /// <summary>How long until another session is opened after two were lost.</summary>
     /// <value>The default is 20 seconds; 1 second to 10 minutes.</value>
     [Allowed("1s", "10m")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan RestartInterval { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(20);
 
-    /// <summary>How many sessions may follow each other at once.</summary>
+    /// <summary>How many sessions may run back to back.</summary>
     /// <value>The default is 2; 1 to 10.</value>
     [Allowed("1", "10")]
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -128,7 +129,7 @@ public sealed partial class OrchestratorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int SchemaVersion { get; set => field = Sources.ByCode(value); } = 1;
 
-    /// <summary>Stops the host when the orchestrator cannot go on, instead of living on as unhealthy.</summary>
+    /// <summary>Stops the host when the orchestrator cannot continue, instead of running on as unhealthy.</summary>
     /// <value>The default is true.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public bool StopHostOnFailure { get; set => field = Sources.ByCode(value); } = true;

@@ -9,12 +9,12 @@ public sealed class ReactorOptions
     /// <summary>The options that few programs need. Their keys in configuration have no such level.</summary>
     public AdvancedReactorOptions Advanced => field ??= new(this);
 
-    /// <summary>How often it ticks at the most while there are changes.</summary>
+    /// <summary>The minimum time between ticks while keys change.</summary>
     /// <value>The default is 50 milliseconds; 1 millisecond to 1 hour.</value>
     [Allowed("1ms", "1h")]
     public TimeSpan TickInterval { get; set => field = Sources.ByCode(value); } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How many ticks may follow each other at once after a pause.</summary>
+    /// <summary>How many ticks may run back to back after a pause.</summary>
     /// <value>The default is 2; 1 to 100.</value>
     [Allowed("1", "100")]
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -27,46 +27,46 @@ public sealed class ReactorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan? IdleTickInterval { get; set => field = Sources.ByCode(value); }
 
-    /// <summary>From when on a tick is logged as slow.</summary>
+    /// <summary>A tick that takes this long is logged as slow.</summary>
     /// <value>The default is 1 second; 1 millisecond to 1 hour.</value>
     [Allowed("1ms", "1h")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan SlowTick { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(1);
 
-    /// <summary>From when on a tick is taken for hanging: the member is unhealthy. The tick is not aborted.</summary>
+    /// <summary>A tick that takes this long counts as hung: the member is unhealthy. The tick is not aborted.</summary>
     /// <value>The default is 30 seconds; 1 millisecond to 1 hour.</value>
     [Allowed("1ms", "1h")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan TickBudget { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Against whose changes groups are guarded that do not say it themselves.</summary>
+    /// <summary>The isolation level of groups that do not set their own.</summary>
     /// <value>The default is <see cref="Isolation.WriteSet"/>.</value>
     public Isolation Isolation { get; set => field = Sources.ByCode(value); } = Isolation.WriteSet;
 
-    /// <summary>How absence is proved for groups that do not say it themselves.</summary>
+    /// <summary>How absence is proved for groups that do not set their own guard.</summary>
     /// <value>The default is null: <see cref="AbsenceGuard.Epoch"/> for <see cref="Isolation.WriteSet"/>, else
     /// <see cref="AbsenceGuard.Hold"/>.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public AbsenceGuard? AbsenceGuard { get; set => field = Sources.ByCode(value); }
 
-    /// <summary>Writes values also when they are there already, so that watchers see them again.</summary>
+    /// <summary>Writes values even if they are unchanged, so that watchers see them again.</summary>
     /// <value>The default is false.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public bool WriteIdentical { get; set => field = Sources.ByCode(value); }
 
-    /// <summary>Operations of a transaction, in each of its three lists.</summary>
+    /// <summary>The maximum number of operations of a transaction, in each of its three lists.</summary>
     /// <value>The default is 128, inclusive, as the server's own; 8 to 10,000. Not above the server's.</value>
     [Allowed("8", "10000")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int MaxOps { get; set => field = Sources.ByCode(value); } = 128;
 
-    /// <summary>Bytes of a transaction.</summary>
+    /// <summary>The maximum size of a transaction.</summary>
     /// <value>The default is 1.25 MiB, inclusive; 4 KiB to 100 MiB. The server's own limit is 1.5 MiB.</value>
     [Allowed("4KiB", "100MiB")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int MaxRequestBytes { get; set => field = Sources.ByCode(value); } = 1_310_720;
 
-    /// <summary>How many folders below the prefix make the shard of a key. A delete is taken for a conflict by groups
+    /// <summary>How many folders below the prefix make the shard of a key. A delete is treated as a conflict by groups
     /// that create a key in the same shard.</summary>
     /// <value>The default is 2; 0 to 8.</value>
     [Allowed("0", "8")]
@@ -79,25 +79,25 @@ public sealed class ReactorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int PageKeys { get; set => field = Sources.ByCode(value); } = 20_000;
 
-    /// <summary>Keys of a page at the most.</summary>
+    /// <summary>The maximum number of keys in a page.</summary>
     /// <value>The default is 200,000; 1 to 1,000,000.</value>
     [Allowed("1", "1000000")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int PageKeysMax { get; set => field = Sources.ByCode(value); } = 200_000;
 
-    /// <summary>What a page should not be larger than.</summary>
+    /// <summary>The size that a page should not exceed.</summary>
     /// <value>The default is 64 MiB; 64 KiB to 256 MiB.</value>
     [Allowed("64KiB", "256MiB")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int PageBytes { get; set => field = Sources.ByCode(value); } = 64 * 1024 * 1024;
 
-    /// <summary>After how long of silence a watch is asked whether it lives.</summary>
+    /// <summary>How long a watch may be silent before it is probed.</summary>
     /// <value>The default is 5 seconds; 0.5 seconds to 10 minutes.</value>
     [Allowed("500ms", "10m")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan WatchIdle { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(5);
 
-    /// <summary>After how long of silence a watch is replaced.</summary>
+    /// <summary>How long a watch may be silent before it is replaced.</summary>
     /// <value>The default is 10 seconds; above <see cref="WatchIdle"/>, up to 10 minutes.</value>
     [Allowed("watch-idle", "10m", IsAbove = true)]
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -116,13 +116,13 @@ public sealed class ReactorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public long LagLimit { get; set => field = Sources.ByCode(value); } = 1_000;
 
-    /// <summary>How long a group may want to be tried later.</summary>
+    /// <summary>How long a group may keep asking to be retried later.</summary>
     /// <value>The default is 10 seconds; 0 to 1 hour.</value>
     [Allowed("0s", "1h")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan RetryLaterMax { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(10);
 
-    /// <summary>What happens when a reactor goes on throwing.</summary>
+    /// <summary>What happens when a reactor keeps throwing.</summary>
     /// <value>The default is <see cref="ReactorFault.Resign"/>.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public ReactorFault ReactorFault { get; set => field = Sources.ByCode(value); } = ReactorFault.Resign;
@@ -149,14 +149,14 @@ public sealed class ReactorOptions
     internal OptionSources Sources { get; } = new();
 }
 
-/// <summary>What happens when a reactor goes on throwing.</summary>
+/// <summary>What happens when a reactor keeps throwing.</summary>
 public enum ReactorFault
 {
-    /// <summary>It is called later and later, up to once a minute.</summary>
+    /// <summary>It is retried with increasing delays, up to once a minute.</summary>
     Backoff,
 
-    /// <summary>The leader resigns, and does not stand in the election for a minute: another member may have a healthy
-    /// one. A reactor that runs without leading is called later and later.</summary>
+    /// <summary>The leader resigns, and does not take part in the election for a minute: another member may have a
+    /// healthy one. A reactor that runs without leading is retried with increasing delays.</summary>
     Resign,
 
     /// <summary>The tree is stopped until the process is started again.</summary>
@@ -166,7 +166,7 @@ public enum ReactorFault
 /// <summary>What happens after a reactor has finished.</summary>
 public enum OnFinished
 {
-    /// <summary>The leader resigns and joins the tail of the queue; other trees begin anew.</summary>
+    /// <summary>The leader resigns and joins the tail of the queue; other trees restart.</summary>
     Rejoin,
 
     /// <summary>The reactor is done for as long as the process lives.</summary>

@@ -1,6 +1,6 @@
 namespace ActorOrchestrator;
 
-/// <summary>What has become of a group. Each group ends in exactly one of these.</summary>
+/// <summary>The outcome of a group. Each group ends in exactly one of these.</summary>
 public abstract record GroupOutcome
 {
     private GroupOutcome()
@@ -13,17 +13,17 @@ public abstract record GroupOutcome
     public sealed record Committed(long Revision, int Attempts) : GroupOutcome;
 
     /// <summary>There was nothing to write.</summary>
-    /// <param name="Revision">Of the snapshot in which all was as wanted.</param>
+    /// <param name="Revision">The revision of the snapshot in which all was as wanted.</param>
     public sealed record Unchanged(long Revision) : GroupOutcome;
 
-    /// <summary>The group itself said that it must not be, or one of its patches threw.</summary>
+    /// <summary>The group aborted itself, or one of its patches threw.</summary>
     /// <param name="Code">The application's code; AO-TXN-3021 for a patch that threw.</param>
-    /// <param name="Reason">For people.</param>
+    /// <param name="Reason">A human-readable explanation.</param>
     public sealed record Aborted(string Code, string Reason) : GroupOutcome;
 
     /// <summary>It can never be committed as it is: a limit, a key outside the prefix, a refusal, quarantine.</summary>
     /// <param name="Code">Such as AO-TXN-3004.</param>
-    /// <param name="Reason">For people.</param>
+    /// <param name="Reason">A human-readable explanation.</param>
     public sealed record Rejected(string Code, string Reason) : GroupOutcome
     {
         /// <summary>Whether etcd refused it because the user of this process has no right to one of its keys. Another
@@ -34,11 +34,11 @@ public abstract record GroupOutcome
     /// <summary>It was given up before it was committed: the tenure ended, time ran out. Nothing of it is in the store.
     /// </summary>
     /// <param name="Code">Such as AO-TXN-3007.</param>
-    /// <param name="Reason">For people.</param>
+    /// <param name="Reason">A human-readable explanation.</param>
     public sealed record Abandoned(string Code, string Reason) : GroupOutcome;
 
-    /// <summary>Nobody can tell any more whether it is in the store. It is not repeated.</summary>
+    /// <summary>It can no longer be determined whether it is in the store. It is not repeated.</summary>
     /// <param name="Code">AO-TXN-3003.</param>
-    /// <param name="Reason">For people.</param>
+    /// <param name="Reason">A human-readable explanation.</param>
     public sealed record Undetermined(string Code, string Reason) : GroupOutcome;
 }

@@ -1,6 +1,6 @@
 namespace ActorOrchestrator;
 
-/// <summary>Against whose changes a group is guarded.</summary>
+/// <summary>Which concurrent changes conflict with a group.</summary>
 public enum Isolation
 {
     /// <summary>Changes of the keys that it writes, and of those that it requires. What it only reads may change at the
@@ -19,7 +19,7 @@ public enum Isolation
 /// again.</summary>
 public enum AbsenceGuard
 {
-    /// <summary>Deletes by orchestrators are noticed. Costs nothing, but a delete nearby is taken for a
+    /// <summary>Deletes by orchestrators are noticed. Costs nothing, but a delete nearby is treated as a
     /// conflict.</summary>
     Epoch,
 

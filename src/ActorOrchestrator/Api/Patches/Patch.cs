@@ -2,10 +2,10 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace ActorOrchestrator;
 
-/// <summary>What a patch can answer: <c>old =&gt; Patch.Set(old.OrElse(0) + 1)</c>.</summary>
+/// <summary>What a patch can return: <c>old =&gt; Patch.Set(old.OrElse(0) + 1)</c>.</summary>
 public static class Patch
 {
-    /// <summary>Deletes the key. Deleting an absent key is nothing.</summary>
+    /// <summary>Deletes the key. Deleting an absent key has no effect.</summary>
     public static PatchEnd Delete { get; } = new(PatchKind.Delete, "", "");
 
     /// <summary>Leaves the key as it is. It counts as read.</summary>
@@ -22,22 +22,22 @@ public static class Patch
 
     /// <summary>The group cannot be committed yet: it is tried again when something has changed, for 10
     /// seconds.</summary>
-    /// <param name="reason">For people who ask why it waits.</param>
+    /// <param name="reason">A human-readable reason for waiting.</param>
     public static PatchEnd RetryLater(string reason) => new(PatchKind.RetryLater, "", reason);
 
-    /// <summary>The whole group must not be.</summary>
-    /// <param name="code">An own code of the application.</param>
-    /// <param name="reason">For people.</param>
+    /// <summary>Aborts the whole group.</summary>
+    /// <param name="code">An error code defined by the application.</param>
+    /// <param name="reason">A human-readable explanation.</param>
     public static PatchEnd Abort(string code, string reason) => new(PatchKind.Abort, code, reason);
 }
 
-/// <summary>A patch's answer that has no value, and so fits every type.</summary>
-/// <param name="Kind">Which.</param>
+/// <summary>A patch's result that has no value, and so fits every type.</summary>
+/// <param name="Kind">The kind of result.</param>
 /// <param name="Code">For an abort.</param>
 /// <param name="Reason">For an abort or a retry.</param>
 public sealed record PatchEnd(PatchKind Kind, string Code, string Reason);
 
-/// <summary>Answers of a patch that have no value.</summary>
+/// <summary>Results of a patch that have no value.</summary>
 public enum PatchKind
 {
     /// <summary>The key stays.</summary>
@@ -56,7 +56,7 @@ public enum PatchKind
     Abort,
 }
 
-/// <summary>A patch's answer.</summary>
+/// <summary>A patch's result.</summary>
 /// <typeparam name="T">The value of the key.</typeparam>
 public abstract record PatchResult<T>
 {
@@ -64,14 +64,14 @@ public abstract record PatchResult<T>
     {
     }
 
-    /// <summary>Makes an answer without a value one of this type.</summary>
+    /// <summary>Converts a result without a value to this type.</summary>
     public static implicit operator PatchResult<T>(PatchEnd end) => FromPatchEnd(end);
 
     /// <inheritdoc cref="FromPatchEnd"/>
     [SuppressMessage("Usage", "CA2225", Justification = "FromPatchEnd accepts it, too.")]
     public static implicit operator PatchResult<T>(PatchResult result) => FromPatchEnd(result);
 
-    /// <summary>Makes an answer without a value one of this type.</summary>
+    /// <summary>Converts a result without a value to this type.</summary>
     [SuppressMessage("Design", "CA1000", Justification = "It is the name of the operator above.")]
     public static PatchResult<T> FromPatchEnd(PatchEnd end)
     {

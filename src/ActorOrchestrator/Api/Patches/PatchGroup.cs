@@ -3,10 +3,10 @@ using ActorOrchestrator.Api.Patches;
 
 namespace ActorOrchestrator;
 
-/// <summary>Patches that are committed together or not at all. Immutable: each call answers a new group.</summary>
+/// <summary>Patches that are committed together or not at all. Immutable: each call returns a new group.</summary>
 /// <remarks>
-/// A patch is a function of its key's old value. It is pure, since it runs again on newer values when somebody else was
-/// faster, and it sees what the patches before it have written.
+/// A patch is a function of its key's old value. It is pure, since it runs again on newer values when another writer
+/// was faster, and it sees what the patches before it have written.
 /// </remarks>
 /// <example><code>
 /// PatchGroup sale = PatchGroup.Named("sell/tea")
@@ -17,7 +17,7 @@ public sealed record PatchGroup
 {
     private PatchGroup(string name) => Name = name;
 
-    /// <summary>By which outcomes, logs and quarantine name it. Unique within a tick; 1 to 512 bytes.</summary>
+    /// <summary>Identifies the group in outcomes, logs and quarantine. Unique within a tick; 1 to 512 bytes.</summary>
     public string Name { get; }
 
     internal ImmutableArray<PatchStep> Steps { get; private init; } = [];
@@ -105,21 +105,21 @@ public sealed record PatchGroup
     }
 
     /// <summary>Does something outside the store because this group was committed: a job that the group has claimed is
-    /// started, and one that somebody else was faster to claim is not.</summary>
+    /// started, and one that another member was faster to claim is not.</summary>
     /// <param name="act">Called once, on the thread of the tree: it must not wait. Never called unless the outcome is
     /// <see cref="GroupOutcome.Committed"/>, nor after the tenure has ended. It is lost if the process dies before;
-    /// what must not be lost belongs into the store.</param>
+    /// what must not be lost belongs in the store.</param>
     public PatchGroup Then(Action act)
     {
         ArgumentNullException.ThrowIfNull(act);
         return this with { Afterwards = Afterwards.Add(act) };
     }
 
-    /// <summary>Guards the group in another way than the reactor's options say.</summary>
-    /// <param name="isolation">Against whose changes.</param>
+    /// <summary>Overrides the reactor's isolation options for this group.</summary>
+    /// <param name="isolation">Which concurrent changes conflict with the group.</param>
     /// <param name="absence">How absence is proved; null is the level's own way.</param>
-    /// <param name="guardPrefix">For <see cref="Isolation.SerializablePrefix"/>: below what nothing may change; null is
-    /// the reactor's whole prefix.</param>
+    /// <param name="guardPrefix">For <see cref="Isolation.SerializablePrefix"/>: the prefix under which nothing may
+    /// change; null is the reactor's whole prefix.</param>
     public PatchGroup With(Isolation isolation, AbsenceGuard? absence = null, KeyPrefix? guardPrefix = null) =>
         this with { Isolation = isolation, Absence = absence, GuardPrefix = guardPrefix };
 

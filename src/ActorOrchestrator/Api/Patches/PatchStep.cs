@@ -52,9 +52,9 @@ internal sealed class MutateStep<T>(SingleKey<T> key, Func<Lookup<T>, IPatchScop
             PatchKind.Ignore => new StepResult.Ignore(),
             PatchKind.RetryLater => new StepResult.RetryLater(end.Reason),
             PatchKind.Abort => new StepResult.Abort(end.Code, end.Reason),
-            _ => throw new InvalidOperationException($"{end.Kind} is no answer of a patch."),
+            _ => throw new InvalidOperationException($"{end.Kind} is not a patch result."),
         },
-        var other => throw new InvalidOperationException($"A patch answered {other?.ToString() ?? "null"}."),
+        var other => throw new InvalidOperationException($"A patch returned {other?.ToString() ?? "null"}."),
     };
 }
 
@@ -67,6 +67,6 @@ internal sealed class RequireStep<T>(SingleKey<T> key, Func<Lookup<T>, Requireme
         { Kind: RequirementKind.Met } => new StepResult.Read(Guarded: true),
         { Kind: RequirementKind.Retry } retry => new StepResult.RetryLater(retry.Reason),
         { Kind: RequirementKind.Abort } abort => new StepResult.Abort(abort.Code, abort.Reason),
-        var other => throw new InvalidOperationException($"A check answered {other?.ToString() ?? "null"}."),
+        var other => throw new InvalidOperationException($"A check returned {other?.ToString() ?? "null"}."),
     };
 }

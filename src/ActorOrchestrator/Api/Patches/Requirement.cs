@@ -1,9 +1,9 @@
 namespace ActorOrchestrator;
 
-/// <summary>What a check of a key answers. The store proves it again when the group is committed.</summary>
-/// <param name="Kind">Which.</param>
-/// <param name="Code">For an abort: an own code of the application.</param>
-/// <param name="Reason">For an abort or a retry: for people.</param>
+/// <summary>The result of checking a key. The store proves it again when the group is committed.</summary>
+/// <param name="Kind">The kind of result.</param>
+/// <param name="Code">For an abort: an error code defined by the application.</param>
+/// <param name="Reason">For an abort or a retry: a human-readable explanation.</param>
 public sealed record Requirement(RequirementKind Kind, string Code, string Reason)
 {
     /// <summary>The key is as it must be.</summary>
@@ -12,11 +12,11 @@ public sealed record Requirement(RequirementKind Kind, string Code, string Reaso
     /// <summary>Not yet: the group is tried again when something has changed, for 10 seconds.</summary>
     public static Requirement Retry(string reason) => new(RequirementKind.Retry, "", reason);
 
-    /// <summary>The whole group must not be.</summary>
+    /// <summary>Aborts the whole group.</summary>
     public static Requirement Abort(string code, string reason) => new(RequirementKind.Abort, code, reason);
 }
 
-/// <summary>Answers of a check.</summary>
+/// <summary>Results of a check.</summary>
 public enum RequirementKind
 {
     /// <summary>The key is as it must be.</summary>

@@ -12,8 +12,8 @@ namespace ActorOrchestrator;
 /// same context give the same answer. Both may be kept.
 /// </para>
 /// <para>
-/// <b>On failure.</b> What it throws is caught: nothing is committed, and it is called again after 1 second, then later
-/// and later. A failure that is expected is better answered by <see cref="TickResult.Faulted"/>.
+/// <b>On failure.</b> What it throws is caught: nothing is committed, and it is called again after 1 second, then with
+/// increasing delays. A failure that is expected is better reported as <see cref="TickResult.Faulted"/>.
 /// </para>
 /// </remarks>
 /// <example><code>

@@ -4,7 +4,7 @@ using ActorOrchestrator.Api.Reactors;
 namespace ActorOrchestrator;
 
 /// <summary>A reactor that looks at one key at a time: at those that have changed, and at those that wanted to be
-/// looked at again. So a tick costs what has changed, and not what there is.</summary>
+/// looked at again. So the cost of a tick depends on the changes, not on the number of keys.</summary>
 /// <remarks>
 /// <para>
 /// <b>One key delays no other.</b> A key whose group was refused, or whose <see cref="Reconcile"/> threw, is looked at
@@ -86,12 +86,12 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
     protected abstract KeyResult Reconcile(TId id, TValue value, Snapshot snapshot, TickContext context);
 
     /// <summary>Decides what to change because a key is gone.</summary>
-    /// <remarks>A key that vanishes while there is no leader is not told to the next one.</remarks>
+    /// <remarks>A key that vanishes while there is no leader is not reported to the next one.</remarks>
     /// <inheritdoc cref="Reconcile" path="/param"/>
     /// <returns>The default is <see cref="KeyResult.Done"/>.</returns>
     protected virtual KeyResult Removed(TId id, Snapshot snapshot, TickContext context) => KeyResult.Done;
 
-    /// <summary>Whose turn it is because a key of another family has changed: of a run, its schedule.</summary>
+    /// <summary>The ids to reconcile when a key of another family changes, such as the schedule of a run.</summary>
     /// <param name="change">What has changed.</param>
     /// <param name="snapshot">All keys as they are now.</param>
     /// <returns>The default is none.</returns>
@@ -194,7 +194,7 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
                 Lookup<TValue>.Found found => Reconcile(id, found.Value, snapshot, context),
                 Lookup<TValue>.Absent => Removed(id, snapshot, context),
                 _ => KeyResult.Done, // Its value cannot be read: it is in quarantine until it changes.
-            } ?? throw new InvalidOperationException("It answered null. Type return KeyResult.Done.");
+            } ?? throw new InvalidOperationException("The reactor returned null. Type return KeyResult.Done.");
         }
         catch (Exception fault)
         {

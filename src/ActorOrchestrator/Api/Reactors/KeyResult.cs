@@ -1,6 +1,6 @@
 namespace ActorOrchestrator;
 
-/// <summary>What a <see cref="KeyReactor{TId, TValue}"/> answers for one key.</summary>
+/// <summary>What a <see cref="KeyReactor{TId, TValue}"/> returns for one key.</summary>
 public sealed record KeyResult
 {
     private KeyResult(ImmutableArray<PatchGroup> groups) => Groups = groups;
@@ -19,7 +19,7 @@ public sealed record KeyResult
     /// <param name="groups">Their names are unique among all keys of a tick: put the id into them.</param>
     public static KeyResult Commit(params ReadOnlySpan<PatchGroup> groups) => new([.. groups]);
 
-    /// <summary>Looks at the key again after this time, also if nothing changes.</summary>
+    /// <summary>Looks at the key again after this time, even if nothing changes.</summary>
     /// <param name="time">Above zero.</param>
     public KeyResult Again(TimeSpan time)
     {

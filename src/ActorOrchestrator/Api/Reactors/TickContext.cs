@@ -12,25 +12,24 @@ public sealed record TickContext(long Tick, TickReasons Reasons, DateTimeOffset 
     /// fence.</summary>
     public FenceToken? Fence { get; init; }
 
-    /// <summary>Whether the process is stopping: a member's reactor hands its work over. It has finished when it
-    /// answers
-    /// <see cref="TickResult.Finished"/>, or nothing; who waits for others asks for another tick by
+    /// <summary>Whether the process is stopping: a member's reactor is handing over its work. It has finished when it
+    /// returns <see cref="TickResult.Finished"/>, or nothing; a reactor that waits for others asks for another tick by
     /// <see cref="TickResult.Continue.RequeueAfter"/>.</summary>
     public bool Draining { get; init; }
 
     /// <summary>What was sent to the reactor since the last tick, in its order.</summary>
     public ImmutableArray<object> Inputs { get; init; } = [];
 
-    /// <summary>What has become of the groups since the last tick.</summary>
+    /// <summary>The outcome of the groups since the last tick.</summary>
     public ImmutableArray<SettledGroup> Settled { get; init; } = [];
 
-    /// <summary>Fires when the tick has taken longer than it may. It is not aborted.</summary>
+    /// <summary>Fires when the tick exceeds its time budget. It is not aborted.</summary>
     public CancellationToken Budget { get; init; }
 
     /// <summary>The trace that the tick belongs to.</summary>
     public ActivityContext Trace { get; init; }
 
-    /// <summary>The number of the tick, and why it is.</summary>
+    /// <summary>The number of the tick, and its reasons.</summary>
     public override string ToString() => $"tick {Tick} ({Reasons})";
 }
 
@@ -56,7 +55,7 @@ public enum TickReasons
     /// <summary>Something was sent to the reactor.</summary>
     Input = 16,
 
-    /// <summary>Somebody asked for it.</summary>
+    /// <summary>It was requested by a command.</summary>
     Requested = 32,
 
     /// <summary>The process is stopping.</summary>
@@ -65,7 +64,7 @@ public enum TickReasons
 
 /// <summary>A group that is done.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="Outcome">What has become of it.</param>
+/// <param name="Outcome">The outcome of it.</param>
 public sealed record SettledGroup(string Name, GroupOutcome Outcome)
 {
     /// <summary>Such as <c>order/17: rejected, AO-TXN-3014  the key …</c>.</summary>
@@ -77,6 +76,6 @@ public sealed record SettledGroup(string Name, GroupOutcome Outcome)
         GroupOutcome.Rejected end => $"rejected, {end.Code}  {end.Reason}",
         GroupOutcome.Abandoned end => $"abandoned, {end.Code}  {end.Reason}",
         GroupOutcome.Undetermined end => $"undetermined, {end.Code}  {end.Reason}",
-        _ => throw new InvalidOperationException($"{Outcome} is no outcome."),
+        _ => throw new InvalidOperationException($"{Outcome} is not an outcome."),
     };
 }

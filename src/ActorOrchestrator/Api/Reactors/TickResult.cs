@@ -1,6 +1,6 @@
 namespace ActorOrchestrator;
 
-/// <summary>What a reactor answers.</summary>
+/// <summary>The result of a tick.</summary>
 /// <example><code>
 /// TickResult once = TickResult.Commit(sale);
 /// TickResult again = new TickResult.Continue([sale]) { RequeueAfter = TimeSpan.FromSeconds(5) };
@@ -20,16 +20,16 @@ public abstract record TickResult
     /// <summary>Commits the last groups; then the tree finishes.</summary>
     public static TickResult Finish(params ReadOnlySpan<PatchGroup> groups) => new Finished([.. groups]);
 
-    /// <summary>Goes on.</summary>
+    /// <summary>Commits groups and keeps ticking.</summary>
     /// <param name="Groups">Committed in their order. The first 10,000 are taken; the others are rejected with
-    /// AO-REA-2504, and the next tick can answer them again.</param>
+    /// AO-REA-2504, and the next tick can return them again.</param>
     public sealed record Continue(ImmutableArray<PatchGroup> Groups) : TickResult
     {
         /// <summary>Ticks again after this time, even if nothing changes.</summary>
         /// <value>The default is null: no. 1 millisecond to 24 hours.</value>
         public TimeSpan? RequeueAfter { get; init; }
 
-        /// <summary>Done once each, after every group has settled, while the tree may still write: also if groups were
+        /// <summary>Done once each, after every group has settled, while the tree may still write: even if groups were
         /// refused. What depends on one group is its <see cref="PatchGroup.Then"/>.</summary>
         public ImmutableArray<Effect> Effects { get; init; } = [];
 
@@ -46,8 +46,8 @@ public abstract record TickResult
     }
 
     /// <summary>Cannot decide now. Nothing is committed; the next tick comes after a pause that grows.</summary>
-    /// <param name="Code">An own code of the application.</param>
-    /// <param name="Reason">For people.</param>
+    /// <param name="Code">An error code defined by the application.</param>
+    /// <param name="Reason">A human-readable explanation.</param>
     public sealed record Faulted(string Code, string Reason) : TickResult;
 
     private static string TextOf(ImmutableArray<PatchGroup> groups) =>
@@ -56,5 +56,5 @@ public abstract record TickResult
 
 /// <summary>Something to be done outside the store because of a decision, such as telling an actor.</summary>
 /// <param name="Act">Called once, on the thread of the tree: it must not wait. It is lost if the process dies before;
-/// what must not be lost belongs into the store.</param>
+/// what must not be lost belongs in the store.</param>
 public sealed record Effect(Action Act);

@@ -1,10 +1,10 @@
 namespace ActorOrchestrator;
 
-/// <summary>Something that is computed of all keys, and kept up to date change by change.</summary>
+/// <summary>Something that is computed from all keys, and kept up to date change by change.</summary>
 /// <remarks>
-/// Immutable: <see cref="Apply"/> answers the next one. It is called for each change in the order of revisions, on one
-/// thread, and again from the beginning after a rebuild. If it throws, the view is built anew once, then given up until
-/// the tree is; reading it throws, and the rest of the snapshot works.
+/// Immutable: <see cref="Apply"/> returns the next one. It is called for each change in the order of revisions, on one
+/// thread, and again from the beginning after a rebuild. If it throws, the view is rebuilt once, then disabled until
+/// the tree restarts; reading it throws, and the rest of the snapshot works.
 /// </remarks>
 /// <typeparam name="TSelf">The view itself.</typeparam>
 public interface IView<TSelf>

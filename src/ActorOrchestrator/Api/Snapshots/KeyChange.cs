@@ -1,6 +1,6 @@
 namespace ActorOrchestrator;
 
-/// <summary>What has become of one key.</summary>
+/// <summary>The change of one key.</summary>
 /// <param name="Key">The key.</param>
 /// <param name="Before">As it was; null if it was absent.</param>
 /// <param name="After">As it is; null if it is absent.</param>

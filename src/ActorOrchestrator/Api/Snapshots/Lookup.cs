@@ -29,7 +29,7 @@ public abstract record Lookup<T>
         Found found => found.Value,
         Absent => fallback,
         Malformed bad => throw new MalformedKeyException(bad.State.Key, bad.Reason),
-        _ => throw new InvalidOperationException($"{GetType()} is no lookup."),
+        _ => throw new InvalidOperationException($"{GetType()} is not a lookup."),
     };
 
     /// <summary>The key is there.</summary>

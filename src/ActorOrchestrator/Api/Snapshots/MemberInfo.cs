@@ -2,10 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace ActorOrchestrator;
 
-/// <summary>What a member says of itself, in its member key and in its place in the election.</summary>
+/// <summary>What a member publishes about itself, in its member key and in its place in the election.</summary>
 /// <param name="Id">Its name.</param>
 /// <param name="Address">Where others reach it; empty if nowhere.</param>
-/// <param name="Version">Of the program.</param>
+/// <param name="Version">The version of the program.</param>
 /// <param name="Incarnation">New for each session.</param>
 /// <param name="StartedAt">When the session began, by the member's own clock.</param>
 public sealed record MemberInfo(
@@ -16,7 +16,7 @@ public sealed record MemberInfo(
     [property: JsonPropertyName("started")] DateTimeOffset StartedAt);
 
 /// <summary>A member that is registered.</summary>
-/// <param name="Info">What it says of itself.</param>
+/// <param name="Info">What it publishes about itself.</param>
 /// <param name="CreateRevision">When it registered: its identity.</param>
 /// <param name="IsLeaving">Whether its key has vanished a moment ago. It counts as gone when the tree drops it.</param>
 public sealed record RegisteredMember(MemberInfo Info, long CreateRevision, bool IsLeaving)

@@ -4,7 +4,7 @@ namespace ActorOrchestrator;
 
 /// <summary>The registered members, in the order of their ids.</summary>
 /// <remarks>A member that vanishes stays, marked as leaving, for half the session's time to live, 5 seconds at least:
-/// if it registers again until then, it has never been away.</remarks>
+/// if it registers again by then, it counts as never having left.</remarks>
 public sealed class MemberSet : IReadOnlyCollection<RegisteredMember>
 {
     private readonly ImmutableSortedDictionary<string, RegisteredMember> _members;

@@ -11,7 +11,7 @@ public sealed partial class Snapshot
     /// <summary>Reads all keys of a prefix as they are now.</summary>
     /// <param name="etcd">The store.</param>
     /// <param name="prefix">What the keys begin with: that of the reactor that they belong to.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the read.</param>
     /// <returns>A snapshot as a reactor gets it, but without views and changes. Keys of an orchestrator are left out;
     /// its members are not, if it keeps them where they are by default.</returns>
     /// <exception cref="EtcdException">The store refused, or was not reached.</exception>

@@ -125,10 +125,10 @@ public sealed partial class Snapshot
     }
 }
 
-/// <summary>A key whose value cannot be read. It is set aside until it changes, so that it stops nothing
+/// <summary>A key whose value cannot be read. It is quarantined until it changes, so that it stops nothing
 /// else.</summary>
 /// <param name="Key">The key.</param>
 /// <param name="Code">Such as AO-STA-2401.</param>
 /// <param name="Reason">What the codec said.</param>
-/// <param name="ModRevision">Of the value that cannot be read.</param>
+/// <param name="ModRevision">The revision of the value that cannot be read.</param>
 public sealed record QuarantinedKey(EtcdKey Key, string Code, string Reason, long ModRevision);

@@ -26,7 +26,7 @@ internal static class OrderSteps
         catch (Exception fault)
         {
             // A newer program may write what this one does not know (L11).
-            return Refuse(asked, "AO-STA-2401", $"The leader cannot read what is asked for: {fault.Message}");
+            return Refuse(asked, "AO-STA-2401", $"The leader cannot read the request: {fault.Message}");
         }
 
         if (order.Input is not null)
@@ -59,7 +59,7 @@ internal static class OrderSteps
             // What an earlier group of the same transaction has written has no revision of its own yet.
             if (order.Expected is { } expected && (expected != (old?.ModRevision ?? 0) || !scope.IsStored(Key)))
             {
-                return new StepResult.Abort(Changed, "Others have changed the key each time. Try again.");
+                return new StepResult.Abort(Changed, "Other writers changed the key on every attempt. Try again.");
             }
 
             if (order.IsDelete)

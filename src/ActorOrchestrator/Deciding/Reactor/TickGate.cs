@@ -11,7 +11,7 @@ internal static class TickGate
         { IsFenced: true } => Wait(WaitReason.Fenced, "the tenure or session is over"),
         { IsFinished: true } => Wait(WaitReason.Finished, "the reactor has finished"),
         { IsLoaded: false } => Wait(WaitReason.Loading, "the keys are being read for the first time"),
-        { IsResyncing: true } => Wait(WaitReason.Resyncing, "the keys are being read anew"),
+        { IsResyncing: true } => Wait(WaitReason.Resyncing, "the keys are being read again"),
         { IsTicking: true } => Wait(WaitReason.TickRunning, "a tick is running"),
         { Pending: > 0 } => Wait(WaitReason.PendingGroups, Text($"{facts.Pending} groups are being committed")),
         _ when facts.Barrier > facts.Revision => Wait(
@@ -23,7 +23,7 @@ internal static class TickGate
         { IsRequested: true } => new TickDecision(true, WaitReason.None, "", null),
         { Reasons: TickReasons.None } => Wait(WaitReason.NotDue, "nothing has changed", facts.DueAt),
         _ when facts.RateAt > facts.Now => Wait(
-            WaitReason.RateLimited, "it has ticked a moment ago", facts.RateAt),
+            WaitReason.RateLimited, "ticks are rate limited", facts.RateAt),
         _ => new TickDecision(true, WaitReason.None, "", null),
     };
 

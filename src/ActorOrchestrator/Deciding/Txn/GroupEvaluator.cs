@@ -78,7 +78,7 @@ internal sealed class GroupEvaluator(long lease, bool writeIdentical)
             case StepResult.Abort abort:
                 return new Evaluation.Over(new GroupOutcome.Aborted(abort.Code, abort.Reason), IsFault: false);
             case var other:
-                throw new InvalidOperationException($"{other} is no result of a step.");
+                throw new InvalidOperationException($"{other} is not a result of a step.");
         }
     }
 

@@ -93,7 +93,7 @@ internal sealed class PendingGroups(TxnChain chain, ReactorOptions options)
                     ? null
                     : new Evaluation.Over(
                         new GroupOutcome.Abandoned(
-                            "AO-TXN-3020", $"it wanted to be tried later for too long: {later.Reason}"),
+                            "AO-TXN-3020", $"it kept returning RetryLater for too long: {later.Reason}"),
                         IsFault: false);
             case Evaluation.Ready ready when WaitsForHold(ready.Scope, pending, now):
                 return null;

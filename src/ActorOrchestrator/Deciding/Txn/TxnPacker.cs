@@ -79,7 +79,7 @@ internal sealed class TxnPacker(TxnChain chain, PendingGroups pending)
         while (_settled < _packed)
         {
             pending.Settle(_groups[_settled++].Of, new GroupOutcome.Undetermined(
-                "AO-TXN-3003", "the answer was lost, and the history that would tell is compacted"));
+                "AO-TXN-3003", "the answer was lost, and the history that shows the outcome is compacted"));
         }
     }
 

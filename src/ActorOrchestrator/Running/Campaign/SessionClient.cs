@@ -90,7 +90,7 @@ internal sealed class SessionClient(IEtcdClient etcd, SessionOptions options, Et
     {
         SessionEnd end = await session.Ended.ConfigureAwait(false);
         (string code, string reason) = end is SessionEnd.DeadlinePassed
-            ? ("AO-SES-1502", "etcd has not answered until the local deadline")
+            ? ("AO-SES-1502", "etcd did not answer before the local deadline")
             : ("AO-SES-1501", "etcd says that the lease is gone");
         Tell(new Ended(code, reason));
     }

@@ -40,7 +40,7 @@ internal sealed class LeadershipBoard : ILeadership, ILeaderWorks
                 {
                     throw new InvalidOperationException(
                         "AO-ORC-0107  This process never leads, since none of its reactors runs in the leader. Type "
-                        + "o.AddReactor<MyReactor>(prefix), without ReactorScope.Member or Standalone, for one.");
+                        + "o.AddReactor<MyReactor>(prefix), without ReactorScope.Member or Unfenced, for one.");
                 }
 
                 // A tenure whose gate is closed never leads again: wait for the next one.

@@ -18,31 +18,32 @@ internal sealed class Instruments : IDisposable
     {
         _meter = new Meter(Name, version: null, [new KeyValuePair<string, object?>("orchestrator", orchestrator)]);
         TickDuration = _meter.CreateHistogram<double>(
-            "actororchestrator.tick.duration", "s", "How long the reactor took.");
+            "actororchestrator.tick.duration", "s", "Duration of a tick.");
         Ticks = _meter.CreateCounter<long>("actororchestrator.ticks", "{tick}", "Ticks, by outcome.");
         TxnDuration = _meter.CreateHistogram<double>(
-            "actororchestrator.txn.duration", "s", "From a transaction to its answer.");
+            "actororchestrator.txn.duration", "s", "Time from sending a transaction to its response.");
         TxnSize = _meter.CreateHistogram<long>("actororchestrator.txn.size", "By", "Bytes of a transaction.");
         TxnConflicts = _meter.CreateCounter<long>(
             "actororchestrator.txn.conflicts", "{conflict}", "Guards that did not hold, by the kind of their key.");
         TxnResolutions = _meter.CreateCounter<long>(
-            "actororchestrator.txn.resolutions", "{resolution}", "Lost answers, by what had become of them.");
+            "actororchestrator.txn.resolutions", "{resolution}", "Transactions with a lost response, by outcome.");
         Patches = _meter.CreateCounter<long>("actororchestrator.patches", "{patch}", "Groups, by outcome.");
         GroupAttempts = _meter.CreateHistogram<int>(
             "actororchestrator.group.attempts", "{attempt}", "How often a group was evaluated.");
         BarrierWait = _meter.CreateHistogram<double>(
-            "actororchestrator.barrier.wait.duration", "s", "From a commit until the watch has delivered it.");
-        Events = _meter.CreateCounter<long>("actororchestrator.watch.events", "{event}", "Events that were taken.");
+            "actororchestrator.barrier.wait.duration", "s", "Time from a commit until the watch has delivered it.");
+        Events = _meter.CreateCounter<long>(
+            "actororchestrator.watch.events", "{event}", "Watch events that were applied.");
         EventsDropped = _meter.CreateCounter<long>(
-            "actororchestrator.watch.events.dropped", "{event}", "Events that came twice, or of keys outside.");
+            "actororchestrator.watch.events.dropped", "{event}", "Duplicate events, and those outside the prefix.");
         Resyncs = _meter.CreateCounter<long>(
-            "actororchestrator.watch.resyncs", "{resync}", "How often all keys were read anew, by reason.");
+            "actororchestrator.watch.resyncs", "{resync}", "How often all keys were read again, by reason.");
         ListDuration = _meter.CreateHistogram<double>(
             "actororchestrator.list.duration", "s", "How long it took to read all keys.");
         Campaigns = _meter.CreateCounter<long>(
-            "actororchestrator.campaigns", "{campaign}", "Wins, and tenures by how they ended.");
+            "actororchestrator.campaigns", "{campaign}", "Elections won, and tenures by how they ended.");
         Restarts = _meter.CreateCounter<long>(
-            "actororchestrator.actor.restarts", "{restart}", "Trees that were built anew, by the actor that failed.");
+            "actororchestrator.actor.restarts", "{restart}", "Trees that were rebuilt, by the actor that failed.");
         Observe();
     }
 
@@ -107,7 +108,7 @@ internal sealed class Instruments : IDisposable
         _meter.CreateObservableUpDownCounter(
             "actororchestrator.quarantine",
             () => Each(tree => tree.BadKeys, "key").Concat(Each(tree => tree.BadGroups, "group")), "{entry}",
-            "Keys and groups that are set aside.");
+            "Keys and groups that are quarantined.");
         _meter.CreateObservableGauge(
             "actororchestrator.session.remaining", () => SessionRemaining().TotalSeconds, "s",
             "How long the session may still be relied on.");

@@ -8,7 +8,7 @@ internal sealed partial class OrchestratorTelemetry
     private readonly ILogger _log = logs.CreateLogger($"ActorOrchestrator.{name}");
 
     [LoggerMessage(
-        1000, LogLevel.Information, "{Member} stands in the election.",
+        1000, LogLevel.Information, "{Member} joined the election.",
         EventName = "CandidateQueued")]
     private partial void LogCandidateQueued(string member);
 
@@ -23,7 +23,7 @@ internal sealed partial class OrchestratorTelemetry
     public partial void Resigning(string reason);
 
     [LoggerMessage(
-        1003, LogLevel.Warning, "{Code} The leader key was deleted; another one may lead.",
+        1003, LogLevel.Warning, "{Code} The leader key was deleted; another member may lead.",
         EventName = "LeaderKeyDeleted")]
     private partial void LogLeaderKeyDeleted(string code);
 
@@ -33,17 +33,17 @@ internal sealed partial class OrchestratorTelemetry
     private partial void ResignRefused(string code, string cause, string reason);
 
     [LoggerMessage(
-        1006, LogLevel.Information, "Stays out of the election: {Reason}.",
+        1006, LogLevel.Information, "Staying out of the election: {Reason}.",
         EventName = "Evicted")]
     public partial void Evicted(string reason);
 
     [LoggerMessage(
-        1007, LogLevel.Information, "Stands in the election again.",
+        1007, LogLevel.Information, "Rejoined the election.",
         EventName = "EvictionCancelled")]
     public partial void EvictionCancelled();
 
     [LoggerMessage(
-        1009, LogLevel.Warning, "{Code} A campaign has failed ({Cause}) and is repeated: {Reason}",
+        1009, LogLevel.Warning, "{Code} A campaign failed ({Cause}); retrying: {Reason}",
         EventName = "CampaignFailed")]
     private partial void LogCampaignFailed(string code, string cause, string reason);
 
@@ -58,7 +58,7 @@ internal sealed partial class OrchestratorTelemetry
     public partial void SessionLost(string code, string reason);
 
     [LoggerMessage(
-        1504, LogLevel.Warning, "{Code} No session ({Cause}); it is tried again and again: {Reason}",
+        1504, LogLevel.Warning, "{Code} No session ({Cause}); still retrying: {Reason}",
         EventName = "SessionRefused")]
     private partial void LogSessionRefused(string code, string cause, string reason);
 
@@ -78,12 +78,12 @@ internal sealed partial class OrchestratorTelemetry
     private partial void LogDrainCutOff(string code);
 
     [LoggerMessage(
-        2704, LogLevel.Information, "The stored keys were brought from version {From} to {To}.",
+        2704, LogLevel.Information, "The stored keys were migrated from version {From} to {To}.",
         EventName = "Migrated")]
     public partial void Migrated(int from, int to);
 
     [LoggerMessage(
-        2706, LogLevel.Error, "{Code} The stored keys could not be brought to a new version: {Reason}",
+        2706, LogLevel.Error, "{Code} The stored keys could not be migrated to a new version: {Reason}",
         EventName = "MigrationFailed")]
     private partial void LogMigrationFailed(string code, string reason);
 
@@ -95,22 +95,22 @@ internal sealed partial class OrchestratorTelemetry
     private partial void LogSchemaNewer(string code, long stored, int own);
 
     [LoggerMessage(
-        2708, LogLevel.Error, "{Code} The reactor {Reactor} cannot go on here: {Reason}.",
+        2708, LogLevel.Error, "{Code} The reactor {Reactor} cannot continue here: {Reason}.",
         EventName = "TreeGivenUp")]
     private partial void LogTreeGivenUp(string reactor, string code, string reason);
 
     [LoggerMessage(
-        2709, LogLevel.Warning, "{Code} The shell {Shell} has ended, and is started again in {After}.",
+        2709, LogLevel.Warning, "{Code} The actor {Shell} stopped; restarting in {After}.",
         EventName = "ShellRestarted")]
     private partial void LogShellRestarted(string code, string shell, TimeSpan after);
 
     [LoggerMessage(
-        2710, LogLevel.Error, "{Code} The shell {Shell} has ended too often, and stays off.",
+        2710, LogLevel.Error, "{Code} The actor {Shell} has ended too often, and stays off.",
         EventName = "ShellGivenUp")]
     private partial void LogShellGivenUp(string code, string shell);
 
     [LoggerMessage(
-        2711, LogLevel.Warning, "{Code} The reactor {Reactor} could not be made. It is tried again when it has to run.",
+        2711, LogLevel.Warning, "{Code} The reactor {Reactor} could not be created; retrying when it has to run.",
         EventName = "ReactorNotMade")]
     private partial void LogReactorNotMade(string code, string reactor, Exception fault);
 }

@@ -22,56 +22,54 @@ internal sealed partial class TreeTelemetry
     private partial void ListCompleted(int keys, long revision, TimeSpan elapsed, string reason);
 
     [LoggerMessage(
-        2001, LogLevel.Warning, "{Code} All keys are read anew: {Reason}.",
+        2001, LogLevel.Warning, "{Code} Resyncing all keys: {Reason}.",
         EventName = "Resync")]
     private partial void LogResync(string code, ResyncReason reason);
 
     [LoggerMessage(
-        2002, LogLevel.Warning, "{Code} The watch is opened anew: {Reason}.",
+        2002, LogLevel.Warning, "{Code} Reopening the watch: {Reason}.",
         EventName = "WatchReplaced")]
     public partial void WatchReplaced(string code, string reason);
 
     [LoggerMessage(
-        2003, LogLevel.Warning, "{Code} The history was compacted while the keys were read; this is try {Times}.",
+        2003, LogLevel.Warning, "{Code} The history was compacted while the keys were read; this is attempt {Times}.",
         EventName = "ListRestarted")]
     private partial void LogListRestarted(string code, int times);
 
     [LoggerMessage(
-        2004, LogLevel.Error, "{Code} The keys cannot be read, and it is tried again and again: {Reason}.",
+        2004, LogLevel.Error, "{Code} The keys cannot be read; still retrying: {Reason}.",
         EventName = "FeedDegraded")]
     public partial void FeedDegraded(string code, string reason);
 
     [LoggerMessage(
-        2005, LogLevel.Error, "{Code} This is another store than before: {Reason}",
+        2005, LogLevel.Error, "{Code} The store has been replaced: {Reason}",
         EventName = "StoreChanged")]
     public partial void StoreChanged(string code, string reason);
 
     [LoggerMessage(
         2007, LogLevel.Error,
-        "{Code} {Missed} keys were different from the store, and no event had told it. They "
-            + "are repaired.",
+        "{Code} {Missed} keys differed from the store without a watch event and were repaired.",
         EventName = "AuditDifference")]
     private partial void LogAuditDifference(string code, int missed);
 
     [LoggerMessage(
         2400, LogLevel.Warning,
-        "{Code} The value of {Key} cannot be read and is set aside: {Reason} (revision "
-            + "{Revision}).",
+        "{Code} The value of {Key} cannot be read and is quarantined: {Reason} (revision {Revision}).",
         EventName = "KeyQuarantined")]
     private partial void LogKeyQuarantined(string key, string code, string reason, long revision);
 
     [LoggerMessage(
-        2401, LogLevel.Information, "{Count} keys are no longer set aside: they have changed.",
+        2401, LogLevel.Information, "{Count} keys are no longer quarantined: they have changed.",
         EventName = "KeysReleased")]
     public partial void KeysReleased(int count);
 
     [LoggerMessage(
-        2402, LogLevel.Debug, "{Key} has no form that this program knows. It is left as it is.",
+        2402, LogLevel.Debug, "{Key} matches no key template of this program. It is left as it is.",
         EventName = "UnknownKey")]
     public partial void UnknownKey(EtcdKey key);
 
     [LoggerMessage(
-        2403, LogLevel.Error, "{Code} The view {View} threw twice and is given up: {Reason}.",
+        2403, LogLevel.Error, "{Code} The view {View} threw twice and is disabled: {Reason}.",
         EventName = "ViewBroken")]
     private partial void LogViewBroken(string code, string view, string reason);
 
@@ -81,7 +79,7 @@ internal sealed partial class TreeTelemetry
     private partial void LogSlowTick(string code, TimeSpan elapsed);
 
     [LoggerMessage(
-        2501, LogLevel.Error, "{Code} Tick {Tick} takes longer than it may; nothing else of the tree can go on.",
+        2501, LogLevel.Error, "{Code} Tick {Tick} exceeds its time budget and blocks the tree.",
         EventName = "TickOverBudget")]
     private partial void LogTickOverBudget(string code, long tick);
 
@@ -99,12 +97,12 @@ internal sealed partial class TreeTelemetry
 
     [LoggerMessage(
         2504, LogLevel.Warning,
-        "{Code} A tick answered {Groups} groups, and the first {Taken} were taken. The others need another tick.",
+        "{Code} A tick returned {Groups} groups, and the first {Taken} were taken. The others need another tick.",
         EventName = "GroupsLeftOver")]
     public partial void GroupsLeftOver(string code, int groups, int taken);
 
     [LoggerMessage(
-        2505, LogLevel.Warning, "{Code} The same has happened {Count} more times.",
+        2505, LogLevel.Warning, "{Code} Repeated {Count} more times.",
         EventName = "Repeated")]
     public partial void Repeated(string code, long count);
 
@@ -122,12 +120,12 @@ internal sealed partial class TreeTelemetry
     public partial void TreeReady(long revision);
 
     [LoggerMessage(
-        2701, LogLevel.Warning, "{Code} Failed, and is built anew in {After}.",
+        2701, LogLevel.Warning, "{Code} Reactor tree failed; restarting in {After}.",
         EventName = "TreeRestarted")]
     private partial void LogTreeRestarted(string code, TimeSpan after, Exception? cause);
 
     [LoggerMessage(
-        2702, LogLevel.Error, "{Code} Has failed too often and is not built anew here.",
+        2702, LogLevel.Error, "{Code} Reactor tree failed too often and will not restart in this process.",
         EventName = "TreeFailed")]
     private partial void LogTreeFailed(string code, Exception? cause);
 
@@ -169,7 +167,7 @@ internal sealed partial class TreeTelemetry
     public partial void GroupRejected(string group, string code, string reason);
 
     [LoggerMessage(
-        3005, LogLevel.Warning, "{Code} Group {Group} is set aside: {Reason}.",
+        3005, LogLevel.Warning, "{Code} Group {Group} is quarantined: {Reason}.",
         EventName = "GroupQuarantined")]
     public partial void GroupQuarantined(string group, string code, string reason);
 
@@ -189,18 +187,19 @@ internal sealed partial class TreeTelemetry
     private partial void LogSlowTxn(string code, TimeSpan elapsed, string outcome);
 
     [LoggerMessage(
-        3009, LogLevel.Error, "{Code} Nobody can tell whether group {Group} is in the store: {Reason}.",
+        3009, LogLevel.Error, "{Code} It is unknown whether group {Group} is in the store: {Reason}.",
         EventName = "Undetermined")]
     private partial void LogUndetermined(string group, string code, string reason);
 
     [LoggerMessage(
-        3010, LogLevel.Warning, "{Code} Group {Group} has lost {Conflicts} times in a row.",
+        3010, LogLevel.Warning, "{Code} Group {Group} has conflicted {Conflicts} times in a row.",
         EventName = "ManyConflicts")]
     private partial void LogManyConflicts(string code, string group, int conflicts);
 
     [LoggerMessage(
         3012, LogLevel.Error,
-        "{Code} etcd lets this process write nothing. The groups wait; a leader makes way for another member: {Reason}",
+        "{Code} etcd denies all writes of this process. The groups wait; a leader makes way for another member: "
+            + "{Reason}",
         EventName = "Denied")]
     public partial void Denied(string code, string reason);
 

@@ -66,11 +66,11 @@ internal sealed class ReactLoop(ICarrier carrier, TreeContext tree, Func<IReacto
 
     private static TickResult Whole(TickResult? result) => result switch
     {
-        null => throw new InvalidOperationException("It answered null. Type return TickResult.Nothing."),
+        null => throw new InvalidOperationException("The reactor returned null. Type return TickResult.Nothing."),
         TickResult.Continue go when go.Groups.IsDefault || go.Effects.IsDefault || go.Effects.Contains(null!) =>
-            throw new InvalidOperationException("It answered a list that is null, or an effect that is."),
+            throw new InvalidOperationException("The reactor returned a null list or a null effect."),
         TickResult.Finished { Groups.IsDefault: true } =>
-            throw new InvalidOperationException("It answered a list that is null."),
+            throw new InvalidOperationException("The reactor returned a null list."),
         _ => result,
     };
 }

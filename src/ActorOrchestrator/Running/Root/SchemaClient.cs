@@ -112,7 +112,7 @@ internal static class SchemaClient
         long.TryParse(value.ToStringUtf8(), CultureInfo.InvariantCulture, out long version)
             ? version
             : throw new MigrationException(
-                $"The stored schema version \"{value.ToStringUtf8()}\" is no number. Put the right one there.");
+                $"The stored schema version \"{value.ToStringUtf8()}\" is not a number. Put the right one there.");
 }
 
 /// <summary>The stored keys cannot be brought to the program's version.</summary>

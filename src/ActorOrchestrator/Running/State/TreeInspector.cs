@@ -58,7 +58,8 @@ internal sealed class TreeInspector(StateSpec spec, Feed feed, OpenGroups groups
         if (BadKeys + feed.BadGroups.Count > 0)
         {
             yield return new Trouble(
-                "AO-STA-2401", $"{BadKeys} keys and {feed.BadGroups.Count} groups are set aside", false, TimeSpan.Zero);
+                "AO-STA-2401", $"{BadKeys} keys and {feed.BadGroups.Count} groups are quarantined", false,
+                TimeSpan.Zero);
         }
 
         foreach (string view in feed.BrokenViews)

@@ -50,7 +50,7 @@ internal sealed class TreeReporter(ICarrier carrier, TreeContext tree, IPeer roo
         }
         else if (Troubles.StartOf(TroubleSource.SurplusGroups) is null)
         {
-            string reason = $"a tick answered {groups} groups, of which the first {Limits.GroupsPerTick} were taken";
+            string reason = $"a tick returned {groups} groups, of which the first {Limits.GroupsPerTick} were taken";
             Troubles.Set(TroubleSource.SurplusGroups, tree.Now, TickAudit.TooMany, reason);
             tree.Telemetry.GroupsLeftOver(TickAudit.TooMany, groups, Limits.GroupsPerTick);
         }

@@ -201,7 +201,7 @@ internal sealed class CommitLoop : Loop
                 WriteNext();
                 break;
             case TxnVerdict.Refused { Why: var why } when why.Is(EtcdErrorTexts.CorruptCluster):
-                throw new InvalidOperationException($"AO-TXN-3006  etcd says that its members differ: {why.Text}");
+                throw new InvalidOperationException($"AO-TXN-3006  etcd reports inconsistent members: {why.Text}");
             case TxnVerdict.Denied when _state.GivenUp is null:
                 _state.Pause(_tree.Pauses.AfterFailures(_alarms.Denials));
                 break;

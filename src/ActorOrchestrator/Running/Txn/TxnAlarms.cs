@@ -23,7 +23,7 @@ internal sealed class TxnAlarms(ICarrier carrier, TreeContext tree, IPeer state)
         if (++Conflicts % ManyConflicts == 0)
         {
             tree.Telemetry.ManyConflicts(group, Conflicts);
-            Raise("AO-TXN-3010", $"the group {group} loses against others again and again", isFatal: false);
+            Raise("AO-TXN-3010", $"the group {group} keeps conflicting with other writers", isFatal: false);
         }
     }
 
@@ -40,7 +40,7 @@ internal sealed class TxnAlarms(ICarrier carrier, TreeContext tree, IPeer state)
     public void OnDenied(StoreFailure failure)
     {
         const string Code = "AO-TXN-3022";
-        string reason = $"etcd lets this process write nothing: {failure.Text.TrimEnd('.')}";
+        string reason = $"etcd denies all writes of this process: {failure.Text.TrimEnd('.')}";
         Raise(Code, reason, isFatal: true);
         if (Denials++ > 0)
         {

@@ -56,7 +56,7 @@ public sealed class KeySchemaTests
 
         Assert.Contains("type Single", Assert.Throws<ArgumentException>(
             () => schema.Family<string, string>("a", Codec.Utf8)).Message);
-        Assert.Contains("type Family", Assert.Throws<ArgumentException>(
+        Assert.Contains("type Table", Assert.Throws<ArgumentException>(
             () => schema.Single("a/{id}", Codec.Utf8)).Message);
         Assert.Equal(EtcdKey.Of("/p/a/b"), schema.Single("a/b", Codec.Utf8).Key);
     }

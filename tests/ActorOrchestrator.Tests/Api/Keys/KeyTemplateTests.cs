@@ -72,7 +72,7 @@ public sealed class KeyTemplateTests
     [InlineData("a/{x}/{y}", "more than one name")]
     [InlineData("a/b{x}", "not a whole segment")]
     [InlineData("a/{x}{y}", "not a whole segment")]
-    [InlineData("a/{x*}/b", "goes on after a star")]
+    [InlineData("a/{x*}/b", "continues after a star")]
     [InlineData("a/{}", "not a whole segment")]
     public void A_template_that_cannot_be_read_back_is_refused(string template, string why) =>
         Assert.Contains(why, Assert.Throws<ArgumentException>(() => KeyTemplate.Parse(Prefix, template)).Message);
