@@ -9,7 +9,7 @@ builder.Services.AddActorOrchestrator("shop", o =>
 {
     o.MemberId = $"worker-{Environment.ProcessId}";
     o.UseEmbeddedEtcd().AddReactor<ShardAssigner>(
-        ShardAssigner.Prefix, configure: reactor => reactor.IdleTickInterval = TimeSpan.FromSeconds(10));
+        ShardAssigner.Prefix, configure: reactor => reactor.Advanced.IdleTickInterval = TimeSpan.FromSeconds(10));
 });
 builder.Build().Run();
 
@@ -18,7 +18,7 @@ internal sealed class ShardAssigner : IReactor
 {
     public static readonly KeyPrefix Prefix = KeyPrefix.Of("/shop/");
     private static readonly KeyFamily<int, string> Owners =
-        KeySchema.Under(Prefix).Family<int, string>("shard/{number}", Codec.Utf8);
+        KeySchema.Under(Prefix).Table<int, string>("shard/{number}", Codec.Utf8);
 
     public TickResult Tick(Snapshot snapshot, TickContext context)
     {

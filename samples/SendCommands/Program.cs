@@ -41,7 +41,7 @@ internal static class Shop
     public static readonly KeyPrefix Prefix = KeyPrefix.Of("/shop/");
 
     public static readonly KeyFamily<string, Order> Orders =
-        KeySchema.Under(Prefix).Family<string, Order>("order/{id}", Codec.Json<Order>());
+        KeySchema.Under(Prefix).Table<string, Order>("order/{id}", Codec.Json<Order>());
 }
 
 // Packs whatever was ordered. Only the leader runs it.

@@ -13,6 +13,6 @@ builder.Services.AddActorOrchestrator("shards", o =>
 {
     _ = etcd is null ? o.UseEmbeddedEtcd() : o.UseEtcd(etcd);
     o.AddReactor<ShardAssigner>(
-        ShardAssigner.Prefix, configure: reactor => reactor.IdleTickInterval = TimeSpan.FromSeconds(10));
+        ShardAssigner.Prefix, configure: reactor => reactor.Advanced.IdleTickInterval = TimeSpan.FromSeconds(10));
 });
 builder.Build().Run();

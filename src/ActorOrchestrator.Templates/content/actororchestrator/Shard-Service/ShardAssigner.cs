@@ -13,7 +13,7 @@ public sealed class ShardAssigner : IReactor
 
     /// <summary>The member that has a shard.</summary>
     public static readonly KeyFamily<int, string> Owners =
-        KeySchema.Under(Prefix).Family<int, string>("owner/{shard}", Codec.Utf8);
+        KeySchema.Under(Prefix).Table<int, string>("owner/{shard}", Codec.Utf8);
 
     /// <summary>Computes what should change. It is called whenever keys or members have changed.</summary>
     public TickResult Tick(Snapshot snapshot, TickContext context)
