@@ -28,7 +28,8 @@ public sealed class ReactorStartTests
         OptionsValidationException refused =
             await Assert.ThrowsAsync<OptionsValidationException>(() => host.StartAsync().WaitAsync(Hosts.Long));
 
-        Assert.StartsWith("AO-CFG-0009  The reactor Needy cannot be created: ", refused.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "AO-CFG-0009  The reactor Needy cannot be created: ", refused.Message, StringComparison.Ordinal);
         Assert.Contains(nameof(ITimeTable), refused.Message, StringComparison.Ordinal);
         await host.StopAsync().WaitAsync(Hosts.Long);
     }
