@@ -14,11 +14,5 @@ namespace ActorOrchestrator.Etcd;
 public sealed record FencingToken(ByteString Key, long CreateRevision, long LeaseId)
 {
     /// <summary>The condition that the tenure lasts: makes any transaction fail once the key is gone.</summary>
-    public Compare Guard() => new()
-    {
-        Key = Key,
-        Target = Compare.Types.CompareTarget.Create,
-        Result = Compare.Types.CompareResult.Equal,
-        CreateRevision = CreateRevision,
-    };
+    public Compare Guard() => QueueRecipe.CreatedAt(CreateRevision, Key);
 }

@@ -1,7 +1,6 @@
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Watching;
 using Google.Protobuf;
-using static ActorOrchestrator.Etcd.Protocol.RangeRequest.Types;
 
 namespace ActorOrchestrator.EtcdServer.Electing;
 
@@ -53,7 +52,7 @@ internal sealed class ElectionService(IEtcdServices services, IKeyEvents events,
         var put = new PutRequest { Key = leader.Key, Value = request.Value, IgnoreLease = true };
         TxnResponse proclaimed = await _calls.AskAsync(
             EtcdMethods.Txn,
-            QueueRequests.IfCreatedAt(leader.Rev, leader.Key, new RequestOp { RequestPut = put }),
+            QueueRecipe.IfCreatedAt(leader.Rev, leader.Key, new RequestOp { RequestPut = put }),
             call).ConfigureAwait(false);
         return proclaimed.Succeeded
             ? new ProclaimResponse { Header = proclaimed.Header }
@@ -65,16 +64,14 @@ internal sealed class ElectionService(IEtcdServices services, IKeyEvents events,
     {
         LeaderKey leader = Given(request.Leader);
         TxnResponse resigned = await _calls.AskAsync(
-            EtcdMethods.Txn,
-            QueueRequests.IfCreatedAt(leader.Rev, leader.Key, QueueRequests.Delete(leader.Key)),
-            call).ConfigureAwait(false);
+            EtcdMethods.Txn, QueueRecipe.Resign(leader.Rev, leader.Key), call).ConfigureAwait(false);
         return new ResignResponse { Header = resigned.Header };
     }
 
     private async Task<LeaderResponse> LeaderAsync(LeaderRequest request, ServerCall call)
     {
         RangeResponse first = await _calls.AskAsync(
-            EtcdMethods.Range, QueueRequests.OneOf(request.Name, SortOrder.Ascend), call).ConfigureAwait(false);
+            EtcdMethods.Range, QueueRecipe.First(QueueRecipe.RangeOf(request.Name)), call).ConfigureAwait(false);
         return first.Kvs is [var leader, ..]
             ? new LeaderResponse { Header = first.Header, Kv = leader }
             : throw new RefusedException(EtcdErrorTexts.ElectionNoLeader);

@@ -1,7 +1,6 @@
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Watching;
 using Google.Protobuf;
-using static ActorOrchestrator.Etcd.Protocol.RangeRequest.Types;
 
 namespace ActorOrchestrator.EtcdServer.Electing;
 
@@ -80,10 +79,8 @@ internal sealed class KeyQueue(IEtcdServices services, IKeyEvents events, TimePr
     {
         call.Cancelled.ThrowIfCancellationRequested();
         call = Like(call, CancellationToken.None);
-        ByteString key = QueueRequests.KeyOf(name, lease);
-        var put = new RequestOp { RequestPut = new PutRequest { Key = key, Value = value, Lease = lease } };
-        TxnRequest join = QueueRequests.IfCreatedAt(0, key, put);
-        join.Failure.Add(new RequestOp { RequestRange = new RangeRequest { Key = key } });
+        ByteString key = QueueRecipe.KeyOf(name, lease);
+        TxnRequest join = QueueRecipe.Enter(key, value, lease);
         TxnResponse joined = await _calls.AskAsync(EtcdMethods.Txn, join, call).ConfigureAwait(false);
         if (joined.Succeeded)
         {
@@ -94,7 +91,7 @@ internal sealed class KeyQueue(IEtcdServices services, IKeyEvents events, TimePr
         if (found.Lease != lease || !found.Value.Equals(value))
         {
             // Should it be deleted first, the wait will see it.
-            TxnRequest change = QueueRequests.IfCreatedAt(found.CreateRevision, key, put.Clone());
+            TxnRequest change = QueueRecipe.Proclaim(found.CreateRevision, key, value, lease);
             await _calls.AskAsync(EtcdMethods.Txn, change, call).ConfigureAwait(false);
         }
 
@@ -104,10 +101,8 @@ internal sealed class KeyQueue(IEtcdServices services, IKeyEvents events, TimePr
     // Q3: each look proves that the own key is still there, at the same revision at which it finds nobody before it.
     private async Task<Place> WaitAsync(Place place, ServerCall call)
     {
-        RangeRequest before = QueueRequests.OneOf(place.Name, SortOrder.Descend);
-        before.MaxCreateRevision = place.Revision - 1;
-        TxnRequest look = QueueRequests.IfCreatedAt(
-            place.Revision, place.Key, new RequestOp { RequestRange = before });
+        RangeRequest before = QueueRecipe.Predecessor(QueueRecipe.RangeOf(place.Name), place.Revision);
+        TxnRequest look = QueueRecipe.IfCreatedAt(place.Revision, place.Key, new RequestOp { RequestRange = before });
         while (true)
         {
             TxnResponse seen = await _calls.AskAsync(EtcdMethods.Txn, look.Clone(), call).ConfigureAwait(false);
@@ -177,7 +172,7 @@ internal sealed class KeyQueue(IEtcdServices services, IKeyEvents events, TimePr
     private async Task LeaveAsync(Place place)
     {
         using var limit = new CancellationTokenSource(LeavingMax, time);
-        TxnRequest leave = QueueRequests.IfCreatedAt(place.Revision, place.Key, QueueRequests.Delete(place.Key));
+        TxnRequest leave = QueueRecipe.Resign(place.Revision, place.Key);
         try
         {
             await _calls.AskAsync(EtcdMethods.Txn, leave, new ServerCall { IsInternal = true, Cancelled = limit.Token })

@@ -1,7 +1,6 @@
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Watching;
 using Google.Protobuf;
-using static ActorOrchestrator.Etcd.Protocol.RangeRequest.Types;
 
 namespace ActorOrchestrator.EtcdServer.Electing;
 
@@ -32,7 +31,7 @@ internal sealed class Observation(InnerCalls calls, IKeyEvents events, IServerSt
             }
             else
             {
-                RangeRequest all = QueueRequests.OneOf(name, SortOrder.Ascend);
+                RangeRequest all = QueueRecipe.First(QueueRecipe.RangeOf(name));
                 revision = await FollowAsync(all.Key, all.RangeEnd, revision + 1, null).ConfigureAwait(false);
             }
         }
@@ -41,7 +40,7 @@ internal sealed class Observation(InnerCalls calls, IKeyEvents events, IServerSt
     // At a revision, or now if that is 0 or compacted.
     private async Task<RangeResponse> LookAsync(ByteString name, long revision)
     {
-        RangeRequest first = QueueRequests.OneOf(name, SortOrder.Ascend);
+        RangeRequest first = QueueRecipe.First(QueueRecipe.RangeOf(name));
         first.Revision = revision;
         try
         {

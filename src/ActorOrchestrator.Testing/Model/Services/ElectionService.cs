@@ -28,10 +28,9 @@ internal sealed class ElectionService(ModelKernel kernel)
                     ? Here(call, new ProclaimResponse())
                     : throw Refusal.Of(EtcdErrorTexts.ElectionNotLeader);
             case ResignRequest resign:
-                var delete = new DeleteRangeRequest { Key = Given(resign.Leader).Key };
+                RequestOp delete = QueueRecipe.Delete(Given(resign.Leader).Key);
                 // Who is not the leader any more, has resigned.
-                await GuardAsync(call, resign.Leader, new RequestOp { RequestDeleteRange = delete })
-                    .ConfigureAwait(false);
+                await GuardAsync(call, resign.Leader, delete).ConfigureAwait(false);
                 return Here(call, new ResignResponse());
             case LeaderRequest leader when call.Method == EtcdMethods.Leader:
                 await kernel.AgreeAsync(call).ConfigureAwait(false);
@@ -69,7 +68,7 @@ internal sealed class ElectionService(ModelKernel kernel)
 
     private async Task<bool> GuardAsync(ModelCall call, LeaderKey leader, RequestOp operation)
     {
-        TxnRequest txn = KeyQueue.Guarded(leader.Key, leader.Rev, operation);
+        TxnRequest txn = QueueRecipe.IfCreatedAt(leader.Rev, leader.Key, operation);
         var response = (TxnResponse)await kernel.ProposeAsync(call, txn).ConfigureAwait(false);
         return response.Succeeded;
     }

@@ -1,5 +1,3 @@
-using System.Globalization;
-using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Testing.Model.Members;
 using ActorOrchestrator.Testing.Model.Serving;
 using ActorOrchestrator.Testing.Model.Store;
@@ -48,35 +46,12 @@ internal sealed class KeyQueue(ModelKernel kernel)
     }
 
     /// <summary>The oldest key under a name; null if there is none.</summary>
-    public KeyValue? First(Face face, ByteString name) => Find(face, new RangeRequest
-    {
-        SortTarget = RangeRequest.Types.SortTarget.Create,
-        SortOrder = RangeRequest.Types.SortOrder.Ascend,
-    }, name);
-
-    /// <summary>A transaction on a key that must still be the one that was created at a revision.</summary>
-    public static TxnRequest Guarded(ByteString key, long createRevision, RequestOp operation) => new()
-    {
-        Compare =
-        {
-            new Compare
-            {
-                Key = key,
-                Target = Compare.Types.CompareTarget.Create,
-                Result = Compare.Types.CompareResult.Equal,
-                CreateRevision = createRevision,
-            },
-        },
-        Success = { operation },
-    };
+    public KeyValue? First(Face face, ByteString name) => Find(face, QueueRecipe.First(QueueRecipe.RangeOf(name)));
 
     private async Task<Place> JoinAsync(ModelCall call, ByteString name, long lease, ByteString value)
     {
-        var key = ByteString.CopyFromUtf8(string.Create(
-            CultureInfo.InvariantCulture, $"{name.ToStringUtf8()}/{lease:x}"));
-        var put = new PutRequest { Key = key, Value = value, Lease = lease };
-        TxnRequest join = Guarded(key, 0, new RequestOp { RequestPut = put });
-        join.Failure.Add(new RequestOp { RequestRange = new RangeRequest { Key = key } });
+        ByteString key = QueueRecipe.KeyOf(name, lease);
+        TxnRequest join = QueueRecipe.Enter(key, value, lease);
         TxnResponse joined;
         try
         {
@@ -96,7 +71,7 @@ internal sealed class KeyQueue(ModelKernel kernel)
         var place = new Place(name, key, existing.CreateRevision, lease);
         if (!existing.Value.Equals(value))
         {
-            await kernel.ProposeAsync(call, Guarded(key, place.Revision, new RequestOp { RequestPut = put }))
+            await kernel.ProposeAsync(call, QueueRecipe.Proclaim(place.Revision, key, value, lease))
                 .ConfigureAwait(false);
         }
 
@@ -107,7 +82,7 @@ internal sealed class KeyQueue(ModelKernel kernel)
     {
         while (true)
         {
-            KeyValue? mine = Find(call.Face, new RangeRequest { Key = place.Key }, null);
+            KeyValue? mine = Find(call.Face, new RangeRequest { Key = place.Key });
             if (mine?.CreateRevision != place.Revision)
             {
                 throw Refusal.Of(EtcdErrorTexts.ElectionNotLeader);
@@ -126,33 +101,18 @@ internal sealed class KeyQueue(ModelKernel kernel)
     }
 
     // Q2: the one that was created last before this one.
-    private KeyValue? Before(Face face, Place place) => Find(face, new RangeRequest
-    {
-        SortTarget = RangeRequest.Types.SortTarget.Create,
-        SortOrder = RangeRequest.Types.SortOrder.Descend,
-        MaxCreateRevision = place.Revision - 1,
-    }, place.Name);
+    private KeyValue? Before(Face face, Place place) =>
+        Find(face, QueueRecipe.Predecessor(QueueRecipe.RangeOf(place.Name), place.Revision));
 
-    private KeyValue? Find(Face face, RangeRequest request, ByteString? name)
+    private KeyValue? Find(Face face, RangeRequest request)
     {
-        if (name is not null)
-        {
-            var range = KeyRange.Prefix(ByteString.CopyFrom([.. name.Span, (byte)'/']));
-            request.Key = range.Key;
-            request.RangeEnd = range.End;
-        }
-
-        request.Limit = 1;
         request.Revision = kernel.RevisionAt(face);
         return kernel.Store.Range(request).Kvs.FirstOrDefault();
     }
 
     // Who went away while waiting must not come to lead.
-    private void Withdraw(Place place)
-    {
-        var delete = new RequestOp { RequestDeleteRange = new DeleteRangeRequest { Key = place.Key } };
-        kernel.Write(Guarded(place.Key, place.Revision, delete), "a caller that went away");
-    }
+    private void Withdraw(Place place) =>
+        kernel.Write(QueueRecipe.Resign(place.Revision, place.Key), "a caller that went away");
 
     /// <summary>A place in the queue.</summary>
     internal sealed record Place(ByteString Name, ByteString Key, long Revision, long Lease);
