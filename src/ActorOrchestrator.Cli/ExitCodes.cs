@@ -28,12 +28,12 @@ internal static class ExitCodes
     public const int Interrupted = 130;
 
     /// <summary>What a failed call to etcd ends with.</summary>
-    public static int Of(EtcdException failure) => failure.Code switch
+    public static int Of(EtcdException failure) => failure switch
     {
-        // Not reached; no answer; no leader.
-        "AO-ETC-0620" or "AO-ETC-0621" or "AO-ETC-0580" => Unreachable,
-        // The server does not have the method.
-        "AO-ETC-0630" => UnknownVersion,
+        _ when failure.Is(EtcdErrorTexts.NotReached) => Unreachable,
+        _ when failure.Is(EtcdErrorTexts.AnswerLost) => Unreachable,
+        _ when failure.Is(EtcdErrorTexts.NoLeader) => Unreachable,
+        _ when failure.Is(EtcdErrorTexts.Unimplemented) => UnknownVersion,
         _ => Failed,
     };
 }

@@ -10,6 +10,9 @@ namespace ActorOrchestrator.Cli;
 /// <param name="Exit">What the process ends with.</param>
 internal sealed record Fault(string Code, string Message, string Cause, string Workaround, int Exit)
 {
+    /// <summary>The code for a cluster without a leader.</summary>
+    public const string NoLeader = "AO-CLI-9202";
+
     /// <summary>Whether the message says why by itself: people then read the cause in <c>ao error</c> only.</summary>
     public bool SaysWhy { get; init; }
 

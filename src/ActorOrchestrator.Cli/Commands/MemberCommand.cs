@@ -28,7 +28,7 @@ internal abstract class MemberCommand : Verb
     protected virtual string? Asks => null;
 
     /// <summary>What to say if it is for nobody.</summary>
-    protected virtual CliException Nobody(ParseResult arguments) => new("AO-CLI-9202", exit: ExitCodes.Unreachable);
+    protected virtual CliException Nobody(ParseResult arguments) => new(Fault.NoLeader, exit: ExitCodes.Unreachable);
 
     /// <summary>Whether it has taken effect. Without another word it has when the member has answered.</summary>
     /// <param name="before">How a member was that was asked.</param>

@@ -96,7 +96,7 @@ internal sealed class NodeClient(TimeSpan timeout, ApiToken? token = null) : IDi
         NodeProblem? problem = response.Content.Headers.ContentType?.MediaType is "application/problem+json"
             ? await response.Content.ReadFromJsonAsync(NodeJson.Default.NodeProblem, stop)
             : throw new HttpRequestException($"it answered with {(int)response.StatusCode}");
-        int exit = problem!.Code is "AO-CLI-9202" ? ExitCodes.Unreachable : ExitCodes.Failed;
+        int exit = problem!.Code is Fault.NoLeader ? ExitCodes.Unreachable : ExitCodes.Failed;
         return new Fault(problem.Code, problem.Title, problem.Cause, problem.Workaround, exit)
         {
             SaysWhy = !problem.Title.Equals(Catalogue.Find(problem.Code)?.Message, StringComparison.Ordinal),

@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Scheduling;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ShardMerge;
 
@@ -157,7 +158,7 @@ internal sealed class MergeJob(string folder, int rows, TimeProvider time, Migra
         while (await client.AskAsync(command, Limits.FirstLeader, stop) is MigrationReply.Refused refused)
         {
             // Workers of a new cluster need a moment to take their sources.
-            if (refused.Code is not "AO-SCH-4009" || time.GetElapsedTime(since) > Limits.FirstLeader)
+            if (refused.Code is not Refusal.SourcesUnserved || time.GetElapsedTime(since) > Limits.FirstLeader)
             {
                 throw new CliException("AO-CLI-9111", $"{refused.Code}  {refused.Message}", details: refused.Details);
             }

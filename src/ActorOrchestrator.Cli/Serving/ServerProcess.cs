@@ -98,7 +98,7 @@ internal static class ServerProcess
         catch (ServerException refused)
         {
             // A newer version has written the folder, or something else that has to be changed before.
-            int exit = refused.Code is "AO-RFT-6007" ? ExitCodes.UnknownVersion : ExitCodes.Unreachable;
+            int exit = refused.Code is StorageErrors.NewerFormat ? ExitCodes.UnknownVersion : ExitCodes.Unreachable;
             throw new CliException(Fault.Of(refused) with { Exit = exit });
         }
     }

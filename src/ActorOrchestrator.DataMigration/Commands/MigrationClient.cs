@@ -15,6 +15,9 @@ namespace ActorOrchestrator.DataMigration;
 /// </remarks>
 public sealed class MigrationClient
 {
+    /// <summary>The code of a command that no leader decided in time.</summary>
+    internal const string UndecidedCode = "AO-MST-4301";
+
     private static readonly StoredCodec<CommandRecord> Codec = new(DmJson.Default.CommandRecord);
 
     private readonly IEtcdClient _etcd;
@@ -123,7 +126,7 @@ public sealed class MigrationClient
         : new MigrationReply.Refused(answer.Code, answer.Message, answer.Details);
 
     private static MigrationReply.Refused NotTaken(TimeSpan patience) => new(
-        "AO-MST-4301",
+        UndecidedCode,
         string.Create(
             CultureInfo.InvariantCulture,
             $"No leader has decided it in {patience.TotalSeconds:0.#} s. It is withdrawn, and nothing has changed."),

@@ -6,6 +6,9 @@ namespace ActorOrchestrator.DataMigration.Scheduling;
 /// <summary>Refusals that several commands share.</summary>
 internal static class Refusal
 {
+    /// <summary>Some sources of the task have no worker.</summary>
+    public const string SourcesUnserved = "AO-SCH-4009";
+
     /// <summary>Something was faster. The next tick decides anew.</summary>
     public const string Stale = "AO-SCH-4041";
 

@@ -18,7 +18,8 @@ internal sealed class CallFailures(Func<string> explainEndpoints)
         kind is CallFailure.NotReached or CallFailure.Lost or CallFailure.NotGrpc
         || failure.Status is GrpcStatusCode.Unavailable
         // Not the leader, or a member that lags behind.
-        || (failure.Class is ErrorClass.Transient && failure.Code is "AO-ETC-0590" or "AO-ETC-0521");
+        || (failure.Class is ErrorClass.Transient
+            && (failure.Is(EtcdErrorTexts.NotLeader) || failure.Is(EtcdErrorTexts.FutureRevision)));
 
     /// <summary>The failure of a try.</summary>
     public static EtcdException Of(in CallFacts facts, in CallEnd end)

@@ -23,12 +23,12 @@ internal sealed class LeaseClient(IEtcdCalls calls) : IEtcdLease, IAsyncDisposab
                 return await calls.UnaryAsync(EtcdMethods.LeaseGrant, grant, repeats.Options, cancellationToken)
                     .ConfigureAwait(false);
             }
-            catch (EtcdException failure) when (failure.Code is "AO-ETC-0531" && repeats.MayBeApplied)
+            catch (EtcdException failure) when (failure.Is(EtcdErrorTexts.LeaseExists) && repeats.MayBeApplied)
             {
                 // X2: it is the lease of a try whose answer was lost.
                 return await GrantedAsync(grant.ID, repeats.Options, cancellationToken).ConfigureAwait(false);
             }
-            catch (EtcdException failure) when (failure.Code is "AO-ETC-0531" && chosen)
+            catch (EtcdException failure) when (failure.Is(EtcdErrorTexts.LeaseExists) && chosen)
             {
                 // Another client has chosen the same number: one in 2^63, or the same seed.
                 grant = new() { TTL = request.TTL, ID = calls.NextId() };

@@ -17,7 +17,7 @@ internal static class LeaseErrors
         SendState.NotSent,
         $"A client has {Limits.Sessions} sessions at most; close some, or keep keys of one fate under one session.");
 
-    public static bool IsLeaseGone(this EtcdException failure) => failure.Code is "AO-ETC-0530";
+    public static bool IsLeaseGone(this EtcdException failure) => failure.Is(EtcdErrorTexts.LeaseNotFound);
 
     /// <summary>Whether asking again can help, when asking twice does no harm.</summary>
     public static bool IsPassing(this EtcdException failure) =>

@@ -31,7 +31,8 @@ internal static class FileStart
         if (bytes.Length >= Bytes && bytes.StartsWith(expected[..NameBytes]) && bytes[NameBytes] > Version)
         {
             throw new ServerException(
-                "AO-RFT-6007", $"{path} has version {bytes[NameBytes]}; this server knows up to {Version}.");
+                StorageErrors.NewerFormat,
+                $"{path} has version {bytes[NameBytes]}; this server knows up to {Version}.");
         }
 
         if (!bytes.StartsWith(expected))

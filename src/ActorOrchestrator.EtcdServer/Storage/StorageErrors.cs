@@ -3,6 +3,12 @@ namespace ActorOrchestrator.EtcdServer.Storage;
 /// <summary>Turns what a disk says, and what is found on it, into lines of the catalogue.</summary>
 internal static class StorageErrors
 {
+    /// <summary>The log ends in an incomplete record, which was never acknowledged.</summary>
+    public const string TornTail = "AO-RFT-6003";
+
+    /// <summary>A newer version of the server wrote the folder.</summary>
+    public const string NewerFormat = "AO-RFT-6007";
+
     /// <summary>Whether an exception comes from a disk.</summary>
     public static bool IsOfDisk(Exception exception) => exception is IOException or UnauthorizedAccessException;
 

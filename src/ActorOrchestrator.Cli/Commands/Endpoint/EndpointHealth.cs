@@ -38,7 +38,7 @@ internal sealed class EndpointHealth : EndpointVerb
         {
             await etcd.Kv.GetAsync(Key, one, stop);
         }
-        catch (EtcdException refused) when (refused.Code is "AO-ETC-0570")
+        catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.AuthenticationFailed))
         {
             // Permission denied: it was decided by a quorum, so the member is well.
         }

@@ -46,7 +46,7 @@ internal static class Refusal
     public static Fault Of(string code, string message, ImmutableArray<string> details)
     {
         AoError? line = Catalogue.Find(code);
-        int exit = code is "AO-MST-4301" ? ExitCodes.Unreachable : ExitCodes.Failed;
+        int exit = code is MigrationClient.UndecidedCode ? ExitCodes.Unreachable : ExitCodes.Failed;
         return new Fault(code, message, line?.Cause ?? "", line?.Workaround ?? "", exit)
         {
             SaysWhy = true,

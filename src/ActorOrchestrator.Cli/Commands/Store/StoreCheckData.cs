@@ -7,8 +7,6 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store check data</c>.</summary>
 internal sealed class StoreCheckData : Verb
 {
-    private const string CutOff = "AO-RFT-6003"; // Nobody was promised what is cut off.
-
     private readonly Argument<string> _folder = Required<string>("DIR", "The data folder of a server that has ended.");
 
     public StoreCheckData()
@@ -36,7 +34,7 @@ internal sealed class StoreCheckData : Verb
             stop.ThrowIfCancellationRequested();
             lines.Write([new Row(code,
                 fate.Replace(folder + Path.DirectorySeparatorChar, "", StringComparison.Ordinal))]);
-            isUsable &= code is null or CutOff;
+            isUsable &= code is null or StorageErrors.TornTail;
         }
 
         call.Progress(isUsable ? "A server would start on it." : "No server would start on it.");

@@ -16,7 +16,7 @@ internal static class LeaderRoutes
             await own.AskAsync(new GetLeader(), cancel) switch
             {
                 LeaderIs found => Answers.Of(NodeLeader.Of(found.Leader), NodeJson.Default.NodeLeader),
-                NoLeader => Answers.Problem("AO-CLI-9202", status: StatusCodes.Status404NotFound),
+                NoLeader => Answers.Problem(Fault.NoLeader, status: StatusCodes.Status404NotFound),
                 var other => Answers.Of(other),
             });
 

@@ -41,7 +41,8 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         ImmutableArray<string> unbound = [.. wanted[false].Where(id => view.Source(id)?.Bound is null)];
         return unbound.Length > 0
             ? new Ruling.Refuse(
-                "AO-SCH-4009", $"No worker serves {string.Join(", ", unbound)}. ao dm placement explain says why.")
+                Refusal.SourcesUnserved,
+                $"No worker serves {string.Join(", ", unbound)}. ao dm placement explain says why.")
             : work.Begin(command, config.Name, [.. wanted[false]]) with
             {
                 Notes =
