@@ -22,7 +22,7 @@ app.MapDelete("/orders/{id}", async (string id, IOrchestrator shop) =>
 app.MapPost("/orders/{id}/cancel", async (string id, IOrchestrator shop) =>
 {
     WriteResult result = await shop.UpdateAsync(Shop.Orders, id, old => old.TryGet(out Order? order)
-        ? order.IsPacked ? Patch.Abort("PACKED", "It is packed already.") : Patch.Delete
+        ? order.IsPacked ? Patch.Abort("PACKED", "It is already packed.") : Patch.Delete
         : Patch.Abort("UNKNOWN", "There is no such order."));
     return result switch
     {

@@ -47,9 +47,9 @@ foreach (SourceLog log in workload.Logs)
     var source = new SourceConfig(log.Id) { From = new Upstream(Path.Combine(folder, "events", log.Id)) };
     Console.WriteLine(await cluster.AskAsync(new MigrationCommand.AddSource(source)) switch
     {
-        MigrationReply.Accepted => $"{log.Id} is added.",
+        MigrationReply.Accepted => $"Added {log.Id}.",
         MigrationReply.Refused refused => refused.Message,
-        var other => throw new InvalidOperationException($"{other} is no answer."),
+        var other => throw new InvalidOperationException($"Unexpected reply {other}."),
     });
 }
 

@@ -27,7 +27,7 @@ internal static class Catalogue
 
     /// <summary>The line of a code that ao itself uses.</summary>
     public static AoError Get(string code) =>
-        Find(code) ?? throw new ArgumentException($"{code} is in no catalogue.", nameof(code));
+        Find(code) ?? throw new ArgumentException($"Unknown error code {code}.", nameof(code));
 
     private static HashSet<Assembly> Assemblies(Assembly root)
     {

@@ -40,7 +40,7 @@ internal sealed record Fault(string Code, string Message, string Cause, string W
     /// reason.</summary>
     public Fault AskedAt(EtcdAddress endpoints, string from) => Exit is not ExitCodes.Unreachable ? this : this with
     {
-        Workaround = $"Is etcd running there? Name another with --endpoints: {endpoints} is from {from}.",
+        Workaround = $"Is etcd running there? Choose another with --endpoints: {endpoints} comes from {from}.",
     };
 
     /// <summary>Whatever has ended a command.</summary>

@@ -36,8 +36,8 @@ public sealed class EtcdAddress : IEquatable<EtcdAddress>
         if (parts.Contains("", StringComparer.Ordinal))
         {
             throw new FormatException(
-                "An address of etcd is empty, or has a comma without an endpoint beside it. Allowed: endpoints with "
-                + "one comma between them. Type for example http://db1:2379,http://db2:2379");
+                "An etcd address is empty, or has a comma without an endpoint beside it. Allowed: endpoints with one "
+                + "comma between them. For example: http://db1:2379,http://db2:2379");
         }
 
         ImmutableArray<EtcdEndpoint> endpoints = [.. parts.Select(EtcdEndpoint.Parse)];
@@ -61,12 +61,12 @@ public sealed class EtcdAddress : IEquatable<EtcdAddress>
     {
         if (endpoints.IsDefaultOrEmpty)
         {
-            return "An address of etcd has no endpoint. Allowed: one or more. Type for example http://127.0.0.1:2379";
+            return "An etcd address has no endpoint. Allowed: one or more. For example: http://127.0.0.1:2379";
         }
 
         var seen = new HashSet<EtcdEndpoint>();
         return endpoints.FirstOrDefault(endpoint => !seen.Add(endpoint)) is { } twice
-            ? $"An address of etcd has the endpoint {twice} twice. Allowed: each once. Leave out one of them."
+            ? $"An etcd address has the endpoint {twice} twice. Allowed: each once. Leave out one of them."
             : null;
     }
 }

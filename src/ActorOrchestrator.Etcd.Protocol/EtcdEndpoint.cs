@@ -53,8 +53,8 @@ public sealed record EtcdEndpoint(string Host, int Port, bool Tls)
         if (text.Contains('@', StringComparison.Ordinal))
         {
             throw new FormatException(
-                "An endpoint of etcd holds a user or password. Allowed: scheme, host and port only. "
-                + "Leave out what stands before the @, and give user and password in the client's options.");
+                "An etcd endpoint contains a user or password. Allowed: scheme, host and port only. Remove the part "
+                + "before the @, and set user and password in the client's options.");
         }
     }
 
@@ -100,7 +100,7 @@ public sealed record EtcdEndpoint(string Host, int Port, bool Tls)
             throw Refused(
                 endpoint,
                 bad >= 0 ? $"its host has the character '{host[bad]}'" : $"its host has {host.Length} characters",
-                $"letters of ASCII, digits, '.', '-' and '_', at most {HostLengthMax}; no path",
+                $"ASCII letters, digits, '.', '-' and '_', at most {HostLengthMax}; no path",
                 "http://db1.example.org:2379");
         }
 
@@ -114,5 +114,5 @@ public sealed record EtcdEndpoint(string Host, int Port, bool Tls)
             : throw Refused(endpoint, $"its port is '{port}'", "1 to 65535", $"http://127.0.0.1:{DefaultPort}");
 
     private static FormatException Refused(string endpoint, string why, string allowed, string type) =>
-        new($"'{endpoint}' is not an endpoint of etcd: {why}. Allowed: {allowed}. Type for example {type}");
+        new($"'{endpoint}' is not an etcd endpoint: {why}. Allowed: {allowed}. For example: {type}");
 }

@@ -8,45 +8,45 @@ internal static class Errors
     [
         new(
             "AO-ETC-0500",
-            "The options of the etcd client are not usable.",
-            "A value is missing or out of its bounds; the message names each.",
-            "Set what the message says; all errors are in it at once."),
+            "The etcd client options are invalid.",
+            "A value is missing or out of range; the message names each.",
+            "Correct the values that the message names; it lists all errors at once."),
         new(
             "AO-ETC-0543",
             "This is not the store that answered before.",
-            "The cluster id is another one, or a linearizable answer has a lower revision than an answer before it: "
-                + "etcd was restored from a backup, or the endpoints belong to several clusters.",
-            "Check the endpoints. After a restore, list anew everything that was kept from before it."),
+            "The cluster id has changed, or a linearizable answer has a lower revision than an earlier one: etcd was "
+                + "restored from a backup, or the endpoints belong to several clusters.",
+            "Check the endpoints. After a restore, reload everything that was cached before it."),
         new(
             "AO-ETC-0545",
             "The list of members could not be read.",
-            "No member answered, or the user may not ask.",
-            "The endpoints that are known go on being used. Check them, or leave RefreshInterval out."),
+            "No member answered, or the user lacks permission.",
+            "The known endpoints stay in use. Check them, or leave RefreshInterval out."),
         new(
             "AO-ETC-0640",
             "The stream that keeps leases alive was lost.",
             "The member was stopped, or the network cut the connection.",
-            "Nothing: another stream is opened. Sessions are lost only if no member answers until their deadline."),
+            "Nothing: another stream is opened. Sessions are lost only if no member answers before their deadline."),
         new(
             "AO-ETC-0641",
             "An endpoint does not answer keep-alives.",
             "The member hangs, or has no leader.",
-            "Nothing: another endpoint is asked. Look at the health of the one that the message names."),
+            "Nothing: another endpoint is asked. Check the health of the one that the message names."),
         new(
             "AO-ETC-0642",
             "A lease was not revoked.",
-            "etcd did not answer while the session was closed.",
+            "etcd did not answer while the session was closing.",
             "Nothing: its keys live until the lease expires, which is when others can take over."),
         new(
             "AO-ETC-0643",
-            "A listener of a loss threw.",
+            "A Lost callback threw an exception.",
             "Code that was registered on Lost failed; the exception says where.",
-            "Repair that code. The other listeners were told all the same."),
+            "Fix that code. The other callbacks still ran."),
         new(
             "AO-ETC-0644",
             "A candidate key was not deleted.",
-            "etcd did not answer after a campaign was given up.",
-            "Nothing: the key stands in the queue until its lease expires, and delays those behind it until then."),
+            "etcd did not answer after a campaign was abandoned.",
+            "Nothing: the key stays in the queue until its lease expires, and delays those behind it until then."),
         new(
             "AO-ETC-0645",
             "A candidate key cannot be watched.",

@@ -5,8 +5,7 @@ public sealed class EtcdOptionsException : ArgumentException
 {
     internal EtcdOptionsException(ImmutableArray<string> errors)
         : base(
-            $"The options of the etcd client are not usable ({errors.Length} "
-            + $"{(errors.Length == 1 ? "error" : "errors")}):"
+            $"The etcd client options are invalid ({errors.Length} {(errors.Length == 1 ? "error" : "errors")}):"
             + string.Concat(errors.Select(error => $"{Environment.NewLine}  {error}"))) => Errors = errors;
 
     /// <summary>One sentence each.</summary>
@@ -41,7 +40,7 @@ internal static class EtcdClientOptionsValidator
         foreach (EtcdEndpoint endpoint in o.Endpoints.Where(e => e.Host is "" || e.Port is < 1 or > 65_535))
         {
             yield return $"{Code}  Endpoint {endpoint} has no host or no port. Allowed: a name or address and a port "
-                + "from 1 to 65535; say EtcdEndpoint.Parse(\"http://127.0.0.1:2379\").";
+                + "from 1 to 65535; use EtcdEndpoint.Parse(\"http://127.0.0.1:2379\").";
         }
     }
 
@@ -54,7 +53,7 @@ internal static class EtcdClientOptionsValidator
             (nameof(o.ConnectTimeout), o.ConnectTimeout, TimeSpan.FromMilliseconds(10), TimeSpan.FromMinutes(5), "2 s"),
             (nameof(o.KeepAliveInterval), o.KeepAliveInterval, TimeSpan.FromSeconds(1), day, "10 s"),
             (nameof(o.KeepAliveTimeout), o.KeepAliveTimeout, TimeSpan.FromSeconds(0.1), TimeSpan.FromHours(1), "5 s"),
-            (nameof(o.RefreshInterval), o.RefreshInterval ?? day, TimeSpan.FromSeconds(1), day, "null, which is never"),
+            (nameof(o.RefreshInterval), o.RefreshInterval ?? day, TimeSpan.FromSeconds(1), day, "null (never)"),
         ];
         foreach ((string name, TimeSpan value, TimeSpan least, TimeSpan most, string usual) in times)
         {
@@ -86,22 +85,22 @@ internal static class EtcdClientOptionsValidator
     {
         if (o.Password is not null && string.IsNullOrEmpty(o.User))
         {
-            yield return $"{Code}  Password is set, and User is not. Say User = \"root\", or leave the password out.";
+            yield return $"{Code}  Password is set, but User is not. Set User = \"root\", or leave the password out.";
         }
 
         EtcdTlsOptions tls = o.Tls;
         if (tls.CertificateFile is null != tls.KeyFile is null)
         {
-            yield return $"{Code}  Tls has a certificate without a key, or a key without a certificate. Say both "
-                + "CertificateFile and KeyFile, or none.";
+            yield return $"{Code}  Tls has a certificate without a key, or a key without a certificate. Set both "
+                + "CertificateFile and KeyFile, or neither.";
         }
 
         foreach (string file in new[] { tls.CaFile, tls.CertificateFile, tls.KeyFile }.OfType<string>())
         {
             if (!File.Exists(file))
             {
-                yield return $"{Code}  Tls names {file}, which is not there. "
-                    + "Say a PEM file that this process can read.";
+                yield return $"{Code}  Tls names {file}, which does not exist. Use a PEM file that this process can "
+                    + "read.";
             }
         }
     }

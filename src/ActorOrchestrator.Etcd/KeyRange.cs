@@ -76,7 +76,8 @@ public readonly record struct KeyRange
     {
         ArgumentNullException.ThrowIfNull(key);
         return key.IsEmpty
-            ? throw new ArgumentException("A key is not empty. For all keys say KeyRange.EntireStore.", nameof(key))
+            ? throw new ArgumentException(
+                "The key must not be empty. For all keys, use KeyRange.EntireStore.", nameof(key))
             : key;
     }
 }

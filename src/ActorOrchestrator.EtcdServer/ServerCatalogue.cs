@@ -8,28 +8,28 @@ internal static class ServerCatalogue
     [
         new(
             "AO-SRV-7001",
-            "The options of the server are not usable.",
-            "Values are missing or out of their bounds; the message names each.",
-            "Set what the message says; all errors are in it at once."),
+            "The server options are invalid.",
+            "Values are missing or out of range; the message names each.",
+            "Correct the values that the message names; it lists all errors at once."),
         new(
             "AO-SRV-7002",
-            "The only member of the cluster does not lead it.",
-            "Consensus refuses what one member alone decides.",
-            "Start the server again, and report it: this is an error of the server."),
+            "The only member of the cluster is not its leader.",
+            "Raft refused an operation in a single-member cluster.",
+            "Restart the server, and report it: this is a bug in the server."),
         new(
             "AO-SRV-7003",
-            "The log holds something that cannot be applied.",
+            "The log contains an entry that cannot be applied.",
             "The folder was written by another program, or by a newer version.",
             "Start the version that wrote the folder, or restore a backup into a new one."),
         new(
             "AO-SRV-7004",
             "The server had to stop.",
             "Its disk failed, or an entry could not be applied. Nothing was acknowledged after that.",
-            "Look at the reason behind this message, repair the disk, and start the server again on its folder."),
+            "Check the reason that follows this message, repair the disk, and start the server again on its folder."),
         new(
             "AO-SRV-7006",
             "No snapshot could be written.",
-            "The disk is full, or fails.",
-            "Make room. The server tries again; until then its log grows, and a restart takes longer."),
+            "The disk is full or failing.",
+            "Free some disk space. The server tries again; until then its log grows, and a restart takes longer."),
     ];
 }

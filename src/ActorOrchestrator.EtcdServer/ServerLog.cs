@@ -8,7 +8,7 @@ internal static partial class ServerLog
     [LoggerMessage(7000, LogLevel.Information, "{Name} is ready to serve client requests on {Endpoints}.")]
     public static partial void Serving(ILogger log, string name, string endpoints);
 
-    [LoggerMessage(7005, LogLevel.Information, "The data folder was put right after its last use: {Repair}")]
+    [LoggerMessage(7005, LogLevel.Information, "The data folder was repaired after its last use: {Repair}")]
     public static partial void Repaired(ILogger log, string repair);
 
     [LoggerMessage(7004, LogLevel.Error, "{Code} The server had to stop.")]

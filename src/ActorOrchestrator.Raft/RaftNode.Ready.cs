@@ -62,7 +62,8 @@ public sealed partial class RaftNode
     {
         if (!_isGiven || !ReferenceEquals(ready, _ready))
         {
-            throw new InvalidOperationException("Advance takes what the last Ready() of this node gave, once.");
+            throw new InvalidOperationException(
+                "Advance must be called once, with the result of this node's last Ready().");
         }
 
         _isGiven = false;

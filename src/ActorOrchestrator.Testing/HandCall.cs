@@ -122,7 +122,7 @@ public sealed class HandCall : IEtcdCall
         if (IsOver)
         {
             throw new InvalidOperationException(
-                $"The call of {Method} is over: {(IsAborted ? "its client has given it up" : "it was ended")}.");
+                $"The call of {Method} has ended: {(IsAborted ? "its client aborted it" : "it was ended")}.");
         }
     }
 }
@@ -148,7 +148,7 @@ public sealed class HandCall<TRequest, TResponse>(HandCall call)
     /// <exception cref="InvalidOperationException">None waits.</exception>
     public TRequest Receive() => call.TryTake(out byte[]? bytes)
         ? (TRequest)call.Method.RequestReader.ParseFrom(bytes)
-        : throw new InvalidOperationException($"No message of {call.Method} waits.");
+        : throw new InvalidOperationException($"No message of {call.Method} is pending.");
 
     /// <summary>Sends one message of a stream.</summary>
     /// <exception cref="InvalidOperationException">The call is over.</exception>

@@ -57,7 +57,7 @@ public sealed class HandEtcd : IEtcdTransport
     {
         ArgumentNullException.ThrowIfNull(method);
         HandCall call = _waiting.Find(call => call.Method == method && !call.IsOver)
-            ?? throw new InvalidOperationException($"No call of {method} waits. {Situation()}");
+            ?? throw new InvalidOperationException($"No call of {method} is pending. {Situation()}");
         _waiting.Remove(call);
         return new HandCall<TRequest, TResponse>(call);
     }
@@ -68,7 +68,7 @@ public sealed class HandEtcd : IEtcdTransport
     {
         if (!Waiting.IsEmpty)
         {
-            throw new InvalidOperationException($"No call should wait. {Situation()}");
+            throw new InvalidOperationException($"Expected no pending calls. {Situation()}");
         }
     }
 
@@ -80,7 +80,8 @@ public sealed class HandEtcd : IEtcdTransport
         _ = Time.Now;
         if (_waiting.Count >= WaitingMax)
         {
-            throw new InvalidOperationException($"More than {WaitingMax} calls wait: the client calls in a loop.");
+            throw new InvalidOperationException(
+                $"More than {WaitingMax} calls are pending: the client is calling in a loop.");
         }
 
         var call = new HandCall(Time, endpoint, head, sink);
@@ -101,6 +102,6 @@ public sealed class HandEtcd : IEtcdTransport
     }
 
     private string Situation() => Waiting.IsEmpty
-        ? "None waits."
-        : $"There wait: {string.Join(", ", Waiting.Select(call => call.Method.Path))}.";
+        ? "No calls are pending."
+        : $"Pending calls: {string.Join(", ", Waiting.Select(call => call.Method.Path))}.";
 }

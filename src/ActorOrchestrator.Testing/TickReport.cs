@@ -14,6 +14,6 @@ public sealed record TickReport(TickResult Result, ImmutableArray<SettledGroup> 
     public GroupOutcome this[string name] =>
         Groups.FirstOrDefault(group => group.Name.Equals(name, StringComparison.Ordinal))?.Outcome
         ?? throw new ArgumentException(
-            $"There is no group {name}. There are: {string.Join(", ", Groups.Select(group => group.Name))}.",
+            $"There is no group {name}. Groups: {string.Join(", ", Groups.Select(group => group.Name))}.",
             nameof(name));
 }

@@ -26,7 +26,7 @@ public sealed class EtcdAddressTests
     [InlineData("a,,b", "is empty, or has a comma without an endpoint beside it")]
     [InlineData("a,", "is empty, or has a comma without an endpoint beside it")]
     [InlineData("a,http://a:2379", "has the endpoint http://a:2379 twice")]
-    [InlineData("a,ftp://b", "'ftp://b' is not an endpoint of etcd")]
+    [InlineData("a,ftp://b", "'ftp://b' is not an etcd endpoint")]
     [InlineData("a;b", "its host has the character ';'")]
     public void What_is_no_address_is_refused_with_what_is_allowed(string text, string why)
     {

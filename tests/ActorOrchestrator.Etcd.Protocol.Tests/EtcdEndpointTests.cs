@@ -76,7 +76,7 @@ public sealed class EtcdEndpointTests
         FormatException failure = Assert.Throws<FormatException>(() => EtcdEndpoint.Parse(text));
 
         Assert.StartsWith(
-            $"'{text.Trim()}' is not an endpoint of etcd: {why}. Allowed: ", failure.Message, StringComparison.Ordinal);
+            $"'{text.Trim()}' is not an etcd endpoint: {why}. Allowed: ", failure.Message, StringComparison.Ordinal);
         string example = failure.Message[(failure.Message.LastIndexOf(' ') + 1)..];
         Assert.Equal(example, EtcdEndpoint.Parse(example).ToString());
     }

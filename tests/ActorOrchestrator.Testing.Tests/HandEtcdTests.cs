@@ -90,7 +90,7 @@ public sealed class HandEtcdTests
     {
         InvalidOperationException none =
             Assert.Throws<InvalidOperationException>(() => _hand.Expect(EtcdMethods.Txn));
-        Assert.Contains("None waits", none.Message, StringComparison.Ordinal);
+        Assert.Contains("No calls are pending", none.Message, StringComparison.Ordinal);
         _ = Put();
 
         InvalidOperationException other =

@@ -87,7 +87,7 @@ internal sealed class Call(ParseResult arguments, Settings settings, Shell shell
         }
 
         new Printer(OutputFormat.Table, shell.Screen, shell.Error, shell.Error, shell.Time).Print(preview);
-        await shell.Error.WriteAsync("Go on? [y/N] ");
+        await shell.Error.WriteAsync("Continue? [y/N] ");
         try
         {
             string? answer = await shell.ReadLineAsync(stop);

@@ -22,7 +22,7 @@ internal static class CommandTree
     /// <summary>Makes the tree for one run.</summary>
     public static RootCommand Create(GlobalOptions globals)
     {
-        var root = new RootCommand("Looks at and changes what ActorOrchestrator and etcd do.")
+        var root = new RootCommand("Inspects and controls ActorOrchestrator and etcd.")
         {
             new DevVerb(),
             new NodeVerb(),
@@ -31,7 +31,7 @@ internal static class CommandTree
             new ExplainVerb(),
             new EventsVerb(),
             MigrationTree.Create(),
-            new Command("leader", "Who leads the cluster.")
+            new Command("leader", "The leader of the cluster.")
             {
                 new LeaderShow(), new LeaderHistory(), new LeaderResign(), new LeaderEvict(), new LeaderCancelEvict(),
             },
@@ -44,7 +44,7 @@ internal static class CommandTree
                 TreeList.List(), TreeList.Show(), TreeCommand.Pause(), TreeCommand.Resume(), TreeCommand.Tick(),
                 TreeCommand.Resync(),
             },
-            new Command("quarantine", "What is set aside because it would fail again.")
+            new Command("quarantine", "Keys and groups that are set aside because they keep failing.")
             {
                 new QuarantineList(), new QuarantineRelease(),
             },
@@ -53,15 +53,15 @@ internal static class CommandTree
             {
                 new KvGet(), new KvPut(), new KvDel(), new KvTxn(), new KvWatch(), new KvCompact(),
             },
-            new Command("lease", "Leases: keys that vanish with whoever keeps them.")
+            new Command("lease", "Leases: keys that expire unless they are kept alive.")
             {
                 new LeaseGrant(), new LeaseRevoke(), new LeaseKeepAlive(), new LeaseShow(), new LeaseList(),
             },
-            new Command("election", "Who leads.")
+            new Command("election", "Leader elections.")
             {
                 new ElectionLeader(), new ElectionObserve(), new ElectionCampaign(),
             },
-            new Command("endpoint", "How each member of etcd is.")
+            new Command("endpoint", "Status and health of etcd endpoints.")
             {
                 new Endpoint.EndpointStatus(), new EndpointHealth(), new EndpointHashKv(),
             },
@@ -81,14 +81,14 @@ internal static class CommandTree
         return root;
     }
 
-    private static Command Store() => new("store", "The members, the space and the backups of etcd.")
+    private static Command Store() => new("store", "Members, disk space and backups of etcd.")
     {
         new Command("member", "The members of etcd.")
         {
             new StoreMemberList(), new StoreMemberAdd(), new StoreMemberRemove(), new StoreMemberUpdate(),
             new StoreMemberPromote(),
         },
-        new Command("alarm", "What is wrong with them.")
+        new Command("alarm", "Alarms raised by etcd members.")
         {
             new StoreAlarmList(), new StoreAlarmDisarm(),
         },
@@ -98,7 +98,7 @@ internal static class CommandTree
         {
             new StoreSnapshotSave(), new StoreSnapshotStatus(), new StoreSnapshotRestore(),
         },
-        new Command("check", "Whether etcd is fast enough, and a data folder whole.")
+        new Command("check", "Checks of etcd's performance and of data folders.")
         {
             new StoreCheckPerf(), new StoreCheckData(),
         },
@@ -124,10 +124,12 @@ internal static class CommandTree
             string? end = parseResult.CommandResult.Command switch
             {
                 RootCommand => null,
-                EtcdVerb verb => $"Example:\n  {verb.Example}\n\nIt knows all flags of etcd, and its variables such as "
-                    + "ETCD_NAME. What means nothing here is ignored, and said so.",
-                Verb verb => $"Example:\n  {verb.Example}\n\nType ao --help for the options that all verbs have.",
-                _ => "Type --help behind one of them for its options and an example.",
+                EtcdVerb verb => "Example:\n"
+                    + $"  {verb.Example}\n\n"
+                    + "It accepts all etcd flags, and variables such as ETCD_NAME. Those that do not apply are ignored "
+                    + "with a warning.",
+                Verb verb => $"Example:\n  {verb.Example}\n\nType ao --help for the options common to all verbs.",
+                _ => "Type --help after one of them for its options and an example.",
             };
             parseResult.InvocationConfiguration.Output.WriteLine(end);
             return exit;

@@ -9,20 +9,20 @@ internal sealed class GlobalOptions
 {
     private readonly ImmutableArray<Option<string>> _settings =
     [
-        Setting("--endpoints", "Where etcd answers, such as http://db1:2379,http://db2:2379.", "URL,…"),
-        Setting("--root", "Below which the cluster keeps its members; /dm/default/ by default.", "PREFIX"),
-        Setting("--output", "How results are written: table, json, yaml, plain.", "FORMAT", "-o"),
+        Setting("--endpoints", "The etcd endpoints, such as http://db1:2379,http://db2:2379.", "URL,…"),
+        Setting("--root", "The cluster's key prefix; /dm/default/ by default.", "PREFIX"),
+        Setting("--output", "Output format: table, json, yaml, plain.", "FORMAT", "-o"),
         Setting("--timeout", "How long a call may take; 5s by default.", "TIME", "--command-timeout"),
         Setting("--user", "The user, or user:password.", "NAME"),
-        Setting("--password", "The user's password; AO_PASSWORD does not show it to other users.", "TEXT"),
-        Setting("--cacert", "PEM file with the authorities that are trusted.", "FILE"),
-        Setting("--cert", "PEM file with the own certificate.", "FILE"),
-        Setting("--key", "PEM file with the key of the own certificate.", "FILE"),
+        Setting("--password", "The user's password; AO_PASSWORD keeps it hidden from other users.", "TEXT"),
+        Setting("--cacert", "PEM file with the trusted CA certificates.", "FILE"),
+        Setting("--cert", "PEM file with the client certificate.", "FILE"),
+        Setting("--key", "PEM file with the client certificate's key.", "FILE"),
     ];
 
     private readonly Option<bool> _yes = new("--yes", "-y")
     {
-        Description = "Answers all questions with yes.",
+        Description = "Answers yes to all prompts.",
         Recursive = true,
     };
 

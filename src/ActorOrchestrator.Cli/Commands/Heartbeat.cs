@@ -47,7 +47,7 @@ internal sealed class Heartbeat : IAsyncDisposable
                 await _ask(over);
                 if (isLost)
                 {
-                    _call.Progress("etcd answers again.");
+                    _call.Progress("etcd is reachable again.");
                 }
 
                 isLost = false;
@@ -59,7 +59,7 @@ internal sealed class Heartbeat : IAsyncDisposable
                 {
                     _call.Warn(Fault.Of(failure) with
                     {
-                        Workaround = "It goes on as soon as etcd answers again; Ctrl+C ends it.",
+                        Workaround = "Resuming as soon as etcd is reachable again; press Ctrl+C to stop.",
                     });
                 }
 

@@ -10,7 +10,7 @@ internal sealed class KeyArguments
 
     private readonly Argument<string?> _end = new("RANGE_END")
     {
-        Description = "The end of the range, which does not belong to it.",
+        Description = "The end of the range (exclusive).",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -38,14 +38,14 @@ internal sealed class KeyArguments
         if ((prefix ? 1 : 0) + (fromKey ? 1 : 0) + (end is null ? 0 : 1) > 1)
         {
             throw CliException.Usage(
-                "AO-CLI-9003", "RANGE_END, --prefix and --from-key exclude each other.", "Say only one of them.");
+                "AO-CLI-9003", "RANGE_END, --prefix and --from-key are mutually exclusive.", "Use only one of them.");
         }
 
         return (key, end) switch
         {
             ("", _) when prefix || fromKey => KeyRange.EntireStore,
             ("", _) => throw CliException.Usage(
-                "AO-CLI-9003", "A key is not empty.", "For all keys say \"\" --prefix."),
+                "AO-CLI-9003", "The key must not be empty.", "For all keys, use \"\" --prefix."),
             (_, { Length: > 0 }) => KeyRange.Between(key, end),
             _ when prefix => KeyRange.Prefix(key),
             _ when fromKey => KeyRange.From(key),

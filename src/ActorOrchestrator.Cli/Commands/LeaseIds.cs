@@ -14,5 +14,5 @@ internal static class LeaseIds
         long.TryParse(text, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out long lease)
             ? lease
             : throw CliException.Usage(
-                "AO-CLI-9003", $"'{text}' is no id of a lease.", "Type one as ao lease list shows them.");
+                "AO-CLI-9003", $"'{text}' is not a lease id.", "Use an id from ao lease list.");
 }

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Cli.Commands;
 internal abstract class MemberCommand : Verb
 {
     private readonly Option<bool> _wait =
-        Flag("--wait", "Waits until it has taken effect, for as long as --timeout says.");
+        Flag("--wait", "Waits until the change has taken effect, up to --timeout.");
 
     protected MemberCommand(string name, string what, string example)
         : base(name, what, example) => Add(_wait);

@@ -71,7 +71,7 @@ internal abstract class Verb : Command
         if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number))
         {
             string name = (result.Parent as OptionResult)?.Option.Name ?? result.Argument.Name;
-            result.AddError($"{name} is '{text}', which is no number.");
+            result.AddError($"{name} is '{text}', which is not a number.");
         }
 
         return number;

@@ -27,7 +27,8 @@ internal sealed class ClusterClient(IEtcdClient etcd, Settings settings) : IAsyn
         ImmutableArray<MemberInfo> found =
             name is null ? all : [.. all.Where(one => one.Id.Equals(name, StringComparison.Ordinal))];
         return !found.IsEmpty ? found : throw CliException.Usage(
-            "AO-CLI-9204", $"There is no member {name}; there are {string.Join(", ", all.Select(one => one.Id))}.");
+            "AO-CLI-9204",
+                $"There is no member {name}; the members are {string.Join(", ", all.Select(one => one.Id))}.");
     }
 
     /// <summary>Asks members for the same, all at once.</summary>

@@ -14,8 +14,8 @@ internal static partial class MigrationRoot
     /// <summary>The cluster of a root, for a member of it.</summary>
     /// <exception cref="CliException">AO-CLI-9004: no migration can be there.</exception>
     public static MigrationOptions Required(KeyPrefix root) => Of(root) ?? throw CliException.Usage(
-        "AO-CLI-9004", $"root is {root}, and a migration cluster has its keys below /dm/NAME/.",
-        "Say --root /dm/NAME/; a name has 1 to 32 of a-z, 0-9 and -.");
+        "AO-CLI-9004", $"root is {root}, but a migration cluster keeps its keys under /dm/NAME/.",
+        "Use --root /dm/NAME/; a name has 1 to 32 characters from a-z, 0-9 and -.");
 
     [GeneratedRegex("^/dm/(?<name>[a-z0-9-]{1,32})/$", RegexOptions.CultureInvariant, 1_000)]
     private static partial Regex Form { get; }

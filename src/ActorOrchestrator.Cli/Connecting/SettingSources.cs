@@ -25,7 +25,7 @@ internal sealed record SettingSources(
     public Settings Read(bool yes, bool dryRun)
     {
         (string Text, string From) endpoints = Find("endpoints")
-            ?? (DevEndpoints is { } dev ? (dev, $"{DevFolder.Name}/, which ao dev has left")
+            ?? (DevEndpoints is { } dev ? (dev, $"{DevFolder.Name}/, left by ao dev")
                 : (Default, "the default"));
         (string? user, string? password) = Credentials(Find("user")?.Text, Find("password")?.Text);
         return new Settings
@@ -63,7 +63,7 @@ internal sealed record SettingSources(
 
             string question = Suggestions.Question(name.Split(' ')[0], Names);
             yield return line.Contains('=')
-                ? $"Line {i + 1} of the profile is ignored: {name} is no setting.{question}"
+                ? $"Line {i + 1} of the profile is ignored: {name} is not a setting.{question}"
                 : $"Line {i + 1} of the profile is ignored: it has no '='.{question}";
         }
     }
@@ -92,7 +92,7 @@ internal sealed record SettingSources(
         }
         catch (FormatException wrong)
         {
-            throw CliException.Usage("AO-CLI-9004", $"{name} is not usable (from {said.From}): {wrong.Message}");
+            throw CliException.Usage("AO-CLI-9004", $"{name} is invalid (from {said.From}): {wrong.Message}");
         }
     }
 
@@ -100,7 +100,7 @@ internal sealed record SettingSources(
         Enum.TryParse(text, ignoreCase: true, out OutputFormat format) && Enum.IsDefined(format)
             ? format
             : throw new FormatException(
-                $"'{text}' is none of table, json, yaml, plain."
+                $"'{text}' is not one of table, json, yaml, plain."
                 + Suggestions.Question(text, ["table", "json", "yaml", "plain"]));
 
     private static KeyPrefix ParseRoot(string text)
@@ -112,13 +112,14 @@ internal sealed record SettingSources(
         catch (ArgumentException wrong)
         {
             throw new FormatException(
-                $"'{text}' is no prefix. It begins with a slash and has no empty part, such as /dm/default/.", wrong);
+                $"'{text}' is not a prefix. It must begin with a slash and have no empty part, such as /dm/default/.",
+                wrong);
         }
     }
 
     private static TimeSpan ParseTimeout(string text) => Durations.Parse(text) is var timeout && timeout > TimeSpan.Zero
         ? timeout
-        : throw new FormatException("It must be above zero.");
+        : throw new FormatException("It must be greater than zero.");
 
     /// <summary>As etcdctl: <c>name:password</c>, or the password by itself.</summary>
     private static (string? User, string? Password) Credentials(string? user, string? password) =>

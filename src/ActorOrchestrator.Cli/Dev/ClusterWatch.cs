@@ -117,6 +117,6 @@ internal sealed class ClusterWatch(IEtcdClient etcd, MigrationOptions options, T
 
     // Shells and .NET add 128 to the signal that has ended a process.
     private static string Sentence(int exit) => exit > 128
-        ? $"Its process was ended by signal {exit - 128}."
-        : $"Its process has ended with {exit}.";
+        ? $"Its process was terminated by signal {exit - 128}."
+        : $"Its process exited with code {exit}.";
 }

@@ -107,7 +107,7 @@ internal sealed class EtcdProcess : IAsyncDisposable
 
         if (!_process.Ready.IsCompleted)
         {
-            throw new CliException("AO-CLI-9101", $"etcd ended with {_process.ExitCode}.", details: Log);
+            throw new CliException("AO-CLI-9101", $"etcd exited with code {_process.ExitCode}.", details: Log);
         }
     }
 }

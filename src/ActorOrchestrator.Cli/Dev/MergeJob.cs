@@ -140,7 +140,7 @@ internal sealed class MergeJob(string folder, int rows, TimeProvider time, Migra
             string wanted = string.Join(", ", row.Select(one => $"{one.Key}={one.Value ?? "null"}"));
             if (!actual.Equals(wanted, StringComparison.Ordinal))
             {
-                yield return $"{table}: row {key} is {actual}, and should be {wanted}.";
+                yield return $"{table}: row {key} is {actual}, but should be {wanted}.";
             }
         }
 

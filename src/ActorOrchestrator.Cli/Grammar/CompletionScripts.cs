@@ -15,7 +15,7 @@ internal static class CompletionScripts
         """;
 
     private const string Zsh = """
-        # Put into ~/.zshrc, behind compinit:  source <(ao completion zsh)
+        # Put into ~/.zshrc, after compinit:  source <(ao completion zsh)
         _ao() {
             local -a found
             found=(${(f)"$("${words[1]}" '[suggest]' "${(j: :)words[1,CURRENT]}" 2>/dev/null)"})

@@ -18,7 +18,7 @@ internal static class UsageErrors
             argument.Arity.MinimumNumberOfValues > 0 && parsed.GetResult(argument) is null or { Tokens: [] });
         return ValueMissing(parsed)
             ?? (missing is not null ? $"{missing.Name} is missing."
-            : parsed.UnmatchedTokens is [var extra, ..] ? $"'{extra}' is one word too many."
+            : parsed.UnmatchedTokens is [var extra, ..] ? $"Unexpected argument '{extra}'."
             : error.Message);
     }
 

@@ -146,8 +146,8 @@ internal static class Words
             [] => throw Unknown(parent, word, visible),
             _ => throw CliException.Usage(
                 "AO-CLI-9001",
-                $"'{word}' can be {Suggestions.Or([.. matches.Select(match => match.Name)])}.",
-                "Type one letter more."),
+                $"'{word}' could mean {Suggestions.Or([.. matches.Select(match => match.Name)])}.",
+                "Type more of the name."),
         };
     }
 

@@ -27,22 +27,22 @@ internal sealed record NodeEvent(long Id, DateTimeOffset At, string Member, stri
 
         return happened switch
         {
-            OrchestratorEvent.LeadershipChanged { Leader: null } => As("Nobody leads."),
+            OrchestratorEvent.LeadershipChanged { Leader: null } => As("There is no leader."),
             OrchestratorEvent.LeadershipChanged { Leader: { } leader } changed =>
-                As(changed.IsSelf ? "It leads now." : $"{leader.Member.Id} leads now.") with
+                As(changed.IsSelf ? "It is now the leader." : $"{leader.Member.Id} is now the leader.") with
                 {
                     Leader = NodeLeader.Of(leader),
                 },
-            OrchestratorEvent.SessionStarted => As("Its session has begun."),
+            OrchestratorEvent.SessionStarted => As("Its session has started."),
             OrchestratorEvent.SessionLost lost => As($"Its session is lost: {lost.Reason}.", code: lost.Code),
             OrchestratorEvent.TreeReady ready => As($"{ready.Reactor} has read its keys.", ready.Reactor),
             OrchestratorEvent.TreeRestarted tree =>
-                As($"{tree.Reactor} is built anew: {tree.Reason}.", tree.Reactor, tree.Code),
+                As($"{tree.Reactor} is restarting: {tree.Reason}.", tree.Reactor, tree.Code),
             OrchestratorEvent.TreeFinished { Report.HasLosses: true } tree =>
-                As($"{tree.Reactor} has ended, and gave up {tree.Report.Abandoned} groups.", tree.Reactor),
-            OrchestratorEvent.TreeFinished tree => As($"{tree.Reactor} has ended in order.", tree.Reactor),
+                As($"{tree.Reactor} stopped and abandoned {tree.Report.Abandoned} groups.", tree.Reactor),
+            OrchestratorEvent.TreeFinished tree => As($"{tree.Reactor} stopped cleanly.", tree.Reactor),
             OrchestratorEvent.Resynced tree =>
-                As($"{tree.Reactor} has read its keys anew; {tree.Changes} were different.", tree.Reactor),
+                As($"{tree.Reactor} resynced its keys; {tree.Changes} differed.", tree.Reactor),
             OrchestratorEvent.KeyQuarantined tree =>
                 As($"The key {tree.Key.Key} is set aside: {tree.Key.Reason}.", tree.Reactor, tree.Key.Code),
             OrchestratorEvent.GroupQuarantined tree =>
@@ -54,14 +54,14 @@ internal sealed record NodeEvent(long Id, DateTimeOffset At, string Member, stri
                 GroupOutcome.Rejected end => Ended(tree, end.Code, end.Reason),
                 GroupOutcome.Abandoned end => Ended(tree, end.Code, end.Reason),
                 GroupOutcome.Undetermined end => Ended(tree, end.Code, end.Reason),
-                _ => throw new InvalidOperationException($"{tree.Group.Outcome} is no outcome."),
+                _ => throw new InvalidOperationException($"Unknown outcome {tree.Group.Outcome}."),
             },
             OrchestratorEvent.DrainProgressed { TreesLeft: 0 } => As("Its work is handed over."),
             OrchestratorEvent.DrainProgressed drain =>
-                As($"It hands its work over; {drain.TreesLeft} reactors are left."),
-            OrchestratorEvent.Migrated step => As($"The stored keys have version {step.To} now."),
-            OrchestratorEvent.EventsLost lost => As($"{lost.Count} events are lost: there were too many at once."),
-            _ => throw new InvalidOperationException($"{happened} is no event."),
+                As($"It is handing over its work; {drain.TreesLeft} reactors are left."),
+            OrchestratorEvent.Migrated step => As($"The stored keys are now at version {step.To}."),
+            OrchestratorEvent.EventsLost lost => As($"{lost.Count} events were dropped: there were too many at once."),
+            _ => throw new InvalidOperationException($"Unknown event {happened}."),
         };
 
         NodeEvent Ended(OrchestratorEvent.GroupSettled tree, string code, string reason) => As(

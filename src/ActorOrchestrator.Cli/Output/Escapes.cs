@@ -123,5 +123,5 @@ internal static class Escapes
 
     private static string Hex(byte value) => string.Create(CultureInfo.InvariantCulture, $"\\x{value:x2}");
 
-    private static FormatException Wrong(string text) => new($"\"{text}\" has a backslash that begins no escape.");
+    private static FormatException Wrong(string text) => new($"\"{text}\" has an invalid backslash escape.");
 }

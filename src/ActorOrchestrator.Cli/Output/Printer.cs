@@ -50,12 +50,12 @@ internal sealed class Printer(
         if (!table.LeftOut.IsEmpty)
         {
             string names = string.Join(", ", table.LeftOut.Select(name => name.Replace(' ', Wrapping.Blank)));
-            string note = $"Left out for want of width: {names}. -o{Wrapping.Blank}plain shows all.";
+            string note = $"Columns that do not fit: {names}. -o{Wrapping.Blank}plain shows all.";
             Wrapping.Lines(note, screen.Width ?? int.MaxValue).ForEach(notes.WriteLine);
         }
         else if (table.IsCut)
         {
-            notes.WriteLine("Long values are cut. -o plain shows them whole.");
+            notes.WriteLine("Long values are truncated. -o plain shows them in full.");
         }
 
         return table.Text + string.Concat(report.Lines.Select(line => Escapes.Controls(line) + "\n"));

@@ -79,5 +79,5 @@ internal static class Values
     }
 
     private static ArgumentException Unknown(object value) =>
-        new($"{value.GetType()} is no value of a report.", nameof(value));
+        new($"A report cannot contain a {value.GetType()}.", nameof(value));
 }

@@ -37,7 +37,7 @@ internal sealed class FlagReader
         ServerSetting setting = reader._setting;
         if (reader._ignored.Count > 0)
         {
-            setting.Warnings.Add($"Ignored, since it means nothing here: {string.Join(", ", reader._ignored)}.");
+            setting.Warnings.Add($"Ignored, not applicable to this server: {string.Join(", ", reader._ignored)}.");
         }
 
         setting.Complete();
@@ -54,14 +54,14 @@ internal sealed class FlagReader
         string? next = at < words.Length ? words[at] : null;
         if (!IsFlag(said))
         {
-            _setting.Errors.Add($"'{words[at - 1]}' is no flag.");
+            _setting.Errors.Add($"'{words[at - 1]}' is not a flag.");
             return at;
         }
 
         if (EtcdFlags.Find(said) is not { } flag)
         {
             IEnumerable<string> names = EtcdFlags.All.Select(known => $"--{known.Name}");
-            _setting.Errors.Add($"There is no flag {said}.{Suggestions.Question(said, names)}");
+            _setting.Errors.Add($"Unknown flag {said}.{Suggestions.Question(said, names)}");
             return parts.Length == 1 && next is not null && !IsFlag(next) ? at + 1 : at;
         }
 
@@ -102,7 +102,7 @@ internal sealed class FlagReader
         }
         else if (_typed.Contains(flag))
         {
-            _setting.Warnings.Add($"{variable} is ignored: --{flag.Name} counts more.");
+            _setting.Warnings.Add($"{variable} is ignored: --{flag.Name} takes precedence.");
         }
         else
         {
@@ -124,7 +124,7 @@ internal sealed class FlagReader
         }
         catch (FormatException wrong)
         {
-            _setting.Errors.Add($"{said}={value} is not usable. {wrong.Message}");
+            _setting.Errors.Add($"{said}={value} is invalid. {wrong.Message}");
         }
     }
 }

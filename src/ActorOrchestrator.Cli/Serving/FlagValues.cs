@@ -12,7 +12,7 @@ internal static class FlagValues
 
     /// <summary>Any text but none.</summary>
     public static string Text(string value) =>
-        value.Length > 0 ? value : throw new FormatException("Allowed: any text but an empty one.");
+        value.Length > 0 ? value : throw new FormatException("Allowed: any non-empty text.");
 
     /// <summary>A number in its bounds.</summary>
     public static long Number(string value, long first, long last) =>

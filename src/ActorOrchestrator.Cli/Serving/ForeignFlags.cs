@@ -41,19 +41,19 @@ internal static class ForeignFlags
     /// <summary>Whoever says them relies on something that is not here.</summary>
     public static ImmutableArray<EtcdFlag> Refused { get; } =
     [
-        Only("auth-token", "simple", "There are simple tokens only."),
-        OnlySwitchedOff("auto-tls", "Certificates are not made here: give --cert-file and --key-file."),
-        Only("client-cert-allowed-hostname", "", "The names in certificates of clients are not looked at."),
-        Only("client-crl-file", "", "Lists of revoked certificates are not read."),
-        Only("config-file", "", "Files are not read: give its lines as flags."),
-        Only("discovery", "", "Members do not find each other yet."),
-        Only("discovery-endpoints", "", "Members do not find each other yet."),
-        Only("discovery-srv", "", "Members do not find each other yet."),
-        OnlySwitchedOff("enable-v2", "There is no API of version 2."),
-        Only("enable-v2v3", "", "There is no API of version 2."),
+        Only("auth-token", "simple", "Only simple tokens are supported."),
+        OnlySwitchedOff("auto-tls", "Certificates are not generated: pass --cert-file and --key-file."),
+        Only("client-cert-allowed-hostname", "", "Names in client certificates are not checked."),
+        Only("client-crl-file", "", "Certificate revocation lists are not supported."),
+        Only("config-file", "", "Configuration files are not supported: pass the settings as flags."),
+        Only("discovery", "", "Member discovery is not supported yet."),
+        Only("discovery-endpoints", "", "Member discovery is not supported yet."),
+        Only("discovery-srv", "", "Member discovery is not supported yet."),
+        OnlySwitchedOff("enable-v2", "The v2 API is not supported."),
+        Only("enable-v2v3", "", "The v2 API is not supported."),
         new("listen-metrics-urls", "URL,…", null, (s, _) => s.Warnings.Add(
-            "--listen-metrics-urls is ignored: /metrics and /health are where clients are served.")),
-        Only("proxy", "off", "There is no proxy."),
+            "--listen-metrics-urls is ignored: /metrics and /health are served on the client URLs.")),
+        Only("proxy", "off", "Proxy mode is not supported."),
     ];
 
     private static EtcdFlag Only(string name, string allowed, string why) => new(name, "TEXT", null, (_, value) =>

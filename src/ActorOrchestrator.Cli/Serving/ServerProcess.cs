@@ -73,7 +73,7 @@ internal static class ServerProcess
 
         options.Log = log;
         options.Time = shell.Time;
-        log.Write(LogLevel.Information, $"{options.Name} starts on {options.DataDir}.");
+        log.Write(LogLevel.Information, $"{options.Name} is starting on {options.DataDir}.");
         await using EmbeddedEtcd etcd = await StartAsync(options, setting.MustExist, stop);
         try
         {
@@ -81,7 +81,7 @@ internal static class ServerProcess
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            log.Write(LogLevel.Information, $"{options.Name} ends.");
+            log.Write(LogLevel.Information, $"{options.Name} is stopping.");
         }
     }
 

@@ -64,12 +64,13 @@ internal sealed class ServerSetting
         if (Options.ElectionTimeout < 5 * Options.HeartbeatInterval)
         {
             double least = 5 * Options.HeartbeatInterval.TotalMilliseconds;
-            Errors.Add($"--election-timeout is below 5 times --heartbeat-interval. Type --election-timeout {least}.");
+            Errors.Add(
+                $"--election-timeout is less than 5 times --heartbeat-interval. Type --election-timeout {least}.");
         }
 
         if (Options.Durability is Durability.None)
         {
-            Warnings.Add("--unsafe-no-fsync: a power cut loses what was acknowledged.");
+            Warnings.Add("--unsafe-no-fsync: a power cut loses acknowledged writes.");
         }
 
         CompleteCluster();
@@ -92,12 +93,12 @@ internal sealed class ServerSetting
         if (names.Length > 1)
         {
             Errors.Add(
-                $"--initial-cluster has {names.Length} members: {string.Join(", ", names)}. This server does not join "
-                + "others yet. Leave the others out, or start etcd itself for a cluster of several.");
+                $"--initial-cluster has {names.Length} members: {string.Join(", ", names)}. This server cannot join "
+                + "others yet. Leave the others out, or start etcd itself for a multi-member cluster.");
         }
         else if (names is [var only] && !only.Equals(Options.Name, StringComparison.Ordinal))
         {
-            Errors.Add($"--initial-cluster has the member {only}, and this one is {Options.Name}. Type --name {only}.");
+            Errors.Add($"--initial-cluster has the member {only}, but this one is {Options.Name}. Type --name {only}.");
         }
 
         PeerUrls = PeerUrls.IsEmpty ? [.. Cluster.Select(member => member.Url)] : PeerUrls;
@@ -126,7 +127,7 @@ internal sealed class ServerSetting
         }
         catch (FormatException wrong)
         {
-            Errors.Add($"--auto-compaction-retention={Retention} is not usable. {wrong.Message}");
+            Errors.Add($"--auto-compaction-retention={Retention} is invalid. {wrong.Message}");
         }
     }
 }

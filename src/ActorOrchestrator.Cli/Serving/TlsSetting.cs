@@ -47,7 +47,7 @@ internal sealed class TlsSetting
         {
             if (IsSaid)
             {
-                warnings.Add("Certificates are for addresses with https, and --listen-client-urls has none.");
+                warnings.Add("Certificates need an https address, but --listen-client-urls has none.");
             }
 
             return null;
@@ -65,7 +65,7 @@ internal sealed class TlsSetting
 
         if (CertFile is null || KeyFile is null)
         {
-            errors.Add("Clients are served by https, which needs --cert-file and --key-file.");
+            errors.Add("Clients are served over https, which needs --cert-file and --key-file.");
             return null;
         }
 

@@ -52,10 +52,10 @@ internal static class ClusterScreen
             (_, null, _) => new Paragraph().Append("There is no leader yet", new Style(Color.Olive)),
             (_, { } time, null) => new Paragraph().Append($"No leader for {Time(time)}", new Style(Color.Maroon)),
             (_, { } time, { } lease) => new Paragraph().Append($"No leader for {Time(time)}", new Style(Color.Maroon))
-                .Append($": the lease of {lease.Member} ends in about {Time(lease.Left)}"),
+                .Append($": the lease of {lease.Member} expires in about {Time(lease.Left)}"),
         };
         int running = cluster.Members.Count(member => member.Exit is null);
-        string members = $" · {running} of {cluster.Members.Length} members run";
+        string members = $" · {running} of {cluster.Members.Length} members running";
         string etcd = $" · etcd {cluster.Etcd}";
         return line.Append(line.Length + members.Length + etcd.Length <= width ? members + etcd : members);
     }
@@ -79,13 +79,13 @@ internal static class ClusterScreen
     {
         var keys = new Paragraph();
         foreach ((string key, string what) in (ReadOnlySpan<(string, string)>)
-            [("k", " kills the leader · "), ("r", " starts it again · "), ("q", " ends the cluster")])
+            [("k", " kills the leader · "), ("r", " starts it again · "), ("q", " stops the cluster")])
         {
             keys.Append(key, Drawing.Title).Append(what);
         }
 
         string look = cluster.Merge.IsDone
-            ? $"All is merged. Look at it in another terminal:  {cluster.Tool} dm downstream tables orders"
+            ? $"Merge complete. View it in another terminal:  {cluster.Tool} dm downstream tables orders"
             : $"In another terminal:  {cluster.Tool} dm status";
         return new Rows((IRenderable[])[keys, new Text(look)]);
     }

@@ -18,10 +18,10 @@ internal sealed class ClusterSteps
         string waits = cluster.Merge.Locks.Length switch
         {
             0 => "",
-            1 => "; 1 lock waits",
-            var locks => $"; {Number(locks)} locks wait",
+            1 => "; 1 lock waiting",
+            var locks => $"; {Number(locks)} locks waiting",
         };
-        string[] progress = part > _part ? [$"{Number(done)} of {Number(all)} events are moved{waits}."] : [];
+        string[] progress = part > _part ? [$"{Number(done)} of {Number(all)} events moved{waits}."] : [];
         _part = Math.Max(part, _part);
         return cluster.News.Select(told => $"{told.Member}: {Escapes.Controls(told.Text)}").Concat(progress);
     }

@@ -19,8 +19,8 @@ internal static class DevSummary
             ["task", "source", "worker", "stage", "events", "rows"],
             [.. merge.Subtasks.Select(Subtask)]);
         string end = rows is { } equal
-            ? $"All {Number(equal)} rows are as in their sources"
-            : "It was stopped before all was merged";
+            ? $"All {Number(equal)} rows match their sources"
+            : "Stopped before the merge was complete";
         return subtasks with
         {
             Note = $"{end}: {Number(merge.Events)} events in {Number(Math.Round(took.TotalSeconds, 1))} s.",

@@ -55,9 +55,9 @@ internal static class MemberTable
     private static string State(MemberView member) => member switch
     {
         { Exit: { } exit, EndedFor: var ago } =>
-            $"{(exit == Killed ? "killed" : $"ended with {exit}")}{(ago is null ? "" : $" {Time(ago.Value)} ago")}",
+            $"{(exit == Killed ? "killed" : $"exited with {exit}")}{(ago is null ? "" : $" {Time(ago.Value)} ago")}",
         { TookOver: { } took } when took.Ago < News =>
             $"{member.State}; took over from {took.From} {Time(took.Ago)} ago",
-        _ => member.WaitsFor(Waiting) is { } reason ? $"{member.State}; waits: {reason}" : member.State,
+        _ => member.WaitsFor(Waiting) is { } reason ? $"{member.State}; waiting: {reason}" : member.State,
     };
 }

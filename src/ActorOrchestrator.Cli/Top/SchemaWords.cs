@@ -40,7 +40,7 @@ internal static partial class SchemaWords
         string what = $"{one.Id.Task} {string.Join(", ", one.Ddls.Select(Of))}";
         return (one.Synced, one.Unsynced) switch
         {
-            (_, []) => $"{what}: {one.Owner} does it, the others follow",
+            (_, []) => $"{what}: {one.Owner} executes it, the others follow",
             ([], var missing) => $"{what}: it begins at {And(missing)}",
             var (ready, missing) => $"{what}: {And(ready)} {(ready.Length == 1 ? "waits" : "wait")} for {And(missing)}",
         };
@@ -52,9 +52,9 @@ internal static partial class SchemaWords
         ImmutableArray<string> sources =
             [.. rows.Select(row => row.Source).Distinct(StringComparer.Ordinal)];
         string what = rows.SelectMany(row => row.Ddls).Select(Of).FirstOrDefault() ?? "changes";
-        string waits = sources.Length == 1 ? "waits, since another source contradicts it"
-            : "wait, since another source contradicts them";
-        return $"{rows[0].Id.Task} {what}: {And(sources)} {waits}. This is part of the show, and resolves by itself";
+        string waits = sources.Length == 1 ? "waits, because another source conflicts with it"
+            : "wait, because another source conflicts with them";
+        return $"{rows[0].Id.Task} {what}: {And(sources)} {waits}. This is part of the demo, and resolves by itself";
     }
 
     private static string And(ImmutableArray<string> names) => names is [.. var first, var last] && first.Length > 0

@@ -129,7 +129,8 @@ public sealed class MigrationClient
         UndecidedCode,
         string.Create(
             CultureInfo.InvariantCulture,
-            $"No leader has decided it in {patience.TotalSeconds:0.#} s. It is withdrawn, and nothing has changed."),
+            $"No leader handled the command within {patience.TotalSeconds:0.#} s. It was withdrawn, and nothing has "
+                + $"changed."),
         []);
 
     // The key ends with its lease, read or not. Nobody waits long for that: both end by themselves, too.

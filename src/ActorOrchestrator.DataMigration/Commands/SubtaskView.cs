@@ -102,7 +102,7 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
             Code = report.Code,
             Statement = report.Statement,
             Reason = report.Error is not "" ? report.Error
-                : isWaiting ? $"waits for lock {report.WaitsFor}"
+                : isWaiting ? $"waiting for lock {report.WaitsFor}"
                 : report.Parked is [var first, .. var more]
                     ? $"rows wait: {first}{(more.IsEmpty ? "" : $"; and so do those of {more.Length} more tables")}"
                 : "",

@@ -7,9 +7,9 @@ internal static class ConfigurationCatalogue
     [
         new(
             "AO-CFG-4101",
-            "A task has no name, or a too long one.",
+            "A task's name is missing or too long.",
             "A name has 1 to 64 characters.",
-            "Write another name: in the task's file."),
+            "Change name: in the task's file."),
         new(
             "AO-CFG-4102",
             "A task has an unknown mode.",
@@ -17,54 +17,55 @@ internal static class ConfigurationCatalogue
             "Write task-mode: all, or leave it out."),
         new(
             "AO-CFG-4103",
-            "A task does not say where its rows go.",
+            "A task has no usable target database.",
             "Its target-database is missing, incomplete, or of an unknown kind.",
             "Write target-database: { kind: files, directory: ./downstream }."),
         new(
             "AO-CFG-4104",
             "A task has no source.",
             "Its mysql-instances are missing.",
-            "Write a line with a source-id for each source."),
+            "Add a line with a source-id for each source."),
         new(
             "AO-CFG-4105",
-            "A task has a source twice.",
+            "A task lists a source twice.",
             "Each source has one subtask, with one set of rules.",
-            "Write the source once, with all its rules."),
+            "List the source once, with all its rules."),
         new(
             "AO-CFG-4106",
-            "A task names a rule that it does not have.",
+            "A task refers to an undefined rule.",
             "The name is misspelt, or the rule was deleted.",
-            "Write the rule in the same file, or leave its name out."),
+            "Define the rule in the same file, or remove the reference."),
         new(
             "AO-CFG-4107",
-            "A source has a rule twice.",
+            "A source lists a rule twice.",
             "The second one would change nothing.",
-            "Leave it out."),
+            "Remove it."),
         new(
             "AO-CFG-4108",
             "A rule of a task is not used.",
-            "No instance names it, so it would have no effect.",
-            "Name it in an instance, or delete it."),
+            "No instance refers to it, so it would have no effect.",
+            "Refer to it in an instance, or delete it."),
         new(
             "AO-CFG-4109",
             "A file has an unknown field.",
-            "It is misspelt, or stands at another place.",
-            "Look at the suggestion in the message."),
+            "It is misspelt, or in the wrong place.",
+            "Check the suggestion in the message."),
         new(
             "AO-CFG-4110",
             "A file cannot be read.",
-            "It is no YAML, or a value has another type than its field.",
-            "Look at the line in the message."),
+            "It is not valid YAML, or a value has the wrong type for its field.",
+            "Check the line in the message."),
         new(
             "AO-CFG-4111",
             "A task needs a source that is not configured.",
-            "Sources are added before tasks.",
+            "Sources must be added before tasks.",
             "Type `ao dm source add <file>`."),
         new(
             "AO-CFG-4112",
             "Strict mode needs optimistic mode.",
-            "strict-optimistic-shard-mode says what happens at a conflict of schemas. Only optimistic mode knows any.",
-            "Write shard-mode: optimistic, or leave the strict mode out."),
+            "strict-optimistic-shard-mode controls how schema conflicts are handled, and those only occur in "
+                + "optimistic mode.",
+            "Write shard-mode: optimistic, or remove the strict mode."),
         new(
             "AO-CFG-4113",
             "Instances of a task have different import modes.",
@@ -72,9 +73,9 @@ internal static class ConfigurationCatalogue
             "Write the same import-mode for all of them."),
         new(
             "AO-CFG-4114",
-            "Two routes lead one table to two places.",
+            "Two routes send the same table to different targets.",
             "Their patterns overlap.",
-            "Change the patterns so that one of them matches the table."),
+            "Change the patterns so that only one of them matches the table."),
         new(
             "AO-CFG-4115",
             "A pattern cannot be read.",
@@ -82,14 +83,14 @@ internal static class ConfigurationCatalogue
             "Write * for any characters, ? for one, or ~ and a regular expression."),
         new(
             "AO-CFG-4116",
-            "An expression that chooses rows cannot be read.",
-            "It is no condition of SQL, or it uses more than columns, values and operators.",
-            "Look at the character that the message names; docs/reference/migration.md has all that is allowed."),
+            "A row filter expression cannot be parsed.",
+            "It is not an SQL condition, or it uses more than columns, values and operators.",
+            "Check the character that the message names; docs/reference/migration.md lists what is allowed."),
         new(
             "AO-CFG-4121",
-            "A source has no id, or a too long one.",
+            "A source's id is missing or too long.",
             "An id has 1 to 32 characters.",
-            "Write another source-id: in the source's file."),
+            "Change source-id: in the source's file."),
         new(
             "AO-CFG-4122",
             "A source has an unknown flavor.",
@@ -97,8 +98,8 @@ internal static class ConfigurationCatalogue
             "Write flavor: event-log."),
         new(
             "AO-CFG-4123",
-            "A source does not say where it is.",
-            "Its field from is incomplete for its flavor.",
+            "A source has no location.",
+            "Its from: field is incomplete for its flavor.",
             "Write from: { directory: ./events }."),
         new(
             "AO-CFG-4124",
@@ -107,24 +108,24 @@ internal static class ConfigurationCatalogue
             "Correct placement: in the source's file, or leave it out."),
         new(
             "AO-CFG-4126",
-            "Nothing can do what a task asks for yet.",
+            "The task needs a feature that is not supported yet.",
             "Its source has a flavor that is reserved: mysql or mariadb.",
             "Use sources of flavor event-log."),
         new(
             "AO-CFG-4127",
-            "Rows are not compared yet.",
-            "A validator has another mode than none.",
+            "Row validation is not supported yet.",
+            "A validator has a mode other than none.",
             "Write mode: none, or leave the validator out."),
         new(
             "AO-CFG-4128",
-            "A source does not say when copies of its log are purged.",
-            "A number below purge: is too small or too large.",
+            "A source has invalid purge settings.",
+            "A number under purge: is too small or too large.",
             "Write purge: { interval: 3600, expires: 0, remain-space: 15 }, in seconds, hours and gigabytes, or leave "
             + "it out."),
         new(
             "AO-CFG-4129",
             "Something in a file has no effect.",
-            "Nothing heeds the field yet, or another rule of the file wins. All else of the file works.",
-            "Leave it out, or change what the message names."),
+            "The field is not supported yet, or another rule takes precedence. The rest of the file still applies.",
+            "Remove it, or change what the message names."),
     ];
 }

@@ -19,7 +19,7 @@ internal static class LogStart
             : file.EndsWith(".jsonl", StringComparison.Ordinal)
                 && long.TryParse(offset, NumberStyles.None, CultureInfo.InvariantCulture, out _)
                 ? $"{file}:{offset}"
-                : throw new FormatException($"names {file} at {offset}, and no place in an event log.");
+                : throw new FormatException($"names {file} at {offset}, which is not a position in an event log.");
     }
 
     /// <summary>One of its fields as text.</summary>

@@ -33,8 +33,8 @@ internal sealed class TableRouter
         return targets.Length < 2
             ? targets.Length is 0 ? null : targets[0]
             : throw new RouteException(
-                $"{table} would go to {targets[0]} and to {targets[1]}. Change the patterns of the routes "
-                + "so that one of them matches it, and type `ao dm task update <file>`.");
+                $"{table} would go to {targets[0]} and to {targets[1]}. Change the patterns of the routes so that only "
+                + "one of them matches it, and type `ao dm task update <file>`.");
     }
 
     private TableName? Find(TableName table) =>

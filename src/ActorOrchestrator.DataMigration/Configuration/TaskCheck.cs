@@ -27,7 +27,7 @@ internal static class TaskCheck
             {
                 findings.Add(
                     path, "AO-CFG-4126",
-                    $"is \"{instance.SourceId}\" of flavor {source.Flavor}, which nothing can read yet.",
+                    $"is \"{instance.SourceId}\" of flavor {source.Flavor}, which is not supported yet.",
                     $"Allowed: sources of flavor {Flavors.EventLog}.");
             }
             else if (task.TaskMode is TaskMode.Incremental)

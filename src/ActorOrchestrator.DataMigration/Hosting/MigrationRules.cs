@@ -14,7 +14,7 @@ internal static partial class MigrationRules
         Throw(
         [
             ClusterName.IsMatch(options.Cluster) ? null
-                : $"Cluster is \"{options.Cluster}\". Allowed: 1 to 32 of a-z, 0-9 and -. Type for example "
+                : $"Cluster is \"{options.Cluster}\". Allowed: 1 to 32 characters from a-z, 0-9 and -. For example: "
                     + "\"default\".",
             Between(options.HoldForLast, nameof(options.HoldForLast), TimeSpan.Zero, TimeSpan.FromHours(1)),
             Between(options.FlapLosses, nameof(options.FlapLosses), 0, 8),
@@ -34,8 +34,8 @@ internal static partial class MigrationRules
     public static void Check(MigrationWorkerOptions worker) => Throw(
     [
         worker.Name.Length is > 0 and <= 64 ? null
-            : $"Name is \"{worker.Name}\". Allowed: 1 to 64 characters. Type for example \"worker-1\".",
-        worker.Folder.Length > 0 ? null : "Folder is empty. Type for example \"data/worker-1\".",
+            : $"Name is \"{worker.Name}\". Allowed: 1 to 64 characters. For example: \"worker-1\".",
+        worker.Folder.Length > 0 ? null : "Folder is empty. For example: \"data/worker-1\".",
         Between(worker.Capacity, nameof(worker.Capacity), 1, 1_000),
     ]);
 
@@ -54,7 +54,7 @@ internal static partial class MigrationRules
         if (all.Length > 0)
         {
             throw new ArgumentException(
-                $"AO-CFG-4110  The options of the migration cluster are not usable ({all.Length} errors): "
+                $"AO-CFG-4110  The migration cluster options are invalid ({all.Length} errors): "
                 + string.Join(' ', all), options);
         }
     }

@@ -12,7 +12,7 @@ internal sealed partial class WorkerDesk
     public void LogTo(ILogger log) => _log = log;
 
     [LoggerMessage(
-        4201, LogLevel.Warning, "{Code} The leader does not take this worker, and is asked again: {Reason}",
+        4201, LogLevel.Warning, "{Code} The leader refused this worker; retrying: {Reason}",
         EventName = "WorkerRefused")]
     private partial void Refused(string code, string reason);
 }

@@ -17,7 +17,7 @@ internal sealed class OneOrMany : JsonConverter<ImmutableArray<string>>
         var texts = ImmutableArray.CreateBuilder<string>();
         while (reader.Read() && reader.TokenType is not JsonTokenType.EndArray)
         {
-            texts.Add(reader.GetString() ?? throw new JsonException("A text of the list is null."));
+            texts.Add(reader.GetString() ?? throw new JsonException("The list contains a null string."));
         }
 
         return texts.DrainToImmutable();

@@ -27,6 +27,6 @@ internal sealed class StoredCodec<T>(JsonTypeInfo<T> contract) : ICodec<T>
         return value.Form <= Stored.Newest
             ? value
             : throw new FormatException(
-                $"AO-SCH-4045  It has form {value.Form}, and this program understands {Stored.Newest}.");
+                $"AO-SCH-4045  It has format version {value.Form}, but this program understands {Stored.Newest}.");
     }
 }

@@ -37,7 +37,7 @@ internal sealed class CommandDesk(DmKeys keys)
             if (index >= Limits.CommandsWaiting)
             {
                 groups.Add(Answered(Refusal(id), id, new Ruling.Refuse(
-                    "AO-MST-4306", $"{waiting.Length} commands wait for the leader already. Try again later.")));
+                    "AO-MST-4306", $"{waiting.Length} commands are already waiting for the leader. Try again later.")));
             }
             else if (groups.Count >= Limits.CommandsPerTick || touched.Overlaps(command.Resources))
             {
@@ -62,8 +62,8 @@ internal sealed class CommandDesk(DmKeys keys)
         Ruling ruling = _rejected.GetValueOrDefault(id)
             ?? components.Zip(ticks, (slot, tick) => slot.Rule(command, tick)).FirstOrDefault(some => some is not null)
             ?? new Ruling.Refuse(
-                "AO-MST-4307", $"The leader does not know what to do with {command.GetType().Name}. Is it older than "
-                + "the program that asks? Update all members.");
+                "AO-MST-4307", $"The leader does not support {command.GetType().Name}. Is it older than the client? "
+                + "Update all members.");
         PatchGroup group = ruling is Ruling.Accept accept ? accept.Group : Refusal(id);
         _byGroup[group.Name] = id;
         return Answered(group, id, ruling);
@@ -76,7 +76,7 @@ internal sealed class CommandDesk(DmKeys keys)
         {
             Ruling.Accept accept => new AnswerRecord(Operation: accept.Operation) { Details = accept.Notes },
             Ruling.Refuse refuse => new AnswerRecord(refuse.Code, refuse.Message) { Details = refuse.Details },
-            _ => throw new InvalidOperationException($"{ruling.GetType()} is no ruling."),
+            _ => throw new InvalidOperationException($"Unknown ruling {ruling.GetType()}."),
         };
         return group.Mutate(keys.Commands, id, old => old is Lookup<CommandRecord>.Found { Value.Answer: null } open
             ? Patch.Set(open.Value with { Answer = answer })
@@ -100,8 +100,8 @@ internal sealed class CommandDesk(DmKeys keys)
             {
                 case GroupOutcome.Aborted aborted when conflicts >= Limits.ConflictsMax:
                     _rejected[id] = new Ruling.Refuse(
-                        "AO-SCH-4041", $"Others were faster {conflicts} times, the last time with: {aborted.Reason} "
-                        + "Try again later.");
+                        "AO-SCH-4041", $"The command conflicted with other changes {conflicts} times, most recently "
+                        + $"with: {aborted.Reason} Try again later.");
                     break;
                 case GroupOutcome.Aborted:
                     _conflicts[id] = conflicts;

@@ -14,29 +14,29 @@ internal sealed partial class MasterWatch
         _meter.CreateObservableUpDownCounter(
             "actororchestrator.dm.sources", Sources, "{source}", "Sources, by whether a worker serves them.");
         _meter.CreateObservableUpDownCounter(
-            "actororchestrator.dm.subtasks", Subtasks, "{subtask}", "Subtasks, by what they really do.");
+            "actororchestrator.dm.subtasks", Subtasks, "{subtask}", "Subtasks, by actual stage.");
         _meter.CreateObservableUpDownCounter(
-            "actororchestrator.dm.locks", Locks, "{lock}", "Locks of shard DDLs, by mode and state.");
+            "actororchestrator.dm.locks", Locks, "{lock}", "Shard DDL locks, by mode and state.");
         _meter.CreateObservableGauge(
             "actororchestrator.dm.lock.age", Ages, "s", "Age of the oldest lock, by mode.");
     }
 
     [LoggerMessage(
-        4301, LogLevel.Information, "The master takes commands, from revision {Revision} on.",
+        4301, LogLevel.Information, "The master is accepting commands as of revision {Revision}.",
         EventName = "MasterReady")]
     private partial void Leading(long revision);
 
     [LoggerMessage(
-        4302, LogLevel.Warning, "{Code} The master makes way for another member: {Reason}.",
+        4302, LogLevel.Warning, "{Code} The master is resigning in favor of another member: {Reason}.",
         EventName = "MasterRetired")]
     private partial void Retired(string code, string reason);
 
     [LoggerMessage(
-        4303, LogLevel.Error, "{Code} The component {Component} has failed, and is tried again later and later.",
+        4303, LogLevel.Error, "{Code} Component {Component} failed; retrying with backoff.",
         EventName = "ComponentDegraded")]
     private partial void Degraded(string code, string component, Exception cause);
 
     [LoggerMessage(
-        4304, LogLevel.Information, "The component {Component} works again.", EventName = "ComponentRecovered")]
+        4304, LogLevel.Information, "Component {Component} has recovered.", EventName = "ComponentRecovered")]
     private partial void Recovered(string component);
 }

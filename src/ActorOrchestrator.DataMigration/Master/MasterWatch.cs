@@ -46,7 +46,7 @@ internal sealed partial class MasterWatch : IDisposable
 
     /// <summary>Notes that another member should lead. There is no later moment to log it.</summary>
     public void MakeWay(bool isStarting) => Retired(
-        "AO-MST-4304", isStarting ? "it cannot begin" : "etcd does not allow it to write");
+        "AO-MST-4304", isStarting ? "it cannot start" : "etcd does not allow it to write");
 
     /// <inheritdoc/>
     public void Dispose() => _meter.Dispose();

@@ -85,5 +85,6 @@ internal sealed class BoundWriter(DmKeys keys, MigrationOptions options, long re
     private static Requirement Present<T>(Lookup<T> old, string missing) =>
         old is Lookup<T>.Absent ? Stale(missing) : Requirement.Met;
 
-    private static Requirement Stale(string what) => Requirement.Abort(Refusal.Stale, $"Meanwhile {what}.");
+    private static Requirement Stale(string what) => Requirement.Abort(Refusal.Stale,
+        $"The state has changed: {what}.");
 }

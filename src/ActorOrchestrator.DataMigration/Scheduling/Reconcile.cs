@@ -114,7 +114,7 @@ internal sealed class Reconcile
             _packer.Add(new Change(move.Source.Id, 9 + move.Leaving.Length + move.Left.Length, Apply)
             {
                 Cause = $"{move.Source.Id} goes from {move.From.Name} to its dump files on {move.To.Name}.",
-                Explain = [.. move.Leaving.Select(source => $"{source.Id} makes room, and is placed anew.")],
+                Explain = [.. move.Leaving.Select(source => $"{source.Id} makes room, and will be placed again.")],
                 StandsAlone = true,
             });
         }

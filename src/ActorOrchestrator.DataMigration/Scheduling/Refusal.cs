@@ -20,6 +20,6 @@ internal static class Refusal
 
     public static Ruling.Refuse Held(string operation, OperationRecord record, string resource) => new(
         "AO-SCH-4024",
-        $"Operation {operation} ({record.Step}) holds {resource}. Wait for its end, or type ao dm operation cancel "
-        + $"{operation}.");
+        $"Operation {operation} ({record.Step}) holds {resource}. Wait for it to finish, or type ao dm operation "
+        + $"cancel {operation}.");
 }

@@ -7,7 +7,7 @@ internal static class SchedulingCatalogue
     [
         new(
             "AO-SCH-4003",
-            "The worker is known with another address.",
+            "The worker is registered with a different address.",
             "Two processes use one name, or the worker has moved to another machine.",
             "Choose another name, or remove the old worker while it is offline: `ao dm worker remove`."),
         new(
@@ -18,7 +18,7 @@ internal static class SchedulingCatalogue
         new(
             "AO-SCH-4005",
             "The worker is online.",
-            "Only workers that are gone can be removed.",
+            "Only offline workers can be removed.",
             "Stop its process, wait until it is offline, then remove it."),
         new(
             "AO-SCH-4006",
@@ -27,7 +27,7 @@ internal static class SchedulingCatalogue
             "Choose a worker with room; `ao dm placement explain` shows them."),
         new(
             "AO-SCH-4007",
-            "The source exists.",
+            "The source already exists.",
             "A source with this id was added before.",
             "Use `ao dm source update` to change it, or choose another id."),
         new(
@@ -37,7 +37,7 @@ internal static class SchedulingCatalogue
             "`ao dm source list` shows all sources."),
         new(
             "AO-SCH-4009",
-            "No worker serves some sources of the task.",
+            "Some of the task's sources have no worker.",
             "A task starts only on sources that are served.",
             "`ao dm placement explain` says why a source is not served. Then start the task again."),
         new(
@@ -48,7 +48,7 @@ internal static class SchedulingCatalogue
         new(
             "AO-SCH-4011",
             "A relay cannot be set to this stage.",
-            "Only running and paused can be wanted of a relay.",
+            "A relay can only be set to running or paused.",
             "Use `ao dm relay pause` or `ao dm relay resume`."),
         new(
             "AO-SCH-4012",
@@ -57,13 +57,13 @@ internal static class SchedulingCatalogue
             "`ao dm source list` shows all sources."),
         new(
             "AO-SCH-4014",
-            "The task runs on these sources already.",
+            "The task already runs on these sources.",
             "A task is started once on each source.",
             "Use `ao dm task update` to change it, or stop it first."),
         new(
             "AO-SCH-4015",
             "A task cannot be set to this stage.",
-            "Only running, paused and stopped can be wanted of a task.",
+            "A task can only be set to running, paused or stopped.",
             "Use `ao dm task pause`, `resume` or `stop`."),
         new(
             "AO-SCH-4016",
@@ -83,7 +83,7 @@ internal static class SchedulingCatalogue
         new(
             "AO-SCH-4019",
             "A task of the source is not in unit sync.",
-            "Its dump files lie on the disk of the worker, so the source has to stay until they are loaded.",
+            "Its dump files are on the worker's disk, so the source has to stay until they are loaded.",
             "Wait until `ao dm status` shows sync, then transfer the source."),
         new(
             "AO-SCH-4020",
@@ -97,65 +97,65 @@ internal static class SchedulingCatalogue
             "Choose a free worker, or the one that serves the source."),
         new(
             "AO-SCH-4022",
-            "The worker relays another source than the one that is to be stopped.",
-            "Worker and source of the command do not belong together.",
+            "The worker relays a different source from the one to stop.",
+            "The command's worker and source do not match.",
             "`ao dm source show` lists the workers that relay a source."),
         new(
             "AO-SCH-4023",
-            "Workers relay the source by explicit order.",
-            "A source can be removed only when nobody relays it.",
+            "Workers relay the source by explicit request.",
+            "A source can be removed only when no worker relays it.",
             "Stop the relay on the workers that the message names."),
         new(
             "AO-SCH-4024",
-            "An operation is under way on the same source, worker or task.",
-            "Commands of several steps keep others from what they change.",
-            "Wait for its end, or cancel it: `ao dm operation list`."),
+            "An operation is in progress on the same source, worker or task.",
+            "A multi-step command locks what it changes.",
+            "Wait for it to finish, or cancel it: `ao dm operation list`."),
         new(
             "AO-SCH-4025",
             "The source is in use.",
-            "Its configuration can change only while no task runs on it and nobody relays it; only purge: "
-            + "can change at any time.",
+            "Its configuration can change only while no task runs on it and no worker relays it; only purge: can "
+            + "change at any time.",
             "Pause its tasks and stop its relay, then update it."),
         new(
             "AO-SCH-4026",
-            "Another worker serves the source, or nobody does.",
-            "The source was moved or lost meanwhile.",
-            "`ao dm source list` shows who serves it now."),
+            "Another worker serves the source, or none does.",
+            "The source has since been moved or lost its worker.",
+            "`ao dm source list` shows which worker serves it now."),
         new(
             "AO-SCH-4027",
             "The worker relays another source.",
-            "It can serve nothing but the source that it relays.",
+            "It can only serve the source that it relays.",
             "Stop that relay first, or choose another worker."),
         new(
             "AO-SCH-4028",
-            "Workers relay the source by explicit order.",
-            "A relay is either that of whoever serves the source, or that of named workers.",
-            "Stop the named workers first, or name those that are to start."),
+            "Workers relay the source by explicit request.",
+            "A relay runs either on the worker that serves the source or on named workers, not both.",
+            "Stop the named workers first, or name those to start."),
         new(
             "AO-SCH-4029",
-            "Workers relay the source by explicit order.",
+            "Workers relay the source by explicit request.",
             "Such a relay is stopped worker by worker.",
-            "Name the workers that are to stop."),
+            "Name the workers to stop."),
         new(
             "AO-SCH-4030",
-            "Whoever serves the source relays it.",
-            "A relay is either that of whoever serves the source, or that of named workers.",
+            "The source is relayed by the worker that serves it.",
+            "A relay runs either on the worker that serves the source or on named workers, not both.",
             "Stop the relay without naming a worker first."),
         new(
             "AO-SCH-4031",
-            "Whoever serves the source relays it.",
+            "The source is relayed by the worker that serves it.",
             "Such a relay belongs to no named worker.",
             "Stop the relay without naming a worker."),
         new(
             "AO-SCH-4032",
             "The tasks of the source did not pause in time.",
-            "Their worker is busy or hangs; nothing was moved, and they go on.",
-            "Look at `ao dm status`, then transfer the source again, or raise transfer-pause-timeout."),
+            "Their worker is busy or hanging; nothing was moved, and the tasks continue.",
+            "Check `ao dm status`, then transfer the source again, or raise transfer-pause-timeout."),
         new(
             "AO-SCH-4033",
             "The worker is not free.",
             "It is offline, relays a source, or its capacity is in use.",
-            "Leave the worker out, and the leader chooses one."),
+            "Omit the worker to let the leader choose one."),
         new(
             "AO-SCH-4034",
             "The task has no such source.",
@@ -164,17 +164,17 @@ internal static class SchedulingCatalogue
         new(
             "AO-SCH-4035",
             "The task cannot be updated now.",
-            "It runs, its source is not served, or the change needs a new start.",
-            "Pause it and repeat; if the runner refuses the change, stop the task and start it anew."),
+            "It is running, its source is not served, or the change needs a restart.",
+            "Pause it and retry; if the runner refuses the change, stop the task and start it again."),
         new(
             "AO-SCH-4036",
             "The worker has not reported the tasks of the source.",
             "It has just begun to serve the source, or does not answer.",
-            "Wait until `ao dm status` shows the tasks, then repeat."),
+            "Wait until `ao dm status` shows the tasks, then retry."),
         new(
             "AO-SCH-4037",
             "The worker must not serve the source.",
-            "An operator has pinned the source, or requires labels, or avoids the worker.",
+            "The source is pinned to another worker, requires other labels, or avoids this worker.",
             "Change that with `ao dm placement set`."),
         new(
             "AO-SCH-4038",
@@ -183,19 +183,19 @@ internal static class SchedulingCatalogue
             "Choose a weight between 1 and the largest capacity of a worker."),
         new(
             "AO-SCH-4039",
-            "The worker gets no more sources.",
+            "The worker accepts no new sources.",
             "It is cordoned or drained.",
             "Type `ao dm worker uncordon`, or choose another worker."),
         new(
             "AO-SCH-4040",
             "A name is too short or too long.",
-            "Ids of sources have 1 to 32 characters, other names 1 to 64.",
+            "Source ids have 1 to 32 characters, other names 1 to 64.",
             "Choose another name."),
         new(
             "AO-SCH-4041",
-            "Something changed while the command was carried out.",
-            "Others were faster, the leader changed, or a plan is out of date.",
-            "Look again, and repeat the command."),
+            "Something changed while the command was running.",
+            "Another change came first, the leader changed, or a plan is out of date.",
+            "Check the current state, and retry the command."),
         new(
             "AO-SCH-4042",
             "There is no such operation.",
@@ -203,9 +203,9 @@ internal static class SchedulingCatalogue
             "`ao dm operation list` shows all operations."),
         new(
             "AO-SCH-4043",
-            "The operation cannot be taken back.",
+            "The operation cannot be cancelled.",
             "It has ended, or it is past its point of no return.",
-            "Wait for its end, then undo it with the opposite command."),
+            "Wait for it to finish, then undo it with the opposite command."),
         new(
             "AO-SCH-4045",
             "A value in the store was written by a newer program.",
@@ -214,17 +214,17 @@ internal static class SchedulingCatalogue
         new(
             "AO-SCH-4046",
             "The subtask is not paused.",
-            "A schema counts from one event of the log on, and a subtask that runs is at another one each moment.",
+            "A schema applies from a specific log position, and a running subtask's position keeps moving.",
             "Pause it: `ao dm task pause <task> -s <source>`. Set the schema, and resume it."),
         new(
             "AO-SCH-4047",
             "The statement is not the schema of the table.",
-            "It is no CREATE TABLE with columns, names another table, or the task leaves the table out.",
-            "Give what SHOW CREATE TABLE says about the table at the source."),
+            "It is not a CREATE TABLE with columns, names another table, or the task leaves the table out.",
+            "Use the output of SHOW CREATE TABLE on the source."),
         new(
             "AO-SCH-4048",
-            "There is no lock to tell the schema.",
-            "Only in optimistic mode locks have schemas of their own.",
-            "Leave --sync out."),
+            "There is no lock to sync the schema to.",
+            "Locks only track schemas in optimistic mode.",
+            "Omit --sync."),
     ];
 }

@@ -43,7 +43,7 @@ internal static class Quoted
             }
         }
 
-        throw new FormatException($"\"{text}\" has a quote that does not end.");
+        throw new FormatException($"\"{text}\" has an unterminated quote.");
     }
 
     /// <summary>Reads the name that ends before <paramref name="end"/>, from right to left. One without quotes begins

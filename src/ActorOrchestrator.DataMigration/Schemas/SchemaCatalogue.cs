@@ -9,10 +9,10 @@ internal static class SchemaCatalogue
             "The source's log has a DDL of a kind that is not migrated.",
             "Skip or replace it: ao dm statement replace <task> -s <source>."),
         new("AO-DDL-5204", "A statement cannot be read.",
-            "It is no SQL, or SQL of a server that is not known.",
-            "Look at the place that the message names; replace it: ao dm statement replace <task> -s <source>."),
+            "It is not SQL, or it is in an unknown SQL dialect.",
+            "Check the position that the message names; replace it: ao dm statement replace <task> -s <source>."),
         new("AO-DDL-5205", "A statement does not fit its table.",
-            "The table has other columns or indexes than the statement supposes.",
+            "The table's columns or indexes differ from what the statement expects.",
             "Compare the schema, and set the right one: ao dm schema get, ao dm schema set."),
     ];
 }

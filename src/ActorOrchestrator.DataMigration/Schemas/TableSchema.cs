@@ -47,7 +47,7 @@ internal sealed class TableSchema : IEquatable<TableSchema>
     public static TableSchema Parse(string createTable) =>
         DdlStatement.Parse(createTable) is [CreateTable create]
             ? create.Schema
-            : throw new DdlException("AO-DDL-5204", $"\"{createTable}\" is no CREATE TABLE statement.");
+            : throw new DdlException("AO-DDL-5204", $"\"{createTable}\" is not a CREATE TABLE statement.");
 
     /// <summary>The column of a name in lower case; null if there is none.</summary>
     public ColumnSchema? Column(string name) => _columns.GetValueOrDefault(name);

@@ -32,7 +32,7 @@ internal static class ForcedKeeping
                 work.Keys.ForcedSchemas, id, now => now is Lookup<ForcedSchemaRecord>.Found found
                     && found.State.ModRevision == forced.State.ModRevision
                         ? Patch.Delete
-                        : Patch.Abort("AO-SCH-4041", $"{name} was given another schema meanwhile."));
+                        : Patch.Abort("AO-SCH-4041", $"The schema of {name} was changed concurrently."));
             work.Write(forced.Value.Sync && table is not null ? Tell(work, group, id, table) : group);
             isSettled = false;
         }

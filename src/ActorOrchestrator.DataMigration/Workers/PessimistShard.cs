@@ -48,7 +48,7 @@ internal static class PessimistShard
             .Require(
                 work.Keys.PessimistOperations, shard,
                 now => now is Lookup<PessimistOperation>.Found { Value.Done: true }
-                    ? Requirement.Abort("AO-DDL-5010", "The operation of the DDL before is not deleted yet.")
+                    ? Requirement.Abort("AO-DDL-5010", "The previous DDL's operation has not been deleted yet.")
                     : Requirement.Met)
             .Mutate(work.Keys.PessimistInfos, shard, _ => Patch.Set(info)));
     }
@@ -83,8 +83,8 @@ internal static class PessimistShard
         work.Working(shard, "done")
             .Mutate(work.Keys.PessimistOperations, shard, now => now is Lookup<PessimistOperation>.Absent
                 ? Patch.Set(new PessimistOperation(ddl.Target, Exec: true, Done: true) { Ddls = ddl.Ddls })
-                : Patch.Abort("AO-DDL-5010", "There is another order meanwhile."))
+                : Patch.Abort("AO-DDL-5010", "The leader has sent a newer instruction."))
             .Mutate(work.Keys.PessimistInfos, shard, now => now is Lookup<PessimistInfo>.Found
                 ? Patch.Delete
-                : Patch.Abort("AO-DDL-5010", "The source does not wait any more."));
+                : Patch.Abort("AO-DDL-5010", "The source is no longer waiting."));
 }

@@ -14,7 +14,7 @@ internal sealed class RunnerClient(ISubtaskRunner runner)
                 RunnerCall.Step => await runner.StepAsync(stop).ConfigureAwait(false),
                 RunnerCall.Answer answer => await runner.AnswerAsync(answer.What, stop).ConfigureAwait(false),
                 RunnerCall.Flush => await runner.FlushAsync(stop).ConfigureAwait(false),
-                _ => throw new InvalidOperationException($"{call.GetType()} is no call."),
+                _ => throw new InvalidOperationException($"Unknown call {call.GetType()}."),
             };
         }
         catch (Exception fault)

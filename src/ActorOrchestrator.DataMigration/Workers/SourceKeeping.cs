@@ -75,7 +75,7 @@ internal static class SourceKeeping
             .Require(work.Keys.Bounds, id, now => now is Lookup<BoundRecord>.Found found
                 && found.Value.Epoch == bound.Epoch
                     ? Requirement.Met
-                    : Requirement.Abort("AO-WRK-4206", $"{id.Source} is bound elsewhere meanwhile."))
+                    : Requirement.Abort("AO-WRK-4206", $"{id.Source} is now bound to another worker."))
             .Mutate(work.Keys.Serving, id.Source, now => now is Lookup<ServingRecord>.Found found
                 && !work.IsOurs(found.Value)
                     ? Patch.Abort("AO-WRK-4208", $"{id.Source} is still served by {found.Value.Worker}.")

@@ -41,7 +41,7 @@ internal sealed class WorkerTick(
         keys.Serving, source,
         serving => serving is Lookup<ServingRecord>.Found found && IsOurs(found.Value)
             ? Requirement.Met
-            : Requirement.Abort("AO-WRK-4202", $"{worker} does not serve {source} any more."));
+            : Requirement.Abort("AO-WRK-4202", $"{worker} no longer serves {source}."));
 
     /// <summary>As <see cref="Serving"/>, and only while there is the subtask: who stops a task finds nothing of it
     /// afterwards.</summary>

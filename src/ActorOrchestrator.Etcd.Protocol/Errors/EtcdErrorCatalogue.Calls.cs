@@ -17,25 +17,24 @@ public static partial class EtcdErrorCatalogue
             new(
                 "AO-ETC-0621",
                 "The answer was lost.",
-                "The connection broke or the deadline passed after the request had been sent: it may have been "
-                + "applied or not.",
-                "Read before repeating a write. If it happens often, look at the network, and at the deadline."),
+                "The connection broke or the deadline passed after the request had been sent: it may or may not have "
+                + "been applied.",
+                "Read before repeating a write. If it happens often, check the network and the deadline."),
             new(
                 "AO-ETC-0624",
-                "The client has too many calls under way.",
+                "The client has too many calls in progress.",
                 "10,000 calls are waiting for their answers; this one was refused at once, and not sent.",
-                "Bound the number of calls that the program makes at the same time."),
+                "Limit the number of concurrent calls."),
             new(
                 "AO-ETC-0630",
                 "The server does not have this method.",
-                "It is of an older version, or does not offer it, or is not etcd.",
-                "Look at etcdctl endpoint status for versions; the reference lists what the embedded server "
-                + "leaves out."),
+                "It is an older version, or does not offer it, or is not etcd.",
+                "Check etcdctl endpoint status for versions; the reference lists what the embedded server leaves out."),
             new(
                 "AO-ETC-0631",
                 "The answer is not gRPC.",
-                "A proxy answered instead of etcd, or the port is another service's; the message begins with "
-                + "what was answered.",
+                "A proxy answered instead of etcd, or the port belongs to another service; the message begins with the "
+                + "response.",
                 "Check that the endpoint is etcd's client port, and that proxies in between pass HTTP/2 and "
                 + "trailers on."),
             new(
@@ -50,9 +49,9 @@ public static partial class EtcdErrorCatalogue
                 "Split it. Raise MaxSendBytes only together with the servers' --max-request-bytes."),
             new(
                 "AO-ETC-0699",
-                "etcd gave an error that is not known here.",
-                "A newer version or a proxy says something that the table of errors does not have; its status "
-                + "decides the class.",
+                "etcd returned an unknown error.",
+                "A newer version or a proxy returned an error that is not in the client's table; its status decides "
+                + "the class.",
                 "Read the text. Report it if it should be in the table."),
         ];
     }

@@ -83,14 +83,15 @@ internal sealed class Calls : IEtcdCalls, IAsyncDisposable
             return ValueTask.FromException<TResponse>(CallFailures.Local(
                 method,
                 EtcdErrorTexts.RequestTooLargeToSend,
-                $"the request has {size} bytes; at most {Options.MaxSendBytes} (MaxSendBytes) are sent"));
+                $"the request has {size} bytes; the limit is {Options.MaxSendBytes} (MaxSendBytes)"));
         }
 
         if (Interlocked.Increment(ref _inFlight) > Limits.CallsInFlight)
         {
             CallEnded();
             return ValueTask.FromException<TResponse>(CallFailures.Local(
-                method, EtcdErrorTexts.TooManyCalls, $"{Limits.CallsInFlight} calls wait for an answer already"));
+                method, EtcdErrorTexts.TooManyCalls,
+                    $"{Limits.CallsInFlight} calls are already waiting for an answer"));
         }
 
         var pool = (CallPool<TRequest, TResponse>)_pools.GetOrAdd(

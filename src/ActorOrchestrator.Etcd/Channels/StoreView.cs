@@ -35,12 +35,12 @@ internal sealed partial class StoreView(ILogger log)
         {
             if (_clusterId != 0 && header.ClusterId != 0 && header.ClusterId != _clusterId)
             {
-                changed = $"the cluster id was {_clusterId:x} and is {header.ClusterId:x}";
+                changed = $"the cluster id was {_clusterId:x} and is now {header.ClusterId:x}";
                 _revision = header.Revision;
             }
             else if (header.Revision != 0 && header.Revision < atLeast && header.Revision < _revision)
             {
-                changed = $"the revision was {_revision} and is {header.Revision}";
+                changed = $"the revision was {_revision} and is now {header.Revision}";
                 _revision = header.Revision;
             }
 

@@ -28,8 +28,8 @@ internal sealed class Instruments : IDisposable
     public Instruments(Func<ImmutableArray<EndpointStatus>> endpoints)
     {
         _duration = _meter.CreateHistogram<double>(
-            "etcd.client.call.duration", "s", "From the call to its answer or failure, over all tries.");
-        _retries = _meter.CreateCounter<long>("etcd.client.call.retries", "{call}", "Tries after the first one.");
+            "etcd.client.call.duration", "s", "Call duration, including all retries.");
+        _retries = _meter.CreateCounter<long>("etcd.client.call.retries", "{call}", "Retries of calls.");
         _ambiguous = _meter.CreateCounter<long>(
             "etcd.client.call.ambiguous", "{call}", "Calls that may have been applied.");
         _switches = _meter.CreateCounter<long>(
@@ -43,17 +43,17 @@ internal sealed class Instruments : IDisposable
         _watches = _meter.CreateUpDownCounter<long>("etcd.client.watch.active", "{watch}", "Watches that are open.");
         _events = _meter.CreateCounter<long>("etcd.client.watch.events", "{event}", "Events that were delivered.");
         _dropped = _meter.CreateCounter<long>(
-            "etcd.client.watch.dropped", "{event}", "Events that came twice and were delivered once.");
+            "etcd.client.watch.dropped", "{event}", "Duplicate events that were dropped.");
         _resumes = _meter.CreateCounter<long>(
             "etcd.client.watch.resumes", "{watch}", "Watches that were created again after a lost stream.");
         _detached = _meter.CreateCounter<long>(
-            "etcd.client.watch.detached", "{watch}", "Watches given up for a while, because their reader was slow.");
+            "etcd.client.watch.detached", "{watch}", "Watches paused because their reader was slow.");
         _lag = _meter.CreateHistogram<double>(
-            "etcd.client.watch.lag", "s", "From the arrival of events to their reader.");
+            "etcd.client.watch.lag", "s", "Time from the arrival of events until they are read.");
         _keepAlive = _meter.CreateHistogram<double>(
-            "etcd.client.lease.keepalive.duration", "s", "From a keep-alive to its answer.");
+            "etcd.client.lease.keepalive.duration", "s", "Round-trip time of keep-alives.");
         _remaining = _meter.CreateHistogram<double>(
-            "etcd.client.lease.remaining", "s", "What was left of a lease when it was renewed.");
+            "etcd.client.lease.remaining", "s", "Remaining TTL of a lease when it was renewed.");
     }
 
     /// <summary>Begins the trace of a call; null if nobody listens. It does not become the caller's own

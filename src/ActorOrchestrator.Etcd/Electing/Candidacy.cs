@@ -109,7 +109,7 @@ internal sealed partial class Candidacy
     {
         string key = $"The candidate key {Token.Key.ToStringUtf8()} of revision {Token.CreateRevision}";
         return _notWatched is { } refused ? LeaseErrors.NotLeader($"{key} cannot be watched.", refused)
-            : Session.IsLost ? LeaseErrors.NotLeader($"The session of lease {Session.LeaseId:x} is over.")
+            : Session.IsLost ? LeaseErrors.NotLeader($"The session of lease {Session.LeaseId:x} has ended.")
             : LeaseErrors.NotLeader($"{key} is gone.");
     }
 

@@ -42,8 +42,8 @@ internal sealed partial class CandidateQueue(QueueCalls queue)
         if (!session.TryClaim(key))
         {
             throw new InvalidOperationException(
-                $"The session of lease {session.LeaseId:x} stands in '{name}' already. "
-                    + "Open a session for each holder.");
+                $"The session of lease {session.LeaseId:x} is already a candidate in '{name}'. Open a session for each "
+                    + "holder.");
         }
 
         using var grace = new Grace(Calls.Time, cancellationToken);
@@ -91,7 +91,8 @@ internal sealed partial class CandidateQueue(QueueCalls queue)
 
             if (answer.Responses is not [{ ResponseRange.Kvs: [var found, ..] }, ..])
             {
-                throw LeaseErrors.NotLeader($"etcd shows no key {key.ToStringUtf8()} where it says that it exists.");
+                throw LeaseErrors.NotLeader(
+                    $"etcd reported that key {key.ToStringUtf8()} exists, but did not return it.");
             }
 
             var token = new FencingToken(key, found.CreateRevision, session.LeaseId);
@@ -182,12 +183,12 @@ internal sealed partial class CandidateQueue(QueueCalls queue)
     }
 
     private static EtcdException SessionOver(EtcdSession session) =>
-        LeaseErrors.NotLeader($"The session of lease {session.LeaseId:x} is over.");
+        LeaseErrors.NotLeader($"The session of lease {session.LeaseId:x} has ended.");
 
     [LoggerMessage(
         EventId = 644,
         Level = LogLevel.Warning,
-        Message = "AO-ETC-0644 Candidate key {Key} was not deleted; it stands in the queue for {Ttl} at most.")]
+        Message = "AO-ETC-0644 Candidate key {Key} was not deleted; it stays in the queue for {Ttl} at most.")]
     private static partial void LogKeyLeft(ILogger log, string key, TimeSpan ttl, Exception failure);
 }
 

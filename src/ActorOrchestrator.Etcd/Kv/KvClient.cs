@@ -34,7 +34,7 @@ internal sealed class KvClient(IEtcdCalls calls) : IEtcdKv
         if (paging.PageSize is < 1 or > Limits.PageKeys)
         {
             throw new ArgumentOutOfRangeException(
-                nameof(paging), paging.PageSize, $"PageSize is 1 to {Limits.PageKeys}; 1,000 is the default.");
+                nameof(paging), paging.PageSize, $"PageSize must be 1 to {Limits.PageKeys}; 1,000 is the default.");
         }
 
         return PagesAsync(range, paging, cancellationToken);

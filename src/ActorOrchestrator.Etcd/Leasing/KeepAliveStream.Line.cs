@@ -223,13 +223,13 @@ internal sealed partial class KeepAliveStream
     [LoggerMessage(
         EventId = 640,
         Level = LogLevel.Warning,
-        Message = "AO-ETC-0640 The keep-alive stream at {Endpoint} was lost ({Reason}); "
-            + "{Leases} leases wait for another.")]
+        Message = "AO-ETC-0640 The keep-alive stream at {Endpoint} was lost ({Reason}); {Leases} leases are waiting "
+            + "for a new one.")]
     private static partial void LogLost(ILogger log, EtcdEndpoint? endpoint, string reason, int leases);
 
     [LoggerMessage(
         EventId = 641,
         Level = LogLevel.Warning,
-        Message = "AO-ETC-0641 {Endpoint} does not answer keep-alives; the stream is opened elsewhere.")]
+        Message = "AO-ETC-0641 {Endpoint} does not answer keep-alives; switching to another endpoint.")]
     private static partial void LogSilent(ILogger log, EtcdEndpoint endpoint);
 }

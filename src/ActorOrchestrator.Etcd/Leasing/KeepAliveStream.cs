@@ -41,7 +41,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
 
             if (!_leases.TryAdd(session.LeaseId, lease))
             {
-                throw new InvalidOperationException($"Lease {session.LeaseId:x} has a session of this client already.");
+                throw new InvalidOperationException($"Lease {session.LeaseId:x} already has a session in this client.");
             }
 
             lease.Timer = calls.Time.CreateTimer(

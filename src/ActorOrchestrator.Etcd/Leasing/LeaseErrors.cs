@@ -5,7 +5,7 @@ internal static class LeaseErrors
 {
     /// <summary>The lease is gone, and the server said so in an answer that is no error.</summary>
     public static EtcdException Gone(long leaseId, string method) => Make(
-        EtcdErrorTexts.LeaseNotFound, method, SendState.Answered, $"There is no lease {leaseId:x} (any more).");
+        EtcdErrorTexts.LeaseNotFound, method, SendState.Answered, $"Lease {leaseId:x} does not exist or has expired.");
 
     /// <summary>The candidate or lock is none (any more).</summary>
     public static EtcdException NotLeader(string why, Exception? cause = null) =>
@@ -15,7 +15,8 @@ internal static class LeaseErrors
         EtcdErrorTexts.TooManyCalls,
         "",
         SendState.NotSent,
-        $"A client has {Limits.Sessions} sessions at most; close some, or keep keys of one fate under one session.");
+        $"A client can have at most {Limits.Sessions} sessions; close some, or share one session among keys with the "
+            + "same lifetime.");
 
     public static bool IsLeaseGone(this EtcdException failure) => failure.Is(EtcdErrorTexts.LeaseNotFound);
 

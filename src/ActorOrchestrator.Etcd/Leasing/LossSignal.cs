@@ -51,6 +51,7 @@ internal sealed partial class LossSignal
     [LoggerMessage(
         EventId = 643,
         Level = LogLevel.Error,
-        Message = "AO-ETC-0643 A listener of a lost session, leadership or lock threw; the others were told.")]
+        Message =
+            "AO-ETC-0643 A listener of a lost session, leadership or lock threw; the others were still notified.")]
     private static partial void LogListenerFailed(ILogger log, Exception failure);
 }

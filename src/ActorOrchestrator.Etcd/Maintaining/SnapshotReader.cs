@@ -52,7 +52,7 @@ internal sealed class SnapshotReader : IStreamSink
             OnEnd(new EtcdException(
                 EtcdErrorTexts.AnswerLost.Code, GrpcStatusCode.Internal, e.Message, ErrorClass.Transient,
                 SendState.Answered,
-                $"{EtcdErrorTexts.AnswerLost.Code}  Snapshot sent what cannot be read: {e.Message}",
+                $"{EtcdErrorTexts.AnswerLost.Code}  Snapshot sent an unreadable message: {e.Message}",
                 e));
         }
     }

@@ -64,7 +64,7 @@ internal sealed class EtcdWatcher : IEtcdWatcher
     {
         if (Interlocked.Exchange(ref _readers, 1) != 0)
         {
-            throw new InvalidOperationException("A watcher has one reader, once: open a second watch.");
+            throw new InvalidOperationException("A watcher can be read only once, by one reader; open a second watch.");
         }
 
         while (true)

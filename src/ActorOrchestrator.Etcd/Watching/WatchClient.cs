@@ -16,7 +16,7 @@ internal sealed class WatchClient(Calls calls) : IEtcdWatch
         if (spec.Range.Key.IsEmpty)
         {
             throw new ArgumentException(
-                "A watch needs keys: say KeyRange.Single, Prefix or EntireStore.", nameof(spec));
+                "A watch needs keys: use KeyRange.Single, Prefix or EntireStore.", nameof(spec));
         }
 
         ArgumentOutOfRangeException.ThrowIfLessThan(spec.MaxBufferedEvents, 1, nameof(spec));
@@ -30,7 +30,7 @@ internal sealed class WatchClient(Calls calls) : IEtcdWatch
             if (_streams.Sum(s => s.Stream.Count) >= Limits.Watches)
             {
                 throw CallFailures.Local(
-                    EtcdMethods.Watch, EtcdErrorTexts.TooManyCalls, $"{Limits.Watches} watches are open already");
+                    EtcdMethods.Watch, EtcdErrorTexts.TooManyCalls, $"{Limits.Watches} watches are already open");
             }
 
             foreach ((CallOptions of, WatchStream stream) in _streams)

@@ -6,7 +6,7 @@ internal static class WatchFailures
     public static EtcdException Compacted(long compactRevision) => Failure(
         EtcdErrorTexts.Compacted,
         EtcdErrorTexts.Compacted.Text,
-        $"the history before revision {compactRevision} is compacted; list anew, and watch from there",
+        $"the history before revision {compactRevision} is compacted; list again, and watch from there",
         compactRevision);
 
     public static EtcdException TooLarge(long bytes) => Failure(
@@ -16,7 +16,8 @@ internal static class WatchFailures
 
     public static EtcdException Unreadable(Exception cause) => new(
         EtcdErrorTexts.AnswerLost.Code, GrpcStatusCode.Internal, cause.Message, ErrorClass.Transient,
-        SendState.Answered, $"{EtcdErrorTexts.AnswerLost.Code}  Watch sent what cannot be read: {cause.Message}", cause)
+        SendState.Answered,
+            $"{EtcdErrorTexts.AnswerLost.Code}  Watch sent an unreadable message: {cause.Message}", cause)
     {
         Method = EtcdMethods.Watch.Name,
     };

@@ -60,7 +60,7 @@ internal sealed partial class MemberCore
 
         if (_batch.Count > 0 && _raft.Propose(CollectionsMarshal.AsSpan(_batch)) is not StepResult.Ok)
         {
-            throw new ServerException("AO-SRV-7002", "The only member of the cluster does not lead it.");
+            throw new ServerException("AO-SRV-7002", "The only member of the cluster is not its leader.");
         }
     }
 

@@ -32,7 +32,7 @@ internal sealed partial class MemberCore
             Drain();
             if (_raft.Campaign() is not StepResult.Ok and var refusal)
             {
-                throw new ServerException("AO-SRV-7002", $"Raft says {refusal}.");
+                throw new ServerException("AO-SRV-7002", $"Raft refused: {refusal}.");
             }
 
             Drain();

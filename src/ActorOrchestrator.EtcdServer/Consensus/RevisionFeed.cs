@@ -24,7 +24,8 @@ internal sealed class RevisionFeed(long from)
             foreach (Record? change in run)
             {
                 // Nothing of this can be compacted yet.
-                Add(change ?? throw new InvalidOperationException("A change is gone before it was told."), hub);
+                Add(change ?? throw new InvalidOperationException(
+                    "A change was dropped before it was published."), hub);
             }
 
             position += run.Length;

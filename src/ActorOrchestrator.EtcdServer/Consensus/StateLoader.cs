@@ -84,7 +84,7 @@ internal sealed class StateLoader
                 _roles.Add(Role.Parser.ParseFrom(item));
                 break;
             default:
-                throw new ServerException("AO-RFT-6004", $"A snapshot has a part {section}.");
+                throw new ServerException("AO-RFT-6004", $"A snapshot has an unexpected section {section}.");
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class ElectionService(IEtcdServices services, IKeyEvents events,
         ProclaimRequest proclaim => await ProclaimAsync(proclaim, call).ConfigureAwait(false),
         LeaderRequest leader => await LeaderAsync(leader, call).ConfigureAwait(false),
         ResignRequest resign => await ResignAsync(resign, call).ConfigureAwait(false),
-        _ => throw new ArgumentException($"{request.Descriptor.Name} is not of an election.", nameof(request)),
+        _ => throw new ArgumentException($"{request.Descriptor.Name} is not an election request.", nameof(request)),
     });
 
     /// <summary>Serves Observe: each leader and each of its values, in order (Q6). Never ends by itself.</summary>

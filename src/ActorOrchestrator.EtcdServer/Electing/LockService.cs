@@ -26,7 +26,7 @@ internal sealed class LockService(IEtcdServices services, IKeyEvents events, Tim
                     .ConfigureAwait(false);
                 return new Reply(new UnlockResponse { Header = deleted.Header });
             default:
-                throw new ArgumentException($"{request.Descriptor.Name} is not of a lock.", nameof(request));
+                throw new ArgumentException($"{request.Descriptor.Name} is not a lock request.", nameof(request));
         }
     }
 }

@@ -82,7 +82,7 @@ internal sealed class GatewayStream(Exchange exchange, EtcdMethod method, long m
     {
         if (!await _lines.SendAsync(life.Cancelled).ConfigureAwait(false))
         {
-            throw new OperationCanceledException("The client has gone.");
+            throw new OperationCanceledException("The client disconnected.");
         }
     }
 

@@ -47,7 +47,7 @@ internal static class ProtoJsonReader
     {
         if (json.ValueKind is not JsonValueKind.Object)
         {
-            throw new JsonException($"{message.Descriptor.FullName} is an object; this {json.ValueKind} is none");
+            throw new JsonException($"{message.Descriptor.FullName} must be an object, not {json.ValueKind}");
         }
 
         foreach (JsonProperty property in json.EnumerateObject())
@@ -157,6 +157,5 @@ internal static class ProtoJsonReader
 
     // Not the value: it may be a password.
     private static JsonException Wrong(FieldDescriptor field, JsonElement json) => new(
-        $"{field.FullName} takes {field.FieldType}{(field.IsRepeated ? " in a list" : "")}; "
-        + $"this {json.ValueKind} is none");
+        $"{field.FullName} takes {field.FieldType}{(field.IsRepeated ? " in a list" : "")}, not {json.ValueKind}");
 }

@@ -123,7 +123,8 @@ internal sealed class GrpcEndpoint(
                 {
                     request = request is null
                         ? parser.ParseFrom(payload)
-                        : throw new GrpcFrameException(GrpcStatusCode.Internal, "the call takes one message, not two");
+                        : throw new GrpcFrameException(GrpcStatusCode.Internal,
+                            "the call takes one message, but got more");
                     metrics.ClientReceived.Add(GrpcFrameWriter.PrefixBytes + payload.Length);
                 }
 
@@ -131,7 +132,7 @@ internal sealed class GrpcEndpoint(
                 {
                     GrpcFrameReader.CheckEnd(rest);
                     return request ?? throw new GrpcFrameException(
-                        GrpcStatusCode.Internal, "the call takes one message, not none");
+                        GrpcStatusCode.Internal, "the call takes one message, but got none");
                 }
             }
             finally

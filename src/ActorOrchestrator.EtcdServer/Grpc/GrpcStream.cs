@@ -25,7 +25,7 @@ internal sealed class GrpcStream(
         }
         catch (IOException e)
         {
-            throw new OperationCanceledException("The client has gone.", e);
+            throw new OperationCanceledException("The client disconnected.", e);
         }
     }
 
@@ -78,7 +78,7 @@ internal sealed class GrpcStream(
         FlushResult flush = await _output.FlushAsync(life.Cancelled).ConfigureAwait(false);
         if (flush.IsCompleted || flush.IsCanceled)
         {
-            throw new OperationCanceledException("The client has gone.");
+            throw new OperationCanceledException("The client disconnected.");
         }
     }
 }

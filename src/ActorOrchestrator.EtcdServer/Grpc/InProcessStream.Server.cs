@@ -114,7 +114,7 @@ internal sealed partial class InProcessStream : IServerStream
     {
         if (_life.Over is not CallOver.No)
         {
-            throw new OperationCanceledException("The call is over.", _life.Cancelled);
+            throw new OperationCanceledException("The call has ended.", _life.Cancelled);
         }
     }
 }

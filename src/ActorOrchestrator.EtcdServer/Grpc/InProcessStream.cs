@@ -107,7 +107,7 @@ internal sealed partial class InProcessStream : IEtcdCall
             if (_requests.Count > WaitingMax)
             {
                 _transport.Post(() => Break(new CallOutcome(
-                    GrpcStatusCode.ResourceExhausted, "too many messages wait to be read")));
+                    GrpcStatusCode.ResourceExhausted, "too many messages are waiting to be read")));
             }
 
             Wake(ref _reader);

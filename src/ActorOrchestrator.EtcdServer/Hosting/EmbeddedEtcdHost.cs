@@ -10,7 +10,7 @@ internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, IHostApplicati
     /// <summary>The server.</summary>
     /// <exception cref="InvalidOperationException">The host has not started it yet.</exception>
     public EmbeddedEtcd Server => _server ?? throw new InvalidOperationException(
-        "The embedded etcd has not started yet. Call AddEmbeddedEtcd before you add what needs it.");
+        "The embedded etcd has not started yet. Call AddEmbeddedEtcd before adding services that need it.");
 
     /// <inheritdoc/>
     public async Task StartAsync(CancellationToken cancellationToken)

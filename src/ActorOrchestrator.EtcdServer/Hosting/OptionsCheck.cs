@@ -22,7 +22,7 @@ internal static class OptionsCheck
     public static IEnumerable<string> ErrorsOf(EtcdServerOptions options) =>
         new[]
         {
-            Wrong(nameof(options.Name), options.Name, options.Name.Length > 0, "a text", "default"),
+            Wrong(nameof(options.Name), options.Name, options.Name.Length > 0, "a string", "default"),
             Between(nameof(options.HeartbeatInterval), options.HeartbeatInterval, Time(0.01), Time(10)),
             Between(
                 nameof(options.ElectionTimeout), options.ElectionTimeout, 5 * options.HeartbeatInterval, Time(50)),
@@ -40,12 +40,12 @@ internal static class OptionsCheck
             Wrong(
                 nameof(options.Tls), "ClientCertAuth without TrustedCaFile",
                 options.Tls is not { ClientCertAuth: true, TrustedCaFile: null },
-                "both, since somebody has to vouch for the names",
+                "both, since a CA has to vouch for the names",
                 "new EtcdServerTlsOptions(\"server.crt\", \"server.key\", \"ca.crt\", ClientCertAuth: true)"),
             options.Tls is { } tls ? ErrorOf(tls) : null,
             Wrong(
                 nameof(options.InitialAdvertisePeerUrls), "nothing", options.InitialAdvertisePeerUrls.Count > 0,
-                "one URL at least", "http://localhost:2380"),
+                "at least one URL", "http://localhost:2380"),
         }.OfType<string>();
 
     // Apart, so that whoever has no TLS need not load its library.
@@ -68,5 +68,5 @@ internal static class OptionsCheck
     private static string? Wrong<T>(string name, T value, bool isRight, string allowed, string type) => isRight
         ? null
         : string.Create(CultureInfo.InvariantCulture,
-        $"{name} is {value}. Allowed: {allowed}. Type for example {type}.");
+        $"{name} is {value}. Allowed: {allowed}. For example: {type}.");
 }

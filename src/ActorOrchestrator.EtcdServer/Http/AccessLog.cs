@@ -6,10 +6,10 @@ namespace ActorOrchestrator.EtcdServer.Http;
 /// <summary>What the server tells about who may come in.</summary>
 internal static partial class AccessLog
 {
-    [LoggerMessage(7205, LogLevel.Warning, "{Code} The client at {Client} was turned away: {Why}.")]
+    [LoggerMessage(7205, LogLevel.Warning, "{Code} The client at {Client} was rejected: {Why}.")]
     public static partial void Refused(ILogger log, string code, IPEndPoint? client, string why);
 
-    [LoggerMessage(7207, LogLevel.Warning, "{Code} {Count} more tries of clients were turned away since then.")]
+    [LoggerMessage(7207, LogLevel.Warning, "{Code} {Count} more client attempts were rejected since then.")]
     public static partial void RefusedMore(ILogger log, string code, long count);
 
     [LoggerMessage(7206, LogLevel.Warning, "{Code} {Address} serves every client, since it has no TLS.")]

@@ -25,7 +25,7 @@ internal sealed class BrowserRules(ImmutableArray<string> origins, HostNames nam
         if (!names.Allows(host.Host, exchange.Entrance))
         {
             return Refuse(
-                exchange, StatusCodes.Status421MisdirectedRequest, $"it calls the server {host.Host}",
+                exchange, StatusCodes.Status421MisdirectedRequest, $"it addressed the server as {host.Host}",
                 $"This server is not known as {host.Host}. Use its address, or allow the name: "
                 + $"--host-whitelist={host.Host}\n");
         }
@@ -49,8 +49,8 @@ internal sealed class BrowserRules(ImmutableArray<string> origins, HostNames nam
         return !HttpMethods.IsGet(exchange.Request.Method)
             && !IsOwnPage(exchange.Entrance, host, origin)
             && Refuse(
-                exchange, StatusCodes.Status403Forbidden, $"it is a page of {origin}",
-                $"Pages of {origin} may not call this server. Allow them with --cors={origin}\n");
+                exchange, StatusCodes.Status403Forbidden, $"it is a web page from {origin}",
+                $"Pages from {origin} may not call this server. Allow them with --cors={origin}\n");
     }
 
     /// <summary>Whether a page comes from where it calls: a proxy serves both.</summary>

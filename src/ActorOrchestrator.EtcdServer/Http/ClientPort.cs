@@ -110,8 +110,8 @@ internal sealed partial class ClientPort(
                 if (isTls != _entrance.IsSecure)
                 {
                     refused.Add(connection.RemoteEndPoint as IPEndPoint, isTls
-                        ? "it speaks https, and the address is http"
-                        : "it speaks http, and the address is https");
+                        ? "it speaks https, but the address is http"
+                        : "it speaks http, but the address is https");
                 }
 
                 if (certificates is null || isTls)
@@ -161,6 +161,6 @@ internal sealed partial class ClientPort(
         return Preface.StartsWith(bytes[..(int)beginning.Length]);
     }
 
-    [LoggerMessage(7204, LogLevel.Warning, "{Code} Connections cannot be accepted. It is tried again.")]
+    [LoggerMessage(7204, LogLevel.Warning, "{Code} Cannot accept connections; retrying.")]
     private static partial void AcceptFailed(ILogger log, string code, Exception failure);
 }

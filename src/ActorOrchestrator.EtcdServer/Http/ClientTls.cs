@@ -15,7 +15,7 @@ internal sealed class ClientTls(Stream socket) : SslStream(socket)
         ((ClientTls)sender).Objection = errors switch
         {
             SslPolicyErrors.None => null,
-            _ when certificate is null => "it has shown no certificate",
+            _ when certificate is null => "it presented no certificate",
             _ => $"its certificate ({certificate.Subject}) {Fault(chain)}",
         };
         return errors is SslPolicyErrors.None;
@@ -28,10 +28,10 @@ internal sealed class ClientTls(Stream socket) : SslStream(socket)
         return faults switch
         {
             _ when faults.HasFlag(X509ChainStatusFlags.NotTimeValid) => "has expired, or is not valid yet",
-            _ when faults.HasFlag(X509ChainStatusFlags.NotValidForUsage) => "is not made for clients",
+            _ when faults.HasFlag(X509ChainStatusFlags.NotValidForUsage) => "is not valid for client authentication",
             _ when (faults & (X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot))
                 is not X509ChainStatusFlags.NoError =>
-                "was signed by none of the trusted authorities, or those between are missing",
+                "was not signed by a trusted CA, or intermediate certificates are missing",
             _ => $"is not valid: {faults}",
         };
     }

@@ -157,7 +157,7 @@ internal sealed class EtcdListener : IAsyncDisposable
     {
         if (address.Tls && certificates is null)
         {
-            throw new ServerException("AO-SRV-7203", $"{address} needs a certificate, and there is none.");
+            throw new ServerException("AO-SRV-7203", $"{address} needs a certificate, but none is configured.");
         }
 
         try

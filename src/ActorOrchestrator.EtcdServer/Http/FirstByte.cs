@@ -15,7 +15,7 @@ internal static class FirstByte
         ReadResult read = await input.ReadAsync(cancelled).ConfigureAwait(false);
         if (read.Buffer.IsEmpty)
         {
-            throw new IOException("The client has said nothing.");
+            throw new IOException("The client sent no data.");
         }
 
         bool isTls = read.Buffer.FirstSpan[0] == TlsHandshake;

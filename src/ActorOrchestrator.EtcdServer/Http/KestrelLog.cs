@@ -11,7 +11,7 @@ internal sealed class KestrelLog(ILogger log) : ILoggerFactory, ILogger
 
     /// <inheritdoc/>
     public void AddProvider(ILoggerProvider provider) =>
-        throw new NotSupportedException("There is one logger, which was given.");
+        throw new NotSupportedException("Only the given logger is supported.");
 
     /// <inheritdoc/>
     public IDisposable? BeginScope<TState>(TState state)

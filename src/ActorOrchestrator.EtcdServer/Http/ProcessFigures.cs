@@ -14,15 +14,15 @@ internal static class ProcessFigures
         using var process = Process.GetCurrentProcess();
         Write(text, "process_cpu_seconds_total", "counter", "Seconds of processor time.",
             process.TotalProcessorTime.TotalSeconds);
-        Write(text, "process_resident_memory_bytes", "gauge", "Memory that is in use.", process.WorkingSet64);
-        Write(text, "process_virtual_memory_bytes", "gauge", "Memory that is addressed.", process.VirtualMemorySize64);
-        Write(text, "process_start_time_seconds", "gauge", "When the process started, since 1970.",
+        Write(text, "process_resident_memory_bytes", "gauge", "Resident memory in bytes.", process.WorkingSet64);
+        Write(text, "process_virtual_memory_bytes", "gauge", "Virtual memory in bytes.", process.VirtualMemorySize64);
+        Write(text, "process_start_time_seconds", "gauge", "Process start time, in seconds since the Unix epoch.",
             new DateTimeOffset(process.StartTime).ToUnixTimeMilliseconds() / 1000d);
         if (Directory.Exists(Descriptors))
         {
-            Write(text, "process_open_fds", "gauge", "Files and connections that are open.",
+            Write(text, "process_open_fds", "gauge", "Open file descriptors.",
                 Directory.EnumerateFileSystemEntries(Descriptors).Count());
-            Write(text, "process_max_fds", "gauge", "How many may be.", OpenFiles.Limit());
+            Write(text, "process_max_fds", "gauge", "Maximum number of open file descriptors.", OpenFiles.Limit());
         }
     }
 

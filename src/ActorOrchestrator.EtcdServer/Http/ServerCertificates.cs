@@ -133,6 +133,6 @@ internal sealed partial class ServerCertificates
 
     [LoggerMessage(
         7203, LogLevel.Warning,
-        "{Code} {File}, its key or its authorities cannot be used; the last good ones stay. {Why}")]
+        "{Code} {File}, its key or its CA certificates cannot be used; keeping the last good ones. {Why}")]
     private static partial void NotRead(ILogger log, string code, string file, string why);
 }

@@ -52,7 +52,7 @@ internal sealed class TlsPipe : IDuplexPipe
             {
                 refused.Add(
                     connection.RemoteEndPoint as IPEndPoint,
-                    tls.Objection ?? $"there is no agreement on TLS: {e.GetBaseException().Message.TrimEnd('.')}");
+                    tls.Objection ?? $"the TLS handshake failed: {e.GetBaseException().Message.TrimEnd('.')}");
 
                 // Who never has TLS need not know its exceptions, and so not load its libraries.
                 throw new IOException(e.Message, e);

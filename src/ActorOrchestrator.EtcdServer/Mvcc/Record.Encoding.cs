@@ -76,7 +76,7 @@ internal sealed partial class Record
                 pair.Key.Span, pair.Value.Span, pair.ModRevision, sub, pair.CreateRevision, pair.Version, pair.Lease);
     }
 
-    private static InvalidDataException NoRecord() => new("This is no record of a store.");
+    private static InvalidDataException NoRecord() => new("This is not a store record.");
 
     /// <summary>Writes <c>mvccpb.KeyValue</c>. What is zero or empty is left out, as protobuf does.</summary>
     private ref struct Encoder(Span<byte> output)

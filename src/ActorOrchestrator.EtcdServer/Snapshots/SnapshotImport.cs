@@ -24,7 +24,7 @@ internal static class SnapshotImport
         {
             if (!disk.List(folder).IsEmpty)
             {
-                throw new ServerException("AO-RFT-6010", $"There is something in {folder}.");
+                throw new ServerException("AO-RFT-6010", $"{folder} is not empty.");
             }
 
             // The whole file first: a folder that was begun would have to be deleted by hand.

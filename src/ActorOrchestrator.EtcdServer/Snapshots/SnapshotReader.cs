@@ -37,7 +37,7 @@ internal sealed class SnapshotReader : IDisposable
             FileStart.Check(path, start, FileStart.Snapshot);
             _digest?.AppendData(start);
             NextBlock();
-            Ensure(_block.Section == SnapshotBlock.Meta, "it does not say what it stands for.");
+            Ensure(_block.Section == SnapshotBlock.Meta, "its metadata is missing.");
             Meta = SnapshotMetaBytes.Read(Item());
         }
         catch
@@ -100,7 +100,7 @@ internal sealed class SnapshotReader : IDisposable
         // What is left of the file bounds the buffer, whatever a damaged header says.
         ReadOnlySpan<byte> header = _window.Peek(_offset, SnapshotBlock.HeaderBytes);
         SnapshotBlock block = header.Length < SnapshotBlock.HeaderBytes ? default : SnapshotBlock.Read(header);
-        Ensure(block.BodyBytes > 0 && block.BodyBytes <= _file.Length - _offset, "a block is not whole.");
+        Ensure(block.BodyBytes > 0 && block.BodyBytes <= _file.Length - _offset, "a block is incomplete.");
 
         ReadOnlySpan<byte> bytes = _window.Peek(_offset, SnapshotBlock.HeaderBytes + block.BodyBytes);
         Ensure(
@@ -116,9 +116,9 @@ internal sealed class SnapshotReader : IDisposable
     /// <summary>The next item of the block, which is in the window as a whole.</summary>
     private ReadOnlySpan<byte> Item()
     {
-        Ensure(_offset + sizeof(int) <= _blockEnd, "an item is not whole.");
+        Ensure(_offset + sizeof(int) <= _blockEnd, "an item is incomplete.");
         int length = BinaryPrimitives.ReadInt32LittleEndian(_window.Peek(_offset, sizeof(int)));
-        Ensure(length >= 0 && _offset + sizeof(int) + length <= _blockEnd, "an item is not whole.");
+        Ensure(length >= 0 && _offset + sizeof(int) + length <= _blockEnd, "an item is incomplete.");
         ReadOnlySpan<byte> item = _window.Peek(_offset + sizeof(int), length);
         _offset += sizeof(int) + length;
         return item;
@@ -134,11 +134,11 @@ internal sealed class SnapshotReader : IDisposable
         Ensure(
             end.Length == padding + SHA256.HashSizeInBytes && _file.Length == _offset + end.Length
             && !end[..padding].ContainsAnyExcept((byte)0),
-            "its end is missing, or more follows.");
+            "its end is missing, or is followed by extra data.");
         if (_digest is not null)
         {
             _digest.AppendData(end[..padding]);
-            Ensure(end[padding..].SequenceEqual(_digest.GetHashAndReset()), "it does not have its digest.");
+            Ensure(end[padding..].SequenceEqual(_digest.GetHashAndReset()), "its digest does not match.");
         }
 
         _isAtEnd = true;

@@ -36,7 +36,8 @@ internal sealed class SnapshotWriter : IDisposable
     {
         if ((uint)section < _section)
         {
-            throw new ArgumentOutOfRangeException(nameof(section), section, "Sections only ascend.");
+            throw new ArgumentOutOfRangeException(nameof(section), section,
+                "Sections must be written in ascending order.");
         }
 
         if ((uint)section != _section || _used + sizeof(int) + item.Length > SnapshotBlock.Bytes)

@@ -29,7 +29,7 @@ internal static class DataFolderCheck
 
         if (scan.Tail == WalTail.Torn)
         {
-            yield return (StorageErrors.TornTail, Text($"{scan.End,12} torn: nobody was promised what follows"));
+            yield return (StorageErrors.TornTail, Text($"{scan.End,12} torn: the rest was never acknowledged"));
         }
 
         if (replay.FindGap() is { } gap)

@@ -32,7 +32,7 @@ internal static class EntryData
         {
             return ConfChange.TryDecode(entry.Data, out ConfChange? change)
                 ? (change, Member.Parser.ParseFrom(change.Context.Span))
-                : throw Unreadable(entry, "it is no change of members.");
+                : throw Unreadable(entry, "it is not a membership change.");
         }
         catch (InvalidProtocolBufferException wrong)
         {

@@ -32,12 +32,13 @@ internal static class FileStart
         {
             throw new ServerException(
                 StorageErrors.NewerFormat,
-                $"{path} has version {bytes[NameBytes]}; this server knows up to {Version}.");
+                $"{path} has version {bytes[NameBytes]}; this server supports up to {Version}.");
         }
 
         if (!bytes.StartsWith(expected))
         {
-            throw StorageErrors.Damaged(path, 0, $"it does not begin as {System.Text.Encoding.ASCII.GetString(name)}.");
+            throw StorageErrors.Damaged(path, 0,
+                $"it does not begin with {System.Text.Encoding.ASCII.GetString(name)}.");
         }
     }
 }

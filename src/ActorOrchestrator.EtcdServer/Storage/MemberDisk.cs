@@ -197,7 +197,7 @@ internal sealed class MemberDisk : IDisposable
     {
         if (_failure is not null)
         {
-            throw new ServerException(_failure.Code, "It was so before.", _failure);
+            throw new ServerException(_failure.Code, "The disk had already failed.", _failure);
         }
     }
 }

@@ -39,7 +39,7 @@ internal static class MemberRecovery
         MemberIdentity found = WalScan.IdentityOf(disk, folder.Wal, segments[^1]);
         if (found != identity)
         {
-            throw new ServerException("AO-RFT-6008", $"{folder.Path} is that of {found}, and this is {identity}.");
+            throw new ServerException("AO-RFT-6008", $"{folder.Path} belongs to {found}, but this is {identity}.");
         }
 
         var replay = new WalReplay(snap);
@@ -93,7 +93,7 @@ internal static class MemberRecovery
         if (scan.Tail == WalTail.Torn)
         {
             string path = Path.Combine(folder.Wal, last.Name);
-            repairs = [$"AO-RFT-6003  {path} was cut at offset {scan.End}, behind entry {replay.NextIndex - 1}."];
+            repairs = [$"AO-RFT-6003  {path} was truncated at offset {scan.End}, after entry {replay.NextIndex - 1}."];
         }
 
         return replay.Missing is null

@@ -12,39 +12,39 @@ internal static class StorageCatalogue
         new(
             "AO-RFT-6001",
             "The disk has failed, and the member has stopped.",
-            "A read, a write or a flush ended with an error. It is never repeated: nobody can tell what the system has "
-            + "forgotten by then. Nothing was acknowledged that is not on the disk.",
-            "Look after the disk, and start the member again."),
+            "A read, write or flush failed. It is never retried, because the operating system may already have "
+            + "discarded the data. Everything that was acknowledged is on disk.",
+            "Check the disk, and start the member again."),
         new(
             "AO-RFT-6002",
             "A file of the data folder is damaged.",
-            "Bits have changed on the disk, or somebody has changed, moved or deleted a file. Nothing was changed now.",
-            $"Put the folder back from a copy of the disk. {OtherMembers} A snapshot that is damaged may be deleted, "
-            + "if there is an older one: the member then starts from that."),
+            "Data was corrupted on disk, or a file was modified, moved or deleted. The server has changed nothing.",
+            $"Restore the folder from a copy of the disk. {OtherMembers} A damaged snapshot can be deleted if there is "
+            + "an older one: the member then starts from that."),
         new(
             "AO-RFT-6003",
-            "The end of the log was not whole and was cut off.",
-            "The process was killed or the power failed while it was written. Nothing of it had been acknowledged.",
+            "The end of the log was incomplete and has been truncated.",
+            "The process was killed or the power failed while it was being written. None of it had been acknowledged.",
             "Nothing."),
         new(
             "AO-RFT-6004",
             "The disk is full, and the member has stopped.",
             "The log could not grow, or the user's quota is used up. What was acknowledged is on the disk.",
-            "Make room, and start the member again."),
+            "Free some disk space, and start the member again."),
         new(
             "AO-RFT-6005",
             "The data folder is in use.",
             "Another process, or another member in this one, has it open.",
-            "End that process, or choose another folder."),
+            "Stop that process, or choose another folder."),
         new(
             "AO-RFT-6006",
             "The data folder cannot be read or written.",
-            "The user that the process runs as has no right to.",
-            "Give it the folder, or choose another one."),
+            "The user that the process runs as lacks permission.",
+            "Grant that user access to the folder, or choose another one."),
         new(
             "AO-RFT-6007",
             "The data folder has a newer format.",
-            "A newer version of the server has written it. Nothing was changed.",
+            "A newer version of the server wrote it. Nothing was changed.",
             "Start that version or a newer one."),
         new(
             "AO-RFT-6008",
@@ -54,8 +54,8 @@ internal static class StorageCatalogue
         new(
             "AO-RFT-6009",
             "A snapshot could not be written.",
-            "The disk is full or has failed. The member goes on; its log grows until a snapshot succeeds.",
-            "Make room, or look after the disk."),
+            "The disk is full or has failed. The member keeps running; its log grows until a snapshot succeeds.",
+            "Free some space, or check the disk."),
         new(
             "AO-RFT-6010",
             "The folder to restore into is not empty.",
@@ -63,18 +63,18 @@ internal static class StorageCatalogue
             "Choose another folder, or delete this one."),
         new(
             "AO-RFT-6011",
-            "The data folder is etcd's.",
-            "Its files have another format. Nothing was changed.",
-            "Choose another folder. Start etcd on this one to copy its keys with ao etcd import."),
+            "The data folder was written by etcd itself.",
+            "Its files have a different format. Nothing was changed.",
+            "Choose another folder. To keep the keys, start etcd on this one and copy them."),
         new(
             "AO-RFT-6012",
             "The newest snapshot is missing; the member has started from an older one.",
-            "Somebody has deleted it. The log behind the older one was complete, so nothing is lost.",
+            "It was deleted. The log after the older one was complete, so nothing is lost.",
             "Nothing."),
         new(
             "AO-RFT-6013",
             "The data folder cannot be locked.",
-            "Its file system has no locks. A second server on the folder would destroy it unnoticed.",
+            "Its file system does not support locks. A second server on the folder would silently corrupt it.",
             "Choose a folder on a local disk, or mount the file system with locks."),
     ];
 }

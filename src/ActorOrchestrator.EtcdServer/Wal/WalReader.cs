@@ -75,7 +75,7 @@ internal sealed class WalReader : IDisposable
     public WalStart ReadStart() => TryRead(out WalRecordType type, out ReadOnlySpan<byte> payload)
         && type == WalRecordType.Start && WalStart.Read(payload) is var start && start.FirstIndex == _segment.FirstIndex
             ? start
-            : throw StorageErrors.Damaged(Path, FileStart.Bytes, "its first record is wrong.");
+            : throw StorageErrors.Damaged(Path, FileStart.Bytes, "its first record is invalid.");
 
     /// <summary>What stands where the next record would begin.</summary>
     public WalTail FindTail() => WalTails.Find(_window, _segment.Sequence, Offset);

@@ -87,7 +87,7 @@ internal sealed class WalReplay(ImmutableArray<string> snapshotFiles)
         {
             if (first.Index > NextIndex || first.Index <= Newest?.Index)
             {
-                return Text($"entry {first.Index} stands where {NextIndex} comes next.");
+                return Text($"found entry {first.Index} where {NextIndex} was expected.");
             }
 
             // Entries that a new leader has replaced; in the oldest file they may begin in a file that is gone.
@@ -97,7 +97,7 @@ internal sealed class WalReplay(ImmutableArray<string> snapshotFiles)
             _entries.AddRange(entries);
         }
 
-        return _state.Commit < NextIndex ? null : Text($"entry {_state.Commit} is committed and not there.");
+        return _state.Commit < NextIndex ? null : Text($"entry {_state.Commit} is committed but missing.");
     }
 
     private string? Mark(WalMark mark)
@@ -111,11 +111,11 @@ internal sealed class WalReplay(ImmutableArray<string> snapshotFiles)
         }
         else if (snapshot.Index >= NextIndex)
         {
-            return Text($"a snapshot ends with entry {snapshot.Index}, which is not there.");
+            return Text($"a snapshot ends with entry {snapshot.Index}, which is missing.");
         }
         else if (snapshot.Index >= FirstIndex && _entries[(int)(snapshot.Index - FirstIndex)].Term != snapshot.Term)
         {
-            return Text($"entry {snapshot.Index} of the snapshot {snapshot.FileName} is another one.");
+            return Text($"entry {snapshot.Index} of the snapshot {snapshot.FileName} does not match the log.");
         }
 
         Know(snapshot);

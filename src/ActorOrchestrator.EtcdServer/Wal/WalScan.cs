@@ -75,7 +75,7 @@ internal sealed class WalScan(IDisk disk, string folder, ImmutableArray<WalSegme
         WalStart start = reader.ReadStart();
         if (_last is not null && (start.Identity != _identity || start.PreviousCrc != Crc))
         {
-            throw StorageErrors.Damaged(_last, End, $"{reader.Path} does not go on where it ends.");
+            throw StorageErrors.Damaged(_last, End, $"{reader.Path} does not continue where this file ends.");
         }
 
         Flushed = reader.Offset; // A file gets its name after that.

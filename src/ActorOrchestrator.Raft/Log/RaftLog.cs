@@ -116,7 +116,7 @@ internal sealed class RaftLog
         if (index <= Committed)
         {
             throw new RaftViolationException(
-                $"Entry {index} is committed with term {TermAt(index)}, and a leader replaces it with one of {term}.");
+                $"Entry {index} is committed with term {TermAt(index)}, but a leader overwrites it with term {term}.");
         }
 
         _unstable.Append(entries[known..]);

@@ -104,6 +104,6 @@ public sealed partial class ModelEtcd : IEtcdTransport
 
     private Face Find(string member) => Kernel.Cluster.Find(member)
         ?? throw new ArgumentException(
-            $"There is no member {member}. There are: {string.Join(", ", Endpoints.Select(e => e.Host))}.",
+            $"There is no member {member}. Members: {string.Join(", ", Endpoints.Select(e => e.Host))}.",
             nameof(member));
 }

@@ -87,7 +87,7 @@ public sealed partial class VirtualTime
     {
         if (!TryRunUntil(() => Next() is null, limit))
         {
-            throw new TimeoutException($"Timers are left. {Situation(limit)}");
+            throw new TimeoutException($"Timers are still pending. {Situation(limit)}");
         }
     }
 
@@ -151,8 +151,8 @@ public sealed partial class VirtualTime
     {
         string next = Next() is { } timer
             ? $"next is {timer.Name} at {new TimeSpan(timer.Due)}, beyond the limit of {limit ?? DefaultLimit}"
-            : "no timer is left that could change it, unless something goes on on another thread";
-        return string.Create(CultureInfo.InvariantCulture, $"It is {Elapsed}; {next}.");
+            : "no timer is left that could change it, unless something is running on another thread";
+        return string.Create(CultureInfo.InvariantCulture, $"Virtual time is {Elapsed}; {next}.");
     }
 
     /// <summary>While the time moves: on its own thread, and without a synchronization context, which would send

@@ -115,8 +115,9 @@ public sealed partial class VirtualTime : TimeProvider
         {
             throw new InvalidOperationException(string.Create(
                 CultureInfo.InvariantCulture,
-                $"Virtual time belongs to thread {owner} and was used by thread {thread}: something has left it, "
-                + $"such as Task.Run, or an await that continues on the thread pool. Start it by VirtualTime.Run."));
+                $"Virtual time belongs to thread {owner} but was used by thread {thread}: something escaped that "
+                + $"thread, such as Task.Run, or an await that continues on the thread pool. Start it with "
+                + $"VirtualTime.Run."));
         }
     }
 

@@ -34,7 +34,7 @@ public sealed class WatchingTests
 
         Assert.Equal(ExitCodes.Interrupted, answer.Exit);
         Assert.Single(answer.Error.Split('\n'), line => line.StartsWith("AO-ETC-06", StringComparison.Ordinal));
-        Assert.EndsWith("etcd answers again.\n", answer.Error, StringComparison.Ordinal);
+        Assert.EndsWith("etcd is reachable again.\n", answer.Error, StringComparison.Ordinal);
     }
 
     private static ITimer After(AoOnModel ao, TimeSpan wait, Action act) =>

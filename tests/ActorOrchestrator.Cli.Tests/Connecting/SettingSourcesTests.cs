@@ -13,7 +13,7 @@ public sealed class SettingSourcesTests
     [InlineData("http://a:1", "http://b:1", "endpoints = http://c:1", "http://d:1", "http://a:1", "--endpoints")]
     [InlineData(null, "http://b:1", "endpoints = http://c:1", "http://d:1", "http://b:1", "AO_ENDPOINTS")]
     [InlineData(null, null, "# mine\nendpoints = http://c:1\n", "http://d:1", "http://c:1", "the profile")]
-    [InlineData(null, "", "#endpoints=x", "http://d:1", "http://d:1", ".ao/, which ao dev has left")]
+    [InlineData(null, "", "#endpoints=x", "http://d:1", "http://d:1", ".ao/, left by ao dev")]
     [InlineData(null, null, "", null, "http://127.0.0.1:2379", "the default")]
     public void The_nearest_place_counts(
         string? option, string? variable, string profile, string? dev, string endpoints, string from)
@@ -44,10 +44,10 @@ public sealed class SettingSourcesTests
     }
 
     [Theory]
-    [InlineData("endpoints = http://", "endpoints is not usable (from the profile)")]
-    [InlineData("output = xml", "output is not usable (from the profile)")]
-    [InlineData("output = 7", "output is not usable (from the profile)")]
-    [InlineData("timeout = 0s", "timeout is not usable (from the profile)")]
+    [InlineData("endpoints = http://", "endpoints is invalid (from the profile)")]
+    [InlineData("output = xml", "output is invalid (from the profile)")]
+    [InlineData("output = 7", "output is invalid (from the profile)")]
+    [InlineData("timeout = 0s", "timeout is invalid (from the profile)")]
     public void A_wrong_value_says_where_it_stands(string profile, string message)
     {
         CliException refused = Assert.Throws<CliException>(
@@ -71,9 +71,9 @@ public sealed class SettingSourcesTests
 
         Assert.Equal(
             [
-                "Line 4 of the profile is ignored: passwort is no setting. Did you mean password?",
+                "Line 4 of the profile is ignored: passwort is not a setting. Did you mean password?",
                 "Line 5 of the profile is ignored: it has no '='. Did you mean password?",
-                "Line 6 of the profile is ignored: colour is no setting.",
+                "Line 6 of the profile is ignored: colour is not a setting.",
             ],
             Sources(null, null, Profile, null).ProfileFaults());
     }

@@ -44,7 +44,7 @@ public sealed class ClusterScreenTests
     {
         var steps = new ClusterSteps();
         var merge = new MergeView { EventsExpected = 20, Events = 1 };
-        ClusterView start = Moment("working") with { Merge = merge, News = [Event("n1", "It leads now.")] };
+        ClusterView start = Moment("working") with { Merge = merge, News = [Event("n1", "It is now the leader.")] };
 
         string[][] told =
         [
@@ -56,10 +56,10 @@ public sealed class ClusterScreenTests
 
         Assert.Equal(
             [
-                ["n1: It leads now."],
-                ["3 of 20 events are moved."],
+                ["n1: It is now the leader."],
+                ["3 of 20 events moved."],
                 [],
-                ["20 of 20 events are moved."],
+                ["20 of 20 events moved."],
             ],
             told);
     }
@@ -79,7 +79,7 @@ public sealed class ClusterScreenTests
             TimeLeft = TimeSpan.FromSeconds(64),
             Merge = Merge(waits: true),
             Members = [Member("n1", leads: true), Member("n2"), Member("n3", waits: true)],
-            Events = [Event("n1", "Its session has begun."), Event("n1", "It leads now.")],
+            Events = [Event("n1", "Its session has started."), Event("n1", "It is now the leader.")],
         };
         return name switch
         {
@@ -98,7 +98,7 @@ public sealed class ClusterScreenTests
                     },
                     Member("n2") with { TookOver = ("n1", TimeSpan.FromSeconds(1)) }, .. working.Members[2..],
                 ],
-                Events = [.. working.Events, Event("n1", "Its process was ended by signal 9.")],
+                Events = [.. working.Events, Event("n1", "Its process was terminated by signal 9.")],
             },
             "done" => working with { Merge = Merge(waits: false) },
             _ => throw new ArgumentException($"Unknown moment {name}.", nameof(name)),
@@ -114,7 +114,7 @@ public sealed class ClusterScreenTests
             Events = isWaiting ? 1_200 : 2_000,
             Percent = isWaiting ? 60 : 100,
             WaitsFor = isWaiting ? $"{id}" : "",
-            Reason = isWaiting ? $"waits for lock {id}" : "",
+            Reason = isWaiting ? $"waiting for lock {id}" : "",
         };
         return new MergeView
         {

@@ -72,8 +72,8 @@ public sealed class PictureOfTheReadmeTests
         },
         Events =
         [
-            Event(second: 13, "n4", "Its process was ended by signal 9."),
-            Event(second: 20, "n1", "It leads now."),
+            Event(second: 13, "n4", "Its process was terminated by signal 9."),
+            Event(second: 20, "n1", "It is now the leader."),
         ],
     };
 

@@ -33,7 +33,7 @@ public sealed class SchemaWordsTests
 
         Assert.Equal(["orders gets the column x: a and b wait for c"], SchemaWords.Of([one]));
         Assert.Equal(
-            ["orders gets the column x: a does it, the others follow"],
+            ["orders gets the column x: a executes it, the others follow"],
             SchemaWords.Of([one with { Synced = ["a", "b", "c"], Unsynced = [], Owner = "a" }]));
     }
 
@@ -50,8 +50,8 @@ public sealed class SchemaWordsTests
         string told = Assert.Single(SchemaWords.Of(
             [conflict, conflict with { Owner = "b-`shop`.`t2`", Source = "b" }, Lock(ShardMode.Optimistic, "none")]));
 
-        Assert.StartsWith("orders gets the column x: a and b wait, since", told, StringComparison.Ordinal);
-        Assert.Contains("part of the show", told, StringComparison.Ordinal);
+        Assert.StartsWith("orders gets the column x: a and b wait, because", told, StringComparison.Ordinal);
+        Assert.Contains("part of the demo", told, StringComparison.Ordinal);
         Assert.DoesNotContain("AO-", told, StringComparison.Ordinal);
     }
 

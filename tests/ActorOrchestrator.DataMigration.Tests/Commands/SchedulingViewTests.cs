@@ -10,9 +10,9 @@ namespace ActorOrchestrator.DataMigration.Tests.Commands;
 public sealed class SchedulingViewTests
 {
     [Theory]
-    [InlineData("", "", "Unbound", "It waits for a worker.")]
+    [InlineData("", "", "Unbound", "It is waiting for a worker.")]
     [InlineData("w1", "", "Bound", "w1 is about to take it.")]
-    [InlineData("w1", "w2", "Bound", "w1 waits for w2 to let it go.")]
+    [InlineData("w1", "w2", "Bound", "w1 is waiting for w2 to release it.")]
     [InlineData("w1", "w1", "Served", "")]
     public void A_source_is_served_when_its_own_worker_holds_it(
         string bound, string serving, string state, string reason)

@@ -99,7 +99,7 @@ public sealed class TaskViewTests
         var report = new ReportRecord("w1", 1, Stage.Running, "sync") { WaitsFor = "t-`db`.`t`", WaitsSince = 1_000 };
         Pictures store = new Pictures().Source("s1", "w1").Subtask("t", "s1", report);
 
-        Assert.Equal(("waits for lock t-`db`.`t`", 1), (Of(store).Reason, Of(store).WaitsSince?.ToUnixTimeSeconds()));
+        Assert.Equal(("waiting for lock t-`db`.`t`", 1), (Of(store).Reason, Of(store).WaitsSince?.ToUnixTimeSeconds()));
     }
 
     private static SubtaskView Of(Pictures store) =>

@@ -50,13 +50,13 @@ public sealed class ExpressionFilterFileTests
     [Theory]
     [InlineData("{ table: t, insert-value-expr: 'id = 1' }", "AO-CFG-4110", ".schema (task.yaml:5) is missing")]
     [InlineData("{ schema: s, insert-value-expr: 'id = 1' }", "AO-CFG-4110", ".table (task.yaml:5) is missing")]
-    [InlineData("{ schema: '~(', table: t, insert-value-expr: 'id = 1' }", "AO-CFG-4115", "is no pattern")]
+    [InlineData("{ schema: '~(', table: t, insert-value-expr: 'id = 1' }", "AO-CFG-4115", "is not a valid pattern")]
     [InlineData("{ schema: s, table: t }", "AO-CFG-4110", "has no expression")]
     [InlineData("{ schema: s, table: t, insert-expr: '1' }", "AO-CFG-4109", "insert-value-expr")]
     [InlineData("{ schema: s, table: t, insert-value-expr: 'id = ' }", "AO-CFG-4116", "At character 6 the")]
     [InlineData("{ schema: s, table: t, delete-value-expr: 'id == 1' }", "AO-CFG-4116", "At character 5 there")]
     [InlineData("{ schema: s, table: t, update-new-value-expr: 'now() = 1' }", "AO-CFG-4116", "now is not supported")]
-    [InlineData("{ schema: s, table: t, update-old-value-expr: \"a = 'x\" }", "AO-CFG-4116", "5 does not end")]
+    [InlineData("{ schema: s, table: t, update-old-value-expr: \"a = 'x\" }", "AO-CFG-4116", "5 is not terminated")]
     public void A_mistake_is_told_with_its_place(string filter, string code, string says)
     {
         ConfigError error = Assert.Single(
@@ -76,7 +76,7 @@ public sealed class ExpressionFilterFileTests
         Assert.Contains("at most 50", Problem($"{new string('-', 1_000)} 1"), StringComparison.Ordinal);
         Assert.Contains(
             "at most 50", Problem(string.Concat(Enumerable.Repeat("NOT ", 1_000)) + "1"), StringComparison.Ordinal);
-        Assert.Contains("Allowed are 4096", Problem(new string('1', 5_000)), StringComparison.Ordinal);
+        Assert.Contains("The limit is 4096", Problem(new string('1', 5_000)), StringComparison.Ordinal);
 
         static string Problem(string expression) => Assert.Single(TaskFile.Read(
             $"{Task}{{ schema: s, table: t, insert-value-expr: '{expression}' }}", "task.yaml").Errors).Message;

@@ -24,8 +24,8 @@ public sealed class FileTextTests
     {
         { "Latin-1", Encoding.Latin1.GetBytes("name: t\n# Zoë\n"), 2, "0xEB" },
         { "Latin-1 with CR", Encoding.Latin1.GetBytes("name: t\r#\r# Zoë\r"), 3, "0xEB" },
-        { "UTF-16 without a mark", Encoding.Unicode.GetBytes(Text), 1, "UTF-16" },
-        { "UTF-16 cut off", [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(Text)[..^1]], 1, "damaged" },
+        { "UTF-16 without a byte order mark", Encoding.Unicode.GetBytes(Text), 1, "UTF-16" },
+        { "UTF-16 cut off", [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(Text)[..^1]], 1, "corrupt" },
         { "UTF-32", [.. Encoding.UTF32.Preamble, .. Encoding.UTF32.GetBytes(Text)], 1, "UTF-32" },
     };
 

@@ -47,9 +47,9 @@ public sealed class FilterFileTests
     [InlineData("{ schema-pattern: '*', events: [truncate-table] }", "AO-CFG-4110", "Did you mean truncate table?")]
     [InlineData("{ schema-pattern: '*', events: [sleep] }", "AO-CFG-4110", "drop database, drop table")]
     [InlineData("{ schema-pattern: '*', events: [all], action: Drop }", "AO-CFG-4110", "Allowed: Ignore, Do.")]
-    [InlineData("{ schema-pattern: '~(', events: [all] }", "AO-CFG-4115", "is no pattern")]
-    [InlineData("{ schema-pattern: '*', sql-pattern: ['('] }", "AO-CFG-4115", "which is no pattern")]
-    [InlineData("{ schema-pattern: '*', sql-pattern: ['(a)\\1'] }", "AO-CFG-4115", "back at a group")]
+    [InlineData("{ schema-pattern: '~(', events: [all] }", "AO-CFG-4115", "is not a valid pattern")]
+    [InlineData("{ schema-pattern: '*', sql-pattern: ['('] }", "AO-CFG-4115", "which is not a valid pattern")]
+    [InlineData("{ schema-pattern: '*', sql-pattern: ['(a)\\1'] }", "AO-CFG-4115", "backreference")]
     public void A_mistake_is_told(string filter, string code, string says)
     {
         ConfigError task = Assert.Single(TaskFile.Read(Task + filter, "task.yaml").Errors);

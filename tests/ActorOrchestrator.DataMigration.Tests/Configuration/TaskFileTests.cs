@@ -88,40 +88,40 @@ public sealed class TaskFileTests
             """
             2 AO-CFG-4102 task-mode (task.yaml:2) is "everything".
               Allowed: all, full, incremental.
-            3 AO-CFG-4109 shard-mod (task.yaml:3) is no field.
+            3 AO-CFG-4109 shard-mod (task.yaml:3) is not a known field.
               Did you mean shard-mode?
             6 AO-CFG-4103 target-database.kind (task.yaml:6) is "file".
               Allowed: files, memory.
             9 AO-CFG-4107 mysql-instances[0].route-rules[1] (task.yaml:9) is "merge" again.
-              Leave it out.
+              Remove it.
             9 AO-CFG-4106 mysql-instances[0].route-rules[2] (task.yaml:9) is "marge", which is not in routes.
               Did you mean merge?
             10 AO-CFG-4106 mysql-instances[0].block-allow-list (task.yaml:10) is "my", which is not in block-allow-list.
-              Write it below block-allow-list: or leave it out.
+              Define it under block-allow-list: or remove it.
             11 AO-CFG-4105 mysql-instances[1].source-id (task.yaml:11) is "s1" again.
-              Write each source once, with all its rules.
-            12 AO-CFG-4109 mysql-instances[1].route-rule (task.yaml:12) is no field.
+              List each source once, with all its rules.
+            12 AO-CFG-4109 mysql-instances[1].route-rule (task.yaml:12) is not a known field.
               Did you mean route-rules?
             15 AO-CFG-4108 routes.other (task.yaml:15) is not used by any instance.
-              Name it in route-rules of an instance, or delete it.
+              Refer to it in route-rules of an instance, or delete it.
             """,
             string.Join('\n', Errors(Wrong).Select(
                 error => $"{error.Line} {error.Code} {error.Message}\n  {error.Fix}")));
     }
 
     [Theory]
-    [InlineData("", 0, "is not one list of fields.")]
-    [InlineData("# only a comment", 0, "is not one list of fields.")]
-    [InlineData("just a text", 0, "is not one list of fields.")]
-    [InlineData("- name: t", 0, "is not one list of fields.")]
-    [InlineData("name: t\n---\nname: u", 0, "is not one list of fields.")]
-    [InlineData("name: t\nname: u", 2, "is no YAML")]
-    [InlineData("name: t\n\tmode: all", 1, "is no YAML")]
-    [InlineData("name: t\nroutes: { r1: {\n", 3, "is no YAML")]
-    [InlineData("name: 'orders", 1, "is no YAML")]
-    [InlineData("name: *unknown", 1, "repeats *unknown")]
-    [InlineData("name: t\n  more: 1", 2, "is no YAML")]
-    [InlineData("\u0000\u0001", 0, "is not one list of fields.")]
+    [InlineData("", 0, "is not a single mapping of fields.")]
+    [InlineData("# only a comment", 0, "is not a single mapping of fields.")]
+    [InlineData("just a text", 0, "is not a single mapping of fields.")]
+    [InlineData("- name: t", 0, "is not a single mapping of fields.")]
+    [InlineData("name: t\n---\nname: u", 0, "is not a single mapping of fields.")]
+    [InlineData("name: t\nname: u", 2, "is not valid YAML")]
+    [InlineData("name: t\n\tmode: all", 1, "is not valid YAML")]
+    [InlineData("name: t\nroutes: { r1: {\n", 3, "is not valid YAML")]
+    [InlineData("name: 'orders", 1, "is not valid YAML")]
+    [InlineData("name: *unknown", 1, "refers to *unknown")]
+    [InlineData("name: t\n  more: 1", 2, "is not valid YAML")]
+    [InlineData("\u0000\u0001", 0, "is not a single mapping of fields.")]
     public void What_is_no_document_is_refused_with_its_line(string text, int line, string problem)
     {
         ConfigError error = Assert.Single(Errors(text));
@@ -143,9 +143,9 @@ public sealed class TaskFileTests
     }
 
     [Theory]
-    [InlineData("a: &a { b: 1 }\n*a : 2", 2, "is a name of a field")]
-    [InlineData("a: &a [*a]", 1, "repeats *a, which is not complete")]
-    [InlineData("? [a, b]\n: 1", 1, "is a name of a field")]
+    [InlineData("a: &a { b: 1 }\n*a : 2", 2, "is a field name")]
+    [InlineData("a: &a [*a]", 1, "refers to *a before it is fully defined")]
+    [InlineData("? [a, b]\n: 1", 1, "is a field name")]
     public void Names_are_texts_and_aliases_repeat_what_is_complete(string text, int line, string problem)
     {
         ConfigError error = Assert.Single(Errors(text));

@@ -37,8 +37,8 @@ public sealed class WarningTests
         Assert.Equal(warning is null ? 2 : 3, warnings.Length);
         Assert.Contains(warnings, line => line.Contains(warning ?? "", StringComparison.Ordinal));
         Assert.Contains(
-            "AO-CFG-4129  mydumpers.g has no effect: threads, extra-args \"--where 'id > 100'\". Dumps are moved "
-            + "whole.",
+            "AO-CFG-4129  mydumpers.g has no effect: threads, extra-args \"--where 'id > 100'\". Dumps are migrated in "
+            + "full.",
             warnings);
         Assert.Contains("AO-CFG-4129  syncers.g has no effect: worker-count.", warnings);
     }
@@ -49,7 +49,7 @@ public sealed class WarningTests
     [InlineData("do-dbs: [~^db], do-tables: [{ db-name: xy, tbl-name: b }]", "do-tables[0] has no effect: do-dbs")]
     [InlineData("do-dbs: [~^db], do-tables: [{ db-name: 'x*', tbl-name: b }]", null)]
     [InlineData("do-tables: [{ db-name: db2, tbl-name: b }]", null)]
-    [InlineData("do-dbs: [db1, MySQL]", "do-dbs[1] has no effect: schema MySQL belongs to the database")]
+    [InlineData("do-dbs: [db1, MySQL]", "do-dbs[1] has no effect: schema MySQL is a system schema")]
     [InlineData("do-dbs: ['db*'], ignore-dbs: [db1]", "ignore-dbs[0] has no effect: do-dbs has db*")]
     [InlineData("do-dbs: ['db*'], ignore-dbs: [other]", null)]
     public void A_rule_that_another_one_beats_is_named(string rules, string? warning)
@@ -67,7 +67,7 @@ public sealed class WarningTests
     [InlineData("incremental", "{ binlog-name: 2.jsonl, binlog-pos: 7 }", "2.jsonl:7", null)]
     [InlineData("incremental", "{ binlog-name: 2.jsonl }", "2.jsonl:0", null)]
     [InlineData("incremental", "{ binlog-gtid: x }", "", "is read from binlog-name")]
-    [InlineData("all", "{ binlog-name: 2.jsonl }", "", "it counts with task-mode: incremental")]
+    [InlineData("all", "{ binlog-name: 2.jsonl }", "", "it only applies with task-mode: incremental")]
     public void A_place_to_begin_at_counts_or_is_named(string mode, string meta, string start, string? warning)
     {
         TaskConfig task = Read($$"""
@@ -109,7 +109,8 @@ public sealed class WarningTests
 
         ConfigError error = Assert.Single(TaskCheck.Run(task, id => new SourceConfig(id)));
         Assert.Equal(
-            "mysql-instances[0].meta names mysql-bin.000001 at 4, and no place in an event log.", error.Message);
+            "mysql-instances[0].meta names mysql-bin.000001 at 4, which is not a position in an event log.",
+            error.Message);
     }
 
     [Fact]

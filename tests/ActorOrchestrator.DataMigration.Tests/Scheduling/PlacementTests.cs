@@ -121,7 +121,7 @@ public sealed class PlacementTests
 
         Assert.Equal("", bench.WorkerOf("s1"));
         Assert.Equal(
-            "X7 The source was moved too often; it rests until 00:01:00.",
+            "X7 The source was moved too often; it cannot move again until 00:01:00.",
             bench.Explain("s1").Candidates.Single().Exclusion);
 
         bench.Start("w2");

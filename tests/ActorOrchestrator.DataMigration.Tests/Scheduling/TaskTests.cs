@@ -32,7 +32,7 @@ public sealed class TaskTests
         AnswerRecord more = bench.StartTask("task1", "s1", "s2");
 
         Assert.Equal(
-            ("", "Source s1 has the task already, and keeps it as it is."), (more.Code, more.Details.Single()));
+            ("", "Source s1 already has the task, and keeps it unchanged."), (more.Code, more.Details.Single()));
         Assert.Same(first, bench.Tester.Snapshot.Find(first.Key));
         Assert.Equal(Stage.Running, bench.Expected("s2", "task1"));
         Assert.Equal("", bench.Ask(new SetRelayStage(Stage.Running)).Code);

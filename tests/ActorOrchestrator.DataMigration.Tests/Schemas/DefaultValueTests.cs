@@ -44,10 +44,10 @@ public sealed class DefaultValueTests
     }
 
     [Theory]
-    [InlineData("INT DEFAULT 2", "INT DEFAULT 3", "Column `c` (default): '2' and '3' do not go together.")]
-    [InlineData("INT DEFAULT (a)", "INT DEFAULT 3", "Column `c` (default): (a) and '3' do not go together.")]
+    [InlineData("INT DEFAULT 2", "INT DEFAULT 3", "Column `c` (default): '2' and '3' are incompatible.")]
+    [InlineData("INT DEFAULT (a)", "INT DEFAULT 3", "Column `c` (default): (a) and '3' are incompatible.")]
     [InlineData("VARBINARY(2) DEFAULT 0xFF", "VARBINARY(2) DEFAULT 'a'",
-        "Column `c` (default): 0xFF and 'a' do not go together.")]
+        "Column `c` (default): 0xFF and 'a' are incompatible.")]
     public void A_contradiction_is_told_in_sql(string one, string other, string reason) => Assert.Equal(
         reason,
         SchemaLattice.Join(

@@ -106,8 +106,8 @@ public sealed class GrpcEndpointTests
     }
 
     [Theory]
-    [InlineData("", "the call takes one message, not none")]
-    [InlineData("0000000000 0000000000", "the call takes one message, not two")]
+    [InlineData("", "the call takes one message, but got none")]
+    [InlineData("0000000000 0000000000", "the call takes one message, but got more")]
     [InlineData("0100000000", "compressed flag set with identity or empty encoding")]
     [InlineData("0700000000", "grpc: received unexpected payload format 7")]
     [InlineData("0000000003 0A01", "unexpected EOF: the stream ended 7 bytes into a message")]

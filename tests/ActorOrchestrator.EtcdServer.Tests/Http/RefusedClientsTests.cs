@@ -43,11 +43,11 @@ public sealed class RefusedClientsTests : IDisposable
 
         Assert.Collection(
             [.. secure.Log.Of(7205), .. plain.Log.Of(7205)],
-            line => Assert.Matches(@"^AO-SRV-7205 The client at 127\.0\.0\.1:\d+ .* has shown no certificate\.$", line),
+            line => Assert.Matches(@"^AO-SRV-7205 The client at 127\.0\.0\.1:\d+ .* presented no certificate\.$", line),
             line => Assert.Contains("(CN=ann) has expired", line, StringComparison.Ordinal),
-            line => Assert.Contains("(CN=bob) was signed by none of", line, StringComparison.Ordinal),
-            line => Assert.Contains("it speaks http, and the address is https", line, StringComparison.Ordinal),
-            line => Assert.Contains("it speaks https, and the address is http", line, StringComparison.Ordinal));
+            line => Assert.Contains("(CN=bob) was not signed by", line, StringComparison.Ordinal),
+            line => Assert.Contains("it speaks http, but the address is https", line, StringComparison.Ordinal),
+            line => Assert.Contains("it speaks https, but the address is http", line, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -58,12 +58,12 @@ public sealed class RefusedClientsTests : IDisposable
 
         foreach (int port in Enumerable.Range(1, 1000))
         {
-            refused.Add(new IPEndPoint(Client.Address, port), "it has shown no certificate");
+            refused.Add(new IPEndPoint(Client.Address, port), "it presented no certificate");
         }
 
         Assert.Single(log.Of(7205));
         clock.Advance(TimeSpan.FromMinutes(1));
-        refused.Add(Client, "it has shown no certificate");
+        refused.Add(Client, "it presented no certificate");
         Assert.Equal(2, log.Of(7205).Count);
         Assert.Contains(" 999 more ", Assert.Single(log.Of(7207)), StringComparison.Ordinal);
     }
@@ -76,7 +76,7 @@ public sealed class RefusedClientsTests : IDisposable
 
         foreach (int address in Enumerable.Range(1, 1000))
         {
-            refused.Add(new IPEndPoint(address, 1), "it has shown no certificate");
+            refused.Add(new IPEndPoint(address, 1), "it presented no certificate");
         }
 
         Assert.Equal(20, log.Of(7205).Count);

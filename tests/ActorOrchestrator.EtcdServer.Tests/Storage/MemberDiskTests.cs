@@ -34,7 +34,7 @@ public sealed class MemberDiskTests
             MemberDisk.Open(disk, Folders.Path, new MemberIdentity(0xC2, 0xA1), new MemberDiskOptions(), out _));
 
         Assert.Equal("AO-RFT-6008", refusal.Code);
-        Assert.Contains("that of member a1 of cluster c1, and this is member a1 of cluster c2", refusal.Message);
+        Assert.Contains("belongs to member a1 of cluster c1, but this is member a1 of cluster c2", refusal.Message);
         Folders.AssertSame(before, disk);
     }
 
@@ -51,7 +51,8 @@ public sealed class MemberDiskTests
         ServerException refusal = disk.Refusal();
 
         Assert.Equal("AO-RFT-6007", refusal.Code);
-        Assert.Contains($"{log} has version 2; this server knows up to 1.", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            $"{log} has version 2; this server supports up to 1.", refusal.Message, StringComparison.Ordinal);
         Folders.AssertSame(before, disk);
     }
 

@@ -34,7 +34,8 @@ public sealed class DamagedLogTests
                 Assert.Equal(["one", "two"], recovered.Texts());
                 Assert.Equal(length == start ? 0 : 1, recovered.Repairs.Length);
                 Assert.All(recovered.Repairs, line =>
-                    Assert.StartsWith($"AO-RFT-6003  {log} was cut at offset {start}", line, StringComparison.Ordinal));
+                    Assert.StartsWith(
+                        $"AO-RFT-6003  {log} was truncated at offset {start}", line, StringComparison.Ordinal));
                 member.Add(3, "three");
             }
 

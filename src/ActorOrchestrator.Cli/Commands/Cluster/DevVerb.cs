@@ -14,22 +14,22 @@ internal sealed class DevVerb : Verb
     private const string Embedded = "embedded";
     private const string Real = "real";
 
-    private readonly Option<long> _nodes = Number("--nodes", "How many members; 4 by default.");
+    private readonly Option<long> _nodes = Number("--nodes", "Number of members; 4 by default.");
     private readonly Option<string?> _etcd = Value<string?>(
-        "--etcd", "The server in ao without it; real is the etcd that is installed, or say where one runs already.",
+        "--etcd", "real for the installed etcd, or the address of a running one; the built-in server by default.",
         "embedded|real|URL,…");
 
     private readonly Option<string?> _data =
-        Value<string?>("--data", "Where all data is kept; without it nothing is left afterwards.", "DIR");
+        Value<string?>("--data", "Folder for all data; by default nothing is kept after the run.", "DIR");
 
     private readonly Option<string?> _pace = Value<string?>(
-        "--pace", "How long the sources rest between parts of their events; 2s on a terminal, else 100ms.", "TIME");
+        "--pace", "Pause between batches of source events; 2s on a terminal, else 100ms.", "TIME");
 
     private readonly Option<long> _rows =
-        Number("--rows", "Events of a source between two changes of a schema; 400 by default.");
+        Number("--rows", "Events per source between schema changes; 400 by default.");
 
     private readonly Option<bool> _once =
-        Flag("--once", "Ends when all is merged, and compares it row by row. So it does where there is no terminal.");
+        Flag("--once", "Exits once everything is merged and verified row by row. The default when not on a terminal.");
 
     public DevVerb()
         : base("dev", "Starts a whole cluster on this machine, and shows it at work.", "ao dev --nodes 4")
@@ -80,7 +80,7 @@ internal sealed class DevVerb : Verb
         await feeding.CancelAsync();
         await feed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-        call.Progress("The members hand their work over. Ctrl+C ends them at once.");
+        call.Progress("The members are handing over their work. Ctrl+C stops them immediately.");
         ImmutableArray<int> exits = await cluster.StopNodesAsync();
         int? rows = last.Merge.IsDone ? await CompareAsync(job) : null;
         call.Print(DevSummary.Of(last, took, rows));
@@ -173,7 +173,7 @@ internal sealed class DevVerb : Verb
                 IsRealEtcd = etcd is Real,
                 Data = arguments.GetValue(_data) is { } data && Directory.Exists(Path.Combine(data, "events"))
                     ? throw new FormatException(
-                        $"{data} has the sources of an earlier run. Name another folder, or delete it.")
+                        $"{data} contains the sources of an earlier run. Choose another folder, or delete it.")
                     : arguments.GetValue(_data),
                 Migration = MigrationRoot.Required(call.Settings.Root),
                 IsOnce = isOnce,
@@ -181,7 +181,7 @@ internal sealed class DevVerb : Verb
                     : isOnce ? Limits.FeedPace : Limits.LiveFeedPace,
                 Rows = arguments.GetResult(_rows) is null ? Limits.DevRows
                     : arguments.GetValue(_rows) is >= 1 and <= 100_000 and var rows ? (int)rows
-                    : throw new FormatException("--rows is 1 to 100,000."),
+                    : throw new FormatException("--rows must be 1 to 100,000."),
             };
         }
         catch (FormatException wrong)

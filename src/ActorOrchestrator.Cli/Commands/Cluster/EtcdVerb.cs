@@ -7,7 +7,7 @@ internal sealed class EtcdVerb : Verb
 {
     public EtcdVerb()
         : base(
-            ServerProcess.Verb, "Runs an etcd with one member until Ctrl+C; it has etcd's own flags.",
+            ServerProcess.Verb, "Runs a single-member etcd until Ctrl+C; takes etcd's own flags.",
             "ao etcd --name n1 --data-dir n1.etcd")
     {
         TreatUnmatchedTokensAsErrors = false;
@@ -21,5 +21,5 @@ internal sealed class EtcdVerb : Verb
 
     /// <inheritdoc/>
     public override Task<int> RunAsync(Call call, CancellationToken stop) => throw CliException.Usage(
-        "AO-CLI-9003", "Options of ao stand before etcd, which has flags of its own.", $"For example `{Example}`.");
+        "AO-CLI-9003", "Put ao's options before the word etcd, which has its own flags.", $"For example `{Example}`.");
 }

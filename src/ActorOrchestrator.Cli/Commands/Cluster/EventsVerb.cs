@@ -10,12 +10,12 @@ namespace ActorOrchestrator.Cli.Commands.Cluster;
 internal sealed class EventsVerb : Verb
 {
     private readonly Option<string?> _since =
-        Value<string?>("--since", "How far back; each member remembers its last 1,024.", "TIME");
+        Value<string?>("--since", "How far back; each member remembers its last 1,024 events.", "TIME");
 
-    private readonly Option<bool> _watch = Flag("--watch", "Goes on until Ctrl+C.", "-w");
+    private readonly Option<bool> _watch = Flag("--watch", "Follows new events until Ctrl+C.", "-w");
 
     public EventsVerb()
-        : base("events", "Shows what has happened at the members.", "ao events --since 10m")
+        : base("events", "Shows recent events from the members.", "ao events --since 10m")
     {
         Add(_since);
         Add(_watch);

@@ -8,12 +8,12 @@ namespace ActorOrchestrator.Cli.Commands.Cluster;
 /// <summary><c>ao explain</c>.</summary>
 internal sealed class ExplainVerb : Verb
 {
-    private readonly Argument<string?> _reactor = Optional<string?>("REACTOR", "The reactor; all without it.");
+    private readonly Argument<string?> _reactor = Optional<string?>("REACTOR", "The reactor; all by default.");
 
-    private readonly Option<bool> _all = Flag("--all", "Shows also reactors that wait for nothing.");
+    private readonly Option<bool> _all = Flag("--all", "Also shows idle reactors.");
 
     public ExplainVerb()
-        : base("explain", "Says what each reactor waits for, and since when.", "ao explain")
+        : base("explain", "Shows what each reactor is waiting for, and since when.", "ao explain")
     {
         Add(_reactor);
         Add(_all);
@@ -37,12 +37,12 @@ internal sealed class ExplainVerb : Verb
         NodeExplanation[] all = [.. said.Where(one => one.Fault is null).SelectMany(one => one.Value)];
         HashSet<NodeExplanation> idle = new(all.Where(one => IsIdle(one, all)), ReferenceEqualityComparer.Instance);
         bool IsLeftOut(NodeExplanation one) => isShort && idle.Contains(one);
-        string others = idle.Count == 1 ? "1 reactor waits" : $"{idle.Count} reactors wait";
+        string others = idle.Count == 1 ? "1 reactor is waiting" : $"{idle.Count} reactors are waiting";
         return call.Print(new Report(
             ["member", "reactor", new("since", "s"), new("waitsFor", IsLong: true), "reason"],
             [.. said.SelectMany(one => Rows(one, IsLeftOut))])
         {
-            Note = isShort && idle.Count > 0 ? $"{others} for nothing but changes; --all shows them." : null,
+            Note = isShort && idle.Count > 0 ? $"{others} only for changes; --all shows them." : null,
         });
     }
 
@@ -60,6 +60,6 @@ internal sealed class ExplainVerb : Verb
         said.Fault is { } fault
         ? [new Row(said.Member.Id, null, null, fault.Message, fault.Code)]
         : said.Value.Where(one => !isLeftOut(one)).Select(one => new Row(
-            said.Member.Id, one.Reactor, one.Since, one.Text is "" ? "nothing: it ticks" : one.Text,
+            said.Member.Id, one.Reactor, one.Since, one.Text is "" ? "nothing: it is ticking" : one.Text,
             Values.Word(one.Reason)));
 }

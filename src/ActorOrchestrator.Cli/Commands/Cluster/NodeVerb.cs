@@ -15,24 +15,24 @@ namespace ActorOrchestrator.Cli.Commands.Cluster;
 internal sealed class NodeVerb : Verb
 {
     private readonly Option<string?> _name =
-        Value<string?>("--name", "Its name among the members; made of machine and process by default.", "NAME");
+        Value<string?>("--name", "The member's name; derived from machine and process by default.", "NAME");
 
     private readonly Option<string?> _listen = Value<string?>(
-        "--listen", "Where its API answers; a free port of 127.0.0.1 by default.", "ADDRESS:PORT");
+        "--listen", "Where its API listens; a free port of 127.0.0.1 by default.", "ADDRESS:PORT");
 
     private readonly Option<string?> _roles = Value<string?>(
-        "--roles", "What it does for a migration: owner leads, worker serves sources; both by default.", "ROLE,…");
+        "--roles", "Its roles in a migration: owner leads, worker serves sources; both by default.", "ROLE,…");
 
     private readonly Option<long> _capacity = Number("--capacity", "How many sources it serves; 1 by default.");
 
     private readonly Option<string?> _data =
-        Value<string?>("--data", "Where it keeps files of its own; ./ao-data by default.", "DIR");
+        Value<string?>("--data", "Where it keeps its local files; ./ao-data by default.", "DIR");
 
     private readonly Option<string?> _with = Value<string?>(
-        "--with", "dm moves data; work shares the jobs of the sample WorkAssignment.", "dm|work");
+        "--with", "dm moves data; work shares the jobs of the WorkAssignment sample.", "dm|work");
 
     private readonly Option<string?> _pace = Value<string?>(
-        "--pace", "How long it rests between steps of its jobs; 50ms by default.", "TIME");
+        "--pace", "Pause between steps of its jobs; 50ms by default.", "TIME");
 
     private readonly Option<bool> _verbose = Flag("--verbose", "Logs everything.");
 
@@ -89,8 +89,8 @@ internal sealed class NodeVerb : Verb
         catch (SocketException taken)
         {
             throw new CliException(
-                "AO-CLI-9110", $"The member cannot answer at {setting.Listen}: {taken.Message}.",
-                "Name another port with --listen, or leave it out for a free one.", ExitCodes.Unreachable);
+                "AO-CLI-9110", $"The member cannot listen on {setting.Listen}: {taken.Message}.",
+                "Choose another port with --listen, or omit it to get a free one.", ExitCodes.Unreachable);
         }
     }
 
@@ -112,7 +112,7 @@ internal sealed class NodeVerb : Verb
                 Name = arguments.GetValue(_name) ?? setting.Name,
                 Listen = arguments.GetValue(_listen) is not { } listen ? setting.Listen
                     : IPEndPoint.TryParse(listen, out IPEndPoint? endpoint) ? endpoint
-                    : throw new FormatException($"'{listen}' is no address with a port."),
+                    : throw new FormatException($"'{listen}' is not an address with a port."),
                 Work = work,
                 Migration = work is NodeWork.Migration
                     ? MigrationRoot.Required(call.Settings.Root)
@@ -121,7 +121,7 @@ internal sealed class NodeVerb : Verb
                 IsWorker = isWorker,
                 Capacity = arguments.GetResult(_capacity) is null ? 1
                     : arguments.GetValue(_capacity) is >= 1 and <= 1_000 and var capacity ? (int)capacity
-                    : throw new FormatException("--capacity is 1 to 1,000."),
+                    : throw new FormatException("--capacity must be 1 to 1,000."),
                 Data = arguments.GetValue(_data) ?? setting.Data,
                 Pace = arguments.GetValue(_pace) is { } pace ? Durations.Parse(pace) : setting.Pace,
                 IsVerbose = arguments.GetValue(_verbose),
@@ -139,7 +139,7 @@ internal sealed class NodeVerb : Verb
     {
         string[] roles = (text ?? "owner,worker").Split(',', StringSplitOptions.TrimEntries);
         return Array.Find(roles, role => role is not ("owner" or "worker")) is { } other
-            ? throw new FormatException($"'{other}' is no role. There are owner and worker.")
+            ? throw new FormatException($"Unknown role '{other}'. Allowed: owner, worker.")
             : (roles.Contains("owner", StringComparer.Ordinal), roles.Contains("worker", StringComparer.Ordinal));
     }
 }

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Cli.Commands.Cluster;
 internal sealed class StatusVerb : Verb
 {
     public StatusVerb()
-        : base("status", "Shows how each member is.", "ao status")
+        : base("status", "Shows the status of each member.", "ao status")
     {
     }
 
@@ -36,7 +36,7 @@ internal static class MemberRows
         [.. said.Select(Row)])
     {
         Document = new JsonArray([.. said.Select(Document)]),
-        Note = said.Any(one => one.Value is { IsLeader: true }) ? null : "Nobody leads.",
+        Note = said.Any(one => one.Value is { IsLeader: true }) ? null : "There is no leader.",
     };
 
     private static Row Row(Said<NodeStatus> said)

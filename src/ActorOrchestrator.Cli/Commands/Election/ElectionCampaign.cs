@@ -11,12 +11,12 @@ internal sealed class ElectionCampaign : Verb
     private readonly Argument<string> _name = Required<string>("NAME", "The election.");
     private readonly Argument<string> _value = Required<string>("VALUE", "What observers see.");
     private readonly Option<string> _ttl =
-        Value<string>("--ttl", "How long others wait when this process is gone; 10s by default.", "TIME");
+        Value<string>("--ttl", "How long others wait if this process dies; 10s by default.", "TIME");
 
     public ElectionCampaign()
         : base(
             "campaign",
-            "Stands in an election, and leads until Ctrl+C.",
+            "Campaigns in an election, and leads until Ctrl+C.",
             "ao election campaign /demo/election me")
     {
         Add(_name);
@@ -38,7 +38,7 @@ internal sealed class ElectionCampaign : Verb
 
         await using EtcdSession session = await etcd.Lease.OpenSessionAsync(Session(call), stop);
         call.Progress(before is null
-            ? $"Nobody leads {name}."
+            ? $"Election {name} has no leader."
             : $"{Escapes.Controls(Escapes.Of(before.Value))} leads {name}; waiting.");
         var value = ByteString.CopyFromUtf8(call.Arguments.GetRequiredValue(_value));
         await using Leadership own = await etcd.Election.CampaignAsync(name, session, value, stop);
@@ -49,8 +49,8 @@ internal sealed class ElectionCampaign : Verb
         TenureEnd end = await own.Ended.WaitAsync(stop);
         throw new CliException(
             "AO-CLI-9022",
-            end is TenureEnd.SessionLost ? "The leadership is lost: the lease could not be kept alive."
-                : "The leadership is lost: somebody deleted the candidate key.");
+            end is TenureEnd.SessionLost ? "Leadership lost: the lease could not be kept alive."
+                : "Leadership lost: the candidate key was deleted.");
     }
 
     private SessionOptions Session(Call call)

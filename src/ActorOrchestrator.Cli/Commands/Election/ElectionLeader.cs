@@ -9,7 +9,7 @@ internal sealed class ElectionLeader : Verb
     private readonly Argument<string> _name = Required<string>("NAME", "The election.");
 
     public ElectionLeader()
-        : base("leader", "Shows who leads.", "ao election leader /demo/election") => Add(_name);
+        : base("leader", "Shows the current leader.", "ao election leader /demo/election") => Add(_name);
 
     /// <summary>Columns of a leader.</summary>
     public static ImmutableArray<Column> Columns { get; } = ["revision", "leader", "key", "lease"];
@@ -27,7 +27,7 @@ internal sealed class ElectionLeader : Verb
         KeyValue? leader = await etcd.Election.LeaderAsync(name, cancellationToken: stop);
         return call.Print(new Report(Columns, leader is null ? [] : [Row(leader.ModRevision, leader)])
         {
-            Note = leader is null ? $"Nobody leads {Escapes.Controls(name)}." : null,
+            Note = leader is null ? $"Election {Escapes.Controls(name)} has no leader." : null,
         });
     }
 }

@@ -7,10 +7,10 @@ namespace ActorOrchestrator.Cli.Commands.Endpoint;
 /// <summary><c>ao endpoint hashkv</c>.</summary>
 internal sealed class EndpointHashKv : EndpointVerb
 {
-    private readonly Option<long> _revision = Number("--rev", "Up to a revision; the newest without it.");
+    private readonly Option<long> _revision = Number("--rev", "Up to a revision; the newest by default.");
 
     public EndpointHashKv()
-        : base("hashkv", "Shows the hash of all keys: members that agree have the same.", "ao endpoint hashkv") =>
+        : base("hashkv", "Shows the hash of all keys; consistent members have the same hash.", "ao endpoint hashkv") =>
         Add(_revision);
 
     /// <inheritdoc/>

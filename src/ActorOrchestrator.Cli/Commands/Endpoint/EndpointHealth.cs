@@ -12,7 +12,7 @@ internal sealed class EndpointHealth : EndpointVerb
 
     public EndpointHealth()
         : base(
-            "health", "Shows whether each endpoint serves; the exit code is 5 if one does not.", "ao endpoint health")
+            "health", "Shows whether each endpoint is healthy; the exit code is 5 if one is not.", "ao endpoint health")
     {
     }
 

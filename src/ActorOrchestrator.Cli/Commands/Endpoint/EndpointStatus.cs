@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Cli.Commands.Endpoint;
 internal sealed class EndpointStatus : EndpointVerb
 {
     public EndpointStatus()
-        : base("status", "Shows version, size and consensus of each endpoint.", "ao endpoint status")
+        : base("status", "Shows version, size and Raft state of each endpoint.", "ao endpoint status")
     {
     }
 

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Cli.Commands.Endpoint;
 /// <summary>A verb that asks each endpoint by itself.</summary>
 internal abstract class EndpointVerb : Verb
 {
-    private readonly Option<bool> _cluster = Flag("--cluster", "Asks all members, also those that are not named.");
+    private readonly Option<bool> _cluster = Flag("--cluster", "Queries all members, not only the given endpoints.");
 
     protected EndpointVerb(string name, string what, string example)
         : base(name, what, example) => Add(_cluster);

@@ -10,7 +10,7 @@ internal sealed class CompletionVerb : Verb
 
     public CompletionVerb()
         : base(
-            "completion", "Writes the script with which a shell completes verbs and options.", "ao completion bash") =>
+            "completion", "Prints the shell completion script.", "ao completion bash") =>
         Add(_shell);
 
     /// <inheritdoc/>
@@ -19,8 +19,8 @@ internal sealed class CompletionVerb : Verb
         string shell = call.Arguments.GetRequiredValue(_shell);
         call.Printer.Raw(CompletionScripts.Of(shell) ?? throw CliException.Usage(
             "AO-CLI-9003",
-            $"'{shell}' is no shell that can be helped.{Suggestions.Question(shell, CompletionScripts.Shells)}",
-            $"Say one of {string.Join(", ", CompletionScripts.Shells)}."));
+            $"Unsupported shell '{shell}'.{Suggestions.Question(shell, CompletionScripts.Shells)}",
+            $"Use one of {string.Join(", ", CompletionScripts.Shells)}."));
         return Task.FromResult(ExitCodes.Done);
     }
 }

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.General;
 internal sealed class ErrorVerb : Verb
 {
     private readonly Argument<string?> _code =
-        Optional<string?>("CODE", "Such as AO-ETC-0520, or only 0520; without it all are listed.");
+        Optional<string?>("CODE", "Such as AO-ETC-0520, or only 0520; by default all are listed.");
 
     public ErrorVerb()
         : base("error", "Explains a code: what, why, and what to do.", "ao error AO-ETC-0520") => Add(_code);

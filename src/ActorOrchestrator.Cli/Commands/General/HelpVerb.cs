@@ -7,12 +7,12 @@ internal sealed class HelpVerb : Verb
 {
     private readonly Argument<string[]> _verb = new("VERB")
     {
-        Description = "Such as kv get; without it all verbs are shown.",
+        Description = "Such as kv get; by default all verbs are shown.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
     public HelpVerb()
-        : base("help", "Shows what a verb takes, with an example.", "ao help kv get") => Add(_verb);
+        : base("help", "Shows the usage of a verb, with an example.", "ao help kv get") => Add(_verb);
 
     /// <inheritdoc/>
     public override Task<int> RunAsync(Call call, CancellationToken stop) =>

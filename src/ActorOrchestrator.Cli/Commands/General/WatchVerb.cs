@@ -7,13 +7,13 @@ namespace ActorOrchestrator.Cli.Commands.General;
 internal sealed class WatchVerb : Verb
 {
     private readonly Argument<string?> _prefix =
-        Optional<string?>("PREFIX", "The keys that begin with it; all without it.");
+        Optional<string?>("PREFIX", "The key prefix; all keys by default.");
 
-    private readonly Option<long> _revision = Number("--rev", "Begins at a revision.");
-    private readonly Option<bool> _previous = Flag("--prev", "Shows the value before, too.", "--prev-kv");
+    private readonly Option<long> _revision = Number("--rev", "Starts at this revision.");
+    private readonly Option<bool> _previous = Flag("--prev", "Also shows the previous value.", "--prev-kv");
 
     // It is one always. Who knows ao kv watch types it all the same.
-    private readonly Option<bool> _isPrefix = Flag("--prefix", "Takes PREFIX for one, as it does without it.");
+    private readonly Option<bool> _isPrefix = Flag("--prefix", "Treats PREFIX as a prefix, which is the default.");
 
     public WatchVerb()
         : base("watch", "Shows changes under a prefix as they happen.", "ao watch /demo/ --prev")

@@ -10,7 +10,7 @@ internal sealed class KvDel : Verb, IOperation
     private readonly Option<bool> _previous = Flag("--prev-kv", "Shows the pairs that were deleted.");
 
     public KvDel()
-        : base("del", "Deletes keys, after it has shown them.", "ao kv del /demo/ --prefix")
+        : base("del", "Deletes keys, after showing them.", "ao kv del /demo/ --prefix")
     {
         _keys = new KeyArguments(this);
         Add(_previous);
@@ -47,7 +47,7 @@ internal sealed class KvDel : Verb, IOperation
                 },
                 cancellationToken: stop);
         string sentence = deleted.Deleted == 0
-            ? $"Nothing is there: {KeyArguments.Text(keys)}."
+            ? $"Nothing found: {KeyArguments.Text(keys)}."
             : $"{Count(deleted.Deleted)} deleted.";
         Report report = deleted.PrevKvs.Count == 0
             ? Report.One(("deleted", deleted.Deleted)) with { Sentence = sentence }

@@ -12,16 +12,16 @@ internal sealed class KvGet : Verb, IOperation
     private static readonly ByteString LineEnd = ByteString.CopyFromUtf8("\n");
 
     private readonly KeyArguments _keys;
-    private readonly Option<long> _revision = Number("--rev", "Reads what was there at a revision.");
-    private readonly Option<long> _limit = Number("--limit", "How many keys at most.");
+    private readonly Option<long> _revision = Number("--rev", "Reads the keys as of this revision.");
+    private readonly Option<long> _limit = Number("--limit", "Maximum number of keys.");
     private readonly Option<string> _order = Value<string>("--order", "ASCEND or DESCEND.", "ORDER");
     private readonly Option<string> _sortBy =
         Value<string>("--sort-by", "CREATE, KEY, MODIFY, VALUE or VERSION.", "WHAT");
     private readonly Option<string> _consistency =
-        Value<string>("--consistency", "l asks the leader, s what the member has.", "l|s");
-    private readonly Option<bool> _keysOnly = Flag("--keys-only", "Leaves the values out.");
+        Value<string>("--consistency", "l for linearizable (via the leader), s for serializable (local).", "l|s");
+    private readonly Option<bool> _keysOnly = Flag("--keys-only", "Omits the values.");
     private readonly Option<bool> _countOnly = Flag("--count-only", "Only counts the keys.");
-    private readonly Option<bool> _valueOnly = Flag("--print-value-only", "Writes only the values, as they are.");
+    private readonly Option<bool> _valueOnly = Flag("--print-value-only", "Prints only the raw values.");
 
     public KvGet()
         : base("get", "Reads keys.", "ao kv get / --prefix")
@@ -68,7 +68,7 @@ internal sealed class KvGet : Verb, IOperation
     }
 
     private static string? Note(RangeResponse found, KeyRange keys) =>
-        found.Kvs.Count == 0 ? $"Nothing is there: {KeyArguments.Text(keys)}."
+        found.Kvs.Count == 0 ? $"Nothing found: {KeyArguments.Text(keys)}."
         : found.More ? $"{found.Kvs.Count} of {found.Count} keys. --limit shows more."
         : null;
 
@@ -113,6 +113,6 @@ internal sealed class KvGet : Verb, IOperation
         throw CliException.Usage(
             "AO-CLI-9003",
             $"{option.Name} cannot be {name}.{Suggestions.Question(name, names)}",
-            $"Say one of {string.Join(", ", names)}.");
+            $"Use one of {string.Join(", ", names)}.");
     }
 }

@@ -9,12 +9,12 @@ internal sealed class KvPut : Verb, IOperation
 {
     private readonly Argument<string> _key = Required<string>("KEY", "The key.");
     private readonly Argument<string?> _value =
-        Optional<string?>("VALUE", "The value; without it, what is piped in. One that begins with - follows --.");
+        Optional<string?>("VALUE", "The value; standard input by default. Put -- before a value that begins with -.");
 
     private readonly Option<string> _lease =
-        Value<string>("--lease", "The lease that the key vanishes with; its id as ao lease grant shows it.", "ID");
+        Value<string>("--lease", "The lease to attach the key to, as shown by ao lease grant.", "ID");
 
-    private readonly Option<bool> _previous = Flag("--prev-kv", "Shows the pair that was there before.");
+    private readonly Option<bool> _previous = Flag("--prev-kv", "Shows the previous key-value pair.");
     private readonly Option<bool> _keepValue = Flag("--ignore-value", "Keeps the value, and changes the lease only.");
     private readonly Option<bool> _keepLease = Flag("--ignore-lease", "Keeps the lease, and changes the value only.");
 
@@ -77,7 +77,7 @@ internal sealed class KvPut : Verb, IOperation
         {
             Key = arguments.GetRequiredValue(_key) is { Length: > 0 } key
                 ? ByteString.CopyFromUtf8(key)
-                : throw CliException.Usage("AO-CLI-9003", "A key is not empty.", $"For example `{Example}`."),
+                : throw CliException.Usage("AO-CLI-9003", "The key must not be empty.", $"For example `{Example}`."),
             Value = value ?? ByteString.Empty,
             Lease = LeaseIds.Parse(arguments.GetValue(_lease) ?? "0"),
             PrevKv = arguments.GetValue(_previous),

@@ -10,7 +10,7 @@ internal sealed class KvTxn : Verb
     public KvTxn()
         : base(
             "txn",
-            "Commits a transaction that is piped in, in the form of etcdctl txn.",
+            "Commits a transaction from standard input, in etcdctl txn format.",
             """printf 'version("/a") = "0"\n\nput /a 1\n\nget /a\n' | ao kv txn""")
     {
     }
@@ -20,7 +20,7 @@ internal sealed class KvTxn : Verb
     {
         if (call.Shell.CanAsk)
         {
-            call.Progress("Compares, then operations, then the other operations: an empty line ends each part.");
+            call.Progress("Enter compares, success operations, then failure operations; an empty line ends each part.");
         }
 
         TxnRequest request = TxnText.Parse(await ReadAsync(call.Shell.In, stop));
@@ -40,7 +40,7 @@ internal sealed class KvTxn : Verb
             [.. (done.Succeeded ? request.Success : request.Failure).Zip(done.Responses, Rows).SelectMany(row => row)])
         {
             Document = EtcdJson.Of(done),
-            Note = (done.Succeeded ? "The compares hold" : "A compare does not hold")
+            Note = (done.Succeeded ? "The compares succeeded" : "A compare failed")
                 + $"; revision {Values.ForPeople(done.Header.Revision, default)}.",
         });
     }

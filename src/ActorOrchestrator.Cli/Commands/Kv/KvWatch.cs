@@ -8,12 +8,12 @@ namespace ActorOrchestrator.Cli.Commands.Kv;
 internal sealed class KvWatch : Verb
 {
     private readonly KeyArguments _keys;
-    private readonly Option<long> _revision = Number("--rev", "Begins at a revision.");
-    private readonly Option<bool> _previous = Flag("--prev-kv", "Shows the pair that was there before, too.", "--prev");
-    private readonly Option<bool> _progress = Flag("--progress-notify", "Tells also when nothing happens.");
+    private readonly Option<long> _revision = Number("--rev", "Starts at this revision.");
+    private readonly Option<bool> _previous = Flag("--prev-kv", "Also shows the previous key-value pair.", "--prev");
+    private readonly Option<bool> _progress = Flag("--progress-notify", "Also reports progress when nothing changes.");
 
     public KvWatch()
-        : base("watch", "Shows changes of keys as they happen.", "ao kv watch /demo/ --prefix")
+        : base("watch", "Shows key changes as they happen.", "ao kv watch /demo/ --prefix")
     {
         _keys = new KeyArguments(this);
         Array.ForEach<Option>([_revision, _previous, _progress], Add);

@@ -56,7 +56,7 @@ internal static partial class TxnText
                 txn.Failure.Add(ParseOperation(line, verbs));
                 break;
             default:
-                throw new FormatException("There is a fourth part.");
+                throw new FormatException("A transaction has only three parts.");
         }
     }
 
@@ -64,7 +64,7 @@ internal static partial class TxnText
     {
         if (CompareLine.Match(line) is not { Success: true } match)
         {
-            throw new FormatException($"'{line.Trim()}' is no compare such as mod(\"/a\") = \"5\".");
+            throw new FormatException($"'{line.Trim()}' is not a compare such as mod(\"/a\") = \"5\".");
         }
 
         var key = KeyRange.Single(Escapes.Parse(match.Groups["key"].Value));
@@ -89,12 +89,12 @@ internal static partial class TxnText
             "m" or "mod" => Guard.ModRevision(key),
             "ver" or "version" => Guard.Version(key),
             "lease" => Guard.Lease(key),
-            _ => throw new FormatException($"'{target}' is none of create, mod, value, version, lease."),
+            _ => throw new FormatException($"'{target}' is not one of create, mod, value, version, lease."),
         };
         NumberStyles style = target is "lease" ? NumberStyles.AllowHexSpecifier : NumberStyles.None;
         long number = long.TryParse(value, style, CultureInfo.InvariantCulture, out long parsed)
             ? parsed
-            : throw new FormatException($"'{value}' is no number.");
+            : throw new FormatException($"'{value}' is not a number.");
         return match.Groups["operator"].Value switch
         {
             "=" => numbers.EqualTo(number),
@@ -111,7 +111,7 @@ internal static partial class TxnText
         {
             { CommandResult.Command: IOperation verb, Errors: [] } => verb.ToOperation(parsed),
             _ when UsageErrors.First(parsed) is { } error => throw new FormatException(error),
-            _ => throw new FormatException($"'{line.Trim()}' is none of get, put, del."),
+            _ => throw new FormatException($"'{line.Trim()}' is not one of get, put, del."),
         };
     }
 

@@ -8,10 +8,10 @@ namespace ActorOrchestrator.Cli.Commands.Leader;
 internal sealed class LeaderCancelEvict : MemberCommand
 {
     private readonly Argument<string?> _member =
-        Optional<string?>("MEMBER", "The member; all that are evicted without it.");
+        Optional<string?>("MEMBER", "The member; all evicted members by default.");
 
     public LeaderCancelEvict()
-        : base("cancel-evict", "Lets members stand in the election again.", "ao leader cancel-evict") => Add(_member);
+        : base("cancel-evict", "Lets evicted members campaign again.", "ao leader cancel-evict") => Add(_member);
 
     /// <inheritdoc/>
     protected override IEnumerable<Said<NodeStatus>> Choose(

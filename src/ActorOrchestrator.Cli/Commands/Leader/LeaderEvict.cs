@@ -7,14 +7,14 @@ namespace ActorOrchestrator.Cli.Commands.Leader;
 /// <summary><c>ao leader evict</c>.</summary>
 internal sealed class LeaderEvict : MemberCommand
 {
-    private readonly Argument<string?> _member = Optional<string?>("MEMBER", "The member; the leader without it.");
+    private readonly Argument<string?> _member = Optional<string?>("MEMBER", "The member; the leader by default.");
 
     public LeaderEvict()
         : base("evict", "Keeps a member out of the election, until `cancel-evict`.", "ao leader evict n1 --wait") =>
         Add(_member);
 
     /// <inheritdoc/>
-    protected override string Asks => "resigns if it leads, and does not stand in the election any more";
+    protected override string Asks => "resigns if it is the leader, and stops campaigning";
 
     /// <inheritdoc/>
     protected override IEnumerable<Said<NodeStatus>> Choose(

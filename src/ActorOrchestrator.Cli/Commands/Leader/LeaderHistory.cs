@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Cli.Commands.Leader;
 internal sealed class LeaderHistory : Verb
 {
     public LeaderHistory()
-        : base("history", "Shows who has led, and since when.", "ao leader history")
+        : base("history", "Shows past leaders, and when each took over.", "ao leader history")
     {
     }
 

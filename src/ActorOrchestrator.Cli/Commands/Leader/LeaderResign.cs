@@ -8,12 +8,12 @@ namespace ActorOrchestrator.Cli.Commands.Leader;
 internal sealed class LeaderResign : MemberCommand
 {
     public LeaderResign()
-        : base("resign", "Lets the leader finish its work and give the leadership back.", "ao leader resign --wait")
+        : base("resign", "Makes the leader finish its work and resign.", "ao leader resign --wait")
     {
     }
 
     /// <inheritdoc/>
-    protected override string Asks => "gives the leadership back; the next in the queue leads";
+    protected override string Asks => "resigns; the next candidate becomes leader";
 
     /// <inheritdoc/>
     protected override IEnumerable<Said<NodeStatus>> Choose(

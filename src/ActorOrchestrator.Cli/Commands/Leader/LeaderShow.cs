@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Cli.Commands.Leader;
 internal sealed class LeaderShow : Verb
 {
     public LeaderShow()
-        : base("show", "Shows who leads, as etcd has it.", "ao leader show")
+        : base("show", "Shows the current leader according to etcd.", "ao leader show")
     {
     }
 

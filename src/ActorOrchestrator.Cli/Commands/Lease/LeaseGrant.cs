@@ -11,7 +11,7 @@ internal sealed class LeaseGrant : Verb
         Required<string>("TTL", "How long it lives without a keep-alive: seconds, or with a unit.");
 
     public LeaseGrant()
-        : base("grant", "Makes a lease.", "ao lease grant 60") => Add(_ttl);
+        : base("grant", "Grants a lease.", "ao lease grant 60") => Add(_ttl);
 
     /// <inheritdoc/>
     public override async Task<int> RunAsync(Call call, CancellationToken stop)

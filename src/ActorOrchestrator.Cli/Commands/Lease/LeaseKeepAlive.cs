@@ -6,8 +6,8 @@ namespace ActorOrchestrator.Cli.Commands.Lease;
 /// <summary><c>ao lease keep-alive</c>.</summary>
 internal sealed class LeaseKeepAlive : Verb
 {
-    private readonly Argument<string> _id = Required<string>("ID", "As ao lease list shows it.");
-    private readonly Option<bool> _once = Flag("--once", "Renews it once, and ends.");
+    private readonly Argument<string> _id = Required<string>("ID", "The lease id, as shown by ao lease list.");
+    private readonly Option<bool> _once = Flag("--once", "Renews it once, and exits.");
 
     public LeaseKeepAlive()
         : base("keep-alive", "Keeps a lease alive until Ctrl+C.", "ao lease keep-alive 694d8d2e5a3f1c07")
@@ -32,7 +32,7 @@ internal sealed class LeaseKeepAlive : Verb
             LeaseKeepAliveResponse kept = await etcd.Lease.KeepAliveOnceAsync(id, cancellationToken: stop);
             if (kept.TTL <= 0)
             {
-                throw new CliException("AO-CLI-9021", $"There is no lease {LeaseIds.Text(id)} (any more).");
+                throw new CliException("AO-CLI-9021", $"Lease {LeaseIds.Text(id)} does not exist or has expired.");
             }
 
             lines.Write(

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.Lease;
 internal sealed class LeaseList : Verb
 {
     public LeaseList()
-        : base("list", "Shows all leases that live.", "ao lease list")
+        : base("list", "Shows all active leases.", "ao lease list")
     {
     }
 
@@ -20,7 +20,7 @@ internal sealed class LeaseList : Verb
         return call.Print(new Report(["id"], [.. found.Leases.Select(lease => new Row(LeaseIds.Text(lease.ID)))])
         {
             Document = EtcdJson.Flat(found.Header, ("leases", leases)),
-            Note = found.Leases.Count == 0 ? "There is no lease." : null,
+            Note = found.Leases.Count == 0 ? "There are no leases." : null,
         });
     }
 }

@@ -7,10 +7,10 @@ namespace ActorOrchestrator.Cli.Commands.Lease;
 /// <summary><c>ao lease revoke</c>.</summary>
 internal sealed class LeaseRevoke : Verb
 {
-    private readonly Argument<string> _id = Required<string>("ID", "As ao lease list shows it.");
+    private readonly Argument<string> _id = Required<string>("ID", "The lease id, as shown by ao lease list.");
 
     public LeaseRevoke()
-        : base("revoke", "Ends a lease and deletes its keys.", "ao lease revoke 694d8d2e5a3f1c07") => Add(_id);
+        : base("revoke", "Revokes a lease and deletes its keys.", "ao lease revoke 694d8d2e5a3f1c07") => Add(_id);
 
     /// <inheritdoc/>
     public override async Task<int> RunAsync(Call call, CancellationToken stop)
@@ -43,7 +43,7 @@ internal sealed class LeaseRevoke : Verb
         string keys = lease.Keys.Count == 1 ? "1 key" : $"{lease.Keys.Count} keys";
         return new Report([new("key", IsLong: true)], [.. shown.Select(key => new Row(Escapes.Of(key)))])
         {
-            Note = $"Lease {LeaseIds.Text(id)} ends, and {keys} will be deleted.",
+            Note = $"Lease {LeaseIds.Text(id)} will be revoked, and {keys} will be deleted.",
         };
     }
 }

@@ -7,11 +7,11 @@ namespace ActorOrchestrator.Cli.Commands.Lease;
 /// <summary><c>ao lease show</c>, which etcdctl calls timetolive.</summary>
 internal sealed class LeaseShow : Verb
 {
-    private readonly Argument<string> _id = Required<string>("ID", "As ao lease list shows it.");
-    private readonly Option<bool> _keys = Flag("--keys", "Shows the keys that vanish with it, too.");
+    private readonly Argument<string> _id = Required<string>("ID", "The lease id, as shown by ao lease list.");
+    private readonly Option<bool> _keys = Flag("--keys", "Also shows the attached keys.");
 
     public LeaseShow()
-        : base("show", "Shows how long a lease lives.", "ao lease show 694d8d2e5a3f1c07 --keys")
+        : base("show", "Shows a lease's time to live.", "ao lease show 694d8d2e5a3f1c07 --keys")
     {
         Aliases.Add("timetolive");
         Add(_id);

@@ -10,10 +10,10 @@ internal sealed class MemberDrain : MemberCommand
     private readonly Argument<string> _member = Required<string>("MEMBER", "The member.");
 
     public MemberDrain()
-        : base("drain", "Lets a member hand its work over, and ends it.", "ao member drain n1") => Add(_member);
+        : base("drain", "Makes a member hand over its work and exit.", "ao member drain n1") => Add(_member);
 
     /// <inheritdoc/>
-    protected override string Asks => "hands its work over to the others, and its process ends";
+    protected override string Asks => "hands its work over to the others, and its process exits";
 
     /// <inheritdoc/>
     protected override IEnumerable<Said<NodeStatus>> Choose(

@@ -7,10 +7,12 @@ namespace ActorOrchestrator.Cli.Commands.Member;
 /// <summary><c>ao member token</c>: for programs that call members without <c>ao</c>.</summary>
 internal sealed class MemberToken : Verb
 {
-    private readonly Option<bool> _renew = Flag("--renew", "Makes another one; the old one is refused seconds later.");
+    private readonly Option<bool> _renew = Flag("--renew",
+        "Creates a new token; the old one is refused within seconds.");
 
     public MemberToken()
-        : base("token", "Shows what programs need to call members on other machines.", "ao member token -o plain") =>
+        : base("token",
+            "Shows the token that programs need to call members on other machines.", "ao member token -o plain") =>
         Add(_renew);
 
     /// <inheritdoc/>
@@ -24,7 +26,7 @@ internal sealed class MemberToken : Verb
                 ("token", call.Settings.DryRun ? await token.FindAsync(stop) : await token.ReadAsync(stop))));
         }
 
-        var preview = Report.One(("key", token.Key), ("change", "Programs that show the old token are refused."));
+        var preview = Report.One(("key", token.Key), ("change", "Programs that use the old token will be refused."));
         return await call.ConfirmAsync(preview, stop)
             ? call.Print(Report.One(("token", await token.RenewAsync(stop))))
             : ExitCodes.Done;

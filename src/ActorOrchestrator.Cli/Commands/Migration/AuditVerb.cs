@@ -8,10 +8,10 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm audit</c>.</summary>
 internal sealed class AuditVerb : MigrationVerb
 {
-    private readonly Option<bool> _clean = Flag("--clean", "Deletes them, after it has asked.");
+    private readonly Option<bool> _clean = Flag("--clean", "Deletes them, after confirmation.");
 
     public AuditVerb()
-        : base("audit", "Shows keys that belong to nothing any more.", "ao dm audit") => Add(_clean);
+        : base("audit", "Shows orphaned keys.", "ao dm audit") => Add(_clean);
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, MigrationStore store, CancellationToken stop)
@@ -22,7 +22,7 @@ internal sealed class AuditVerb : MigrationVerb
             [new("key", IsLong: true), new("reason", IsLong: true)],
             [.. left.Select(one => new Row(one.Key.ToString(), one.Reason))])
         {
-            Note = left is [] ? "Every key belongs to something." : null,
+            Note = left is [] ? "There are no orphaned keys." : null,
         };
         if (left is [] || !call.Arguments.GetValue(_clean))
         {
@@ -37,7 +37,7 @@ internal sealed class AuditVerb : MigrationVerb
         MigrationReply.Accepted reply = await store.AskAsync(new MigrationCommand.CleanAudit(), stop);
         return call.Print(Report.One(("revision", reply.Revision), ("operation", Values.Some(reply.Operation))) with
         {
-            Sentence = reply.Operation is "" ? "They are deleted." : $"Operation {reply.Operation} deletes them.",
+            Sentence = reply.Operation is "" ? "They were deleted." : $"Operation {reply.Operation} is deleting them.",
         });
     }
 }

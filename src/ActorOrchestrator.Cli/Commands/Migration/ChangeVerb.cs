@@ -11,7 +11,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal abstract class ChangeVerb : MigrationVerb
 {
     private readonly Option<bool> _wait =
-        Flag("--wait", "Waits until it has taken effect, for as long as --timeout says.");
+        Flag("--wait", "Waits until the change has taken effect, up to --timeout.");
 
     protected ChangeVerb(string name, string what, string example)
         : base(name, what, example) => Add(_wait);
@@ -80,7 +80,7 @@ internal abstract class ChangeVerb : MigrationVerb
                 {
                     Details =
                     [
-                        .. refused.Fault.Details, .. done.Select(one => $"Done before: {SentenceOf(one.Change)}"),
+                        .. refused.Fault.Details, .. done.Select(one => $"Already done: {SentenceOf(one.Change)}"),
                     ],
                 });
             }
@@ -128,7 +128,7 @@ internal abstract class ChangeVerb : MigrationVerb
         {
             Sentence = string.Join('\n', done.Select(one => one.Reply.Operation is ""
                 ? SentenceOf(one.Change)
-                : $"{SentenceOf(one.Change)} Operation {one.Reply.Operation} does it.")),
+                : $"{SentenceOf(one.Change)} Operation {one.Reply.Operation} is carrying it out.")),
             Note = notes is [] ? null : string.Join('\n', notes),
         });
     }
@@ -159,7 +159,8 @@ internal abstract class ChangeVerb : MigrationVerb
             if (time.GetElapsedTime(began) > call.Settings.Timeout)
             {
                 throw new CliException(
-                    "AO-CLI-9205", $"It goes on. {missing}", "Look with `ao dm status`, or wait longer with --timeout.",
+                    "AO-CLI-9205",
+                        $"Still in progress. {missing}", "Check `ao dm status`, or wait longer with --timeout.",
                     ExitCodes.StillGoing);
             }
 

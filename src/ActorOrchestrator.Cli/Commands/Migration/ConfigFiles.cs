@@ -33,7 +33,7 @@ internal static class ConfigFiles
         {
             string count = errors.Length == 1 ? "1 error" : $"{errors.Length} errors";
             throw new CliException(
-                "AO-CLI-9130", $"{file} is not usable ({count}).", exit: ExitCodes.Usage,
+                "AO-CLI-9130", $"{file} is invalid ({count}).", exit: ExitCodes.Usage,
                 details: [.. errors.Select(error => $"{error.Code}  {error.Message} {error.Fix}")]);
         }
     }

@@ -8,11 +8,11 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm downstream history</c>.</summary>
 internal sealed class DownstreamHistory : DownstreamVerb
 {
-    private readonly Argument<string?> _table = Optional<string?>("TABLE", "Such as shop.orders; all without it.");
+    private readonly Argument<string?> _table = Optional<string?>("TABLE", "Such as shop.orders; all by default.");
 
     public DownstreamHistory()
         : base(
-            "history", "Shows the DDLs that have come to merged tables, and what came of them.",
+            "history", "Shows the DDLs that reached merged tables, and their outcomes.",
             "ao dm downstream history orders") => Add(_table);
 
     /// <inheritdoc/>
@@ -27,7 +27,7 @@ internal sealed class DownstreamHistory : DownstreamVerb
                    select new Row(ddl.Source, Values.Some(ddl.Position.ToString()), Values.Word(ddl.Outcome), ddl.Sql),
             ])
         {
-            Note = downstream.History.IsEmpty ? "No DDL has come yet." : null,
+            Note = downstream.History.IsEmpty ? "There are no DDLs yet." : null,
         };
     }
 }

@@ -10,8 +10,9 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class DownstreamRows : DownstreamVerb
 {
     private readonly Argument<string> _table = Required<string>("TABLE", "Such as shop.orders.");
-    private readonly Option<long> _limit = Number("--limit", "How many; 100 by default.");
-    private readonly Option<string?> _after = Value<string?>("--after", "Goes on behind the row of this key.", "KEY");
+    private readonly Option<long> _limit = Number("--limit", "Number of rows; 100 by default.");
+    private readonly Option<string?> _after = Value<string?>("--after",
+        "Continues after the row with this key.", "KEY");
 
     public DownstreamRows()
         : base(
@@ -35,7 +36,7 @@ internal sealed class DownstreamRows : DownstreamVerb
             [.. rows.Select(row => new Row([OriginOf(row.Value), .. row.Value.Values.Select(TextOf)]))])
         {
             Document = new JsonArray([.. rows.Select(row => Document(columns, row.Value))]),
-            Note = rows is [] ? "There is no row."
+            Note = rows is [] ? "There are no rows."
                 : rows.Length < limit ? null
                 : $"{rows.Length} of {table.Rows.Count} rows. Type --after '{rows[^1].Key}' for the next ones.",
         };

@@ -21,6 +21,6 @@ internal sealed class DownstreamTables : DownstreamVerb
                 table.Value.Schema.ToSql(table.Key.Table))),
         ])
     {
-        Note = downstream.Tables.IsEmpty ? "Nothing is written yet." : null,
+        Note = downstream.Tables.IsEmpty ? "Nothing has been written yet." : null,
     };
 }

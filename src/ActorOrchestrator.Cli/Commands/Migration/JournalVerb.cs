@@ -10,10 +10,11 @@ internal sealed class JournalVerb : LookVerb
     private static readonly ImmutableArray<string> Kinds = ["source", "worker", "task", "lock"];
 
     private readonly ImmutableArray<Option<string?>> _subjects =
-        [.. Kinds.Select(kind => Value<string?>($"--{kind}", $"Only about this {kind}.", "NAME"))];
+        [.. Kinds.Select(kind => Value<string?>($"--{kind}", $"Only entries about this {kind}.", "NAME"))];
 
-    private readonly Option<string?> _since = Value<string?>("--since", "How far back.", "TIME");
-    private readonly Option<bool> _explain = Flag("--explain", "Shows also what else was possible, and why not.");
+    private readonly Option<string?> _since = Value<string?>("--since", "How far back to look.", "TIME");
+    private readonly Option<bool> _explain = Flag("--explain",
+        "Also shows the alternatives, and why they were rejected.");
 
     public JournalVerb()
         : base("journal", "Shows what leaders have decided, and why.", "ao dm journal --since 10m", canWatch: true)

@@ -7,11 +7,11 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm lock list</c>.</summary>
 internal sealed class LockList : LookVerb
 {
-    private readonly Argument<string?> _task = Optional<string?>("TASK", "Only of this task.");
-    private readonly Option<string[]> _sources = SourcesOption("Only those of this source; several may be said.");
+    private readonly Argument<string?> _task = Optional<string?>("TASK", "Only for this task.");
+    private readonly Option<string[]> _sources = SourcesOption("Only for this source; can be repeated.");
 
     public LockList()
-        : base("list", "Shows what DDLs of shards wait for.", "ao dm lock list", canWatch: true)
+        : base("list", "Shows what shard DDLs are waiting for.", "ao dm lock list", canWatch: true)
     {
         Add(_task);
         Add(_sources);
@@ -47,7 +47,7 @@ internal sealed class LockList : LookVerb
                     one.Ddls)),
             ])
         {
-            Note = locks is [] ? "No DDL waits."
+            Note = locks is [] ? "No DDLs are waiting."
                 : toType is [] ? null
                 : $"Most resolve by themselves. One that does not can be forced with:\n{string.Join('\n', toType)}",
         };

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class LockShow : LookVerb
 {
     private readonly Argument<string> _lock =
-        Required<string>("LOCK", "As ao dm lock list shows it; between single quotes.");
+        Required<string>("LOCK", "The lock id from ao dm lock list, in single quotes.");
 
     public LockShow()
         : base("show", "Shows a lock, step by step or table by table.", "ao dm lock show 'orders-`shop`.`orders`'") =>

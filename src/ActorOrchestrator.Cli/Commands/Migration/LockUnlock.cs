@@ -8,26 +8,27 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class LockUnlock : ChangeVerb
 {
     private readonly Argument<string> _lock =
-        Required<string>("LOCK", "As ao dm lock list shows it; between single quotes.");
+        Required<string>("LOCK", "The lock id from ao dm lock list, in single quotes.");
 
     private readonly Option<string?> _owner =
-        Value<string?>("--owner", "Pessimistic: who executes the DDLs; without it the lock's owner.", "SOURCE");
+        Value<string?>("--owner",
+            "Pessimistic: the source that executes the DDLs; the lock's owner by default.", "SOURCE");
 
     private readonly Option<bool> _force =
-        Flag("--force", "Pessimistic: removes the lock even if nobody executes the DDLs.");
+        Flag("--force", "Pessimistic: removes the lock even if no source executes the DDLs.");
 
     private readonly Option<string?> _source =
-        Value<string?>("--source", "Optimistic: whose table is decided.", "SOURCE");
+        Value<string?>("--source", "Optimistic: the source of the table to unlock.", "SOURCE");
 
     private readonly Option<string?> _table =
-        Value<string?>("--table", "Optimistic: the table of that source; without it the only one that waits.", "TABLE");
+        Value<string?>("--table", "Optimistic: the table of that source; by default the only one waiting.", "TABLE");
 
     private readonly Option<string?> _action =
         Value<string?>("--action", "Optimistic: skip leaves the DDLs out, exec executes them.", "skip|exec");
 
     public LockUnlock()
         : base(
-            "unlock", "Decides a lock that does not resolve by itself.",
+            "unlock", "Unlocks a lock that does not resolve by itself.",
             "ao dm lock unlock 'orders-`shop`.`orders`' --owner east")
     {
         _source.Aliases.Add("-s");
@@ -58,7 +59,7 @@ internal sealed class LockUnlock : ChangeVerb
     }
 
     private static string WhoOf(MigrationCommand.Unlock command) =>
-        $"{command.Source} {command.Table}".Trim() is { Length: > 0 } table ? table : "the table that waits";
+        $"{command.Source} {command.Table}".Trim() is { Length: > 0 } table ? table : "the waiting table";
 
     private static bool IsExecuting(string? action, ShardMode mode) => (action, mode) switch
     {

@@ -9,12 +9,12 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm status</c>: the subtasks, and whether their tasks are well.</summary>
 internal sealed class MigrationStatusVerb : LookVerb
 {
-    private readonly Argument<string?> _task = Optional<string?>("TASK", "The task; all without it.");
-    private readonly Option<string[]> _sources = SourcesOption("Only this source; several may be said.");
-    private readonly Option<bool> _more = Flag("--more", "Shows positions, events and tables that wait, too.");
+    private readonly Argument<string?> _task = Optional<string?>("TASK", "The task; all by default.");
+    private readonly Option<string[]> _sources = SourcesOption("Only this source; can be repeated.");
+    private readonly Option<bool> _more = Flag("--more", "Also shows positions, events and waiting tables.");
 
     public MigrationStatusVerb()
-        : base("status", "Shows how far each task is on each source.", "ao dm status", canWatch: true)
+        : base("status", "Shows the progress of each task on each source.", "ao dm status", canWatch: true)
     {
         Add(_task);
         Add(_sources);
@@ -34,8 +34,8 @@ internal sealed class MigrationStatusVerb : LookVerb
             .. tasks.Where(task => !task.IsRunning)
                 .Select(task => $"{task.Name}: {task.Summary}"),
             .. tasks.Where(task => task.Subtasks.Any(subtask => subtask.Config.Matching is Matching.First))
-                .Select(task => $"{task.Name}: its filters and routes match as in the version that started it. For the "
-                    + "rules of today type `ao dm task pause`, `update FILE` and `resume`."),
+                .Select(task => $"{task.Name}: its filters and routes match as in the version that started it. To use "
+                    + "the current rules, type `ao dm task pause`, `update FILE` and `resume`."),
         ];
         SubtaskView[] subtasks =
         [
@@ -48,7 +48,7 @@ internal sealed class MigrationStatusVerb : LookVerb
             // Programs get all there is.
             Document = JsonText.Document(Table(subtasks, more: true)),
             Note = tasks.IsEmpty
-                ? "There is no task. Start one with `ao dm task start FILE`."
+                ? "There are no tasks. Start one with `ao dm task start FILE`."
                 : notes is [] ? null : string.Join('\n', notes),
         };
     }

@@ -31,7 +31,7 @@ internal sealed class MigrationStore(Call call, MigrationOptions options) : IAsy
             MigrationReply.Accepted accepted => accepted,
             MigrationReply.Refused refused => throw new CliException(Refusal.Of(
                 refused.Code, refused.Message, refused.Details)),
-            var other => throw new InvalidOperationException($"{other} is no reply."),
+            var other => throw new InvalidOperationException($"Unexpected reply {other}."),
         };
     }
 

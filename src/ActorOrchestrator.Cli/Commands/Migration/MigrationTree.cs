@@ -7,7 +7,7 @@ internal static class MigrationTree
 {
     /// <summary>Makes the noun with all its verbs.</summary>
     public static Command Create() => new(
-        "dm", "Moves data of many sources into one downstream. Its nouns need no dm before them: ao source list.")
+        "dm", "Migrates data from many sources into one downstream. The word dm is optional: ao source list.")
     {
         new MigrationStatusVerb(),
         new Command("source", "Where data comes from.")
@@ -19,11 +19,11 @@ internal static class MigrationTree
             new TaskList(), new TaskCheckVerb(), TaskStart.New(), TaskStart.Update(), TaskStage.Pause(),
             TaskStage.Resume(), TaskStage.Stop(),
         },
-        new Command("lock", "DDLs of shards that wait for each other.")
+        new Command("lock", "Shard DDLs that wait for each other.")
         {
             new LockList(), new LockShow(), new LockUnlock(),
         },
-        new Command("worker", "Who moves it.")
+        new Command("worker", "The workers that move the data.")
         {
             new WorkerList(), new WorkerShow(), WorkerChange.Cordon(), WorkerChange.Uncordon(), WorkerChange.Drain(),
             WorkerChange.Remove(),

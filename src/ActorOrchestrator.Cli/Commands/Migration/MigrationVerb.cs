@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal abstract partial class MigrationVerb : Verb
 {
     private readonly Option<string?> _cluster =
-        Value<string?>("--cluster", "Which migration cluster; default without it.", "NAME");
+        Value<string?>("--cluster", "The migration cluster; 'default' if omitted.", "NAME");
 
     protected MigrationVerb(string name, string what, string example)
         : base(name, what, example) => Add(_cluster);
@@ -23,8 +23,8 @@ internal abstract partial class MigrationVerb : Verb
             options = ClusterName.IsMatch(cluster)
                 ? options with { Cluster = cluster }
                 : throw CliException.Usage(
-                    "AO-CLI-9003", $"--cluster is '{cluster}'. Allowed: 1 to 32 of a-z, 0-9 and -.",
-                    "Leave it out, or name the cluster as its members do.");
+                    "AO-CLI-9003", $"--cluster is '{cluster}'. Allowed: 1 to 32 characters from a-z, 0-9 and -.",
+                    "Omit it, or use the cluster name that the members use.");
         }
 
         await using var store = new MigrationStore(call, options);

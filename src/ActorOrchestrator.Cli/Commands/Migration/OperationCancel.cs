@@ -6,10 +6,11 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm operation cancel</c>.</summary>
 internal sealed class OperationCancel : ChangeVerb
 {
-    private readonly Argument<string> _operation = Required<string>("OPERATION", "As ao dm operation list shows it.");
+    private readonly Argument<string> _operation = Required<string>("OPERATION",
+        "The operation id, as shown by ao dm operation list.");
 
     public OperationCancel()
-        : base("cancel", "Ends an operation, and takes back what it has done.", "ao dm operation cancel 42") =>
+        : base("cancel", "Cancels an operation and rolls it back.", "ao dm operation cancel 42") =>
         Add(_operation);
 
     /// <inheritdoc/>

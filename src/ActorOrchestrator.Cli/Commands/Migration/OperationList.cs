@@ -24,7 +24,7 @@ internal sealed class OperationList : LookVerb
                     one.Resources, Values.Some(one.Result))),
             ])
         {
-            Note = all.IsEmpty ? "There is none; those that have ended are kept for an hour." : null,
+            Note = all.IsEmpty ? "There are no operations; finished ones are kept for an hour." : null,
         };
     }
 }

@@ -7,7 +7,8 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm operation show</c>.</summary>
 internal sealed class OperationShow : LookVerb
 {
-    private readonly Argument<string> _operation = Required<string>("OPERATION", "As ao dm operation list shows it.");
+    private readonly Argument<string> _operation = Required<string>("OPERATION",
+        "The operation id, as shown by ao dm operation list.");
 
     public OperationShow()
         : base("show", "Shows what an operation has done so far.", "ao dm operation show 42") => Add(_operation);

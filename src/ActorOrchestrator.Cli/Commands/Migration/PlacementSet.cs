@@ -21,7 +21,7 @@ internal sealed class PlacementSet : ChangeVerb
 
     public PlacementSet()
         : base(
-            "set", "Says where a source may be served, from the next placement on.",
+            "set", "Sets where a source may be served, from the next placement on.",
             "ao dm placement set east --pin n2")
     {
         Array.ForEach<Option>([_weight, _pin, _require, _avoid], Add);
@@ -50,7 +50,7 @@ internal sealed class PlacementSet : ChangeVerb
             .. Labels.TextOf(command.Require).Select(label => $"requires {label}"),
             .. command.Avoid.Select(worker => $"avoids {worker}"),
         ];
-        return [new(command, $"source {source}", $"is placed anew by these rules: {string.Join(", ", rules)}")];
+        return [new(command, $"source {source}", $"is placed by these rules from now on: {string.Join(", ", rules)}")];
     }
 
     private static IEnumerable<string> Said(ParseResult arguments, Option<string[]> option) =>

@@ -46,7 +46,7 @@ internal sealed class Places
             }
         }
 
-        return words.TryPeek(out string? extra) ? throw Wrong($"'{extra}' is one word too many.") : [.. said];
+        return words.TryPeek(out string? extra) ? throw Wrong($"Unexpected argument '{extra}'.") : [.. said];
     }
 
     private CliException Wrong(string text) =>

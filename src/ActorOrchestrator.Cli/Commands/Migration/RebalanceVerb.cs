@@ -8,7 +8,7 @@ internal sealed class RebalanceVerb : ChangeVerb
 {
     public RebalanceVerb()
         : base(
-            "rebalance", "Moves sources so that workers are equally full, after it has shown the moves.",
+            "rebalance", "Moves sources to even out the load on workers, after showing the moves.",
             "ao dm rebalance --dry-run")
     {
     }

@@ -8,16 +8,16 @@ internal sealed class RelayChange : ChangeVerb
 {
     private readonly Option<string[]> _sources = new("--source", "-s")
     {
-        Description = "A source; several may be said.",
+        Description = "A source; can be repeated.",
         HelpName = "SOURCE",
     };
 
     private readonly Argument<string?> _source =
-        Optional<string?>("SOURCE", "The source, unless --source says it.");
+        Optional<string?>("SOURCE", "The source, unless --source is given.");
 
     private readonly Argument<string[]> _workers = new("WORKER")
     {
-        Description = "Workers that copy the log; without them the one that serves the source.",
+        Description = "Workers that copy the log; by default the one that serves the source.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
@@ -41,23 +41,23 @@ internal sealed class RelayChange : ChangeVerb
 
     /// <summary>Begins.</summary>
     public static RelayChange Start() => new(
-        "start", "Has workers copy the log of a source to their disks.", "is copied",
+        "start", "Makes workers copy the log of a source to their disks.", "is copied",
         (source, workers) => new MigrationCommand.StartRelay(source) { Workers = workers }, takesWorkers: true);
 
     /// <summary>Ends.</summary>
     public static RelayChange Stop() => new(
-        "stop", "Ends the copying of a log.", "is not copied any more",
+        "stop", "Stops copying a log.", "is no longer copied",
         (source, workers) => new MigrationCommand.StopRelay(source) { Workers = workers }, asks: true,
         takesWorkers: true);
 
     /// <summary>Holds.</summary>
     public static RelayChange Pause() => new(
-        "pause", "Holds the copying of a log.", "is not copied until it is resumed",
+        "pause", "Pauses copying a log.", "is not copied until it is resumed",
         (source, _) => new MigrationCommand.SetRelayStage(Stage.Paused) { Sources = [source] }, asks: true);
 
     /// <summary>Goes on.</summary>
     public static RelayChange Resume() => new(
-        "resume", "Lets the copying of a log go on.", "is copied again",
+        "resume", "Resumes copying a log.", "is copied again",
         (source, _) => new MigrationCommand.SetRelayStage(Stage.Running) { Sources = [source] });
 
     /// <inheritdoc/>

@@ -16,7 +16,7 @@ internal sealed class SchemaGet : LookVerb
     {
         Add(_task);
         _places = new Places(
-            this, Place.Source, Place.Table("Such as shop.orders; all without it.", isOptional: true));
+            this, Place.Source, Place.Table("Such as shop.orders; all by default.", isOptional: true));
     }
 
     /// <inheritdoc/>
@@ -34,7 +34,7 @@ internal sealed class SchemaGet : LookVerb
         ];
         return new Report(["table", "target", new("schema", IsLong: true)], [.. rows])
         {
-            Note = rows is [] ? $"Task {task} has registered no such table of {source}." : null,
+            Note = rows is [] ? $"Task {task} has no such table registered for {source}." : null,
         };
     }
 }

@@ -7,22 +7,22 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm schema set</c>.</summary>
 internal sealed class SchemaSet : ChangeVerb
 {
-    private readonly Argument<string> _task = Required<string>("TASK", "The task. It has to be paused there.");
+    private readonly Argument<string> _task = Required<string>("TASK", "The task. It must be paused on this source.");
     private readonly Places _places;
     private readonly Option<bool> _sync =
-        Flag("--sync", "Tells the lock of the table, too: it takes the schema as it is (optimistic mode).");
+        Flag("--sync", "Also updates the table's lock, which accepts the schema as is (optimistic mode).");
 
     private string _statement = "";
 
     public SchemaSet()
         : base(
-            "set", "Says what a table of a source looks like, when a task sees it wrong.",
+            "set", "Overrides the schema that a task has for a source table.",
             "ao dm schema set orders -s east -t shop.orders orders.sql")
     {
         Add(_task);
         _places = new Places(
-            this, Place.Source, Place.Table("The table there, such as shop.orders."),
-            new Place("FILE", "With the CREATE TABLE statement of the table; - for what is piped in."));
+            this, Place.Source, Place.Table("The source table, such as shop.orders."),
+            new Place("FILE", "File with the table's CREATE TABLE statement; - for standard input."));
         Add(_sync);
     }
 
@@ -43,11 +43,11 @@ internal sealed class SchemaSet : ChangeVerb
             new(
                 new MigrationCommand.SetSchema(task, source, table, _statement, sync),
                 $"schema of {table} on {source}",
-                $"is replaced when task {task} goes on{(sync ? ", and its lock is told" : "")}")
+                $"is replaced when task {task} resumes{(sync ? ", and its lock is updated" : "")}")
             {
                 Asks = true,
                 WaitsFor = later => later.View.Snapshot.Get(later.View.Keys.ForcedSchemas, id)
-                    is Lookup<ForcedSchemaRecord>.Absent ? null : $"Task {task} has not gone on on {source}.",
+                    is Lookup<ForcedSchemaRecord>.Absent ? null : $"Task {task} has not resumed on {source}.",
             },
         ];
     }

@@ -15,7 +15,7 @@ internal sealed class SourceAdd : ChangeVerb
     };
 
     private readonly Option<string?> _worker =
-        Value<string?>("--worker", "A free worker that is to serve it; without it the leader chooses.", "NAME");
+        Value<string?>("--worker", "A free worker to serve it; by default the leader chooses.", "NAME");
 
     private readonly bool _isNew;
 
@@ -31,10 +31,11 @@ internal sealed class SourceAdd : ChangeVerb
     }
 
     /// <summary>New ones.</summary>
-    public static SourceAdd New() => new("add", "Adds sources, each with a file of its own.", isNew: true);
+    public static SourceAdd New() => new("add", "Adds sources, one file each.", isNew: true);
 
     /// <summary>Other files for known ones.</summary>
-    public static SourceAdd Update() => new("update", "Replaces the files of sources that no task uses.", isNew: false);
+    public static SourceAdd Update() => new("update",
+        "Replaces the configuration of sources that no task uses.", isNew: false);
 
     /// <inheritdoc/>
     protected override ImmutableArray<Change> Plan(MigrationPicture picture, Call call)
@@ -52,7 +53,7 @@ internal sealed class SourceAdd : ChangeVerb
                        WaitsFor = later => MissingOf(later.Source(config.SourceId)),
                    }
                    : new Change(
-                       new MigrationCommand.UpdateSource(config), $"source {config.SourceId}", "gets another file"),
+                       new MigrationCommand.UpdateSource(config), $"source {config.SourceId}", "is updated"),
         ];
     }
 

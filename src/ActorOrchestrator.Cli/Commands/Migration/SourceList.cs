@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class SourceList : LookVerb
 {
     public SourceList()
-        : base("list", "Shows all sources, and who serves them.", "ao dm source list", canWatch: true)
+        : base("list", "Shows all sources, and their workers.", "ao dm source list", canWatch: true)
     {
     }
 
@@ -18,7 +18,7 @@ internal sealed class SourceList : LookVerb
         ["source", "state", "worker", "tasks", "relay", "moved", new("reason", IsLong: true)],
         [.. picture.Sources.Select(Row)])
     {
-        Note = picture.Sources.IsEmpty ? "There is no source. Add one with `ao dm source add FILE`."
+        Note = picture.Sources.IsEmpty ? "There are no sources. Add one with `ao dm source add FILE`."
             : picture.Sources.FirstOrDefault(status => status.State is SourceState.Unbound) is { } unbound
                 ? $"`ao dm placement explain {ShellWord.Of(unbound.Source.Id)}` says why it has no worker."
                 : null,

@@ -9,7 +9,7 @@ internal sealed class SourceRemove : ChangeVerb
     private readonly Places _places;
 
     public SourceRemove()
-        : base("remove", "Forgets a source that no task uses.", "ao dm source remove east") =>
+        : base("remove", "Removes a source that no task uses.", "ao dm source remove east") =>
         _places = new Places(this, Place.Source);
 
     /// <inheritdoc/>

@@ -12,7 +12,8 @@ internal sealed class StatementChange : ChangeVerb
 {
     private readonly Argument<string> _task = Required<string>("TASK", "The task.");
     private readonly Option<string?> _position =
-        Value<string?>("--position", "Where it is, as the error shows it; else the one that holds it.", "POSITION");
+        Value<string?>("--position",
+            "Its position, as shown in the error; the blocking statement by default.", "POSITION");
 
     private readonly Places _places;
     private readonly string _effect;
@@ -24,25 +25,25 @@ internal sealed class StatementChange : ChangeVerb
         _effect = effect;
         Add(_task);
         _places = name is "replace"
-            ? new Places(this, Place.Source, new Place("SQL", "What is read instead; - for what is piped in."))
+            ? new Places(this, Place.Source, new Place("SQL", "The replacement statement; - for standard input."))
             : new Places(this, Place.Source);
         Add(_position);
     }
 
     /// <summary>Leaves it out.</summary>
     public static StatementChange Skip() => new(
-        "skip", "Leaves out a statement that a subtask cannot get past.", "ao dm statement skip orders -s east",
-        "is left out");
+        "skip", "Skips a statement that a subtask cannot get past.", "ao dm statement skip orders -s east",
+        "is skipped");
 
     /// <summary>Reads another one.</summary>
     public static StatementChange Replace() => new(
-        "replace", "Has a subtask read another statement.",
+        "replace", "Replaces a statement for a subtask.",
         "ao dm statement replace orders -s east \"ALTER TABLE orders ADD COLUMN note TEXT\"", "is replaced");
 
     /// <summary>Reads it after all.</summary>
     public static StatementChange Revert() => new(
-        "revert", "Takes back what was skipped or replaced.", "ao dm statement revert orders -s east",
-        "is read as it stands in the log");
+        "revert", "Undoes a skip or a replacement.", "ao dm statement revert orders -s east",
+        "is read as it appears in the log");
 
     /// <inheritdoc/>
     protected override async Task ReadAsync(Call call, CancellationToken stop)
@@ -60,8 +61,8 @@ internal sealed class StatementChange : ChangeVerb
         catch (DdlException wrong)
         {
             throw CliException.Usage(
-                "AO-CLI-9003", $"The statement would hold the task, too: {wrong.Message}",
-                "Type another one, or leave the statement out with `ao dm statement skip`.");
+                "AO-CLI-9003", $"The statement would also block the task: {wrong.Message}",
+                "Use another statement, or skip it with `ao dm statement skip`.");
         }
     }
 
@@ -78,7 +79,7 @@ internal sealed class StatementChange : ChangeVerb
                 Asks = true,
                 WaitsFor = later => SubtaskOf(later, task, source) is var subtask
                     && subtask.Statement.Equals(position, StringComparison.Ordinal)
-                        ? $"It still holds {task} on {source}: {subtask.Reason}"
+                        ? $"It still blocks {task} on {source}: {subtask.Reason}"
                         : null,
             },
         ];
@@ -88,7 +89,7 @@ internal sealed class StatementChange : ChangeVerb
         MigrationPicture.Find(picture.Task(task).Subtasks, one => one.Config.Source, source, "source");
 
     private static CliException Unclear(string problem) => CliException.Usage(
-        "AO-CLI-9133", problem, "Name the statement by --position, as `ao dm status` shows it in the error.");
+        "AO-CLI-9133", problem, "Select the statement with --position, as shown in the error in `ao dm status`.");
 
     /// <summary>The statement that is meant if none is named: the one that holds the subtask, or the only one that was
     /// replaced.</summary>
@@ -99,7 +100,7 @@ internal sealed class StatementChange : ChangeVerb
         {
             return subtask.Statement is not "" and var held
                 ? held
-                : throw Unclear($"No statement holds {task} on {source}.");
+                : throw Unclear($"No statement is blocking {task} on {source}.");
         }
 
         string[] replaced =

@@ -12,7 +12,7 @@ internal sealed class TaskCheckVerb : MigrationVerb
     private readonly Argument<string> _file = Required<string>("FILE", "The task.yaml.");
 
     public TaskCheckVerb()
-        : base("check", "Says all that is wrong with a task, and starts nothing.", "ao dm task check task.yaml") =>
+        : base("check", "Reports all problems with a task, without starting it.", "ao dm task check task.yaml") =>
         Add(_file);
 
     /// <summary>Reads a task, and looks whether the cluster can do it.</summary>
@@ -45,7 +45,7 @@ internal sealed class TaskCheckVerb : MigrationVerb
                 '\n',
                 [
                     .. TaskWarnings.Of(task),
-                    $"{file} is usable. Start it with `ao dm task start {ShellWord.Of(file)}`.",
+                    $"{file} is valid. Start it with `ao dm task start {ShellWord.Of(file)}`.",
                 ]),
         });
     }

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class TaskList : LookVerb
 {
     public TaskList()
-        : base("list", "Shows all tasks, and whether they are well.", "ao dm task list", canWatch: true)
+        : base("list", "Shows all tasks and their health.", "ao dm task list", canWatch: true)
     {
     }
 
@@ -25,6 +25,6 @@ internal sealed class TaskList : LookVerb
                 task.Record.Config.TargetDatabase.Directory)),
         ])
     {
-        Note = picture.Tasks.IsEmpty ? "There is no task. Start one with `ao dm task start FILE`." : null,
+        Note = picture.Tasks.IsEmpty ? "There are no tasks. Start one with `ao dm task start FILE`." : null,
     };
 }

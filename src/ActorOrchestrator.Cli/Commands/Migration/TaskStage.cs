@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class TaskStage : ChangeVerb
 {
     private readonly Argument<string> _task = Required<string>("TASK", "The task.");
-    private readonly Option<string[]> _sources = SourcesOption("Only on this source; several may be said.");
+    private readonly Option<string[]> _sources = SourcesOption("Only on this source; can be repeated.");
     private readonly string _effect;
     private readonly Stage _stage;
 
@@ -23,15 +23,15 @@ internal sealed class TaskStage : ChangeVerb
 
     /// <summary>Holds.</summary>
     public static TaskStage Pause() =>
-        new("pause", "Holds a task where it is.", "is held, until it is resumed", Stage.Paused);
+        new("pause", "Pauses a task.", "is paused until it is resumed", Stage.Paused);
 
     /// <summary>Goes on.</summary>
     public static TaskStage Resume() =>
-        new("resume", "Lets a task go on; also one that an error holds.", "goes on", Stage.Running);
+        new("resume", "Resumes a task, including one paused by an error.", "is resumed", Stage.Running);
 
     /// <summary>Ends.</summary>
     public static TaskStage Stop() => new(
-        "stop", "Ends a task. What it has moved stays.", "ends; what it has moved stays, with its checkpoints",
+        "stop", "Stops a task. Migrated data is kept.", "is stopped; its migrated data and checkpoints are kept",
         Stage.Stopped);
 
     /// <inheritdoc/>

@@ -8,8 +8,9 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class TaskStart : ChangeVerb
 {
     private readonly Argument<string> _file = Required<string>("FILE", "The task.yaml.");
-    private readonly Option<string[]> _sources = SourcesOption("Only this source of it; several may be said.");
-    private readonly Option<bool> _anew = Flag("--remove-meta", "Begins anew, without checkpoints of an earlier life.");
+    private readonly Option<string[]> _sources = SourcesOption("Only this source; can be repeated.");
+    private readonly Option<bool> _anew = Flag("--remove-meta",
+        "Starts from scratch, discarding checkpoints of earlier runs.");
     private readonly bool _isNew;
 
     private TaskStart(string name, string what, bool isNew)
@@ -25,10 +26,10 @@ internal sealed class TaskStart : ChangeVerb
     }
 
     /// <summary>Begins.</summary>
-    public static TaskStart New() => new("start", "Starts a task, after it has checked it.", isNew: true);
+    public static TaskStart New() => new("start", "Checks a task and starts it.", isNew: true);
 
     /// <summary>Another file.</summary>
-    public static TaskStart Update() => new("update", "Replaces the file of a task that is paused.", isNew: false);
+    public static TaskStart Update() => new("update", "Replaces the configuration of a paused task.", isNew: false);
 
     /// <inheritdoc/>
     protected override ImmutableArray<Change> Plan(MigrationPicture picture, Call call)
@@ -48,7 +49,7 @@ internal sealed class TaskStart : ChangeVerb
                 }
                 : new Change(
                     new MigrationCommand.UpdateTask(task) { Sources = sources },
-                    $"task {task.Name}", $"gets another file on {where}"),
+                    $"task {task.Name}", $"is updated on {where}"),
         ];
     }
 
@@ -61,7 +62,8 @@ internal sealed class TaskStart : ChangeVerb
         }
 
         return task.Subtasks.FirstOrDefault(one => one.Stage is Stage.New) is { } slow
-            ? $"Task {task.Name} has not begun on {slow.Config.Source}{(slow.Reason is "" ? "" : $": {slow.Reason}")}."
+            ? $"Task {task.Name} has not started on "
+                + $"{slow.Config.Source}{(slow.Reason is "" ? "" : $": {slow.Reason}")}."
             : null;
     }
 }

@@ -10,7 +10,7 @@ internal sealed class TransferVerb : ChangeVerb
 
     public TransferVerb()
         : base(
-            "transfer", "Moves a source to another worker; its tasks pause meanwhile.",
+            "transfer", "Moves a source to another worker; its tasks pause during the move.",
             "ao dm transfer east n2 --wait") =>
         _places = new Places(this, Place.Source, new Place("WORKER", "A worker with room for it."));
 

@@ -18,18 +18,18 @@ internal sealed class WorkerChange : ChangeVerb
 
     /// <summary>Forgets it.</summary>
     public static WorkerChange Remove() => new(
-        "remove", "Forgets a worker that is offline.",
-        worker => new(new MigrationCommand.RemoveWorker(worker), $"worker {worker}", "is forgotten") { Asks = true });
+        "remove", "Removes an offline worker.",
+        worker => new(new MigrationCommand.RemoveWorker(worker), $"worker {worker}", "is removed") { Asks = true });
 
     /// <summary>Keeps what it has.</summary>
     public static WorkerChange Cordon() => new(
-        "cordon", "Gives a worker no more sources; it keeps those that it has.",
+        "cordon", "Stops assigning sources to a worker; it keeps its current ones.",
         worker => new(
             new MigrationCommand.PlanWorker(worker, Cordon: true), $"worker {worker}", "gets no more sources"));
 
     /// <summary>Takes part again.</summary>
     public static WorkerChange Uncordon() => new(
-        "uncordon", "Gives a worker sources again.",
+        "uncordon", "Resumes assigning sources to a worker.",
         worker => new(
             new MigrationCommand.PlanWorker(worker, Cordon: false), $"worker {worker}", "gets sources again"));
 

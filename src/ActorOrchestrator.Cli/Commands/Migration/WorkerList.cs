@@ -17,7 +17,7 @@ internal sealed class WorkerList : LookVerb
         ["worker", "state", "sources", "used", "capacity", "plan", "relay", "address"],
         [.. picture.View.Workers.Select(Row)])
     {
-        Note = picture.View.Workers.IsEmpty ? "No worker has ever been there. Start one with `ao node`." : null,
+        Note = picture.View.Workers.IsEmpty ? "No worker has joined yet. Start one with `ao node`." : null,
     };
 
     /// <summary>What an operator wants of it; null if nothing.</summary>

@@ -8,11 +8,12 @@ namespace ActorOrchestrator.Cli.Commands.Quarantine;
 /// <summary><c>ao quarantine release</c>.</summary>
 internal sealed class QuarantineRelease : MemberCommand
 {
-    private readonly Argument<string> _reactor = Required<string>("REACTOR", "Whose keys and groups.");
-    private readonly Argument<string?> _what = Optional<string?>("NAME", "A key or a group; all without it.");
+    private readonly Argument<string> _reactor = Required<string>("REACTOR",
+        "The reactor that owns the keys and groups.");
+    private readonly Argument<string?> _what = Optional<string?>("NAME", "A key or a group; all by default.");
 
     public QuarantineRelease()
-        : base("release", "Tries again what is set aside.", "ao quarantine release Worker")
+        : base("release", "Retries keys and groups that were set aside.", "ao quarantine release Worker")
     {
         Add(_reactor);
         Add(_what);

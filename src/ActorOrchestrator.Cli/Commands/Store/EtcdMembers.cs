@@ -32,6 +32,7 @@ internal static class EtcdMembers
             ?? all.Members.FirstOrDefault(member => member.Name.Equals(typed, StringComparison.Ordinal))
             ?? throw CliException.Usage(
                 "AO-CLI-9120",
-                $"There is no member {typed}; there are {string.Join(", ", all.Members.Select(one => Id(one.ID)))}.");
+                $"There is no member {typed}; the members are "
+                    + $"{string.Join(", ", all.Members.Select(one => Id(one.ID)))}.");
     }
 }

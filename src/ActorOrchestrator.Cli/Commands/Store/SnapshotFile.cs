@@ -79,7 +79,7 @@ internal sealed record SnapshotFile(long Bytes, uint Hash, bool IsOurs)
         int left = file.ReadAtLeast(buffer, expected.Length, throwOnEndOfStream: false);
         return bytes > 0 && bytes % PageBytes == 0 && buffer.AsSpan(0, left).SequenceEqual(expected)
             ? new SnapshotFile(bytes, BinaryPrimitives.ReadUInt32BigEndian(expected), isOurs)
-            : throw new CliException("AO-CLI-9122", $"{path} is no whole snapshot.");
+            : throw new CliException("AO-CLI-9122", $"{path} is not an intact snapshot.");
     }
 
     /// <summary>Everything that is stored is in it, so it is for nobody else.</summary>

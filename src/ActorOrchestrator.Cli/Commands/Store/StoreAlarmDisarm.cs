@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 internal sealed class StoreAlarmDisarm : Verb
 {
     public StoreAlarmDisarm()
-        : base("disarm", "Ends all alarms of etcd, after it has shown them.", "ao store alarm disarm")
+        : base("disarm", "Disarms all etcd alarms, after showing them.", "ao store alarm disarm")
     {
     }
 
@@ -22,7 +22,8 @@ internal sealed class StoreAlarmDisarm : Verb
             return call.Print(preview);
         }
 
-        if (!await call.ConfirmAsync(preview with { Note = "They will end, and writes pass again." }, stop))
+        if (!await call.ConfirmAsync(preview with { Note =
+            "They will be disarmed, and writes will be accepted again." }, stop))
         {
             return ExitCodes.Done;
         }
@@ -35,6 +36,6 @@ internal sealed class StoreAlarmDisarm : Verb
                 cancellationToken: stop);
         }
 
-        return call.Print(preview with { Note = "They have ended." });
+        return call.Print(preview with { Note = "Alarms disarmed." });
     }
 }

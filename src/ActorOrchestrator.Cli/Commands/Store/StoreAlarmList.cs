@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 internal sealed class StoreAlarmList : Verb
 {
     public StoreAlarmList()
-        : base("list", "Shows what is wrong with the members of etcd.", "ao store alarm list")
+        : base("list", "Shows the alarms of etcd members.", "ao store alarm list")
     {
     }
 
@@ -19,7 +19,7 @@ internal sealed class StoreAlarmList : Verb
         ])
     {
         Document = EtcdJson.Of(found),
-        Note = found.Alarms.Count == 0 ? "There is no alarm." : null,
+        Note = found.Alarms.Count == 0 ? "There are no alarms." : null,
     };
 
     /// <inheritdoc/>

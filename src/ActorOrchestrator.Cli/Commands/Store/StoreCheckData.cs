@@ -7,10 +7,10 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store check data</c>.</summary>
 internal sealed class StoreCheckData : Verb
 {
-    private readonly Argument<string> _folder = Required<string>("DIR", "The data folder of a server that has ended.");
+    private readonly Argument<string> _folder = Required<string>("DIR", "The data folder of a stopped server.");
 
     public StoreCheckData()
-        : base("data", "Reads a data folder, and tells what would become of each record; the exit code is 5 if no "
+        : base("data", "Reads a data folder, and reports how each record would be recovered; the exit code is 5 if no "
             + "server would start on it.", "ao store check data default.etcd") => Add(_folder);
 
     /// <summary>Finds the folder that was typed.</summary>
@@ -20,7 +20,7 @@ internal sealed class StoreCheckData : Verb
         string path = Path.Combine(call.Shell.Folder, typed);
         return Directory.Exists(new DataFolder(path).Member)
             ? path
-            : throw CliException.Usage("AO-CLI-9124", $"{typed} is no data folder.");
+            : throw CliException.Usage("AO-CLI-9124", $"{typed} is not a data folder.");
     }
 
     /// <inheritdoc/>

@@ -14,14 +14,15 @@ internal sealed class StoreCheckPerf : Verb
         Value<string?>("--load", "small (150 writes/s), medium (1,000), large (8,000) or xLarge (15,000).", "LOAD");
 
     private readonly Option<string?> _prefix =
-        Value<string?>("--prefix", $"Below which it writes; {DefaultPrefix} without it.", "PREFIX");
+        Value<string?>("--prefix", $"The prefix to write under; {DefaultPrefix} by default.", "PREFIX");
 
-    private readonly Option<string?> _duration = Value<string?>("--duration", "How long; 60s without it.", "TIME");
-    private readonly Option<bool> _compact = Flag("--auto-compact", "Drops the history afterwards.");
-    private readonly Option<bool> _defrag = Flag("--auto-defrag", "Gives the space back afterwards.");
+    private readonly Option<string?> _duration = Value<string?>("--duration",
+        "How long to run; 60s by default.", "TIME");
+    private readonly Option<bool> _compact = Flag("--auto-compact", "Compacts the history afterwards.");
+    private readonly Option<bool> _defrag = Flag("--auto-defrag", "Defragments afterwards.");
 
     public StoreCheckPerf()
-        : base("perf", "Writes for a minute, and tells whether etcd is fast enough; the exit code is 5 if it is not.",
+        : base("perf", "Writes for a minute, and reports whether etcd is fast enough; the exit code is 5 if it is not.",
             "ao store check perf --load small") =>
         Array.ForEach<Option>([_load, _prefix, _duration, _compact, _defrag], Add);
 
@@ -30,12 +31,12 @@ internal sealed class StoreCheckPerf : Verb
     {
         string name = call.Arguments.GetValue(_load) ?? "small";
         PerfLoad load = PerfLoad.Find(name) ?? throw CliException.Usage(
-            "AO-CLI-9003", $"There is no load {name}.", "Type small, medium, large or xLarge.");
+            "AO-CLI-9003", $"Unknown load {name}.", "Type small, medium, large or xLarge.");
         string prefix = call.Arguments.GetValue(_prefix) ?? DefaultPrefix;
         TimeSpan duration = Duration(call.Arguments.GetValue(_duration) ?? "60s");
         if (prefix is "")
         {
-            throw CliException.Usage("AO-CLI-9003", "--prefix is empty.", "What is below it is deleted afterwards.");
+            throw CliException.Usage("AO-CLI-9003", "--prefix is empty.", "All keys under it are deleted afterwards.");
         }
 
         string what = $"{load.PerSecond} writes/s by {load.Clients} clients for {duration.TotalSeconds} s";

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 internal sealed class StoreDefrag : EndpointVerb
 {
     public StoreDefrag()
-        : base("defrag", "Gives back the space that deleted and compacted keys have left.", "ao store defrag")
+        : base("defrag", "Reclaims the space left by deleted and compacted keys.", "ao store defrag")
     {
     }
 
@@ -18,7 +18,7 @@ internal sealed class StoreDefrag : EndpointVerb
         ImmutableArray<EtcdEndpoint> endpoints = await EndpointsAsync(call, etcd, stop);
         var preview = new Report(["endpoint"], [.. endpoints.Select(endpoint => new Row(endpoint.ToString()))])
         {
-            Note = "They will be rewritten, one after the other. An etcd does not serve meanwhile.",
+            Note = "They will be rewritten one at a time. An etcd member serves no requests while it is rewritten.",
         };
         if (!await call.ConfirmAsync(preview, stop))
         {

@@ -12,10 +12,10 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store dump-wal</c>.</summary>
 internal sealed class StoreDumpWal : Verb
 {
-    private readonly Argument<string> _folder = Required<string>("DIR", "The data folder of a server that has ended.");
+    private readonly Argument<string> _folder = Required<string>("DIR", "The data folder of a stopped server.");
 
     public StoreDumpWal()
-        : base("dump-wal", "Shows the entries that the log of a data folder still has.",
+        : base("dump-wal", "Shows the entries in a data folder's write-ahead log.",
             "ao store dump-wal default.etcd") => Add(_folder);
 
     /// <inheritdoc/>

@@ -9,10 +9,10 @@ internal sealed class StoreMemberAdd : Verb
 {
     private readonly Argument<string> _name = Required<string>("NAME", "The name that it will be started with.");
     private readonly PeerUrls _urls;
-    private readonly Option<bool> _learner = Flag("--learner", "It only listens, until it is promoted.");
+    private readonly Option<bool> _learner = Flag("--learner", "Adds it as a non-voting member, until it is promoted.");
 
     public StoreMemberAdd()
-        : base("add", "Adds a member to etcd, which is started afterwards.",
+        : base("add", "Adds a member to etcd; start the member afterwards.",
             "ao store member add n2 --peer-urls http://db2:2380 --learner")
     {
         Add(_name);

@@ -6,12 +6,12 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 internal sealed class StoreMemberPromote : EtcdMemberCommand
 {
     public StoreMemberPromote()
-        : base("promote", "Lets a learner vote.", "ao store member promote 8e9e05c52164694d")
+        : base("promote", "Promotes a learner to a voting member.", "ao store member promote 8e9e05c52164694d")
     {
     }
 
     /// <inheritdoc/>
-    protected override string Outcome => "votes now";
+    protected override string Outcome => "is now a voting member";
 
     /// <inheritdoc/>
     protected override async Task<IMessage> ChangeAsync(

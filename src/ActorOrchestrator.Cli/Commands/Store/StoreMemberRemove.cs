@@ -6,12 +6,12 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 internal sealed class StoreMemberRemove : EtcdMemberCommand
 {
     public StoreMemberRemove()
-        : base("remove", "Removes a member from etcd for ever.", "ao store member remove 8e9e05c52164694d")
+        : base("remove", "Removes a member from etcd permanently.", "ao store member remove 8e9e05c52164694d")
     {
     }
 
     /// <inheritdoc/>
-    protected override string Asks => "It will be removed for ever: it can only be added again as a new one.";
+    protected override string Asks => "It will be removed permanently: it can only be added again as a new one.";
 
     /// <inheritdoc/>
     protected override string Outcome => "is removed";

@@ -8,11 +8,11 @@ internal sealed class StoreMemberUpdate : EtcdMemberCommand
     private readonly PeerUrls _urls;
 
     public StoreMemberUpdate()
-        : base("update", "Changes where the other members reach one.",
+        : base("update", "Changes a member's peer URLs.",
             "ao store member update 8e9e05c52164694d --peer-urls http://db1:2380") => _urls = new PeerUrls(this);
 
     /// <inheritdoc/>
-    protected override string Outcome => "has other addresses";
+    protected override string Outcome => "has new peer URLs";
 
     /// <inheritdoc/>
     protected override async Task<IMessage> ChangeAsync(

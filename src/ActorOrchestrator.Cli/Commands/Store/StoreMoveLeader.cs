@@ -6,12 +6,12 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 internal sealed class StoreMoveLeader : EtcdMemberCommand
 {
     public StoreMoveLeader()
-        : base("move-leader", "Lets another member lead etcd.", "ao store move-leader 8e9e05c52164694d")
+        : base("move-leader", "Transfers etcd leadership to another member.", "ao store move-leader 8e9e05c52164694d")
     {
     }
 
     /// <inheritdoc/>
-    protected override string Asks => "It will lead; writes wait for a moment.";
+    protected override string Asks => "It will become the leader; writes will pause briefly.";
 
     /// <inheritdoc/>
     protected override string Outcome => "leads";
@@ -31,6 +31,6 @@ internal sealed class StoreMoveLeader : EtcdMemberCommand
         }
 
         throw new CliException(
-            "AO-CLI-9121", $"None of {call.Settings.Endpoints} leads etcd.", exit: ExitCodes.Unreachable);
+            "AO-CLI-9121", $"None of {call.Settings.Endpoints} is the etcd leader.", exit: ExitCodes.Unreachable);
     }
 }

@@ -8,16 +8,16 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store snapshot restore</c>.</summary>
 internal sealed class StoreSnapshotRestore : Verb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "What snapshot save has written.");
+    private readonly Argument<string> _file = Required<string>("FILE", "A file written by snapshot save.");
     private readonly Option<string> _folder = new("--data-dir")
     {
-        Description = "The folder that is made.",
+        Description = "The folder to create.",
         HelpName = "DIR",
         Required = true,
     };
 
     public StoreSnapshotRestore()
-        : base("restore", "Makes the data folder of a new server from a snapshot.",
+        : base("restore", "Creates the data folder of a new server from a snapshot.",
             "ao store snapshot restore backup.snap --data-dir restored")
     {
         Add(_file);
@@ -33,8 +33,8 @@ internal sealed class StoreSnapshotRestore : Verb
         if (!SnapshotFile.Read(path, stop).IsOurs)
         {
             throw new CliException(
-                "AO-CLI-9123", $"{file} is a snapshot of etcd itself.",
-                $"Type `etcdutl snapshot restore {file} --data-dir {folder}`; before etcd 3.5 it is etcdctl.");
+                "AO-CLI-9123", $"{file} is a snapshot in etcd's own format.",
+                $"Type `etcdutl snapshot restore {file} --data-dir {folder}`; before etcd 3.5 use etcdctl.");
         }
 
         if (!call.Settings.DryRun)
@@ -45,7 +45,7 @@ internal sealed class StoreSnapshotRestore : Verb
         return Task.FromResult(call.Print(Report.One(("file", file), ("dataDir", folder)) with
         {
             Sentence = call.Settings.DryRun
-                ? $"{file} is whole, and would be restored into {folder}."
+                ? $"{file} is intact, and would be restored into {folder}."
                 : $"Restored. Type `ao etcd --data-dir {folder}` to start it.",
         }));
     }

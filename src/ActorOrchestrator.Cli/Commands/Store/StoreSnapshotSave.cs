@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store snapshot save</c>.</summary>
 internal sealed class StoreSnapshotSave : Verb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "Where it is written to.");
+    private readonly Argument<string> _file = Required<string>("FILE", "The file to write.");
 
     public StoreSnapshotSave()
         : base("save", "Writes everything that etcd has stored into a file.", "ao store snapshot save backup.snap") =>

@@ -9,10 +9,10 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store snapshot status</c>.</summary>
 internal sealed class StoreSnapshotStatus : Verb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "What snapshot save has written.");
+    private readonly Argument<string> _file = Required<string>("FILE", "A file written by snapshot save.");
 
     public StoreSnapshotStatus()
-        : base("status", "Looks whether a snapshot is whole, and what is in it.",
+        : base("status", "Verifies a snapshot, and shows what it contains.",
             "ao store snapshot status backup.snap") => Add(_file);
 
     /// <inheritdoc/>
@@ -35,7 +35,8 @@ internal sealed class StoreSnapshotStatus : Verb
                 ["totalKey"] = content?.Changes,
                 ["totalSize"] = found.Bytes,
             },
-            Note = found.IsOurs ? null : $"It is whole, and etcd's own. Type etcdutl snapshot status {file} for more.",
+            Note = found.IsOurs ? null
+                : $"It is intact, and in etcd's own format. Type etcdutl snapshot status {file} for more.",
         }));
     }
 }

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Cli.Commands.Tree;
 internal sealed class TreeCommand : MemberCommand
 {
     private readonly Argument<string> _reactor = Required<string>("REACTOR", "The reactor.");
-    private readonly Option<string?> _member = Value<string?>("--member", "Only at this member.", "NAME");
+    private readonly Option<string?> _member = Value<string?>("--member", "Only on this member.", "NAME");
     private readonly string? _asks;
 
     private TreeCommand(string name, string what, string? asks = null)
@@ -21,17 +21,17 @@ internal sealed class TreeCommand : MemberCommand
 
     /// <summary>Holds a reactor back.</summary>
     public static TreeCommand Pause() => new(
-        "pause", "Holds the ticks of a reactor back. What is being committed goes on.",
-        "does not tick any more, until it is resumed");
+        "pause", "Pauses a reactor's ticks. Commits in progress continue.",
+        "stops ticking until it is resumed");
 
     /// <summary>Lets it go on.</summary>
-    public static TreeCommand Resume() => new("resume", "Lets a reactor tick again.");
+    public static TreeCommand Resume() => new("resume", "Resumes a paused reactor.");
 
     /// <summary>Ticks once.</summary>
-    public static TreeCommand Tick() => new("tick", "Ticks a reactor now, also if nothing has changed.");
+    public static TreeCommand Tick() => new("tick", "Ticks a reactor now, even if nothing has changed.");
 
     /// <summary>Reads all anew.</summary>
-    public static TreeCommand Resync() => new("resync", "Lets a reactor read all its keys anew.");
+    public static TreeCommand Resync() => new("resync", "Makes a reactor resync all its keys.");
 
     /// <inheritdoc/>
     protected override string? Asks => _asks;

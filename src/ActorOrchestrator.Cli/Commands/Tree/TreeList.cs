@@ -23,11 +23,11 @@ internal sealed class TreeList : Verb
     }
 
     /// <summary>All reactors.</summary>
-    public static TreeList List() => new("list", "Shows all reactors at all members.", "ao tree list", reactor: null);
+    public static TreeList List() => new("list", "Shows all reactors on all members.", "ao tree list", reactor: null);
 
     /// <summary>One of them.</summary>
     public static TreeList Show() => new(
-        "show", "Shows one reactor at all members.", "ao tree show Worker",
+        "show", "Shows one reactor on all members.", "ao tree show Worker",
         Required<string?>("REACTOR", "The reactor."));
 
     /// <inheritdoc/>
@@ -56,7 +56,7 @@ internal sealed class TreeList : Verb
 
     /// <summary>No member has such a reactor.</summary>
     public static CliException Unknown(string? reactor) => CliException.Usage(
-        "AO-CLI-9206", $"No member runs a reactor {reactor}.", "Type `ao tree list` to see all reactors.");
+        "AO-CLI-9206", $"No member runs a reactor named {reactor}.", "Type `ao tree list` to see all reactors.");
 
     private static Row Row(string member, TreeStatus tree) => new(
         tree.Reactor, member, Values.Word(tree.Phase), tree.Revision, tree.Lag, tree.Keys, tree.Ticks, tree.Commits,

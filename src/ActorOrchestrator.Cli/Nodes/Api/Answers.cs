@@ -30,26 +30,26 @@ internal static class Answers
 
     private static NodeAnswer Told(object reply) => reply switch
     {
-        Resigned => new("resigned", "The leadership is given back."),
-        ResignedByExpiry => new("resignedByExpiry", "The leadership has ended with its lease."),
-        NotLeader => new("notLeader", "It does not lead."),
+        Resigned => new("resigned", "It has resigned."),
+        ResignedByExpiry => new("resignedByExpiry", "Its leadership ended with its lease."),
+        NotLeader => new("notLeader", "It is not the leader."),
         Evicted evicted => new(
-            "evicted", evicted.Already ? "It was evicted already." : "It stays out of the election."),
+            "evicted", evicted.Already ? "It was already evicted." : "It stays out of the election."),
         EvictionCancelled cancelled => new(
-            "evictionCancelled", cancelled.Already ? "It was not evicted." : "It stands in the election again."),
+            "evictionCancelled", cancelled.Already ? "It was not evicted." : "It is campaigning again."),
         Drained drained => new("drained", $"All work is handed over; {Losses(drained.Report)}."),
         DrainTimedOut drained => new("drainTimedOut", $"Time ran out; {Losses(drained.Report)}."),
-        Paused paused => new("paused", paused.Already ? "It was paused already." : "It does not tick any more."),
-        Resumed resumed => new("resumed", resumed.Already ? "It was not paused." : "It ticks again."),
+        Paused paused => new("paused", paused.Already ? "It was already paused." : "It has stopped ticking."),
+        Resumed resumed => new("resumed", resumed.Already ? "It was not paused." : "It is ticking again."),
         TickStarted tick => new("tickStarted", $"It ticks on revision {tick.Revision}."),
-        TickDeferred tick => new("tickDeferred", $"It ticks as soon as it may: {tick.Reason}."),
+        TickDeferred tick => new("tickDeferred", $"It will tick as soon as possible: {tick.Reason}."),
         Resynced resynced => new(
-            "resynced", $"All keys were read anew at revision {resynced.Revision}; {resynced.Changes} were different."),
-        Released released => new("released", $"{released.Count} are tried again."),
-        _ => throw new InvalidOperationException($"{reply} is no answer to a command."),
+            "resynced", $"Resynced all keys at revision {resynced.Revision}; {resynced.Changes} differed."),
+        Released released => new("released", $"{released.Count} will be retried."),
+        _ => throw new InvalidOperationException($"Unexpected reply {reply} to a command."),
     };
 
     private static string Losses(FinishReport report) => report.HasLosses
-        ? $"{report.Abandoned} groups were given up, of {report.Undetermined} nobody knows"
+        ? $"{report.Abandoned} groups were abandoned, {report.Undetermined} have an unknown outcome"
         : "nothing was lost";
 }

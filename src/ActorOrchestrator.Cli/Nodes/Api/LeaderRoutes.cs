@@ -28,5 +28,5 @@ internal static class LeaderRoutes
             Answers.Of(await own.AskAsync(new CancelEvict(), cancel)));
     }
 
-    private const string Unsaid = "asked for by the API";
+    private const string Unsaid = "requested through the API";
 }

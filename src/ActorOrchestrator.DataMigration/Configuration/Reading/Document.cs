@@ -26,15 +26,15 @@ internal static class Document
             }
 
             findings.Add(
-                "", "AO-CFG-4110", "is not one list of fields.",
+                "", "AO-CFG-4110", "is not a single mapping of fields.",
                 "Write each field as name: value, and no second document after ---.");
         }
         catch (YamlException fault)
         {
             findings.Note("", PlaceOf(fault.Start));
             findings.Add(
-                "", "AO-CFG-4110", $"is no YAML: {fault.Message.TrimEnd('.')}.",
-                "Look at indentation, quotes and brackets there and in the line before.");
+                "", "AO-CFG-4110", $"is not valid YAML: {fault.Message.TrimEnd('.')}.",
+                "Check indentation, quotes and brackets there and in the line before.");
         }
 
         return null;

@@ -40,7 +40,7 @@ internal sealed class DocumentSize
         if (current is AnchorAlias or SequenceStart or MappingStart && _levels.TryPeek(out Level? above)
             && above.IsKeyNext)
         {
-            return ("is a name of a field, and no text.", "Write the name itself before the colon.");
+            return ("is a field name, but not a string.", "Write the name itself before the colon.");
         }
 
         if (current is AnchorAlias alias)
@@ -48,7 +48,7 @@ internal sealed class DocumentSize
             string name = alias.Value.Value;
             return _anchors.TryGetValue(name, out long repeated)
                 ? Add("", repeated)
-                : ($"repeats *{name}, which is not complete before it.", $"Write &{name} at an earlier value.");
+                : ($"refers to *{name} before it is fully defined.", $"Define &{name} on an earlier value.");
         }
 
         if (current is not NodeEvent node)
@@ -64,7 +64,7 @@ internal sealed class DocumentSize
 
         _levels.Push(new Level(anchor, node is MappingStart));
         return _levels.Count > Limits.ConfigDepth
-            ? ("is nested too deeply.", $"Allowed are {Limits.ConfigDepth} levels.")
+            ? ("is nested too deeply.", $"The limit is {Limits.ConfigDepth} levels.")
             : null;
     }
 
@@ -79,8 +79,8 @@ internal sealed class DocumentSize
         above?.Add(size);
 
         return size > Limits.ConfigSize || above?.Size > Limits.ConfigSize
-            ? ($"has more than {Limits.ConfigSize} values, those that aliases repeat included.",
-                "Write less, or fewer aliases.")
+            ? ($"has more than {Limits.ConfigSize} values, counting those that aliases repeat.",
+                "Use fewer values or fewer aliases.")
             : null;
     }
 

@@ -52,7 +52,7 @@ internal sealed class Fields
             return fallback;
         }
 
-        _findings.Add(PathOf(name), "AO-CFG-4110", $"is \"{text}\", and no whole number.", "Type digits only.");
+        _findings.Add(PathOf(name), "AO-CFG-4110", $"is \"{text}\", which is not an integer.", "Type digits only.");
         return fallback;
     }
 
@@ -121,7 +121,7 @@ internal sealed class Fields
             }
             else
             {
-                _findings.Add(PathOf(name), "AO-CFG-4110", "is too large.", "Write less, or fewer aliases.");
+                _findings.Add(PathOf(name), "AO-CFG-4110", "is too large.", "Use fewer values or fewer aliases.");
             }
         }
 
@@ -134,7 +134,7 @@ internal sealed class Fields
         foreach (string name in _left.Keys)
         {
             _findings.Add(
-                PathOf(name), "AO-CFG-4109", "is no field.",
+                PathOf(name), "AO-CFG-4109", "is not a known field.",
                 Spelling.Nearest(name, [.. _known]) is { } near
                     ? $"Did you mean {near}?"
                     : $"Allowed: {string.Join(", ", _known)}.");
@@ -157,7 +157,7 @@ internal sealed class Fields
         if (node is not null)
         {
             _findings.Add(
-                PathOf(name), "AO-CFG-4110", "is no list.", $"Write {name}: [one, two], or a line with - for each.");
+                PathOf(name), "AO-CFG-4110", "is not a list.", $"Write {name}: [one, two], or a line with - for each.");
         }
 
         return [];
@@ -170,7 +170,7 @@ internal sealed class Fields
             return new Fields(fields, path, _findings);
         }
 
-        _findings.Add(path, "AO-CFG-4110", "has no fields.", "Write them as name: value, each in a line of its own.");
+        _findings.Add(path, "AO-CFG-4110", "has no fields.", "Write them as name: value, each on its own line.");
         return null;
     }
 
@@ -181,7 +181,7 @@ internal sealed class Fields
             return scalar.Value ?? "";
         }
 
-        _findings.Add(path, "AO-CFG-4110", "is no text.", "Write one value behind the colon.");
+        _findings.Add(path, "AO-CFG-4110", "is not a string.", "Write one value after the colon.");
         return null;
     }
 

@@ -20,7 +20,7 @@ internal readonly record struct FileText(string? Text, int Line = 0, string Prob
     /// <summary>Reads a whole file.</summary>
     public static FileText Of(ReadOnlySpan<byte> bytes) => bytes switch
     {
-        [0xFF, 0xFE, 0, 0, ..] or [0, 0, 0xFE, 0xFF, ..] => new FileText(null, 1, "is written as UTF-32."),
+        [0xFF, 0xFE, 0, 0, ..] or [0, 0, 0xFE, 0xFF, ..] => new FileText(null, 1, "is encoded as UTF-32."),
         [0xFF, 0xFE, .. var rest] => OfUtf16(rest, isBigEndian: false),
         [0xFE, 0xFF, .. var rest] => OfUtf16(rest, isBigEndian: true),
         _ => OfUtf8(WithoutMark(bytes)),
@@ -39,7 +39,7 @@ internal readonly record struct FileText(string? Text, int Line = 0, string Prob
         }
         catch (DecoderFallbackException)
         {
-            return new FileText(null, 1, "is written as UTF-16, and damaged.");
+            return new FileText(null, 1, "is encoded as UTF-16, and is corrupt.");
         }
     }
 
@@ -48,7 +48,7 @@ internal readonly record struct FileText(string? Text, int Line = 0, string Prob
         if (bytes.IndexOf((byte)0) is >= 0 and var zero)
         {
             return new FileText(
-                null, LineOf(bytes, zero), "has a byte 0, as texts in UTF-16 without a mark have them.");
+                null, LineOf(bytes, zero), "contains a NUL byte; it may be UTF-16 without a byte order mark.");
         }
 
         if (Utf8.IsValid(bytes))
@@ -63,7 +63,8 @@ internal readonly record struct FileText(string? Text, int Line = 0, string Prob
         }
 
         return new FileText(null, LineOf(bytes, at), string.Create(
-            CultureInfo.InvariantCulture, $"has the byte 0x{bytes[at]:X2}, which is no UTF-8, but maybe Latin-1."));
+            CultureInfo.InvariantCulture,
+                $"has the byte 0x{bytes[at]:X2}, which is not valid UTF-8; it may be Latin-1."));
     }
 
     /// <summary>Lines end with LF, CRLF, or CR alone.</summary>

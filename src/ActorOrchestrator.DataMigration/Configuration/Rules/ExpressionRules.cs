@@ -41,7 +41,7 @@ internal static class ExpressionRules
             {
                 findings.Add(
                     $"{path}.{field}", "AO-CFG-4116", problem,
-                    "Write a condition of SQL on the columns of a row, such as status = 'test' AND id % 2 = 0.");
+                    "Write an SQL condition on the columns of a row, such as status = 'test' AND id % 2 = 0.");
             }
         }
     }
@@ -50,7 +50,7 @@ internal static class ExpressionRules
     {
         if (text.Length > Limits.ExpressionLength)
         {
-            return $"has {text.Length} characters. Allowed are {Limits.ExpressionLength}.";
+            return $"has {text.Length} characters. The limit is {Limits.ExpressionLength}.";
         }
 
         try

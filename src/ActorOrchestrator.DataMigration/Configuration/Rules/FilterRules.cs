@@ -14,7 +14,7 @@ internal static class FilterRules
         if (filter.SchemaPattern is "")
         {
             findings.Add(
-                $"{path}.schema-pattern", "AO-CFG-4110", "is missing.", "Write a pattern of schemas, such as shard_*.");
+                $"{path}.schema-pattern", "AO-CFG-4110", "is missing.", "Write a schema pattern, such as shard_*.");
         }
 
         PatternRules.Check($"{path}.schema-pattern", filter.SchemaPattern, findings);

@@ -11,7 +11,7 @@ internal static class PatternRules
         {
             findings.Add(
                 path, "AO-CFG-4115", problem,
-                "Write * for any characters, ? for one, [a-z] for one of some, or ~ and a regular expression such as "
+                "Write * for any characters, ? for one, [a-z] for one of a set, or ~ and a regular expression such as "
                 + "~^shard_[0-9]+$.");
         }
     }
@@ -24,7 +24,7 @@ internal static class PatternRules
     {
         if (pattern.Length > Limits.PatternLength)
         {
-            return $"has {pattern.Length} characters. Allowed are {Limits.PatternLength}.";
+            return $"has {pattern.Length} characters. The limit is {Limits.PatternLength}.";
         }
 
         try
@@ -34,11 +34,11 @@ internal static class PatternRules
         }
         catch (NotSupportedException)
         {
-            return $"is \"{pattern}\", which looks around, or back at a group: that can take too long.";
+            return $"is \"{pattern}\", which uses a lookaround or a backreference; these can take too long.";
         }
         catch (Exception fault) when (fault is ArgumentException or FormatException)
         {
-            return $"is \"{pattern}\", which is no pattern: {fault.Message.TrimEnd('.')}.";
+            return $"is \"{pattern}\", which is not a valid pattern: {fault.Message.TrimEnd('.')}.";
         }
     }
 }

@@ -66,11 +66,11 @@ internal static class References
                         path, "AO-CFG-4106", $"is \"{name}\", which is not in {field}.",
                         Spelling.Nearest(name, [.. known]) is { } near
                             ? $"Did you mean {near}?"
-                            : $"Write it below {field}: or leave it out.");
+                            : $"Define it under {field}: or remove it.");
                 }
                 else if (!own.Add(name))
                 {
-                    findings.Add(path, "AO-CFG-4107", $"is \"{name}\" again.", "Leave it out.");
+                    findings.Add(path, "AO-CFG-4107", $"is \"{name}\" again.", "Remove it.");
                 }
             }
         }
@@ -79,7 +79,7 @@ internal static class References
         {
             findings.Add(
                 $"{field}.{unused}", "AO-CFG-4108", "is not used by any instance.",
-                $"Name it in {naming} of an instance, or delete it.");
+                $"Refer to it in {naming} of an instance, or delete it.");
         }
     }
 }

@@ -14,7 +14,7 @@ internal static class RouteRules
             {
                 findings.Add(
                     $"{path}.schema-pattern", "AO-CFG-4110", "is missing.",
-                    "Write a pattern of schemas, such as shard_*.");
+                    "Write a schema pattern, such as shard_*.");
             }
 
             PatternRules.Check($"{path}.schema-pattern", rule.SchemaPattern, findings);
@@ -84,9 +84,9 @@ internal static class RouteRules
                 {
                     findings.Add(
                         path, "AO-CFG-4114",
-                        $"leads a table such as {table} to {one} by {routes[i].Name}, and to {other} by "
+                        $"routes a table such as {table} to {one} by {routes[i].Name}, and to {other} by "
                         + $"{routes[j].Name}.",
-                        "Change their patterns so that one of them matches it.");
+                        "Change their patterns so that only one of them matches it.");
                     return;
                 }
             }

@@ -35,14 +35,14 @@ internal static class SourceRules
         {
             findings.Add(
                 "placement.weight", "AO-CFG-4124", $"is {source.Placement.Weight}.",
-                "Write 1 or more: it is what the source takes of a worker's capacity.");
+                "Write 1 or more: it is how much of a worker's capacity the source uses.");
         }
 
         if (source.Placement.Avoid.Contains(source.Placement.Pin, StringComparer.Ordinal))
         {
             findings.Add(
                 "placement.avoid", "AO-CFG-4124", $"has {source.Placement.Pin}, which the source is pinned to.",
-                "Leave out one of both: no worker could serve the source.");
+                "Remove one of the two: no worker could serve the source.");
         }
     }
 

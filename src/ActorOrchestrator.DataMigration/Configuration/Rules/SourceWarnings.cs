@@ -14,7 +14,7 @@ internal static class SourceWarnings
             return
             [
                 $"AO-CFG-4126  Nothing can read {source.SourceId} yet: it has flavor {source.Flavor}, and takes the "
-                + $"place of another source on its worker. Today sources are of flavor {Flavors.EventLog}.",
+                + $"place of another source on its worker. The only supported flavor is {Flavors.EventLog}.",
             ];
         }
 

@@ -43,7 +43,7 @@ internal static class TaskRules
             {
                 findings.Add(
                     path, "AO-CFG-4105", $"is \"{instance.SourceId}\" again.",
-                    "Write each source once, with all its rules.");
+                    "List each source once, with all its rules.");
             }
         }
     }
@@ -90,7 +90,7 @@ internal static class TaskRules
             if (ModeOf(task, "validators", name, "mode", "none") is not "none" and var mode)
             {
                 findings.Add(
-                    $"validators.{name}", "AO-CFG-4127", $"has mode \"{mode}\". Rows are not compared yet.",
+                    $"validators.{name}", "AO-CFG-4127", $"has mode \"{mode}\". Row validation is not supported yet.",
                     "Write mode: none.");
             }
         }

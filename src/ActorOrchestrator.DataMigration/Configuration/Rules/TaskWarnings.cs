@@ -15,7 +15,7 @@ internal static class TaskWarnings
     {
         if (task.MetaSchema is not "dm_meta")
         {
-            yield return "meta-schema has no effect: checkpoints lie beside the rows.";
+            yield return "meta-schema has no effect: checkpoints are stored with the rows.";
         }
 
         KeyValuePair<string, JsonElement>[] kept =
@@ -53,9 +53,9 @@ internal static class TaskWarnings
     /// <summary>What people could miss; null for nothing.</summary>
     private static string? Consequence(string field) => field switch
     {
-        "timezone" => "times are moved as the log has them.",
+        "timezone" => "times are copied from the log unchanged.",
         "remove-meta" => "it is an option of ao task start.",
-        "online-ddl" => "tables of gh-ost and pt-osc are moved like others.",
+        "online-ddl" => "gh-ost and pt-osc tables are migrated like any other.",
         _ => null,
     };
 
@@ -74,7 +74,7 @@ internal static class TaskWarnings
             if (names is not [])
             {
                 yield return $"{field}.{one.Name} has no effect: {string.Join(", ", names)}."
-                    + (field is "mydumpers" ? " Dumps are moved whole." : "");
+                    + (field is "mydumpers" ? " Dumps are migrated in full." : "");
             }
         }
     }
@@ -93,7 +93,7 @@ internal static class TaskWarnings
             {
                 if (task.TaskMode is not TaskMode.Incremental)
                 {
-                    yield return $"{path}.meta has no effect: it counts with task-mode: incremental.";
+                    yield return $"{path}.meta has no effect: it only applies with task-mode: incremental.";
                 }
                 else if (LogStart.Text(instance, "binlog-name") is "")
                 {
@@ -121,7 +121,7 @@ internal static class TaskWarnings
                 string at = isTable ? $"{path}.do-tables[{index - list.DoDbs.Length}]" : $"{path}.do-dbs[{index}]";
                 if (TableFilter.SystemSchemas.Contains(schema))
                 {
-                    yield return $"{at} has no effect: schema {schema} belongs to the database, and is never moved.";
+                    yield return $"{at} has no effect: schema {schema} is a system schema, and is never migrated.";
                 }
                 else if (isTable && schemas is not [] && IsApart(new NamePattern(schema, matching), schemas))
                 {
@@ -134,7 +134,8 @@ internal static class TaskWarnings
                 var ignored = new NamePattern(schema, matching);
                 if (schemas.FirstOrDefault(wanted => ignored.CommonWith(wanted) is not null) is { } winner)
                 {
-                    yield return $"{path}.ignore-dbs[{index}] has no effect: do-dbs has {winner}, and wins.";
+                    yield return $"{path}.ignore-dbs[{index}] has no effect: do-dbs has {winner}, and takes "
+                        + "precedence.";
                 }
             }
         }

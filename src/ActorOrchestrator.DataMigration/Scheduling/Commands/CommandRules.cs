@@ -80,7 +80,8 @@ internal sealed class CommandRules(
                 new Ruling.Accept(group.Mutate(tick.Keys.Operations, id, _ => Patch.Set(
                     record with { Memory = [], Notes = record.Notes.Add("The other moves were cancelled.") }))),
             _ => new Ruling.Refuse(
-                "AO-SCH-4043", $"Operation {id} ({record.Step}) cannot be taken back any more. It ends by itself."),
+                "AO-SCH-4043",
+                    $"Operation {id} ({record.Step}) can no longer be cancelled. It will finish on its own."),
         };
     }
 
@@ -101,9 +102,9 @@ internal sealed class CommandRules(
     {
         MigrationCommand.SetTaskStage { Stage: not (Stage.Running or Stage.Paused or Stage.Stopped) and var stage } =>
             new Ruling.Refuse(
-                "AO-SCH-4015", $"A task cannot be set to {stage}. Allowed are running, paused and stopped."),
+                "AO-SCH-4015", $"A task cannot be set to {stage}. Allowed: running, paused and stopped."),
         MigrationCommand.SetRelayStage { Stage: not (Stage.Running or Stage.Paused) and var stage } =>
-            new Ruling.Refuse("AO-SCH-4011", $"A relay cannot be set to {stage}. Allowed are running and paused."),
+            new Ruling.Refuse("AO-SCH-4011", $"A relay cannot be set to {stage}. Allowed: running and paused."),
         _ => null,
     };
 }

@@ -26,8 +26,8 @@ internal static class RelayRules
         {
             return WorkersOf(view, source.Id) is { Length: > 0 } explicitly
                 ? new Ruling.Refuse(
-                    "AO-SCH-4028", $"{string.Join(", ", explicitly)} relay source \"{source.Id}\" by explicit order. "
-                    + "Stop them first, or name the workers that are to start.")
+                    "AO-SCH-4028", $"{string.Join(", ", explicitly)} relay source \"{source.Id}\" by explicit request. "
+                    + "Stop them first, or name the workers to start.")
                 : ByConfig(group, tick, source, isOn: true);
         }
 
@@ -52,12 +52,12 @@ internal static class RelayRules
         group = group.Mutate(tick.Keys.RelayStages, source.Id, old =>
             old is Lookup<StageRecord>.Absent ? Patch.Set(new StageRecord(Stage.Running)) : Patch.Unchanged);
         return new Ruling.Accept(tick.Journaled(
-            group, $"source:{source.Id}", $"{string.Join(", ", command.Workers)} relay it by order."))
+            group, $"source:{source.Id}", $"{string.Join(", ", command.Workers)} relay it on request."))
         {
             Notes =
             [
                 .. WorkersOf(view, source.Id).Intersect(command.Workers, StringComparer.Ordinal)
-                    .Select(name => $"Worker {name} relays it already."),
+                    .Select(name => $"Worker {name} already relays it."),
             ],
         };
     }
@@ -75,16 +75,16 @@ internal static class RelayRules
         {
             return relaying.Length > 0
                 ? new Ruling.Refuse(
-                    "AO-SCH-4029", $"{string.Join(", ", relaying)} relay source \"{source.Id}\" by explicit order. "
-                    + "Name the workers that are to stop.")
+                    "AO-SCH-4029", $"{string.Join(", ", relaying)} relay source \"{source.Id}\" by explicit request. "
+                    + "Name the workers to stop.")
                 : ByConfig(group, tick, source, isOn: false);
         }
 
         if (source.Config.EnableRelay)
         {
             return new Ruling.Refuse(
-                "AO-SCH-4031", $"Source \"{source.Id}\" is relayed by the worker that serves it, whoever that is. Name "
-                + "no worker to stop it.");
+                "AO-SCH-4031", $"Source \"{source.Id}\" is relayed by whichever worker serves it. Stop the relay "
+                + "without naming a worker.");
         }
 
         foreach (string name in command.Workers)
@@ -97,7 +97,7 @@ internal static class RelayRules
             if (worker.IsRelayOfOther(source.Id))
             {
                 return new Ruling.Refuse(
-                    "AO-SCH-4022", $"Worker \"{name}\" relays {worker.Relay}, not {source.Id}. Nothing is stopped.");
+                    "AO-SCH-4022", $"Worker \"{name}\" relays {worker.Relay}, not {source.Id}. Nothing was stopped.");
             }
 
             group = group.Mutate(tick.Keys.RelayWorkers, name, _ => Patch.Delete);
@@ -109,12 +109,12 @@ internal static class RelayRules
         }
 
         return new Ruling.Accept(tick.Journaled(
-            group, $"source:{source.Id}", $"{string.Join(", ", command.Workers)} end their relay by order."))
+            group, $"source:{source.Id}", $"{string.Join(", ", command.Workers)} stop relaying on request."))
         {
             Notes =
             [
                 .. command.Workers.Except(relaying, StringComparer.Ordinal)
-                    .Select(name => $"Worker {name} did not relay it."),
+                    .Select(name => $"Worker {name} was not relaying it."),
             ],
         };
     }
@@ -125,7 +125,7 @@ internal static class RelayRules
         if (unknown.Length > 0)
         {
             return new Ruling.Refuse(
-                "AO-SCH-4012", $"There are no sources {string.Join(", ", unknown)}. No relay is changed.");
+                "AO-SCH-4012", $"Unknown sources: {string.Join(", ", unknown)}. No relay was changed.");
         }
 
         return work.Begin(command, "relay", command.Sources);
@@ -140,7 +140,7 @@ internal static class RelayRules
 
         return worker.Sources.Find(other => other != source) is { } served
             ? new Ruling.Refuse(
-                "AO-SCH-4021", $"Worker \"{name}\" serves {served.Id}. It can relay nothing but what it serves.")
+                "AO-SCH-4021", $"Worker \"{name}\" serves {served.Id}. It can only relay the source that it serves.")
             : worker.IsRelayOfOther(source.Id)
                 ? new Ruling.Refuse(
                     "AO-SCH-4020", $"Worker \"{name}\" relays {worker.Relay}. A worker relays one source; stop that "
@@ -162,9 +162,10 @@ internal static class RelayRules
         }
 
         return new Ruling.Accept(tick.Journaled(
-            set, $"source:{source.Id}", isOn ? "Whoever serves it relays it." : "Nobody relays it any more."))
+            set, $"source:{source.Id}",
+            isOn ? "The worker that serves it also relays it." : "It is no longer relayed."))
         {
-            Notes = source.Config.EnableRelay == isOn ? [isOn ? "It was relayed already." : "It was not relayed."] : [],
+            Notes = source.Config.EnableRelay == isOn ? [isOn ? "It was already relayed." : "It was not relayed."] : [],
         };
     }
 }

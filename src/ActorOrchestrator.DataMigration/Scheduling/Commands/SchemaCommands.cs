@@ -27,7 +27,7 @@ internal static class SchemaCommands
         if (sync && config.ShardMode is not ShardMode.Optimistic)
         {
             return new Ruling.Refuse(
-                "AO-SCH-4048", $"Task \"{task}\" is not in optimistic mode: it has no lock that could be told.");
+                "AO-SCH-4048", $"Task \"{task}\" is not in optimistic mode: it has no lock to update.");
         }
 
         try
@@ -37,7 +37,7 @@ internal static class SchemaCommands
                 tick.Group($"schema/{task}/{source}/{table}").Mutate(
                     tick.Keys.ForcedSchemas, new ShardTableId(task, source, table.Schema, table.Table),
                     _ => Patch.Set(record)),
-                $"task:{task}", $"{table} of {source} has another schema, by order of an operator."));
+                $"task:{task}", $"An operator replaced the schema of {table} on {source}."));
         }
         catch (DdlException wrong)
         {
@@ -57,13 +57,13 @@ internal static class SchemaCommands
 
         if (DdlStatement.Parse(command.Statement, table.Schema) is not [CreateTable create])
         {
-            throw Wrong("The statement is no CREATE TABLE with columns.");
+            throw Wrong("The statement is not a CREATE TABLE with columns.");
         }
 
         string schema = create.Schema.ToSql(table.Table);
-        return create.Table != table ? throw Wrong($"The statement is about {create.Table}, and not about {table}.")
+        return create.Table != table ? throw Wrong($"The statement is for {create.Table}, not for {table}.")
             : schema.Length > Limits.SchemaLength ? throw Wrong(
-                $"The schema of {table} has {schema.Length} characters. Allowed are {Limits.SchemaLength}.")
+                $"The schema of {table} has {schema.Length} characters. The limit is {Limits.SchemaLength}.")
             : schema;
     }
 

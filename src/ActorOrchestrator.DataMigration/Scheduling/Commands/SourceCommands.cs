@@ -15,13 +15,13 @@ internal static class SourceCommands
         if (view.Source(config.SourceId) is not null)
         {
             return new Ruling.Refuse(
-                "AO-SCH-4007", $"Source \"{config.SourceId}\" exists. Type ao dm source update to change it.");
+                "AO-SCH-4007", $"Source \"{config.SourceId}\" already exists. Type ao dm source update to change it.");
         }
 
         PatchGroup group = tick.Group($"add/{config.SourceId}").Mutate(tick.Keys.Sources, config.SourceId, old =>
             old is Lookup<SourceConfig>.Absent
                 ? Patch.Set(config)
-                : Patch.Abort(Refusal.Stale, $"Meanwhile source {config.SourceId} was added."));
+                : Patch.Abort(Refusal.Stale, $"Source {config.SourceId} was added concurrently."));
         if (command.Worker is "")
         {
             bool isWaiting = !view.Workers.Any(worker => worker.IsOnline);
@@ -44,13 +44,13 @@ internal static class SourceCommands
         if (!worker.IsOnline || worker.Relay is not "" || worker.Capacity - worker.Used < place.Weight)
         {
             return new Ruling.Refuse(
-                "AO-SCH-4033", $"Worker \"{worker.Name}\" is not free: it is {worker.Stage}. Leave the worker out, and "
-                + "the leader chooses one.");
+                "AO-SCH-4033", $"Worker \"{worker.Name}\" is not free: it is {worker.Stage}. Omit the worker to let "
+                + "the leader choose one.");
         }
 
         return Transfers.WhyAgainstRules(place, worker) ?? (Ruling)new Ruling.Accept(tick.Journaled(
             Transfers.Writer(tick).Bind(group, config.SourceId, worker, []), $"source:{config.SourceId}",
-            $"It is added, and goes to {worker.Name} by order."))
+            $"It is added, and goes to {worker.Name} on request."))
         {
             Notes = SourceWarnings.Of(config),
         };
@@ -68,7 +68,7 @@ internal static class SourceCommands
         if (IsPurgeAlone(source.Config, command.Config))
         {
             // A disk gets full while its relay runs, and to stop that would mean a new copy.
-            return new Ruling.Accept(tick.Journaled(group, $"source:{id}", "Copies of its log are purged otherwise."));
+            return new Ruling.Accept(tick.Journaled(group, $"source:{id}", "Its purge settings were changed."));
         }
 
         ImmutableArray<string> running = Transfers.TasksOf(view, id, Stage.Running);
@@ -166,7 +166,7 @@ internal static class SourceCommands
                     Require = command.Require,
                     Avoid = command.Avoid,
                 })),
-            $"source:{source.Id}", "Its place is changed, from the next placement on."));
+            $"source:{source.Id}", "Its placement rules were changed; they apply from the next placement."));
     }
 
     /// <summary>Whether nothing is different but when copies of the log are purged.</summary>

@@ -67,6 +67,6 @@ internal sealed class SubtaskEdits(MasterTick tick, SchedulerView view)
         return new Edit(1, group => group.Mutate(_keys.SubtaskStages, id, old =>
             old.OrElse(new StageRecord(seen)).Expect == seen
                 ? Patch.Set(new StageRecord(stage))
-                : Patch.Abort(Refusal.Stale, $"Meanwhile {id} was changed.")));
+                : Patch.Abort(Refusal.Stale, $"{id} was changed concurrently.")));
     }
 }

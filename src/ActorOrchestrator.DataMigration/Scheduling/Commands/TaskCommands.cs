@@ -34,7 +34,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         if (wanted[true].Any() && !wanted[false].Any())
         {
             return new Ruling.Refuse(
-                "AO-SCH-4014", $"Task \"{config.Name}\" runs on these sources already. Type ao dm task update to "
+                "AO-SCH-4014", $"Task \"{config.Name}\" already runs on these sources. Type ao dm task update to "
                 + "change it, or stop it first.");
         }
 
@@ -47,7 +47,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
             {
                 Notes =
                 [
-                    .. wanted[true].Select(id => $"Source {id} has the task already, and keeps it as it is."),
+                    .. wanted[true].Select(id => $"Source {id} already has the task, and keeps it unchanged."),
                     .. TaskWarnings.Of(config),
                 ],
             };
@@ -117,7 +117,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         [.. some.Except(all, StringComparer.Ordinal)];
 
     private static Ruling.Refuse NotIn(string code, string task, ImmutableArray<string> sources) =>
-        new(code, $"Task \"{task}\" has no subtask on {string.Join(", ", sources)}. Nothing is changed.");
+        new(code, $"Task \"{task}\" has no subtask on {string.Join(", ", sources)}. Nothing was changed.");
 
     private Func<string, bool> Has(string task) => source =>
         tick.Snapshot.Get(tick.Keys.Subtasks, new SubtaskId(source, task)) is not Lookup<SubtaskConfig>.Absent;

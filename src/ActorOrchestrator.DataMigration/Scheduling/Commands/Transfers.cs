@@ -57,7 +57,7 @@ internal static class Transfers
         WorkerView? from = source.Bound?.Worker;
         if (from == worker)
         {
-            return new Ruling.Accept(group) { Notes = [$"Worker {worker.Name} serves it already."] };
+            return new Ruling.Accept(group) { Notes = [$"Worker {worker.Name} already serves it."] };
         }
 
         Replacement plan = Plan(view, from?.Name ?? "", source.Id, worker.Name, "");
@@ -79,7 +79,7 @@ internal static class Transfers
         if (pausing.IsEmpty)
         {
             return new Ruling.Accept(tick.Journaled(
-                plan.Write(group, Writer(tick)), $"source:{source.Id}", $"It goes to {worker.Name} by order."));
+                plan.Write(group, Writer(tick)), $"source:{source.Id}", $"It goes to {worker.Name} on request."));
         }
 
         string id = $"transfer-{source.Id}-{tick.Snapshot.Revision}";
@@ -93,7 +93,7 @@ internal static class Transfers
         group = SetStages(group, tick.Keys, source.Id, pausing, Stage.Running, Stage.Paused)
             .Mutate(tick.Keys.Operations, id, _ => Patch.Set(record));
         return new Ruling.Accept(tick.Journaled(
-            group, $"source:{source.Id}", $"It is to go from {from!.Name} to {worker.Name} by order."))
+            group, $"source:{source.Id}", $"It will move from {from!.Name} to {worker.Name} on request."))
         {
             Operation = id,
         };
@@ -129,7 +129,7 @@ internal static class Transfers
                 + "that.")
             : worker.Plan.Cordon || worker.Plan.Drain
                 ? new Ruling.Refuse(
-                    "AO-SCH-4039", $"Worker \"{worker.Name}\" gets no more sources. Type ao dm worker uncordon "
+                    "AO-SCH-4039", $"Worker \"{worker.Name}\" accepts no new sources. Type ao dm worker uncordon "
                     + $"{worker.Name} to change that.")
                 : null;
 
@@ -163,8 +163,8 @@ internal static class Transfers
 
     private static Ruling.Refuse? WhyNotAt(SourceView? source, WorkerView? worker) =>
         source is null || source.Bound?.Worker == worker ? null : new Ruling.Refuse(
-            "AO-SCH-4026", $"Source \"{source.Id}\" is served by {source.Bound?.Worker.Name ?? "nobody"}, not by "
-            + $"{worker?.Name ?? "nobody"}. Look again.");
+            "AO-SCH-4026", $"Source \"{source.Id}\" is served by {source.Bound?.Worker.Name ?? "no worker"}, not by "
+            + $"{worker?.Name ?? "no worker"}. Check it and retry.");
 
     private static Ruling.Refuse? WhyNotTo(SourceView? source, SourceView? leaving, WorkerView? worker)
     {

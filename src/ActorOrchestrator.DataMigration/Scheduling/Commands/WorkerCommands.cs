@@ -13,7 +13,7 @@ internal static class WorkerCommands
             && !known.Record.Address.Equals(command.Address, StringComparison.Ordinal))
         {
             return new Ruling.Refuse(
-                "AO-SCH-4003", $"Worker \"{command.Name}\" is known with address {known.Record.Address}, not "
+                "AO-SCH-4003", $"Worker \"{command.Name}\" is registered with address {known.Record.Address}, not "
                 + $"{command.Address}. Choose another name, or type ao dm worker remove {ShellWord.Of(command.Name)}.");
         }
 
@@ -29,7 +29,7 @@ internal static class WorkerCommands
                 Capacity = command.Capacity,
                 Labels = command.Labels,
             }));
-        string joins = command.Address is "" ? "It joins." : $"It joins with address {command.Address}.";
+        string joins = command.Address is "" ? "It joined." : $"It joined with address {command.Address}.";
         return new Ruling.Accept(view.Worker(command.Name) is null
             ? tick.Journaled(group, $"worker:{command.Name}", joins)
             : group);
@@ -73,12 +73,13 @@ internal static class WorkerCommands
         PatchGroup group = tick.Group($"plan/{worker.Name}").Mutate(tick.Keys.Plans, worker.Name, _ => isFree
             ? Patch.Delete
             : Patch.Set(new PlanRecord(command.Cordon, command.Drain)));
-        string cause = command.Drain ? "Its sources go elsewhere." : command.Cordon ? "It gets no more sources."
+        string cause = command.Drain ? "Its sources move to other workers."
+            : command.Cordon ? "It gets no more sources."
             : "It gets sources again.";
         return new Ruling.Accept(tick.Journaled(group, $"worker:{worker.Name}", cause))
         {
             Notes = command.Drain && worker.Sources.Count > 0
-                ? [$"{worker.Sources.Count} sources leave it one by one. Type ao dm operation list to watch them."]
+                ? [$"{worker.Sources.Count} sources will leave it one by one. Type ao dm operation list to watch them."]
                 : [],
         };
     }

@@ -46,7 +46,7 @@ internal sealed class MoveSteps(MasterTick tick, SchedulerView view, PlacementBo
         var record = new OperationRecord(command, "", tick.Now.ToUnixTimeMilliseconds()) { Memory = command.Moves };
         return new Ruling.Accept(tick.Journaled(
             group.Mutate(tick.Keys.Operations, id, _ => Patch.Set(record)), "rebalance:",
-            $"{command.Moves.Length} sources are to move by order."))
+            $"{command.Moves.Length} sources will move on request."))
         {
             Operation = id,
         };
@@ -75,7 +75,7 @@ internal sealed class MoveSteps(MasterTick tick, SchedulerView view, PlacementBo
                 Notes = notes,
                 IsOver = true,
                 Ended = tick.Now.ToUnixTimeMilliseconds(),
-                Result = $"{((MigrationCommand.Rebalance)record.Command).Moves.Length} moves are done or given up.",
+                Result = $"{((MigrationCommand.Rebalance)record.Command).Moves.Length} moves are done or abandoned.",
             }));
         }
 

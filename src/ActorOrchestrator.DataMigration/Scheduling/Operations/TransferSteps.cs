@@ -48,7 +48,7 @@ internal sealed class TransferSteps(MasterTick tick, SchedulerView view)
         group = move.Write(group, Transfers.Writer(tick));
         return tick.Journaled(
             Resume(group, id, record with { Result = $"{source.Id} is on {target.Name}." }),
-            $"source:{source.Id}", $"It goes from {source.Bound.Worker.Name} to {target.Name} by order.");
+            $"source:{source.Id}", $"It goes from {source.Bound.Worker.Name} to {target.Name} on request.");
     }
 
     /// <summary>Takes a transfer back.</summary>
@@ -60,17 +60,17 @@ internal sealed class TransferSteps(MasterTick tick, SchedulerView view)
         KeyState? began = view.Snapshot.Find(tick.Keys.Operations.At(id).Key);
         if (source?.Bound is not { } bound || bound.Epoch >= began?.CreateRevision)
         {
-            return new Ruling.Refuse("AO-SCH-4026", "The worker that served the source was lost meanwhile.");
+            return new Ruling.Refuse("AO-SCH-4026", "The worker that served the source was lost during the transfer.");
         }
 
         if (began?.ModRevision <= tick.FirstRevision)
         {
-            return new Ruling.Refuse(Refusal.Stale, "The leader changed meanwhile. Type the command again.");
+            return new Ruling.Refuse(Refusal.Stale, "The leader changed during the transfer. Type the command again.");
         }
 
         return record.Deadline <= tick.Now.ToUnixTimeMilliseconds()
-            ? new Ruling.Refuse("AO-SCH-4032", "The tasks have not paused in time. See ao dm status.")
-            : target is null ? new Ruling.Refuse("AO-SCH-4004", "The worker that was to serve the source was removed.")
+            ? new Ruling.Refuse("AO-SCH-4032", "The tasks did not pause in time. See ao dm status.")
+            : target is null ? new Ruling.Refuse("AO-SCH-4004", "The target worker was removed.")
             : Transfers.Plan(view, bound.Worker.Name, source.Id, target.Name, "").Refusal
                 ?? Transfers.WhyAgainstRules(source.Place, target);
     }

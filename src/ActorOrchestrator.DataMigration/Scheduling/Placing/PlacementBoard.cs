@@ -135,7 +135,7 @@ internal sealed class PlacementBoard
         return IsHeldFrom(source, worker)
             ? $"X6 The source waits for {source.Place.LostWorker} until {TextOf(HeldUntil(source))}."
             : RestsUntil(source) is > 0 and var until
-                ? $"X7 The source was moved too often; it rests until {TextOf(until)}."
+                ? $"X7 The source was moved too often; it cannot move again until {TextOf(until)}."
                 : source.Config.Enable ? null : "X8 The source is disabled.";
     }
 

@@ -27,10 +27,10 @@ internal readonly record struct PlacementScore(bool Load, bool Relay, bool Last,
     {
         string[] reasons =
         [
-            .. Load ? ["it has dump files of it"] : Array.Empty<string>(),
-            .. Relay ? ["it relays it"] : Array.Empty<string>(),
-            .. Last ? ["it has served it before"] : Array.Empty<string>(),
-            .. Calm ? [] : new[] { "it was lost often" },
+            .. Load ? ["it has the source's dump files"] : Array.Empty<string>(),
+            .. Relay ? ["it relays the source"] : Array.Empty<string>(),
+            .. Last ? ["it has served the source before"] : Array.Empty<string>(),
+            .. Calm ? [] : new[] { "it was often lost" },
             string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{-Headroom:P0} in use with it"),
         ];
         return string.Join(", ", reasons);

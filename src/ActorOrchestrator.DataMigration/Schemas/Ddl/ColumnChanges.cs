@@ -58,7 +58,7 @@ internal sealed record DropColumn(TableName Table, string Column) : AlterTable(T
 
         if (before.Columns.Length is 1)
         {
-            return DdlResult.Conflict(before, "a table needs a column.");
+            return DdlResult.Conflict(before, "a table needs at least one column.");
         }
 
         ImmutableArray<IndexSchema> indexes =
@@ -112,7 +112,7 @@ internal sealed record RenameColumn(TableName Table, string Column, string To) :
 
         if (before.Column(To) is not null)
         {
-            return DdlResult.Conflict(before, $"there are columns {Quoted.Write(Column)} and {Quoted.Write(To)}.");
+            return DdlResult.Conflict(before, $"columns {Quoted.Write(Column)} and {Quoted.Write(To)} both exist.");
         }
 
         ImmutableArray<IndexSchema> indexes = [.. before.Indexes.Select(index => index.Renamed(Column, To))];

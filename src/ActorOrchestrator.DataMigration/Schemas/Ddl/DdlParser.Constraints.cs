@@ -41,7 +41,7 @@ internal sealed partial class DdlParser
             _ = _reader.Take("SET", "NULL") || _reader.Take("SET", "DEFAULT") || _reader.Take("NO", "ACTION")
                 || _reader.TakeOneOf("CASCADE", "RESTRICT", "FULL", "PARTIAL", "SIMPLE") is not null
                     ? true
-                    : throw _reader.Expected("what a foreign key does");
+                    : throw _reader.Expected("a foreign key action");
         }
     }
 

@@ -60,7 +60,7 @@ internal sealed partial class DdlParser
     private string IndexName() => _reader.Name("the name of an index").ToLowerInvariant() is var name
         && name is not IndexSchema.Primary
             ? name
-            : throw new DdlException("AO-DDL-5204", "Only the primary key is called PRIMARY.");
+            : throw new DdlException("AO-DDL-5204", "Only the primary key can be named PRIMARY.");
 
     private ImmutableArray<IndexColumn> Parts()
     {

@@ -54,6 +54,6 @@ internal sealed partial class DdlParser
     /// <summary>Rows go, and no event says which.</summary>
     private static DdlException Unlogged(string what) => new(
         "AO-DDL-5203",
-        $"{what} changes rows without naming them in the log, and partitions are not migrated. Make the same change "
-        + "downstream, if it is wanted there.");
+        $"{what} changes rows without logging them, and partitions are not migrated. Make the same change downstream "
+        + "if you need it there.");
 }

@@ -101,7 +101,7 @@ internal sealed partial class DdlParser(string sql, string schema)
 
     private static DdlException Unnamed(string change) => new(
         "AO-DDL-5203",
-        $"{change} changes rows, and the log has to have the rows themselves. Set binlog_format=ROW on the source.");
+        $"{change} changes rows, but the log must contain the rows themselves. Set binlog_format=ROW on the source.");
 
     private ImmutableArray<DdlStatement> RenameTables()
     {

@@ -114,13 +114,13 @@ internal sealed class DdlReader(string sql)
         }
     }
 
-    public string Text() => Next.Kind is TokenKind.Text ? Any().Text : throw Expected("a text in quotes");
+    public string Text() => Next.Kind is TokenKind.Text ? Any().Text : throw Expected("a quoted string");
 
     public int Number() =>
         Next.Kind is TokenKind.Number
         && int.TryParse(Next.Text, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
             ? Skip(number)
-            : throw Expected("a whole number");
+            : throw Expected("an integer");
 
     /// <summary>One or more, with commas between them.</summary>
     public ImmutableArray<T> List<T>(Func<T> read)

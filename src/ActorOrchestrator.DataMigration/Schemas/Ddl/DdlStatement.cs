@@ -46,7 +46,7 @@ internal abstract record DdlStatement(DdlKind Kind, TableName Table)
         SchemaJoin join = SchemaLattice.Join(before, wanted);
         return join.Schema is { } schema
             ? Compare(before, schema)
-            : DdlResult.Conflict(before, $"it exists with another definition. {join.Reason}");
+            : DdlResult.Conflict(before, $"it exists with a different definition. {join.Reason}");
     }
 
     /// <summary>Changed, or already applied if the schema is the same.</summary>

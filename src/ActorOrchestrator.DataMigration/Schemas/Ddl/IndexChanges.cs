@@ -84,6 +84,6 @@ internal sealed record RenameIndex(TableName Table, string Index, string To) : A
         ({ } index, null) => DdlResult.Changed(before.With(before.Indexes.Replace(index, index with { Name = To }))),
         _ => Index.Is(To)
             ? DdlResult.Already(before)
-            : DdlResult.Conflict(before, $"there are indexes {Quoted.Write(Index)} and {Quoted.Write(To)}."),
+            : DdlResult.Conflict(before, $"indexes {Quoted.Write(Index)} and {Quoted.Write(To)} both exist."),
     };
 }

@@ -178,5 +178,5 @@ internal sealed class Tokenizer(string sql)
     };
 
     private static DdlException Endless(string what, int start) =>
-        new("AO-DDL-5204", $"The {what} at character {start + 1} does not end.");
+        new("AO-DDL-5204", $"The {what} at character {start + 1} is not terminated.");
 }

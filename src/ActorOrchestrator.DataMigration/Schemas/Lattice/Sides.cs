@@ -21,7 +21,7 @@ internal sealed class Sides
     {
         _ when Conflict is not null => new SchemaOrder(null, Conflict),
         ({ } left, { } right) => new SchemaOrder(
-            null, $"Contradicting orders: the left table has room for more by {left}, the right one by {right}."),
+            null, $"Contradicting orders: the left table is wider in {left}, the right one in {right}."),
         _ when _noOrder is not null => new SchemaOrder(null, _noOrder),
         ({ }, _) => new SchemaOrder(1),
         (_, { }) => new SchemaOrder(-1),
@@ -42,7 +42,7 @@ internal sealed class Sides
 
     /// <summary>The sides can neither be compared nor joined.</summary>
     public void Clash(string part, object? left, object? right) =>
-        Conflict ??= $"{Where}{part}: {left ?? "none"} and {right ?? "none"} do not go together.";
+        Conflict ??= $"{Where}{part}: {left ?? "none"} and {right ?? "none"} are incompatible.";
 
     /// <summary>A part that has to be the same.</summary>
     public T Same<T>(string part, T left, T right)

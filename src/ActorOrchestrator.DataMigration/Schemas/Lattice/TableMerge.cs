@@ -57,7 +57,7 @@ internal static class TableMerge
         }
         else
         {
-            sides.NoOrder(" has no default value, and one table misses it");
+            sides.NoOrder(" has no default value, and is missing from one table");
         }
 
         return column;

@@ -91,10 +91,10 @@ internal sealed class LockWriter(MasterTick tick, LockReading reading)
         return group
             .Require(_keys.OptimistInfos, table, now => IsSeen(now, reading.Infos.GetValueOrDefault(table))
                 ? Requirement.Met
-                : Requirement.Abort("AO-SCH-4041", $"{table.Name} has said something new."))
+                : Requirement.Abort("AO-SCH-4041", $"{table.Name} has sent a newer info."))
             .Mutate(_keys.OptimistOperations, table, old => IsSeen(old, reading.Operations.GetValueOrDefault(table))
                 ? Patch.Set(told)
-                : Patch.Abort("AO-SCH-4041", $"{table.Name} has acted meanwhile."));
+                : Patch.Abort("AO-SCH-4041", $"{table.Name} has already acted."));
     }
 
     private static bool IsSeen<T>(Lookup<T> now, Lookup<T>.Found? seen) =>
@@ -109,7 +109,7 @@ internal sealed class LockWriter(MasterTick tick, LockReading reading)
             PatchGroup group = part.Aggregate(tick.Group($"{name}/{_id}/{index}"), (group, table) => group
                 .Mutate(_keys.OptimistInfos, table, now => IsSeen(now, reading.Infos.GetValueOrDefault(table))
                     ? Patch.Delete
-                    : Patch.Abort("AO-SCH-4041", $"{table.Name} has said something new."))
+                    : Patch.Abort("AO-SCH-4041", $"{table.Name} has sent a newer info."))
                 .Mutate(_keys.OptimistOperations, table, _ => Patch.Delete));
             yield return index == 0
                 ? tick.Journaled(group, $"lock:{_id}", name is "end" ? "All tables agree." : "Tables have left.")

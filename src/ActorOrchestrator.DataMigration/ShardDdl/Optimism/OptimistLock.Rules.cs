@@ -62,9 +62,9 @@ internal sealed partial record OptimistLock
     {
         (ShardTableId other, LockTable schema) = Tables.FirstOrDefault(entry =>
             entry.Key != table && SchemaLattice.Join(entry.Value.Wanted, after).Schema is null);
-        string whom = schema is null ? "what other tables want"
+        string whom = schema is null ? "the schemas of other tables"
             : $"{other.Name}: {SchemaLattice.Join(schema.Wanted, after).Reason}";
-        return $"AO-DDL-5103  {ddl} contradicts {whom}";
+        return $"AO-DDL-5103  {ddl} conflicts with {whom}";
     }
 
     /// <summary>Who keeps a table waiting: those without the new form, or with the old one.</summary>
@@ -111,11 +111,12 @@ internal readonly record struct ColumnChange(
         ColumnType? other = new[] { Old, Joined }.Select(one => one?.Type)
             .FirstOrDefault(type => type is not null && Length(type) != Length(column.Type));
         return other is not null
-            ? $"other tables have {Quoted.Write(column.Name)} as {other}, which has another length. Use one length."
+            ? $"other tables have {Quoted.Write(column.Name)} as {other}, which has a different length. Use the same "
+                + "length."
             : dropped.Contains(column.Name, StringComparer.Ordinal)
                 || pending.ContainsKey(id.Column(column.Name, table))
-            ? $"{Quoted.Write(column.Name)} was dropped here, and is not dropped in all tables and downstream yet. "
-                + "Drop it in the other tables, or use another name."
+            ? $"{Quoted.Write(column.Name)} was dropped here, but not yet in all tables and downstream. Drop it in the "
+                + "other tables, or use another name."
             : null;
     }
 

@@ -65,14 +65,15 @@ internal static class OptimistLocks
         ShardTableId[] acting =
             [.. reading.Lock.Operations.Where(told => !told.Value.IsCarriedOut).Select(told => told.Key)];
         string reason =
-            reading.Flaw.Length > 0 ? $"Nobody can judge it: {reading.Flaw}"
+            reading.Flaw.Length > 0 ? $"It cannot be evaluated: {reading.Flaw}"
             : !reading.Task.IsSettled ? "The task is being started or stopped."
             : options.RequireAllTables && reading.Task.Missing is { IsEmpty: false } missing
                 ? $"It is waiting for tables of {string.Join(", ", missing)}: their subtasks have never started."
             : pending.Length > 0 ? $"The leader has not answered {pending[0].Name} yet."
-            : acting.Length > 0 ? $"{acting[0].Name} has not done yet what it was told."
-            : common.Unsynced.Length > 0 ? "Some tables have made changes that others have not. Nobody waits for them."
-            : "All tables agree: it ends.";
+            : acting.Length > 0 ? $"{acting[0].Name} has not carried out the leader's decision yet."
+            : common.Unsynced.Length > 0
+                ? "Some tables have made changes that others have not. Nothing is waiting for them."
+            : "All tables agree: the lock is being removed.";
         return common with
         {
             Ddls = [.. reading.Infos.Keys.SelectMany(table => DdlsOf(reading, table)).Distinct(StringComparer.Ordinal)],

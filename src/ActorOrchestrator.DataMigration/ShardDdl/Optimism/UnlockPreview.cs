@@ -18,7 +18,7 @@ internal static class UnlockPreview
         SchemaJoin now = SchemaLattice.Join(before.Tables.Values.Select(one => one.Schema).Distinct());
         if (now.Schema is not { } schema)
         {
-            return [$"What becomes of the downstream table is unknown, since its tables contradict each other: "
+            return ["The resulting downstream table is unknown, since its tables conflict with each other: "
                 + now.Reason];
         }
 
@@ -37,7 +37,7 @@ internal static class UnlockPreview
         string becomes = $"The downstream table becomes {schema.Definition()}.";
         return misfits is []
             ? [becomes]
-            : [becomes, $"Rows of {NameList.Of([.. misfits])} do not fit it, and stop their subtasks."];
+            : [becomes, $"Rows of {NameList.Of([.. misfits])} do not fit it, and will stop their subtasks."];
     }
 
     private static bool TryApply(ImmutableArray<string> ddls, ref TableSchema schema, out string reason)

@@ -30,8 +30,8 @@ internal static class Unlocking
         if (Choose(unlock, reading) is not [ShardTableId table])
         {
             return new Ruling.Refuse(
-                "AO-DDL-5107", $"An unlock decides exactly one table, and {Asked(unlock)} names "
-                + $"{Choose(unlock, reading).Length} that wait in {id}. Type -s <source> -t <schema>.<table>.")
+                "AO-DDL-5107", $"An unlock applies to exactly one table, but {Asked(unlock)} names "
+                + $"{Choose(unlock, reading).Length} waiting in {id}. Type -s <source> -t <schema>.<table>.")
             {
                 Details = [.. Waiting(reading).Select(waiting => waiting.Name)],
             };
@@ -41,7 +41,7 @@ internal static class Unlocking
             || ShardChange.Of(info.Value, schemas) is not { Flaw: null } change)
         {
             return new Ruling.Refuse(
-                "AO-DDL-5106", $"{table.Name} does not wait for a decision: its stage is {StageOf(reading, table)}. "
+                "AO-DDL-5106", $"{table.Name} is not waiting for a decision: its stage is {StageOf(reading, table)}. "
                 + "An unlock is for detected, skip-and-wait-for-redirect and error.");
         }
 

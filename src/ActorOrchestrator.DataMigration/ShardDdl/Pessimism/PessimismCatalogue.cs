@@ -7,10 +7,10 @@ internal static class PessimismCatalogue
     [
         new(
             "AO-DDL-5001",
-            "Shards of a table have come to different DDLs.",
+            "Shards of a table have reached different DDLs.",
             "In pessimistic mode all shards need the same DDLs in the same order. The lock waits.",
-            "Replace the wrong statement with `ao dm statement replace`, or let the shards go on one after the other "
-            + "with `ao dm lock unlock`."),
+            "Replace the wrong statement with `ao dm statement replace`, or let the shards continue one after the "
+            + "other with `ao dm lock unlock`."),
         new(
             "AO-DDL-5002",
             "There is no such lock.",
@@ -18,8 +18,8 @@ internal static class PessimismCatalogue
             "Type `ao dm lock list` to see all locks."),
         new(
             "AO-DDL-5003",
-            "The lock is resolved already.",
-            "All sources are behind the DDLs. The leader deletes the lock in this moment.",
+            "The lock is already resolved.",
+            "All sources are past the DDLs. The leader is deleting the lock.",
             "Nothing is left to do."),
         new(
             "AO-DDL-5004",
@@ -28,20 +28,20 @@ internal static class PessimismCatalogue
             "Name a source that is ready with --owner: `ao dm lock show` lists them."),
         new(
             "AO-DDL-5005",
-            "Nobody has executed the DDLs of the lock that was to be unlocked.",
-            "The source that was to do it is paused, has no worker, or needs longer than the unlock waits. The lock "
-            + "waits as before.",
-            "Type `ao dm status` to see what the source does. Name another one with --owner, or give the execution up "
+            "The unlock failed because no source executed the DDLs.",
+            "The chosen source is paused, has no worker, or took longer than the unlock timeout. The lock is still "
+            + "waiting.",
+            "Type `ao dm status` to see what the source is doing. Name another one with --owner, or skip the execution "
             + "with --force: then the DDLs have to be executed by hand."),
         new(
             "AO-DDL-5007",
-            "That is no id of a lock.",
+            "The lock id is invalid.",
             "An id is made of a task, a schema and a table, such as shard_merge-db.t.",
-            "Copy it from `ao dm lock list`. Put it in single quotes if it has back quotes."),
+            "Copy it from `ao dm lock list`. Put it in single quotes if it has backticks."),
         new(
             "AO-DDL-5010",
-            "A worker could not say that it has reached or executed a DDL.",
-            "Another order of the leader came first. The worker looks again, and says it again.",
-            "Nothing, as long as `ao dm lock list` shows that the lock goes on."),
+            "A worker could not report that it has reached or executed a DDL.",
+            "Another instruction from the leader came first. The worker rereads the state and reports again.",
+            "Nothing, as long as `ao dm lock list` shows that the lock is making progress."),
     ];
 }

@@ -58,16 +58,16 @@ internal sealed class LockTeller(PessimistLock round, DmKeys keys, Snapshot snap
         string names = NameList.Of([.. missing.Select(WithStage)]);
         return round.State switch
         {
-            PessimistState.Executing => $"It waits for {names} to execute the DDLs.",
+            PessimistState.Executing => $"It is waiting for {names} to execute the DDLs.",
             PessimistState.Skipping when missing.Length > 0 =>
-                $"The DDLs are executed. It waits for {names} to skip them.",
-            PessimistState.Waiting when missing.Length > 0 => $"It waits for {names} to reach the DDLs.",
+                $"The DDLs are executed. It is waiting for {names} to skip them.",
+            PessimistState.Waiting when missing.Length > 0 => $"It is waiting for {names} to reach the DDLs.",
             PessimistState.Mismatch =>
-                $"AO-DDL-5001  {names} came to other DDLs than {round.Owner}: "
+                $"AO-DDL-5001  {names} reached different DDLs than {round.Owner}: "
                 + $"{string.Join("; ", round.Mismatched[0].Info?.Value.Ddls ?? [])}.",
             PessimistState.Residual =>
-                $"{names} waits for DDLs of a table that none of its own goes to, as far as it has registered them.",
-            _ => "Nobody is missing. The leader goes on with it.",
+                $"{names} is waiting for DDLs of a table that none of its registered tables is routed to.",
+            _ => "No source is missing. The leader is about to proceed.",
         };
     }
 

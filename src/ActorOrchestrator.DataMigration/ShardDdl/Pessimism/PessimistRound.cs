@@ -15,7 +15,7 @@ internal static class PessimistRound
         group.Mutate(
             keys.PessimistOperations, new ShardId(id.Task, owner),
             now => now is Lookup<PessimistOperation>.Found { Value.Done: true }
-                ? Patch.Abort("AO-SCH-4041", $"{owner} is not through with its last DDL.")
+                ? Patch.Abort("AO-SCH-4041", $"{owner} has not finished its previous DDL.")
                 : Patch.Set(new PessimistOperation(id.Target, Exec: true) { Ddls = ddls, Members = members }));
 
     public static IEnumerable<PatchGroup> Next(PessimistLock round, MasterTick tick)
@@ -46,7 +46,7 @@ internal static class PessimistRound
                     tick.Keys.PessimistOperations, new ShardId(round.Id.Task, told.Source),
                     now => Answered(now, told.Answer, told.Asked))),
             $"lock:{round.Id}",
-            round.IsExecuted ? $"{round.Owner} has executed the DDLs." : "Who has asked again is told again.",
+            round.IsExecuted ? $"{round.Owner} has executed the DDLs." : "Repeated requests were answered again.",
             [.. chunk.Select(told => $"{told.Source} {(told.Answer.Exec ? "executes" : "skips")} them")]));
 
     private static PatchResult<PessimistOperation> Answered(

@@ -15,13 +15,13 @@ internal static class PessimistSteps
         string[] steps =
         [
             "Tables of a source that reach the DDLs wait for the others.",
-            $"A source whose tables have all reached them says so. Until now: {ready}.",
+            $"A source whose tables have all reached them reports it. So far: {ready}.",
             $"The leader waits for {round.Members.Length} sources.",
             $"It tells {owner} to execute the DDLs.",
             $"{owner} executes them.",
-            $"{owner} says that it has, and goes on.",
+            $"{owner} reports that it is done, and continues.",
             "The leader tells the others to skip the DDLs.",
-            $"They skip them, and go on. Until now: {(done.Length is 0 ? "none" : NameList.Of(done))}.",
+            $"They skip them, and continue. So far: {(done.Length is 0 ? "none" : NameList.Of(done))}.",
             "The leader deletes the lock.",
         ];
         return

@@ -14,7 +14,7 @@ internal static class PessimistUnlock
         {
             return new Ruling.Refuse(
                 "AO-DDL-5007",
-                $"\"{command.Lock}\" is no id of a lock, such as task-db.t. Type `ao dm lock list` to see all.");
+                $"\"{command.Lock}\" is not a lock id, such as task-db.t. Type `ao dm lock list` to see all.");
         }
 
         var task = tick.Snapshot.Get(tick.Keys.Tasks, id.Task) as Lookup<TaskRecord>.Found;
@@ -29,10 +29,10 @@ internal static class PessimistUnlock
             null or { State: PessimistState.Residual } => new Ruling.Refuse(
                 "AO-DDL-5002", $"There is no lock {id}. Type `ao dm lock list` to see all."),
             { IsOver: true } => new Ruling.Refuse(
-                "AO-DDL-5003", $"Lock {id} is resolved already. Nothing is left to do."),
+                "AO-DDL-5003", $"Lock {id} is already resolved. Nothing is left to do."),
             _ when UnlockRun.All(tick).FirstOrDefault(run => run.Lock == id) is { } run => new Ruling.Refuse(
                 "AO-SCH-4024",
-                $"Lock {id} is being unlocked already. Type `ao dm operation show {run.Id}` to see how far it is."),
+                $"Lock {id} is already being unlocked. Type `ao dm operation show {run.Id}` to see its progress."),
             { IsExecuted: true } or { Owner: "" } => UnlockRun.BeginSkipping(command, id, tick),
             _ => Execute(command, round, command.Owner is "" ? round.Owner : command.Owner, tick),
         };
@@ -49,9 +49,9 @@ internal static class PessimistUnlock
         UnlockRun? run = UnlockRun.All(tick).FirstOrDefault(run => run.Id.Equals(command.Id, StringComparison.Ordinal));
         PessimistLock? round = run is null ? null : PessimistBoard.Read(tick.Keys, tick.Snapshot).Find(run.Lock);
         return run is { IsCancellable: true } && round is { State: PessimistState.Executing }
-            ? new Ruling.Accept(run.TakeBack(round, tick, "", "It was cancelled. The lock waits again."))
+            ? new Ruling.Accept(run.TakeBack(round, tick, "", "It was cancelled. The lock is waiting again."))
             : new Ruling.Refuse(
-                "AO-SCH-4043", $"Operation {command.Id} cannot be taken back any more. It ends by itself.");
+                "AO-SCH-4043", $"Operation {command.Id} can no longer be cancelled. It will finish on its own.");
     }
 
     private static Ruling Execute(MigrationCommand.Unlock command, PessimistLock round, string owner, MasterTick tick)

@@ -43,7 +43,7 @@ internal sealed class UnlockRun(string id, LockId lockId, Lookup<OperationRecord
         {
             group = group.Mutate(tick.Keys.PessimistOperations, new ShardId(round.Id.Task, current.Source), now =>
                 now is Lookup<PessimistOperation>.Found { Value.Done: true }
-                    ? Patch.Abort("AO-SCH-4041", $"{current.Source} has executed the DDLs meanwhile.")
+                    ? Patch.Abort("AO-SCH-4041", $"{current.Source} has already executed the DDLs.")
                     : Patch.Delete);
         }
 
@@ -70,7 +70,7 @@ internal sealed class UnlockRun(string id, LockId lockId, Lookup<OperationRecord
     public PatchGroup TakeBack(PessimistLock round, MasterTick tick, string code, string result) => End(
         Group(tick).Mutate(tick.Keys.PessimistOperations, Shard(round.Owner), now =>
             now is Lookup<PessimistOperation>.Found { Value.Done: true }
-                ? Patch.Abort("AO-SCH-4041", $"{round.Owner} has executed the DDLs meanwhile.")
+                ? Patch.Abort("AO-SCH-4041", $"{round.Owner} has already executed the DDLs.")
                 : Patch.Delete),
         tick, code, result);
 
@@ -99,9 +99,9 @@ internal sealed class UnlockRun(string id, LockId lockId, Lookup<OperationRecord
         return new Ruling.Accept(tick.Journaled(
             group.Mutate(tick.Keys.Operations, operation, now => now is Lookup<OperationRecord>.Absent
                 ? Patch.Set(record)
-                : Patch.Abort("AO-SCH-4041", "Another lock is unlocked in the same moment.")),
+                : Patch.Abort("AO-SCH-4041", "Another lock is being unlocked at the same time.")),
             $"lock:{lockId}",
-            $"An operator unlocks it. First step: {step}."))
+            $"An operator is unlocking it. First step: {step}."))
         {
             Operation = operation,
         };
@@ -129,10 +129,9 @@ internal sealed class UnlockRun(string id, LockId lockId, Lookup<OperationRecord
         result);
 
     private string WhatToDo(PessimistLock round) =>
-        $"{round.Owner} has not executed the DDLs in time. "
-        + $"Type `ao dm status {ShellWord.Of(lockId.Task)} -s {ShellWord.Of(round.Owner)}` to see why. "
-        + $"Or type `ao dm lock unlock {lockId.Typed()}` with --owner and one of {NameList.Of(round.Ready)}, or "
-        + "with --force to go on although nobody has executed them.";
+        $"{round.Owner} did not execute the DDLs in time. Type `ao dm status {ShellWord.Of(lockId.Task)} -s "
+        + $"{ShellWord.Of(round.Owner)}` to see why. Or type `ao dm lock unlock {lockId.Typed()}` with --owner and one "
+        + $"of {NameList.Of(round.Ready)}, or with --force to continue without executing them.";
 
     /// <summary>As if the owner had executed the DDLs. It begins a lock of its own when it is back.</summary>
     private PatchGroup GiveUp(PessimistLock round, MasterTick tick) => Write(
@@ -145,7 +144,7 @@ internal sealed class UnlockRun(string id, LockId lockId, Lookup<OperationRecord
             .Mutate(tick.Keys.PessimistInfos, Shard(round.Owner), _ => Patch.Delete),
         tick,
         _record with { Step = Skip, Deadline = DeadlineOf(tick) },
-        $"{round.Owner} has not executed the DDLs. By order, the others skip them nevertheless.");
+        $"{round.Owner} has not executed the DDLs. As requested, the others skip them anyway.");
 
     /// <summary>Frees those that have skipped the DDLs from those that have not.</summary>
     private PatchGroup Abandon(PessimistLock round, MasterTick tick)
@@ -155,8 +154,8 @@ internal sealed class UnlockRun(string id, LockId lockId, Lookup<OperationRecord
         string[] silent = [.. parts.Where(part => !part.IsDone).Select(part => part.Source)];
         return Write(
             Group(tick), tick, _record with { Step = Remove, Memory = [.. parts.Select(part => part.Source)] },
-            $"The lock is removed, although {NameList.Of(silent)} did not skip the DDLs. Who comes to them later "
-            + $"begins a new lock. Then type `ao dm lock unlock {lockId.Typed()}`.");
+            $"The lock is removed, although {NameList.Of(silent)} did not skip the DDLs. A source that reaches them "
+            + $"later starts a new lock. Then type `ao dm lock unlock {lockId.Typed()}`.");
     }
 
     /// <summary>Only keys that were there when it was decided: a source that goes on may have begun the next round.

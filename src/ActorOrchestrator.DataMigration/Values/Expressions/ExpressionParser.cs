@@ -215,7 +215,7 @@ internal sealed class ExpressionParser(string text)
             case TokenKind.Word or TokenKind.Name:
                 _reader.Any();
                 return _reader.Is(".")
-                    ? throw _reader.Expected("the name of a column alone")
+                    ? throw _reader.Expected("an unqualified column name")
                     : Column(token.Text.ToLowerInvariant(), token.At);
             default:
                 throw _reader.Expected("a column or a value");
@@ -239,7 +239,7 @@ internal sealed class ExpressionParser(string text)
     {
         if (++_depth > Limits.ExpressionDepth)
         {
-            throw _reader.Expected($"at most {Limits.ExpressionDepth} parentheses and signs within each other");
+            throw _reader.Expected($"at most {Limits.ExpressionDepth} nested parentheses and signs");
         }
 
         T result = read();

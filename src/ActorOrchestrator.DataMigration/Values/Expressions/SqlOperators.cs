@@ -103,20 +103,20 @@ internal static class SqlOperators
         SqlValue.Moment same when same.Type.Equals(moment.Type) => same.Order,
         SqlValue.Text or SqlValue.Number
             when SqlValue.Moment.Read(moment.Type, JsonText.Of(TextOf(other))) is { } read => read.Order,
-        _ => throw new FormatException("a date or time is compared with something else"),
+        _ => throw new FormatException("a date or time is compared with a value of another type"),
     };
 
     private static SqlNumber NumberOf(SqlValue value) => value switch
     {
         SqlValue.Number number => number.Value,
         SqlValue.Text text when SqlNumber.TryParse(text.Value, out SqlNumber number) => number,
-        _ => throw new FormatException("a number is needed, and there is something else"),
+        _ => throw new FormatException("a number is needed, but the value has another type"),
     };
 
     private static string TextOf(SqlValue value) => value switch
     {
         SqlValue.Text text => text.Value,
         SqlValue.Number number => $"{number.Value}",
-        _ => throw new FormatException("a text is needed, and there is something else"),
+        _ => throw new FormatException("a string is needed, but the value has another type"),
     };
 }

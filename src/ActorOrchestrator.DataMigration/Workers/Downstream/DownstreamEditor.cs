@@ -13,7 +13,7 @@ internal sealed class DownstreamEditor(DownstreamState before, DownstreamBatch b
     {
         DdlStatement statement = DdlStatement.Parse(ddl.Sql) is [var only]
             ? only
-            : throw new DdlException("AO-DDL-5204", $"\"{ddl.Sql}\" is not one statement.");
+            : throw new DdlException("AO-DDL-5204", $"\"{ddl.Sql}\" is not a single statement.");
         HistoryOutcome outcome = HistoryOutcome.Skipped;
         if (!ddl.IsSkipped)
         {
@@ -27,9 +27,8 @@ internal sealed class DownstreamEditor(DownstreamState before, DownstreamBatch b
     {
         TableEditor table = Find(row.Kind.Target) ?? throw new RunnerException(
             "AO-WRK-4215",
-            $"{row.Kind.Target} is not in the downstream any more, and a row of {row.Kind.Origin.Table} at "
-            + $"{row.Position} goes there. Create it by a CREATE TABLE in the log, or start the task again with "
-            + "--remove-meta.");
+            $"{row.Kind.Target} no longer exists downstream, but a row of {row.Kind.Origin.Table} at {row.Position} "
+            + "goes there. Create it with a CREATE TABLE in the log, or start the task again with --remove-meta.");
         table.Write(row);
     }
 

@@ -29,16 +29,16 @@ internal sealed record DownstreamState
         {
             throw new RunnerException(
                 "AO-WRK-4231",
-                $"Task {batch.Task} of source {batch.Source} is served under epoch {last.Epoch} meanwhile, and this "
-                + $"worker has {batch.Epoch}. Nothing was written, and there is nothing to do.");
+                $"Task {batch.Task} of source {batch.Source} is now served under epoch {last.Epoch}, but this worker "
+                + $"has {batch.Epoch}. Nothing was written, and there is nothing to do.");
         }
 
         if (batch.Follows != last.Number)
         {
             throw new RunnerException(
                 "AO-WRK-4232",
-                $"The batch follows checkpoint {batch.Follows} of task {batch.Task} on source {batch.Source}, and "
-                + $"there is {last.Number}. Nothing was written; it is read and tried again.",
+                $"The batch follows checkpoint {batch.Follows} of task {batch.Task} on source {batch.Source}, but the "
+                + $"latest is {last.Number}. Nothing was written; rereading the checkpoint and retrying.",
                 isPassing: true);
         }
 

@@ -53,7 +53,7 @@ internal sealed class RowCarrier
         && _source.SequenceEqual(Enumerable.Range(0, _source.Length)) && !_isOther.Contains(true);
 
     public static RunnerException Misfit(DdlChange ddl, string problem) => Refused(
-        ddl, "AO-WRK-4235", problem, "Replace the statement by one that has room for all rows");
+        ddl, "AO-WRK-4235", problem, "Replace the statement with one that fits all rows");
 
     /// <summary>Where a column is now.</summary>
     /// <returns>-1 if it is gone, or has had other values.</returns>
@@ -74,7 +74,7 @@ internal sealed class RowCarrier
         {
             throw Refused(
                 _ddl, "AO-DDL-5203", $"there are rows, and {problem}",
-                "Replace the statement by one with a plain default");
+                "Replace the statement with one that has a plain default");
         }
 
         for (int i = 0; i < values.Length; i++)

@@ -12,7 +12,7 @@ internal static class RowKey
         : throw new RunnerException(
             "AO-WRK-4218",
             $"{table} {schema} has neither a primary key nor a unique key whose columns are NOT NULL, so rows cannot "
-            + "be found again. Give it one.");
+            + "be identified. Add such a key.");
 
     public static string Of(ImmutableArray<string> values, ImmutableArray<int> columns) => columns.Length is 1
         ? Part(values[columns[0]])

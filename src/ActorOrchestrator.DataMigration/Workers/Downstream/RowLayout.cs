@@ -35,7 +35,7 @@ internal sealed class RowLayout
         {
             string problem = unknown is not null
                 ? $"has no column {Quoted.Write(unknown)}"
-                : $"has the key {schema.Key!.ColumnList}, which the event does not give";
+                : $"has the key {schema.Key!.ColumnList}, which the event does not provide";
             throw Misfit(change, problem);
         }
 
@@ -87,7 +87,7 @@ internal sealed class RowLayout
     private static RunnerException Misfit(RowChange change, string problem) => new(
         "AO-WRK-4216",
         $"The row of {change.Kind.Origin.Table} at {change.Position} does not fit: {change.Kind.Target} "
-        + $"{problem.TrimEnd('.')}. Repair the line, or the table, and type ao dm task resume <task>.");
+        + $"{problem.TrimEnd('.')}. Fix the line, or the table, and type ao dm task resume <task>.");
 
     /// <summary>A shard can be behind the table, or before it: 5 is '5' where the column is text already.</summary>
     private string Fitted(RowChange change, ColumnSchema column, string json)
@@ -98,7 +98,7 @@ internal sealed class RowLayout
         return value ?? (_isRepeated ? json : throw Misfit(
             change,
             json is JsonText.Null
-                ? $"has no NULL in {Quoted.Write(column.Name)}"
-                : $"has {column.Type} in {Quoted.Write(column.Name)}, and the value is none"));
+                ? $"does not allow NULL in {Quoted.Write(column.Name)}"
+                : $"has {column.Type} in {Quoted.Write(column.Name)}, but the value is not of that type"));
     }
 }

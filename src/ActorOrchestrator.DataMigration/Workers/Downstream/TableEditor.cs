@@ -119,7 +119,8 @@ internal sealed class TableEditor(TableName name, DownstreamTable before, bool i
             if (_rows.TryGetValue(itsKey, out DownstreamRow? other) && other.Origin == row.Origin && !isRepeated)
             {
                 throw RowCarrier.Misfit(
-                    ddl, $"the rows at {other.Position} and {row.Position} of {row.Origin.Table} get the same key.");
+                    ddl, $"the rows at {other.Position} and {row.Position} of {row.Origin.Table} would get the same "
+                        + "key.");
             }
 
             _rows[itsKey] = row;

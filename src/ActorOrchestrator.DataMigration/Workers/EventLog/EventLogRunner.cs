@@ -165,7 +165,7 @@ internal sealed partial class EventLogRunner : ISubtaskRunner
         {
             throw new RunnerException(
                 "AO-WRK-4211",
-                $"There is no event log in {Source}: the folders schema/, dump/ and log/ are empty. Look at the "
+                $"There is no event log in {Source}: the folders schema/, dump/ and log/ are empty. Check the "
                 + $"directory of source {_config.Source}.",
                 isPassing: true);
         }

@@ -18,7 +18,7 @@ internal sealed class EventLogRunnerFactory(Downstreams downstreams, ISourceFile
             && !current.Routes.SequenceEqual(proposed.Routes))
         {
             return "routes of shards cannot change while they share locks. Stop the task, and start it again with the "
-                + "new file: it goes on where it was.";
+                + "new file: it continues where it left off.";
         }
 
         (string from, string to) = (current.From.Directory, proposed.From.Directory);
@@ -30,7 +30,7 @@ internal sealed class EventLogRunnerFactory(Downstreams downstreams, ISourceFile
             ("target-database", current.To with { Unknown = null } == proposed.To with { Unknown = null }),
         ];
         return fixedParts.FirstOrDefault(part => !part.IsSame).What is { } changed
-            ? $"{changed} cannot change while data is on its way; only block-allow-list, filters, routes and "
+            ? $"{changed} cannot change while data is being migrated; only block-allow-list, filters, routes and "
                 + "strictness can. Stop the task, and start it again with --remove-meta."
             : null;
     }

@@ -29,7 +29,7 @@ internal sealed class LineParser
 
         if (text is [0xFF or 0xFE or 0, ..] or [_, 0, ..])
         {
-            throw new JsonException("The file is written as UTF-16. Save it as UTF-8", null, 0, 0);
+            throw new JsonException("The file is encoded as UTF-16. Save it as UTF-8", null, 0, 0);
         }
 
         var reader = new Utf8JsonReader(line);
@@ -50,7 +50,7 @@ internal sealed class LineParser
 
     private static string Word(ref Utf8JsonReader reader)
     {
-        Expect(ref reader, JsonTokenType.String, "a text");
+        Expect(ref reader, JsonTokenType.String, "a string");
         return reader.GetString()!;
     }
 
@@ -63,7 +63,7 @@ internal sealed class LineParser
         JsonTokenType.True => "1",
         JsonTokenType.False => "0",
         JsonTokenType.StartObject => Bytes(ref reader),
-        _ => throw Wrong(ref reader, "a text, a number, true, false, null or {\"$b64\":\"…\"}"),
+        _ => throw Wrong(ref reader, "a string, a number, true, false, null or {\"$b64\":\"…\"}"),
     };
 
     private static string Bytes(ref Utf8JsonReader reader)
@@ -208,8 +208,8 @@ internal sealed class LineParser
             ("commit", _, _, _) => new LogEvent.TransactionEnd(begin, end, Time),
             ("rotate" or "heartbeat", _, _, _) => new LogEvent.Heartbeat(begin, end, Time),
             _ => throw new JsonException(
-                $"\"{Op}\" with these fields is no event. Allowed: insert (table, row), update (table, key, row), "
-                + "delete (table, key), ddl (schema, sql), begin, commit, rotate, heartbeat",
+                $"\"{Op}\" with these fields is not a valid event. Allowed: insert (table, row), update (table, key, "
+                + "row), delete (table, key), ddl (schema, sql), begin, commit, rotate, heartbeat",
                 null, 0, 0),
         };
     }

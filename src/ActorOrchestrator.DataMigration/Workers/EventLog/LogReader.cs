@@ -53,7 +53,7 @@ internal sealed class LogReader(ISourceFiles files, string folder, string? dump 
             {
                 // The last two are what bytes that are no UTF-8 become.
                 long column = (wrong as JsonException)?.BytePositionInLine ?? 0;
-                string torn = _isWithoutEnd ? ", and the line has no end, although nothing follows in the file" : "";
+                string torn = _isWithoutEnd ? ", and the file ends in the middle of this line" : "";
                 throw Malformed($"{wrong.Message.Split(" LineNumber")[0].TrimEnd('.')}{torn}", column, wrong);
             }
 
@@ -183,8 +183,8 @@ internal sealed class LogReader(ISourceFiles files, string folder, string? dump 
 
     private RunnerException Gone(Exception? cause) => new(
         "AO-WRK-4214",
-        $"{Shown} is gone, or shorter than {Position.Offset} bytes, up to which it was read. "
-        + "Put it back, or start the task again with --remove-meta.",
+        $"{Shown} is missing, or shorter than the {Position.Offset} bytes already read. Restore it, or start the task "
+        + "again with --remove-meta.",
         cause: cause);
 
     private RunnerException Malformed(string reason, long column, Exception? cause)
@@ -206,8 +206,7 @@ internal sealed class LogReader(ISourceFiles files, string folder, string? dump 
 
         return new RunnerException(
             "AO-WRK-4212",
-            $"{Shown}, line {line}, column {column + 1}: {reason}. "
-            + "Repair the line, and type ao dm task resume <task>.",
+            $"{Shown}, line {line}, column {column + 1}: {reason}. Fix the line, and type ao dm task resume <task>.",
             cause: cause);
     }
 }

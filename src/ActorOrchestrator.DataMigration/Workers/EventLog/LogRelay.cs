@@ -82,8 +82,8 @@ internal sealed class LogRelay(ISourceFiles files, SubtaskOrder order, string fr
         {
             return new StepOutcome.Failed(
                 "AO-WRK-4214",
-                $"{from}/{copied.File} is gone, or shorter than {copied.Offset} bytes, up to which it was copied. Put "
-                + "it back, or stop the relay and start it again: that makes a new copy.");
+                $"{from}/{copied.File} is missing, or shorter than the {copied.Offset} bytes already copied. Restore "
+                + "it, or stop the relay and start it again: that makes a new copy.");
         }
 
         Show(log, copied);

@@ -56,7 +56,7 @@ internal sealed class RunnerStatusBoard
         bool isOld = now.Bytes > 0 && now == _unfinished;
         _unfinished = now;
         return isOld
-            ? $"The last line of {now.Begin.File} has no line feed at its end. It is read when one is there."
+            ? $"The last line of {now.Begin.File} has no line feed at its end. It will be read once it has one."
             : "";
     }
 

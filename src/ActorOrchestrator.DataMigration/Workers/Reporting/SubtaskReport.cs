@@ -51,8 +51,8 @@ internal sealed class SubtaskReport
         if (runner.Ddl is { Length: > Limits.InfoLength } large)
         {
             return ("AO-DDL-5109", $"The statements at {large.Position} and the schemas of their table have "
-                + $"{large.Length} characters, and others can be told {Limits.InfoLength}. "
-                + "Type ao dm statement replace or skip.");
+                + $"{large.Length} characters, but the limit for sharing them is {Limits.InfoLength}. Type ao dm "
+                + "statement replace or skip.");
         }
 
         if (runner.Ddl is not { Operation: 0 } ddl

@@ -27,7 +27,7 @@ internal readonly record struct LogPosition(string File, long Offset) : ICompara
             : colon > 0 && long.TryParse(
                 text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out long offset)
                 ? new LogPosition(text[..colon], offset)
-                : throw new FormatException($"\"{text}\" is no position. Type one such as 000001.jsonl:120.");
+                : throw new FormatException($"\"{text}\" is not a position. Type one such as 000001.jsonl:120.");
     }
 
     public int CompareTo(LogPosition other) => string.CompareOrdinal(File, other.File) is var order and not 0

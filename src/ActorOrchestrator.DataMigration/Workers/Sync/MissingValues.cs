@@ -71,7 +71,7 @@ internal sealed class MissingValues
         {
             if (_column.IsAutoIncrement)
             {
-                return $"{Quoted.Write(_column.Name)} has numbers that only the source knows.";
+                return $"{Quoted.Write(_column.Name)} has numbers that only the source can generate.";
             }
 
             if (_text is null)
@@ -99,7 +99,7 @@ internal sealed class MissingValues
                 problem = $"{wrong.Message}.";
             }
 
-            return $"{Quoted.Write(_column.Name)} is ({_text}), which cannot be worked out here: {problem}";
+            return $"{Quoted.Write(_column.Name)} is ({_text}), which cannot be evaluated here: {problem}";
         }
 
         private static (ColumnType Type, int At) Find(TableSchema schema, string name) =>

@@ -35,8 +35,8 @@ internal sealed class RowFitter(string source, ValueFilter filter)
 
     private static RunnerException Misfit(LogEvent.Row row, string problem) => new(
         "AO-WRK-4216",
-        $"The row of {row.Table} at {row.End} does not fit its schema: {problem}. Repair the line, and type "
-        + "ao dm task resume <task>.");
+        $"The row of {row.Table} at {row.End} does not fit its schema: {problem}. Fix the line, and type ao dm task "
+        + "resume <task>.");
 
     /// <summary>How rows with certain columns fit a table.</summary>
     private sealed class RowFit
@@ -57,7 +57,7 @@ internal sealed class RowFitter(string source, ValueFilter filter)
             TableSchema schema = table.Schema;
             if ((row.Key is not null && keyNames.IsEmpty) || (row.Values is not null && names.IsEmpty))
             {
-                throw Misfit(row, "key and row need a column each");
+                throw Misfit(row, "key and row each need at least one column");
             }
 
             if (names.Concat(keyNames).FirstOrDefault(name => schema.Column(name) is null) is { } unknown)
@@ -116,7 +116,7 @@ internal sealed class RowFitter(string source, ValueFilter filter)
             }
 
             return _missing.Fill(whole, row.Time) is { } problem
-                ? throw Misfit(row, $"{problem} The row has to bring it")
+                ? throw Misfit(row, $"{problem} The row must provide the value")
                 : _added.Select(at => whole[at]);
         }
 
@@ -129,11 +129,11 @@ internal sealed class RowFitter(string source, ValueFilter filter)
                 ColumnSchema column = columns[i];
                 if (values[i] is JsonText.Null && !column.IsNullable)
                 {
-                    throw Misfit(row, $"{Quoted.Write(column.Name)} is NULL and may not be");
+                    throw Misfit(row, $"{Quoted.Write(column.Name)} is NULL but is declared NOT NULL");
                 }
 
                 string value = ValueFit.Fit(column.Type, values[i])
-                    ?? throw Misfit(row, $"the value of {Quoted.Write(column.Name)} is no {column.Type}");
+                    ?? throw Misfit(row, $"the value of {Quoted.Write(column.Name)} is not a valid {column.Type}");
                 fitted = ReferenceEquals(value, values[i]) ? fitted : fitted.SetItem(i, value);
             }
 

@@ -65,8 +65,8 @@ internal sealed partial class SyncCore
         {
             throw Refused(
                 "AO-DDL-5008",
-                $"{name} has reached \"{string.Join("; ", ddls)}\", and {other.Key}, which goes to {table.Target}, "
-                + $"too, \"{string.Join("; ", first.Ddls)}\".",
+                $"{name} has reached \"{string.Join("; ", ddls)}\", but {other.Key}, which also goes to "
+                + $"{table.Target}, has reached \"{string.Join("; ", first.Ddls)}\".",
                 $"{ddl.End}");
         }
 
@@ -139,8 +139,8 @@ internal sealed partial class SyncCore
             Tables = state.Tables.SetItem(wait.Table, table with
             {
                 Applied = table.Applied > state.Cursor ? table.Applied : state.Cursor,
-                Park = new SyncPark($"stays before \"{string.Join("; ", wait.Ddls)}\" until another shard of "
-                    + $"{wait.Target} has done the same"),
+                Park = new SyncPark($"waits at \"{string.Join("; ", wait.Ddls)}\" until another shard of {wait.Target} "
+                    + "has done the same"),
             }),
         });
     }

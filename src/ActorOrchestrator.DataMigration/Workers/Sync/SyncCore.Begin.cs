@@ -37,7 +37,8 @@ internal sealed partial class SyncCore
         {
             return DdlStatement.Parse(sql, file.Split('.')[0]) is [CreateTable create]
                 ? create
-                : throw new RunnerException("AO-WRK-4217", $"{file} has to be one CREATE TABLE statement. {Repair}");
+                : throw new RunnerException("AO-WRK-4217",
+                    $"{file} must contain exactly one CREATE TABLE statement. {Repair}");
         }
         catch (DdlException wrong)
         {

@@ -84,7 +84,7 @@ internal sealed partial class SyncCore
         if (IsSharded && tables.Length > 1)
         {
             throw Refused(
-                "AO-DDL-5011", $"\"{sql}\" is about several tables, which sharding does not allow.", position);
+                "AO-DDL-5011", $"\"{sql}\" affects several tables, which sharding does not allow.", position);
         }
 
         foreach (IGrouping<TableName, DdlStatement> table in tables)
@@ -133,7 +133,7 @@ internal sealed partial class SyncCore
         {
             throw Refused(
                 IsSharded ? "AO-DDL-5011" : "AO-WRK-4217",
-                $"A table that is moved cannot be renamed: {name}.",
+                $"A table that is being migrated cannot be renamed: {name}.",
                 $"{ddl.End}");
         }
 
@@ -202,8 +202,8 @@ internal sealed partial class SyncCore
         {
             throw Refused(
                 "AO-DDL-5009",
-                $"{name} is created while other tables of {target} wait for a DDL: nobody can tell on which "
-                + "side of it the table is.",
+                $"{name} is created while other tables of {target} wait for a DDL: it is unclear whether the table "
+                + "already includes that DDL.",
                 $"{ddl.End}");
         }
 

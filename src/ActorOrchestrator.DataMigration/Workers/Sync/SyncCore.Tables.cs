@@ -26,8 +26,8 @@ internal sealed partial class SyncCore
         bool deletes = statement.Kind is DdlKind.DropTable or DdlKind.TruncateTable or DdlKind.DropSchema;
         return known == statement.Table || !deletes ? known : throw Refused(
             "AO-WRK-4217",
-            $"{statement.ToSql(statement.Table)} would delete {known}, if the source does not tell capitals apart. "
-            + "Write the name as it is here, or skip the statement if they are two tables.",
+            $"{statement.ToSql(statement.Table)} would delete {known} if the source is case-insensitive. Write the "
+            + "name as it is here, or skip the statement if they are two tables.",
             position);
     }
 

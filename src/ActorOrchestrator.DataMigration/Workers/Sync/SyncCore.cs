@@ -48,7 +48,7 @@ internal sealed partial class SyncCore(
     private static RunnerException Unknown(TableName table, LogPosition position) => new(
         "AO-WRK-4215",
         $"The schema of {table} is not known at {position}. Put its CREATE TABLE statement into the folder schema/ of "
-        + "the source and type ao dm task resume <task>, or leave the table out by a block-allow-list.")
+        + "the source and type ao dm task resume <task>, or exclude the table with a block-allow-list.")
     {
         Unknown = table,
     };

@@ -34,8 +34,8 @@ internal sealed class ValueFilter(ImmutableArray<ExpressionFilter> filters, Matc
 
     private static RunnerException Unusable(string expression, RowKind kind, LogPosition at, string problem) => new(
         "AO-WRK-4236",
-        $"The filter \"{expression}\" cannot decide about the row of {kind.Origin.Table} at {at}: {problem}. Correct "
-        + "it in the task's file, and type ao dm task update <file>, then ao dm task resume <task>.");
+        $"The filter \"{expression}\" cannot be evaluated for the row of {kind.Origin.Table} at {at}: {problem}. "
+        + "Correct it in the task's file, and type ao dm task update <file>, then ao dm task resume <task>.");
 
     private sealed class Rule(ExpressionFilter filter, Matching matching)
     {
@@ -77,7 +77,7 @@ internal sealed class ValueFilter(ImmutableArray<ExpressionFilter> filters, Matc
                 return schema.Column(column.Name) is not { } found
                     ? throw Unusable(text, kind, at, $"the table has no column {name}")
                     : place < 0 && ofKey < 0
-                        ? throw Unusable(text, kind, at, $"the event does not say {name}")
+                        ? throw Unusable(text, kind, at, $"the event does not include {name}")
                         : (found.Type, place < 0, place < 0 ? ofKey : place);
             })];
         }

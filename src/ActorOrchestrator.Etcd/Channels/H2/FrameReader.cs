@@ -22,7 +22,8 @@ internal static class FrameReader
         if (header.Length > H2Limits.FrameBytes)
         {
             throw new H2Exception(
-                H2ErrorCode.FrameSizeError, $"a frame of {header.Length} bytes came; at most {H2Limits.FrameBytes}");
+                H2ErrorCode.FrameSizeError,
+                    $"a frame of {header.Length} bytes arrived; the limit is {H2Limits.FrameBytes}");
         }
 
         if (input.Length < FrameHeader.Bytes + header.Length)
@@ -66,7 +67,7 @@ internal static class FrameReader
         if (!right)
         {
             throw new H2Exception(
-                H2ErrorCode.FrameSizeError, $"a frame of type {header.Type} with {header.Length} bytes came");
+                H2ErrorCode.FrameSizeError, $"a frame of type {header.Type} with {header.Length} bytes arrived");
         }
     }
 
@@ -77,7 +78,7 @@ internal static class FrameReader
         if (!right)
         {
             throw new H2Exception(
-                H2ErrorCode.ProtocolError, $"a frame of type {header.Type} came on stream {header.StreamId}");
+                H2ErrorCode.ProtocolError, $"a frame of type {header.Type} arrived on stream {header.StreamId}");
         }
     }
 }

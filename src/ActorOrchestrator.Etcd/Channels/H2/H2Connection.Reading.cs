@@ -40,7 +40,7 @@ internal sealed partial class H2Connection
     {
         if (_blockFrames > 0 && header.Type is not FrameType.Continuation)
         {
-            throw new H2Exception(H2ErrorCode.ProtocolError, $"{header.Type} came in the middle of a header block");
+            throw new H2Exception(H2ErrorCode.ProtocolError, $"{header.Type} arrived in the middle of a header block");
         }
 
         switch (header.Type)
@@ -70,7 +70,7 @@ internal sealed partial class H2Connection
                 OnWindowUpdate(header, payload.Span);
                 break;
             case FrameType.PushPromise:
-                throw new H2Exception(H2ErrorCode.ProtocolError, "the server pushes, which it was told not to");
+                throw new H2Exception(H2ErrorCode.ProtocolError, "the server sent a push although push is disabled");
             case FrameType.Priority:
                 FrameReader.CheckScope(header.StreamId is not 0, header);
                 FrameReader.CheckSize(header.Length is 5, header);
@@ -201,6 +201,6 @@ internal sealed partial class H2Connection
 
         debug = debug[..Math.Min(debug.Length, Limits.QuotedBytes)];
         string why = debug.IsEmpty ? "" : $" '{Encoding.UTF8.GetString(debug)}'";
-        OnGoAway(last, $"the server said GOAWAY with {H2ErrorCodes.NameOf(code)}{why}");
+        OnGoAway(last, $"the server sent GOAWAY with {H2ErrorCodes.NameOf(code)}{why}");
     }
 }

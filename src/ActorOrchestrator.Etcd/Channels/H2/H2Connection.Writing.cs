@@ -109,7 +109,8 @@ internal sealed partial class H2Connection : IThreadPoolWorkItem
 
     private void EndOverfull(H2Stream stream)
     {
-        string text = $"more than {H2Limits.UnsentBytesOfCall} bytes of the call wait for the server to read them";
+        string text =
+            $"more than {H2Limits.UnsentBytesOfCall} bytes of the call are waiting for the server to read them";
         CallEnd end = stream.Id is 0
             ? CallEnds.NoRoom(text)
             : CallEnds.Lost(GrpcStatusCode.ResourceExhausted, text);

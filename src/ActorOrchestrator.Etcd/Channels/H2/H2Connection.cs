@@ -211,7 +211,7 @@ internal sealed partial class H2Connection : IAsyncDisposable
             if ((streamId & 1) is 0 || unchecked((uint)streamId >= (uint)_nextStreamId))
             {
                 throw new H2Exception(
-                    H2ErrorCode.ProtocolError, $"a frame came for stream {streamId}, which was never opened");
+                    H2ErrorCode.ProtocolError, $"a frame arrived for stream {streamId}, which was never opened");
             }
 
             return _open.TryGetValue(streamId, out stream);

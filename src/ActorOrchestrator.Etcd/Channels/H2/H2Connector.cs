@@ -55,7 +55,7 @@ internal static class H2Connector
                 link = new H2Link(socket, new NetworkStream(socket, ownsSocket: false), certificate: null);
             }
 
-            progress.Waiting = "the peer's greeting of HTTP/2";
+            progress.Waiting = "the peer's HTTP/2 preface";
             await GreetAsync(endpoint, link, cancellationToken).ConfigureAwait(false);
             return link;
         }
@@ -114,7 +114,7 @@ internal static class H2Connector
             {
                 throw endpoint.Tls || !link.Unread.IsEmpty
                     ? new H2Exception(
-                        H2ErrorCode.ConnectError, "the peer closed the connection before HTTP/2's greeting")
+                        H2ErrorCode.ConnectError, "the peer closed the connection before the HTTP/2 preface")
                     : ConnectFailure.OtherScheme(endpoint, hasAnswered: false);
             }
         }

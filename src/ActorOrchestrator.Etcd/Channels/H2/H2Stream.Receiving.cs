@@ -49,7 +49,7 @@ internal sealed partial class H2Stream
     {
         if (!_isHeadSeen)
         {
-            outcome = Malformed("DATA came before the headers");
+            outcome = Malformed("DATA arrived before the headers");
             return true;
         }
 
@@ -103,7 +103,7 @@ internal sealed partial class H2Stream
 
         if (head.Encoding is { } encoding)
         {
-            string text = $"the server compresses its messages with '{encoding}', for which it was not asked";
+            string text = $"the server compresses its messages with '{encoding}', which was not requested";
             outcome = new Outcome(CallEnds.Broken(text), endStream ? H2ErrorCode.NoError : H2ErrorCode.Cancel);
             return true;
         }

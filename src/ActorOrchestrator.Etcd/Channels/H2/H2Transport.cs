@@ -65,7 +65,7 @@ internal sealed class H2Transport(H2TransportOptions options) : IEtcdTransport
                     return;
                 case Admission.Full:
                     stream.EndLater(CallEnds.NoRoom(
-                        $"too many calls wait for the connection to {stream.Slot.Endpoint}"));
+                        $"too many calls are waiting for the connection to {stream.Slot.Endpoint}"));
                     return;
                 case Admission.Gone:
                     // It ended between the look and the call: the next one is new.

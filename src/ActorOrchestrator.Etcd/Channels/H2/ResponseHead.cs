@@ -84,7 +84,7 @@ internal sealed class ResponseHead : IHeaderSink
         _statusSeen = true;
         bool isNumber = Utf8Parser.TryParse(value, out int status, out int used) && used == value.Length;
         HttpStatus = isNumber && status is >= 100 and <= 999 ? status : 0;
-        Malformed ??= HttpStatus is 0 ? $"the HTTP status '{Quote(value)}' is none" : null;
+        Malformed ??= HttpStatus is 0 ? $"the HTTP status '{Quote(value)}' is invalid" : null;
     }
 
     private void OnRegularHeader(ReadOnlySpan<byte> name, ReadOnlySpan<byte> value)

@@ -39,7 +39,7 @@ internal sealed record Settings
     {
         if (payload.Length % EntryBytes is not 0)
         {
-            throw new H2Exception(H2ErrorCode.FrameSizeError, $"SETTINGS of {payload.Length} bytes came");
+            throw new H2Exception(H2ErrorCode.FrameSizeError, $"SETTINGS of {payload.Length} bytes arrived");
         }
 
         Settings settings = this;

@@ -110,7 +110,8 @@ internal sealed record TlsFiles(
         }
         catch (Exception e) when (e is CryptographicException or ArgumentException)
         {
-            throw new AuthenticationException($"{certificateFile} and {keyFile} are no certificate with its key", e);
+            throw new AuthenticationException(
+                $"{certificateFile} and {keyFile} are not a matching certificate and key", e);
         }
     }
 }

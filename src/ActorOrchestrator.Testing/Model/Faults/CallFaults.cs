@@ -89,7 +89,7 @@ internal sealed class CallFaults(ModelKernel kernel, ModelCall call, ImmutableAr
                 call.FallSilent();
                 break;
             default:
-                throw new ArgumentOutOfRangeException(nameof(how), how, "An answer cannot be lost so.");
+                throw new ArgumentOutOfRangeException(nameof(how), how, "Unknown way to lose an answer.");
         }
     }
 

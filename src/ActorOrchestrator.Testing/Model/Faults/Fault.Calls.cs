@@ -36,7 +36,7 @@ public abstract partial record Fault
             Line = EtcdErrorTexts.Answers.FirstOrDefault(line =>
                 string.Equals(line.Text, text, StringComparison.Ordinal)
                 || string.Equals(line.Code, text, StringComparison.Ordinal))
-                ?? throw new ArgumentException($"'{text}' is not an error of etcd's.", nameof(text));
+                ?? throw new ArgumentException($"'{text}' is not an etcd error.", nameof(text));
             if (applied && Line.Class is not ErrorClass.Ambiguous)
             {
                 throw new ArgumentException($"After '{Line.Text}' nothing was applied.", nameof(applied));

@@ -163,7 +163,7 @@ internal sealed class FaultParser
     }
 
     private char Next() =>
-        _at < _line.Length ? _line[_at++] : throw new FormatException("A text has no end.");
+        _at < _line.Length ? _line[_at++] : throw new FormatException("A string is not terminated.");
 
     private void Expect(char letter)
     {

@@ -40,7 +40,7 @@ internal sealed class AuthService(ModelKernel kernel)
         AuthRoleDeleteRequest roleDelete => auth.RoleDelete(roleDelete),
         AuthRoleGrantPermissionRequest grant => auth.RoleGrantPermission(grant),
         AuthRoleRevokePermissionRequest revoke => auth.RoleRevokePermission(revoke),
-        _ => throw new ArgumentException($"{request.Descriptor.Name} is not a request of Auth.", nameof(request)),
+        _ => throw new ArgumentException($"{request.Descriptor.Name} is not an Auth request.", nameof(request)),
     };
 
     private AuthenticateResponse Authenticate(ModelAuth auth, AuthenticateRequest request)

@@ -79,7 +79,7 @@ internal sealed partial class ModelKernel
         return store.Revision == revision
             ? store
             : throw new InvalidOperationException(
-                $"The state of revision {revision} is not there any more: the log of the model has {LogMax} entries.");
+                $"The state of revision {revision} is no longer available: the model's log keeps {LogMax} entries.");
     }
 
     private static (IMessage Response, ImmutableArray<Event> Events) Apply(ModelStore store, IMessage request)

@@ -21,7 +21,7 @@ internal sealed class RequestQueue(ModelKernel kernel, ModelCall call, Func<IMes
     {
         if (_waiting.Count >= WaitingMax)
         {
-            call.End(GrpcStatusCode.ResourceExhausted, "too many messages wait for their answer");
+            call.End(GrpcStatusCode.ResourceExhausted, "too many messages are waiting for their answer");
             return;
         }
 

@@ -56,7 +56,7 @@ internal sealed class WatchOutlet(ModelKernel kernel, ModelCall call)
                     Break(broken.Text);
                     return;
                 default:
-                    throw new ArgumentException($"{fault} is not a fault of watches.", nameof(watcher));
+                    throw new ArgumentException($"{fault} is not a watch fault.", nameof(watcher));
             }
         }
 

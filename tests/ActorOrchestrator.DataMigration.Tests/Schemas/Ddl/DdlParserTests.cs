@@ -111,16 +111,16 @@ public sealed class DdlParserTests
     [InlineData("ALTER TABLE t ADD c", "AO-DDL-5204  At character 20 the statement ends; expected: a type.")]
     [InlineData("ALTER TABLE t ADD c INT x",
         "AO-DDL-5204  At character 25 there is \"x\"; expected: the end of the statement.")]
-    [InlineData("ALTER TABLE t ADD c INT DEFAULT 'x", "AO-DDL-5204  The quote at character 33 does not end.")]
+    [InlineData("ALTER TABLE t ADD c INT DEFAULT 'x", "AO-DDL-5204  The quote at character 33 is not terminated.")]
     [InlineData("ALTER TABLE t ADD c VARCHAR",
         "AO-DDL-5204  At character 28 the statement ends; expected: ( and a length.")]
     [InlineData("",
         "AO-DDL-5204  At character 1 the statement ends; expected: CREATE, ALTER, DROP, RENAME or TRUNCATE.")]
     [InlineData("INSERT INTO t VALUES (1)",
-        "AO-DDL-5203  INSERT changes rows, and the log has to have the rows themselves. Set binlog_format=ROW on the "
+        "AO-DDL-5203  INSERT changes rows, but the log must contain the rows themselves. Set binlog_format=ROW on the "
         + "source.")]
     [InlineData("DELETE FROM t WHERE a = 1",
-        "AO-DDL-5203  DELETE changes rows, and the log has to have the rows themselves. Set binlog_format=ROW on the "
+        "AO-DDL-5203  DELETE changes rows, but the log must contain the rows themselves. Set binlog_format=ROW on the "
         + "source.")]
     [InlineData("GRANT ALL", "AO-DDL-5203  GRANT as a statement is not supported (character 1 of the statement).")]
     [InlineData("CREATE VIEW v AS SELECT 1",
@@ -128,8 +128,8 @@ public sealed class DdlParserTests
     [InlineData("ALTER TABLE t ADD c MONEY",
         "AO-DDL-5203  The type MONEY is not supported (character 21 of the statement).")]
     [InlineData("ALTER TABLE t DROP PARTITION p",
-        "AO-DDL-5203  DROP PARTITION changes rows without naming them in the log, and partitions are not migrated. "
-        + "Make the same change downstream, if it is wanted there.")]
+        "AO-DDL-5203  DROP PARTITION changes rows without logging them, and partitions are not migrated. Make the same "
+        + "change downstream if you need it there.")]
     [InlineData("CREATE TABLE t (a INT) AS SELECT 1",
         "AO-DDL-5203  CREATE TABLE with AS is not supported (character 24 of the statement).")]
     [InlineData("ALTER TABLE t ENABLE ALL",

@@ -43,17 +43,17 @@ public sealed class DdlStatementTests
 
     [Theory]
     [InlineData("a INT", "ADD a TEXT",
-        "it exists with another definition. Column `a` (type): INT and TEXT do not go together.")]
+        "it exists with a different definition. Column `a` (type): INT and TEXT are incompatible.")]
     [InlineData("a INT, b INT, KEY i(a)", "ADD KEY i(b)", "the index exists and is different: KEY `i` (`a`).")]
     [InlineData("a INT", "ADD KEY i(b)", "there is no column `b`.")]
     [InlineData("a INT", "MODIFY b INT", "there is no column `b`.")]
     [InlineData("b INT", "CHANGE a b TEXT", "the column is `b` INT.")]
-    [InlineData("a INT, b INT", "RENAME COLUMN a TO b", "there are columns `a` and `b`.")]
+    [InlineData("a INT, b INT", "RENAME COLUMN a TO b", "columns `a` and `b` both exist.")]
     [InlineData("a INT", "RENAME COLUMN b TO c", "there is no column `b`.")]
-    [InlineData("a INT, KEY i(a), KEY j(a)", "RENAME KEY i TO j", "there are indexes `i` and `j`.")]
+    [InlineData("a INT, KEY i(a), KEY j(a)", "RENAME KEY i TO j", "indexes `i` and `j` both exist.")]
     [InlineData("a INT", "RENAME KEY i TO j", "there is no index `i`.")]
     [InlineData("a INT", "ALTER b DROP DEFAULT", "there is no column `b`.")]
-    [InlineData("a INT", "DROP a", "a table needs a column.")]
+    [InlineData("a INT", "DROP a", "a table needs at least one column.")]
     public void A_statement_that_does_not_fit_changes_nothing(string before, string change, string reason)
     {
         TableSchema table = Table(before);

@@ -116,7 +116,7 @@ public sealed class UnlockingTests
         Assert.Equal(
             [
                 "The downstream table becomes (`id` INT NOT NULL, `c2` INT NOT NULL, PRIMARY KEY (`id`)).",
-                "Rows of s2-`up`.`t2` do not fit it, and stop their subtasks.",
+                "Rows of s2-`up`.`t2` do not fit it, and will stop their subtasks.",
             ],
             forced.Notes.AsEnumerable());
     }

@@ -26,10 +26,10 @@ public sealed class PessimistLocksTests
         Assert.Equal("task-`db`.`t`", $"{View.Id}");
         Assert.Equal("s1 s3 - s2 s4", $"{string.Join(' ', View.Synced)} - {string.Join(' ', View.Unsynced)}");
         Assert.Equal(("s3", A), (View.Owner, View.Ddls.Single()));
-        Assert.Equal("It waits for s2, s4 to reach the DDLs.", View.Reason);
+        Assert.Equal("It is waiting for s2, s4 to reach the DDLs.", View.Reason);
         Assert.Equal("", View.Suggestion);
         Assert.Equal(
-            "2 now   A source whose tables have all reached them says so. Until now: s1, s3.", View.Details[1]);
+            "2 now   A source whose tables have all reached them reports it. So far: s1, s3.", View.Details[1]);
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class PessimistLocksTests
         Array.ForEach(["s1", "s3", "s4"], source => _world.Reach(source, A));
         Report("s2", new ReportRecord("w", 1, Stage.Paused) { Code = code });
 
-        Assert.Equal($"It waits for {name} to reach the DDLs.", View.Reason);
+        Assert.Equal($"It is waiting for {name} to reach the DDLs.", View.Reason);
         Assert.Equal(suggestion, View.Suggestion);
     }
 
@@ -68,17 +68,17 @@ public sealed class PessimistLocksTests
     {
         Array.ForEach(["s1", "s3", "s4"], source => _world.Reach(source, A));
         _world.Reach("s2", B);
-        Assert.Equal(("mismatch", $"AO-DDL-5001  s2 came to other DDLs than s1: {B}."), (View.State, View.Reason));
+        Assert.Equal(("mismatch", $"AO-DDL-5001  s2 reached different DDLs than s1: {B}."), (View.State, View.Reason));
         Assert.Equal("ao dm lock unlock task-db.t", View.Suggestion);
 
         _world.Reach("s2", A);
-        Assert.Equal("Nobody is missing. The leader goes on with it.", View.Reason);
+        Assert.Equal("No source is missing. The leader is about to proceed.", View.Reason);
         _world.Master();
-        Assert.Equal(("executing", "It waits for s1 to execute the DDLs."), (View.State, View.Reason));
+        Assert.Equal(("executing", "It is waiting for s1 to execute the DDLs."), (View.State, View.Reason));
         _world.Work("s1");
         _world.Work("s1");
         Assert.Equal("skipping", View.State);
-        Assert.Equal("The DDLs are executed. It waits for s2, s3, s4 to skip them.", View.Reason);
+        Assert.Equal("The DDLs are executed. It is waiting for s2, s3, s4 to skip them.", View.Reason);
         Assert.StartsWith("7 now ", View.Details[6], StringComparison.Ordinal);
         Assert.Equal((4, 0), (View.Synced.Length, View.Unsynced.Length));
     }

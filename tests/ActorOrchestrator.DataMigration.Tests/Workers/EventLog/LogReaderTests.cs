@@ -35,7 +35,7 @@ public sealed class LogReaderTests
     {
         _files.Append("log/000010.jsonl", "{\"op\":\"commit\"}\n");
         _files.Append("log/000009.jsonl", "{\"op\":\"begin\"}\n{\"op\":\"rotate\"}\n");
-        _files.Append("log/notes.txt", "no event");
+        _files.Append("log/notes.txt", "not a valid event");
 
         Assert.IsType<LogEvent.TransactionBegin>(_reader.Next());
         Assert.IsType<LogEvent.Heartbeat>(_reader.Next());
@@ -110,7 +110,7 @@ public sealed class LogReaderTests
         _files.Append("log/2.jsonl", "");
 
         RunnerException torn = Assert.Throws<RunnerException>(() => _reader.Next());
-        Assert.Contains("the line has no end", torn.Reason, StringComparison.Ordinal);
+        Assert.Contains("in the middle of this line", torn.Reason, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -56,8 +56,8 @@ public sealed class ValueFilterTests
     [Theory]
     [InlineData("b = 1", "", "", "the table has no column `b`, which it names at character 1")]
     [InlineData("id = 0 OR a > 5", "", "", "a number is needed")]
-    [InlineData("", "a = 'x'", "", "the event does not say `a`")]
-    [InlineData("", "", "1 = a", "the event does not say `a`, which it names at character 5")]
+    [InlineData("", "a = 'x'", "", "the event does not include `a`")]
+    [InlineData("", "", "1 = a", "the event does not include `a`, which it names at character 5")]
     public async Task A_question_without_an_answer_stops_the_subtask_at_its_row(
         string insert, string now, string delete, string says)
     {

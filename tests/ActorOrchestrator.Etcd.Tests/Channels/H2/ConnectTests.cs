@@ -108,7 +108,7 @@ public sealed class ConnectTests
     }
 
     [Theory]
-    [InlineData(false, "the peer's greeting of HTTP/2 took longer than 00:00:02")]
+    [InlineData(false, "the peer's HTTP/2 preface took longer than 00:00:02")]
     [InlineData(true, "TLS took longer than 00:00:02")]
     public async Task A_peer_that_says_nothing_is_given_up_after_the_connect_timeout(bool tls, string text)
     {

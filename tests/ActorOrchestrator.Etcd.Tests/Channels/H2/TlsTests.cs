@@ -96,7 +96,7 @@ public sealed class TlsTests : IDisposable
         CallEnd broken = await PutAsync(transport, peer.Endpoint);
         _certificates.Write("client-key.pem", key);
 
-        AssertRefused(broken, "are no certificate with its key");
+        AssertRefused(broken, "are not a matching certificate and key");
         EndAssert.Ok(await PutAsync(transport, peer.Endpoint));
     }
 

@@ -100,7 +100,7 @@ internal sealed class FileDownstream(string folder, TimeProvider time, long logB
     private static RunnerException Unreachable(Exception problem) => new(
         "AO-WRK-4230",
         $"The downstream cannot be used: {problem.Message}"
-        + (problem is InvalidDataException ? " Restore the folder from a backup." : " It is tried again."),
+        + (problem is InvalidDataException ? " Restore the folder from a backup." : " It will be retried."),
         isPassing: problem is not InvalidDataException,
         problem);
 

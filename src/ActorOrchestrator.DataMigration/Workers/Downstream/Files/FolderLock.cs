@@ -24,7 +24,7 @@ internal static class FolderLock
 
             if (time.GetElapsedTime(began) >= Limits.DownstreamWait)
             {
-                throw new IOException($"Others have used {folder} for {Limits.DownstreamWait.TotalSeconds} s.");
+                throw new IOException($"Other writers have held {folder} for {Limits.DownstreamWait.TotalSeconds} s.");
             }
 
             await Task.Delay(TimeSpan.FromMilliseconds(1), time, stop).ConfigureAwait(false);

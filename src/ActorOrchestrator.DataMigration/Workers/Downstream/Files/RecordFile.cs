@@ -48,7 +48,7 @@ internal sealed class RecordFile : IDisposable
         {
             return end == length
                 ? null
-                : throw new InvalidDataException($"{_path} is damaged at byte {Offset}, and more follows.");
+                : throw new InvalidDataException($"{_path} is damaged at byte {Offset}, before the end of the file.");
         }
 
         Offset = end;
