@@ -1,0 +1,67 @@
+using ActorOrchestrator.Architecture.Tests.Rules;
+
+namespace ActorOrchestrator.Architecture.Tests;
+
+/// <summary>
+/// Goal: texts are for people: they are plain English, and no decision depends on a literal error code.
+/// Method: the string literals of the sources; counter-examples are lines below.
+/// </summary>
+public sealed class TextTests
+{
+    [Fact]
+    public void No_decision_compares_with_a_literal_code()
+    {
+        ImmutableArray<SourceFile> sources = Repository.Sources("src/");
+
+        Assert.NotEmpty(sources);
+        Verdict.Holds(sources.SelectMany(Decisions.Violations));
+    }
+
+    [Theory]
+    [InlineData("e.Code is \"AO-ETC-0530\"")]
+    [InlineData("code is not \"AO-ETC-0530\"")]
+    [InlineData("e.Code != \"AO-ETC-0530\"")]
+    [InlineData("\"AO-ETC-0530\" == e.Code")]
+    [InlineData("e is { Sent: true, Code: \"AO-ETC-0530\" }")]
+    [InlineData("\"AO-ETC-0530\" => 1,")]
+    [InlineData("case \"AO-ETC-0530\":")]
+    [InlineData("e.Message.Contains(\"AO-ETC-0530\", Ordinal)")]
+    [InlineData("string.Equals(e.Code, \"AO-ETC-0530\", Ordinal)")]
+    public void A_comparison_with_a_literal_code_is_reported(string line) => Assert.Equal(
+        ["A.cs:2: compares with \"AO-ETC-0530\"; use a type, an enum or a named error."],
+        Decisions.Violations(SourceFile.Parse("A.cs", "\n" + line)));
+
+    [Theory]
+    [InlineData("throw new Refused(Code: \"AO-ETC-0530\");")]
+    [InlineData("IOException => \"AO-ETC-0530\",")]
+    [InlineData("const string Gone = \"AO-ETC-0530\";")]
+    [InlineData("// The code is \"AO-ETC-0530\".")]
+    public void Raising_or_naming_a_code_is_allowed(string line) =>
+        Assert.Empty(Decisions.Violations(SourceFile.Parse("A.cs", line)));
+
+    [Fact]
+    public void Texts_have_no_filler_words()
+    {
+        ImmutableArray<SourceFile> sources = Repository.Sources("src/", "samples/");
+
+        Assert.NotEmpty(sources);
+        Verdict.Holds(sources.SelectMany(FillerWords.Violations));
+    }
+
+    [Theory]
+    [InlineData("Say('\"', \"Nobody leads.\");", "Nobody")]
+    [InlineData("$\"'{word}' is no flag.\"", "is no")]
+    [InlineData("$\"Served by {name ?? \"somebody\"}.\"", "somebody")]
+    [InlineData("\"http://db1 goes \"\n    + \"on.\"", "goes on")]
+    [InlineData("\"\"\"\n    Read \"all\" anew.\n    \"\"\"", "anew")]
+    [InlineData("Say(@\"C:\\\", \"whoever\");", "whoever")]
+    public void A_filler_word_is_reported(string code, string word) => Assert.Equal(
+        [$"A.cs:1: \"{word}\" in a text; use plain English."], FillerWords.Violations(SourceFile.Parse("A.cs", code)));
+
+    [Theory]
+    [InlineData("\"There \"\n    + \"is no leader.\"")]
+    [InlineData("\"It is no longer the leader.\"")]
+    [InlineData("Say(\"a\", nobody, \"b\"); // \"anew\"")]
+    public void Plain_texts_names_and_comments_are_allowed(string code) =>
+        Assert.Empty(FillerWords.Violations(SourceFile.Parse("A.cs", code)));
+}
