@@ -10,6 +10,9 @@ namespace ActorOrchestrator.Cli;
 /// <param name="Exit">What the process ends with.</param>
 internal sealed record Fault(string Code, string Message, string Cause, string Workaround, int Exit)
 {
+    /// <summary>The code for a cluster without a leader.</summary>
+    public const string NoLeader = "AO-CLI-9202";
+
     /// <summary>Whether the message says why by itself: people then read the cause in <c>ao error</c> only.</summary>
     public bool SaysWhy { get; init; }
 
@@ -37,7 +40,7 @@ internal sealed record Fault(string Code, string Message, string Cause, string W
     /// reason.</summary>
     public Fault AskedAt(EtcdAddress endpoints, string from) => Exit is not ExitCodes.Unreachable ? this : this with
     {
-        Workaround = $"Is etcd running there? Name another with --endpoints: {endpoints} is from {from}.",
+        Workaround = $"Is etcd running there? Choose another with --endpoints: {endpoints} comes from {from}.",
     };
 
     /// <summary>Whatever has ended a command.</summary>

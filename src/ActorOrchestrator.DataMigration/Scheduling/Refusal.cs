@@ -6,6 +6,9 @@ namespace ActorOrchestrator.DataMigration.Scheduling;
 /// <summary>Refusals that several commands share.</summary>
 internal static class Refusal
 {
+    /// <summary>Some sources of the task have no worker.</summary>
+    public const string SourcesUnserved = "AO-SCH-4009";
+
     /// <summary>Something was faster. The next tick decides anew.</summary>
     public const string Stale = "AO-SCH-4041";
 
@@ -17,6 +20,6 @@ internal static class Refusal
 
     public static Ruling.Refuse Held(string operation, OperationRecord record, string resource) => new(
         "AO-SCH-4024",
-        $"Operation {operation} ({record.Step}) holds {resource}. Wait for its end, or type ao dm operation cancel "
-        + $"{operation}.");
+        $"Operation {operation} ({record.Step}) holds {resource}. Wait for it to finish, or type ao dm operation "
+        + $"cancel {operation}.");
 }

@@ -31,12 +31,14 @@ internal static class FileStart
         if (bytes.Length >= Bytes && bytes.StartsWith(expected[..NameBytes]) && bytes[NameBytes] > Version)
         {
             throw new ServerException(
-                "AO-RFT-6007", $"{path} has version {bytes[NameBytes]}; this server knows up to {Version}.");
+                StorageErrors.NewerFormat,
+                $"{path} has version {bytes[NameBytes]}; this server supports up to {Version}.");
         }
 
         if (!bytes.StartsWith(expected))
         {
-            throw StorageErrors.Damaged(path, 0, $"it does not begin as {System.Text.Encoding.ASCII.GetString(name)}.");
+            throw StorageErrors.Damaged(path, 0,
+                $"it does not begin with {System.Text.Encoding.ASCII.GetString(name)}.");
         }
     }
 }

@@ -12,7 +12,7 @@ internal sealed class EndpointHealth : EndpointVerb
 
     public EndpointHealth()
         : base(
-            "health", "Shows whether each endpoint serves; the exit code is 5 if one does not.", "ao endpoint health")
+            "health", "Shows whether each endpoint is healthy; the exit code is 5 if one is not.", "ao endpoint health")
     {
     }
 
@@ -38,7 +38,7 @@ internal sealed class EndpointHealth : EndpointVerb
         {
             await etcd.Kv.GetAsync(Key, one, stop);
         }
-        catch (EtcdException refused) when (refused.Code is "AO-ETC-0570")
+        catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.AuthenticationFailed))
         {
             // Permission denied: it was decided by a quorum, so the member is well.
         }
