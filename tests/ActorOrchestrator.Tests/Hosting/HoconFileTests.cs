@@ -142,7 +142,7 @@ public sealed class HoconFileTests : IDisposable
 
         OptionFault fault = Assert.Single(await Task.Run(() => Read($"a0 = 1\n{text}")).WaitAsync(Hosts.Long));
 
-        Assert.Contains("stands for more than 100000 texts", fault.Text, StringComparison.Ordinal);
+        Assert.Contains("expands to more than 100000 parts", fault.Text, StringComparison.Ordinal);
     }
 
     private string Write(string text)
