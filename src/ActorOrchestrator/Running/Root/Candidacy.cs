@@ -17,6 +17,7 @@ internal sealed class Candidacy(
     private IPeer? _campaign;
     private TimeSpan _coolsDownUntil = TimeSpan.MinValue;
     private TimeSpan _workUntil;
+    private bool _wasToldToStayOut;
 
     private bool WantsToLead => !state.IsEvicted && _coolsDownUntil <= setting.Now && trees.Owners.Any();
 
@@ -72,6 +73,7 @@ internal sealed class Candidacy(
             slot.Failure = null;
         }
 
+        _wasToldToStayOut = false;
         _campaign?.Tell(new Rejoin(), carrier.Self);
         _campaign ??= carrier.Start(state.NameChild("campaign"), new CampaignSpec(setting, session));
     }
@@ -84,7 +86,14 @@ internal sealed class Candidacy(
     {
         _coolsDownUntil = setting.Now + Limits.TreeCooldown;
         carrier.Remind<CooledDown>(Limits.TreeCooldown);
-        BeginResign();
+        if (state.IsResigning)
+        {
+            ContinueResign();
+        }
+        else
+        {
+            BeginResign();
+        }
     }
 
     public void BeginResign()
@@ -111,7 +120,18 @@ internal sealed class Candidacy(
         if (state.IsResigning && !OwnerTrees.Any() && !WaitsForWork())
         {
             state.Tenure = null;
-            _campaign?.Tell(new GiveBack(StayOut: !WantsToLead || state.IsLeaving), carrier.Self);
+            _wasToldToStayOut = !WantsToLead || state.IsLeaving;
+            _campaign?.Tell(new GiveBack(_wasToldToStayOut), carrier.Self);
+        }
+    }
+
+    public void OnGivenBack(TenureEnd? end)
+    {
+        EndResign(end);
+        if (state.IsEvicted && !_wasToldToStayOut)
+        {
+            // The eviction came while the key was being deleted, so the campaign has entered the election again.
+            BeginResign();
         }
     }
 

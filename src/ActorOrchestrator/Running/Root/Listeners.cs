@@ -19,18 +19,19 @@ internal sealed class Listeners(ICarrier carrier, OrchestratorSetting setting, R
             "AO-TRE-2707", $"the shell {child.Of.Name} has failed too often", true,
             setting.Now - child.OffSince!.Value);
 
+    private IEnumerable<Child> Waiting => _children.Where(child => child is { Actor: null, OffSince: null });
+
     public void StartActors()
     {
-        foreach (Child child in _children.Where(child => child is { Actor: null, OffSince: null }))
+        foreach (Child child in Waiting.Where(child => child.NotBefore <= setting.Now))
         {
-            if (child.NotBefore > setting.Now)
-            {
-                carrier.Remind<RestartDue>(child.NotBefore - setting.Now);
-                continue;
-            }
-
             string name = state.NameChild($"shell-{IdText.Escape(child.Of.Name)}");
             child.Actor = carrier.Start(name, new ActorSpec(child.Of.Make(setting.Services)));
+        }
+
+        if (Waiting.Any())
+        {
+            carrier.Remind<RestartDue>(Waiting.Min(child => child.NotBefore) - setting.Now);
         }
     }
 

@@ -89,6 +89,9 @@ internal sealed class OrchestratorLoop : Loop
             case Sessions.SessionDue:
                 _sessions.OpenMember();
                 return true;
+            case Sessions.StandaloneDue:
+                _sessions.OpenStandalone();
+                return true;
             case Trees.PlanDue:
                 _trees.Plan();
                 return true;
@@ -108,6 +111,9 @@ internal sealed class OrchestratorLoop : Loop
     {
         switch (message)
         {
+            case SessionStarted when !_sessions.IsMember(sender) && !_sessions.IsStandalone(sender):
+            case Leading or Retired or GivenBack or LeaderSeen when !_candidacy.IsCampaign(sender):
+                return true; // The sender was stopped while its message was on the way.
             case SessionStarted started:
                 OnSessionStarted(started);
                 return true;
@@ -129,7 +135,7 @@ internal sealed class OrchestratorLoop : Loop
                 OnRetired(retired);
                 return true;
             case GivenBack back:
-                _candidacy.EndResign(back.End);
+                _candidacy.OnGivenBack(back.End);
                 _shutdown.Continue();
                 _trees.Plan();
                 return true;

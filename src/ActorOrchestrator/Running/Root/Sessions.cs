@@ -42,7 +42,14 @@ internal sealed class Sessions(ICarrier carrier, OrchestratorSetting setting, Ro
     {
         carrier.StopAndClear(ref _standalone);
         state.Standalone = null;
-        _standalone = Open(isMember: false);
+        _standalone = state.IsLeaving ? null : Open(isMember: false);
+    }
+
+    /// <summary>Opens the next one after a pause, since it may crash as soon as it starts.</summary>
+    public void OnStandaloneCrashed()
+    {
+        (_standalone, state.Standalone) = (null, null);
+        carrier.Remind<StandaloneDue>(Limits.RebuildFirst);
     }
 
     public void OnStarted(SessionStarted started)
@@ -82,4 +89,6 @@ internal sealed class Sessions(ICarrier carrier, OrchestratorSetting setting, Ro
     }
 
     public sealed record SessionDue : IInnerMessage;
+
+    public sealed record StandaloneDue : IInnerMessage;
 }

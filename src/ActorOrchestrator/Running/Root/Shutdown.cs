@@ -1,3 +1,4 @@
+using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Running.Protocols;
@@ -107,6 +108,7 @@ internal sealed class Shutdown(
         state.Phase = OrchestratorPhase.Stopped;
         setting.Telemetry.Drained(trees.Report);
         sessions.DropMember();
+        candidacy.EndResign(TenureEnd.SessionLost);
         carrier.AnswerAll(_askers, state.IsOutOfTime ? new DrainTimedOut(trees.Report) : new Drained(trees.Report));
     }
 

@@ -106,10 +106,12 @@ internal sealed class Supervisor(
             case (TreeEnd.Restart, ReactorScope.Owner):
                 trees.Drop(slot);
                 candidacy.StepBack();
+                shutdown.Continue();
                 break;
             case (_, ReactorScope.Standalone):
                 trees.Drop(slot);
                 slot.NotBefore = setting.Now + Limits.RebuildLast;
+                shutdown.Continue();
                 trees.Plan();
                 break;
             default:
@@ -125,7 +127,18 @@ internal sealed class Supervisor(
         {
             (slot.Tree, slot.NotBefore) = (null, setting.Now + Limits.RebuildLast);
             NoteFailure(slot, "AO-TRE-2702", reason, isFatal: true);
+            if (slot.Scope is ReactorScope.Owner)
+            {
+                candidacy.ContinueResign();
+            }
+
             shutdown.Continue();
+            trees.Plan();
+        }
+        else if (sessions.IsStandalone(child))
+        {
+            setting.Telemetry.SessionLost("AO-SES-1501", reason);
+            sessions.OnStandaloneCrashed();
             trees.Plan();
         }
         else if (sessions.IsMember(child) || candidacy.IsCampaign(child))

@@ -40,12 +40,13 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
         var facts = new TreeFacts(
             state.Session is not null, state.Standalone is not null, state.IsLeading, state.IsSchemaRight,
             state.IsLeaving);
+        TimeSpan? earliest = null;
         foreach (TreeSlot slot in Slots)
         {
             bool isWanted = slot.OffBecause is null && TreePlan.IsWanted(slot.Scope, facts);
             if (isWanted && slot.Tree is null && slot.NotBefore > setting.Now)
             {
-                carrier.Remind<PlanDue>(slot.NotBefore - setting.Now);
+                earliest = earliest < slot.NotBefore ? earliest : slot.NotBefore;
             }
             else if (isWanted && slot.Tree is null)
             {
@@ -55,6 +56,11 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
             {
                 End(slot, new TreeProtocol.Stop("AO-TXN-3007"));
             }
+        }
+
+        if (earliest is { } due)
+        {
+            carrier.Remind<PlanDue>(due - setting.Now);
         }
     }
 
@@ -85,13 +91,13 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
     public string WhyIdle(TreeSlot slot) => slot switch
     {
         { OffBecause: { } off } => off,
-        _ when state.IsLeaving => "this process hands its work over",
+        _ when state.IsLeaving => "this process is draining",
         { Scope: not ReactorScope.Standalone } when state.Session is null => "there is no session with etcd",
         { Scope: ReactorScope.Owner } when state.Tenure is null => state.IsEvicted
             ? "this process is evicted from the election"
-            : state.Leader is { } leader ? $"{leader.Member.Id} leads" : "nobody leads yet",
-        _ when !state.IsSchemaRight => "the stored keys have another version, and the leader has not migrated them yet",
-        _ => "it failed a moment ago, and is started again soon",
+            : state.Leader is { } leader ? $"{leader.Member.Id} leads" : "there is no leader yet",
+        _ when !state.IsSchemaRight => "the leader has not migrated the stored keys to this schema version yet",
+        _ => "the reactor is waiting to restart",
     };
 
     private void Start(TreeSlot slot)

@@ -24,7 +24,11 @@ internal sealed class SnapshotReaders(ICarrier carrier, TreeContext tree, Feed f
                 return true;
             case GetSnapshot request:
                 _requests.Add((request.AtLeast, sender, tree.Now + Limits.SnapshotWait));
-                carrier.Remind<WaitOver>(Limits.SnapshotWait);
+                RemindOfOldest();
+                return true;
+            case WaitOver:
+                Serve();
+                RemindOfOldest();
                 return true;
             case Subscribe:
                 if (_subscribers.TryAdd(sender, (0, true)))
@@ -45,7 +49,7 @@ internal sealed class SnapshotReaders(ICarrier carrier, TreeContext tree, Feed f
                 _subscribers.Remove(ended.Child);
                 return true;
             default:
-                return message is Seen or WaitOver;
+                return message is Seen;
         }
     }
 
@@ -58,11 +62,20 @@ internal sealed class SnapshotReaders(ICarrier carrier, TreeContext tree, Feed f
 
         if (_subscribers.Count > 0 && feed is { IsLoaded: true, IsListing: false })
         {
-            ServeSubscribers(feed.State.Look());
+            ServeSubscribers();
         }
     }
 
     public void End() => _requests.ForEach(request => carrier.Send(request.Asker, Refusals.NotReady));
+
+    /// <summary>All requests share one reminder, and the oldest has the earliest deadline.</summary>
+    private void RemindOfOldest()
+    {
+        if (_requests.Count > 0)
+        {
+            carrier.Remind<WaitOver>(_requests[0].Until - tree.Now);
+        }
+    }
 
     private bool TryAnswer(long atLeast, IPeer asker, TimeSpan until)
     {
@@ -76,12 +89,14 @@ internal sealed class SnapshotReaders(ICarrier carrier, TreeContext tree, Feed f
         return true;
     }
 
-    private void ServeSubscribers(Snapshot now)
+    private void ServeSubscribers()
     {
+        Snapshot? now = null; // This runs after every message, and usually has nothing to send.
         foreach ((IPeer subscriber, (long sent, bool isReady)) in _subscribers.ToArray())
         {
-            if (isReady && sent < now.Revision)
+            if (isReady && sent < feed.State.Revision)
             {
+                now ??= feed.State.Look();
                 _subscribers[subscriber] = (now.Revision, false);
                 carrier.Send(subscriber, new SnapshotIs(now));
             }
