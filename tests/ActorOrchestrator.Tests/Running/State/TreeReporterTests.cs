@@ -1,0 +1,38 @@
+using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Tests.Hand;
+
+namespace ActorOrchestrator.Tests.Running.State;
+
+/// <summary>
+/// Goal: the root hears of outcomes in batches, without noise.
+/// Method: the reporter alone; the test is the root.
+/// </summary>
+public sealed class TreeReporterTests
+{
+    private readonly TreeStand _tree = new();
+    private readonly TreeReporter _reporter;
+
+    public TreeReporterTests() => _reporter = new TreeReporter(_tree.Carrier, _tree.Context, _tree.Root);
+
+    [Fact]
+    public void Outcomes_are_sent_in_one_message()
+    {
+        _reporter.Settled(new SettledGroup("a", new GroupOutcome.Committed(5, 1)), 1, isOfTick: true);
+        _reporter.Settled(new SettledGroup("b", new GroupOutcome.Committed(5, 1)), 1, isOfTick: true);
+
+        _reporter.Flush();
+
+        Assert.Equal(2, _tree.Root.Expect<TreeProtocol.Happened>().Events.Length);
+    }
+
+    [Fact]
+    public void An_unchanged_group_is_not_an_event()
+    {
+        _reporter.Settled(new SettledGroup("a", new GroupOutcome.Unchanged(5)), 1, isOfTick: true);
+
+        _reporter.Flush();
+
+        _tree.Root.ExpectNothing();
+    }
+}
