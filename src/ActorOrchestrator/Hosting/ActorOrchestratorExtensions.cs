@@ -43,9 +43,7 @@ public static class ActorOrchestratorExtensions
         {
             services.AddAkka(name, akka => akka
                 .ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
-                .AddHocon(DrainPhase.ByHost, HoconAddMode.Append)
-                .AddHocon(DrainPhase.Patience, HoconAddMode.Append)
-                .AddHocon(ReactorDispatcher.Config, HoconAddMode.Append));
+                .AddHocon(OwnSystem, HoconAddMode.Append));
         }
 
         services.TryAddEnumerable(
@@ -61,6 +59,10 @@ public static class ActorOrchestratorExtensions
         services.TryAddSingleton(provider => provider.GetRequiredKeyedService<IOrchestrator>(directory.Single()));
         return services.AddHostedService<OrchestratorHost>();
     }
+
+    /// <summary>The HOCON of an actor system that is there for orchestrators alone.</summary>
+    internal static Config OwnSystem => DrainPhase.ByHost.WithFallback(DrainPhase.Patience)
+        .WithFallback(ReactorDispatcher.Config).WithFallback(TicklessScheduler.Hocon);
 
     // Options are checked before there is an actor system, unless the application has made one itself.
     private static Config? HoconOf(IServiceProvider provider) =>

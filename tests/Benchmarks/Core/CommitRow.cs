@@ -7,7 +7,8 @@ namespace Benchmarks.Core;
 /// <summary>One reactor that increments: each tick sees the commit of the one before.</summary>
 internal static class CommitRow
 {
-    private const int Commits = 500;
+    private const int Commits = 200;
+    private const int WarmUp = 5_000;
     private const int Most = 7;
     private const int OtherKeys = 200_000;
     private const int Groups = 1_000;
@@ -22,11 +23,14 @@ internal static class CommitRow
         using EtcdProcess etcd = await EtcdProcess.StartAsync().ConfigureAwait(false);
         await using EtcdClient client = etcd.Client();
         var raw = new RawWriter(client);
-        (double plain, double full, double ours) = await CompareAsync(client, raw, seed).ConfigureAwait(false);
+        (double plain, double full, double watched, double ours) =
+            await CompareAsync(client, raw, seed).ConfigureAwait(false);
         yield return new Figure("commits of one key; peer: bare transactions", ours, "1/s") { Peer = plain }
             .AtLeast(0.8 * plain);
         yield return new Figure("commits of one key; peer: the same requests, bare", ours, "1/s") { Peer = full }
             .AtLeast(0.95 * full);
+        yield return new Figure("commits of one key; peer: the same, and a watch", ours, "1/s") { Peer = watched }
+            .AtLeast(0.95 * watched);
         yield return new Figure("bare, with fence, marker and reads; peer: without", full, "1/s") { Peer = plain }
             .AtLeast(plain / 1.15);
 
@@ -36,28 +40,33 @@ internal static class CommitRow
         }
 
         await Store.FillAsync(client, Prefix.Text + "other/", OtherKeys, 256, seed).ConfigureAwait(false);
-        (plain, _, double among) = await CompareAsync(client, raw, seed).ConfigureAwait(false);
+        (plain, _, _, double among) = await CompareAsync(client, raw, seed).ConfigureAwait(false);
         yield return new Figure($"beside {OtherKeys:N0} keys; peer: bare transactions", among, "1/s") { Peer = plain }
             .AtLeast(0.8 * plain);
         yield return new Figure($"beside {OtherKeys:N0} keys; peer: without them", among, "1/s") { Peer = ours }
             .AtLeast(0.9 * ours);
     }
 
-    // In turn, so that what else the machine does meets all three.
-    private static async Task<(double Plain, double Full, double Ours)> CompareAsync(
+    // In turn, so that what else the machine does meets all of them.
+    private static async Task<(double Plain, double Full, double Watched, double Ours)> CompareAsync(
         EtcdClient client, RawWriter raw, int seed)
     {
         var counter = new Counter(groups: 1);
         await using var live = new Live("commit", client, seed, o => o.AddReactor(
             "count", Prefix, () => new Ticks(counter.Tick), configure: Ticks.Unlimited));
         live.Start();
-        double[] medians = await Rounds.MediansAsync(Most, async () =>
+
+        // The runtime compiles hot code twice more, in the background: that is not what is compared.
+        await raw.WatchedAsync(WarmUp).ConfigureAwait(false);
+        await counter.RunAsync(live, WarmUp).ConfigureAwait(false);
+        double[] medians = await Rounds.MediansAsync(Most * 5, async () =>
         [
             await Rounds.RateAsync(Commits, () => raw.PlainAsync(Commits)).ConfigureAwait(false),
             await Rounds.RateAsync(Commits, () => raw.FullAsync(Commits)).ConfigureAwait(false),
+            await Rounds.RateAsync(Commits, () => raw.WatchedAsync(Commits)).ConfigureAwait(false),
             await Rounds.RateAsync(Commits, () => counter.RunAsync(live, Commits)).ConfigureAwait(false),
         ]).ConfigureAwait(false);
-        return (medians[0], medians[1], medians[2]);
+        return (medians[0], medians[1], medians[2], medians[3]);
     }
 
     private static async IAsyncEnumerable<Figure> ManyAsync(

@@ -19,7 +19,10 @@ internal sealed class Live : IAsyncDisposable
         options.UseEtcd(etcd);
         configure(options);
         _services = new ServiceCollection().AddSingleton(new Random(seed)).BuildServiceProvider();
-        _system = ActorSystem.Create(name, ConfigurationFactory.ParseString("akka.log-dead-letters = off"));
+        _system = ActorSystem.Create(
+            name,
+            ConfigurationFactory.ParseString("akka.loglevel = WARNING")
+                .WithFallback(ActorOrchestratorExtensions.OwnSystem));
         Own = new Orchestrator(name, options, _services);
         foreach (ReactorOptions reactor in Own.Setting.Options.Reactors.Select(one => one.Options))
         {

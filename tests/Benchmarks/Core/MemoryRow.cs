@@ -30,7 +30,7 @@ internal static class MemoryRow
         yield return new Figure("loaded; peer: keys and values", loaded / Mega, "MB") { Peer = data / Mega }
             .AtMost(limit);
         double again = Read(state, pages) - before;
-        yield return new Figure("while all is read anew; peer: keys and values", again / Mega, "MB")
+        yield return new Figure("while all is read again; peer: keys and values", again / Mega, "MB")
         {
             Peer = data / Mega,
         }.AtMost(limit);

@@ -45,6 +45,19 @@ internal sealed class RawWriter(IEtcdClient etcd)
         }
     }
 
+    /// <summary>The same, and each waits until a watch has delivered it, as a reactor's next tick must.</summary>
+    public async Task WatchedAsync(int times)
+    {
+        await using IEtcdWatcher watcher = etcd.Watch.Open(new WatchSpec(KeyRange.Prefix("/raw/")));
+        await using IAsyncEnumerator<WatchBatch> batches = watcher.ReadAllAsync().GetAsyncEnumerator();
+        await watcher.Created.ConfigureAwait(false);
+        for (int i = 0; i < times; i++)
+        {
+            await FullAsync(1).ConfigureAwait(false);
+            await batches.MoveNextAsync().ConfigureAwait(false);
+        }
+    }
+
     /// <summary>Many keys at once.</summary>
     public async Task WideAsync(int times, int keys)
     {
@@ -71,7 +84,7 @@ internal sealed class RawWriter(IEtcdClient etcd)
         TxnResponse answer = await etcd.Kv.TxnAsync(request).ConfigureAwait(false);
         if (!answer.Succeeded)
         {
-            throw new InvalidOperationException("Somebody else writes the keys of the peer.");
+            throw new InvalidOperationException("Another process writes the keys of the peer.");
         }
 
         foreach (ByteString key in written)

@@ -30,6 +30,7 @@ internal static class SyncRow
         // First, while nothing else has made the process large.
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
         await ForgetPeakAsync().ConfigureAwait(false);
+        double before = await PeakAsync().ConfigureAwait(false);
         await SyncAsync(client, seed).ConfigureAwait(false);
         double peak = await PeakAsync().ConfigureAwait(false);
 
@@ -43,12 +44,16 @@ internal static class SyncRow
         }).ConfigureAwait(false);
 
         (double bare, double ours, double paged) = (medians[0], medians[1], medians[2]);
-        yield return new Figure("first tick; peer: one bare range", ours, "ms") { Peer = bare }.AtMost(1.3 * bare);
+        yield return new Figure("first tick; peer: one bare range", ours, "ms") { Peer = bare }.AtMost(1.1 * bare);
         yield return new Figure("first tick; peer: the same pages, bare", ours, "ms") { Peer = paged }
             .AtMost(1.5 * paged);
         yield return new Figure("from the last page to the first tick", medians[3], "ms").AtMost(50);
         yield return new Figure("peak of the process; peer: the data", peak / Mega, "MB") { Peer = data / Mega }
-            .AtMost((2 * data / Mega) + 100);
+            .AtMost(3 * data / Mega);
+        yield return new Figure("of that, more than before the start", (peak - before) / Mega, "MB")
+        {
+            Peer = data / Mega,
+        };
     }
 
     private static async Task<(double FirstTick, double AfterLastPage)> SyncAsync(EtcdClient client, int seed)

@@ -7,7 +7,9 @@ namespace ActorOrchestrator.Etcd.Channels.H2;
 internal sealed class ReceivedBytes
 {
     private const int FirstSegment = 16 * 1024;
-    private const int FurtherSegment = 64 * 1024;
+
+    // Segments grow to a size that the collector does not move, and of which the pool keeps enough for a large page.
+    private const int LargestSegment = 1024 * 1024;
 
     private Segment? _first;
     private Segment? _last;
@@ -43,7 +45,8 @@ internal sealed class ReceivedBytes
         {
             if (_last is null || _last.Free.IsEmpty)
             {
-                var next = new Segment(_last is null ? FirstSegment : FurtherSegment, _last);
+                long size = Math.Clamp(Sequence.Length, FirstSegment, LargestSegment);
+                var next = new Segment((int)size, _last);
                 _first ??= next;
                 _last = next;
             }

@@ -14,7 +14,7 @@ public readonly struct EtcdKey : IEquatable<EtcdKey>, IComparable<EtcdKey>
         _bytes = bytes;
     }
 
-    /// <summary>The bytes. Empty only for <c>default</c>, which is no key.</summary>
+    /// <summary>The bytes. Empty only for <c>default</c>, which is not a key.</summary>
     public ByteString Bytes => _bytes ?? ByteString.Empty;
 
     internal ReadOnlySpan<byte> Span => Bytes.Span;
@@ -62,6 +62,6 @@ public readonly struct EtcdKey : IEquatable<EtcdKey>, IComparable<EtcdKey>
         return hash.ToHashCode();
     }
 
-    /// <summary>The key as text; bytes that are no UTF-8 are shown as replacement characters.</summary>
+    /// <summary>The key as text; bytes that are not UTF-8 are shown as replacement characters.</summary>
     public override string ToString() => Bytes.ToStringUtf8();
 }

@@ -20,6 +20,7 @@ internal sealed class TxnDraft
     private readonly HashSet<EtcdKey> _guarded = [];
     private readonly Dictionary<EtcdKey, RequestOp?> _writes = [];
     private readonly HashSet<EtcdKey> _holds = [];
+    private readonly Part _part = new();
     private long _bytes;
     private int _writeCount;
 
@@ -46,7 +47,7 @@ internal sealed class TxnDraft
     /// <returns>Null if it was taken; else the code of the limit, and nothing has changed.</returns>
     public string? TryAdd(PatchScope group, Guarding guarding)
     {
-        var more = new Part();
+        Part more = _part.Cleared();
         AddGuards(group, guarding, more);
         AddWrites(group, more);
 
@@ -169,6 +170,16 @@ internal sealed class TxnDraft
         public Dictionary<EtcdKey, RequestOp?> Writes { get; } = [];
 
         public HashSet<EtcdKey> Holds { get; } = [];
+
+        public Part Cleared()
+        {
+            Compares.Clear();
+            Reads.Clear();
+            Guards.Clear();
+            Writes.Clear();
+            Holds.Clear();
+            return this;
+        }
 
         public void Guard(HashSet<EtcdKey> known, KeyGuard guard)
         {

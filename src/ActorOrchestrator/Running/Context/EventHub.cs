@@ -11,6 +11,8 @@ internal sealed class EventHub
     /// <summary>Told at once, on the thread of whom it happens to: a simulation has no other.</summary>
     public Action<OrchestratorEvent>? Tap { get; init; }
 
+    public bool HasListeners => Tap is not null || !Volatile.Read(ref _listeners).IsEmpty;
+
     /// <summary>Never waits: a slow listener loses its oldest events.</summary>
     public void Publish(OrchestratorEvent happened)
     {

@@ -24,6 +24,7 @@ internal sealed record OrchestratorSetting
             Root = value.Root ?? value.Reactors[0].Prefix;
             Reserved = new ReservedKeys(Root, value.ReservedPath);
             CampaignPace = new TokenBucket(value.CampaignBurst, TimeSpan.FromSeconds(1 / value.CampaignRate));
+            RestartPace = new TokenBucket(value.RestartBurst, value.RestartInterval);
         }
     }
 
@@ -61,6 +62,9 @@ internal sealed record OrchestratorSetting
 
     /// <summary>Used by one campaign after the other.</summary>
     public TokenBucket CampaignPace { get; private init; } = null!;
+
+    /// <summary>Of new sessions: a sick process must not hammer the store, even if its root is restarted.</summary>
+    public TokenBucket RestartPace { get; private init; } = null!;
 
     public string ElectionName => Options.Election ?? Reserved.Election;
 

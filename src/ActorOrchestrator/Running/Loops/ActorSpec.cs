@@ -6,5 +6,5 @@ namespace ActorOrchestrator.Running.Loops;
 internal sealed record ActorSpec(Props Props) : LoopSpec
 {
     public override Loop Make(ICarrier carrier) =>
-        throw new InvalidOperationException("An application's actor runs in an actor system alone.");
+        throw new InvalidOperationException("An application's actor can only run in an actor system.");
 }

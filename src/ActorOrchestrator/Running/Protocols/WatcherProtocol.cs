@@ -24,7 +24,11 @@ internal static class WatcherProtocol
     /// <summary>Whole revisions, in their order (L1).</summary>
     /// <param name="Revision">The last one.</param>
     /// <param name="Changes">At least one.</param>
-    public sealed record Changed(long Revision, ImmutableArray<FeedChange> Changes) : IInnerMessage;
+    public sealed record Changed(long Revision, ImmutableArray<FeedChange> Changes) : IInnerMessage
+    {
+        /// <summary>Whether <see cref="Applied"/> is to be answered.</summary>
+        public bool WantsReceipt { get; init; }
+    }
 
     /// <summary>The stream lives, and the store is at this revision.</summary>
     /// <param name="Revision">The revision.</param>
@@ -37,7 +41,7 @@ internal static class WatcherProtocol
     /// <summary>The feed reads again.</summary>
     public sealed record FeedRecovered : IInnerMessage;
 
-    /// <summary>A batch was taken: another one may come (W13).</summary>
+    /// <summary>All batches up to one that wanted a receipt were taken: more may come (W13).</summary>
     public sealed record Applied : IInnerMessage;
 
     /// <summary>Read everything anew.</summary>

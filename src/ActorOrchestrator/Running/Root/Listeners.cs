@@ -16,7 +16,7 @@ internal sealed class Listeners(ICarrier carrier, OrchestratorSetting setting, R
         from child in _children
         where child.OffSince is not null
         select new Trouble(
-            "AO-TRE-2707", $"the shell {child.Of.Name} has failed too often", true,
+            "AO-TRE-2707", $"the actor {child.Of.Name} has failed too often", true,
             setting.Now - child.OffSince!.Value);
 
     private IEnumerable<Child> Waiting => _children.Where(child => child is { Actor: null, OffSince: null });

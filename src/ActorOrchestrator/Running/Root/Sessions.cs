@@ -1,5 +1,4 @@
 using System.Globalization;
-using ActorOrchestrator.Deciding.Pacing;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
@@ -11,8 +10,6 @@ namespace ActorOrchestrator.Running.Root;
 /// </summary>
 internal sealed class Sessions(ICarrier carrier, OrchestratorSetting setting, RootState state)
 {
-    // A sick process must not hammer the store; a healthy one must come back fast.
-    private readonly TokenBucket _pace = new(setting.Options.RestartBurst, setting.Options.RestartInterval);
     private IPeer? _member;
     private IPeer? _standalone;
 
@@ -27,13 +24,13 @@ internal sealed class Sessions(ICarrier carrier, OrchestratorSetting setting, Ro
             return;
         }
 
-        if (!_pace.MayTake(setting.Now))
+        if (!setting.RestartPace.MayTake(setting.Now))
         {
-            carrier.Remind<SessionDue>(_pace.NextAt - setting.Now);
+            carrier.Remind<SessionDue>(setting.RestartPace.NextAt - setting.Now);
             return;
         }
 
-        _pace.Take(setting.Now);
+        setting.RestartPace.Take(setting.Now);
         _member = Open(isMember: true);
     }
 
@@ -45,10 +42,11 @@ internal sealed class Sessions(ICarrier carrier, OrchestratorSetting setting, Ro
         _standalone = state.IsLeaving ? null : Open(isMember: false);
     }
 
-    /// <summary>Opens the next one after a pause, since it may crash as soon as it starts.</summary>
-    public void OnStandaloneCrashed()
+    /// <summary>Opens the next one after a pause, since it may fail as soon as it starts.</summary>
+    public void OnStandaloneFailed()
     {
-        (_standalone, state.Standalone) = (null, null);
+        carrier.StopAndClear(ref _standalone);
+        state.Standalone = null;
         carrier.Remind<StandaloneDue>(Limits.RebuildFirst);
     }
 

@@ -87,8 +87,10 @@ internal sealed class Shutdown(
         {
             GiveUp();
         }
-
-        Continue();
+        else
+        {
+            Continue();
+        }
     }
 
     private void GiveUp()

@@ -30,6 +30,15 @@ internal sealed class Supervisor(
             case TreeFailed failed when trees.Find(sender) is { } slot:
                 OnTreeFailed(slot, failed);
                 return true;
+            case Fenced when trees.Find(sender) is { Scope: ReactorScope.Standalone } slot:
+                // Its lease says nothing about the member's. A tree that is ending has had its lease replaced.
+                if (!slot.IsEnding)
+                {
+                    sessions.OnStandaloneFailed();
+                    trees.Plan();
+                }
+
+                return true;
             case Fenced { Loss: FenceLoss.KeyGone }:
                 // The watch of the lost key tells the same in a moment. If not, the session is of no use.
                 carrier.Remind<GraceOver>(Limits.FencedGrace);
@@ -138,7 +147,7 @@ internal sealed class Supervisor(
         else if (sessions.IsStandalone(child))
         {
             setting.Telemetry.SessionLost("AO-SES-1501", reason);
-            sessions.OnStandaloneCrashed();
+            sessions.OnStandaloneFailed();
             trees.Plan();
         }
         else if (sessions.IsMember(child) || candidacy.IsCampaign(child))

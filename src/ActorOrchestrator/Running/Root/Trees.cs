@@ -132,7 +132,10 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
             Schemas = reactor.Schemas,
         };
         return new TreeSpec(
-            new StateSpec(tree, form, permit, () => setting.Etcd.Status.Revision, carrier.Self),
+            new StateSpec(tree, form, permit, () => setting.Etcd.Status.Revision, carrier.Self)
+            {
+                HasListeners = () => setting.Events.HasListeners || options.Shells.Count > 0,
+            },
             new ReactorSpec(tree, () => setting.Reactors.Make(reactor)),
             peer => new WatcherSpec(tree, setting.Etcd, options.RequestTimeout, peer),
             (peer, build) => new TxnSpec(tree, permit, setting.Etcd, options.TxnTimeout, $"{id}.{build}", peer),

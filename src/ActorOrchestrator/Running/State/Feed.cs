@@ -114,7 +114,11 @@ internal sealed class Feed(ICarrier carrier, TreeContext tree, EtcdState state, 
             tree.Telemetry.KeysReleased(before - state.Quarantine.Count);
         }
 
-        carrier.Send(Watcher, new Applied());
+        if (changed.WantsReceipt)
+        {
+            carrier.Send(Watcher, new Applied());
+        }
+
         ReportFindings();
     }
 

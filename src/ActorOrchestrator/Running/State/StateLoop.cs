@@ -33,7 +33,7 @@ internal sealed class StateLoop : Loop
     public StateLoop(ICarrier carrier, StateSpec spec)
     {
         (_carrier, _tree) = (carrier, spec.Tree);
-        _reporter = new TreeReporter(carrier, _tree, spec.Root);
+        _reporter = new TreeReporter(carrier, _tree, spec.Root, spec.HasListeners);
         _feed = new Feed(carrier, _tree, new EtcdState(spec.Form, _tree.Time), _reporter);
         _txn = new TxnLink(carrier, _tree, _feed, _reporter.Troubles);
         _groups = new OpenGroups(carrier, spec, _txn, _feed.BadGroups, _inbox, _reporter);

@@ -14,5 +14,8 @@ namespace ActorOrchestrator.Running.State;
 internal record StateSpec(
     TreeContext Tree, SnapshotForm Form, WritePermit Permit, Func<long> StoreRevision, IPeer Root) : LoopSpec
 {
+    /// <summary>Whether events have a listener now. If not, a commit need not wake the root.</summary>
+    public Func<bool> HasListeners { get; init; } = static () => true;
+
     public override Loop Make(ICarrier carrier) => new StateLoop(carrier, this);
 }

@@ -11,7 +11,8 @@ internal sealed class Ticker(
     ICarrier carrier, StateSpec spec, Feed feed, TxnLink txn, OpenGroups groups, TickInbox inbox, TroubleList troubles)
 {
     private readonly TreeContext _tree = spec.Tree;
-    private TimeSpan? _remindAt;
+    private readonly Deadline<TickDue> _due = new(carrier);
+    private readonly Deadline<BudgetOver> _budget = new(carrier);
 
     public IPeer Reactor { get; set; } = null!;
 
@@ -59,18 +60,19 @@ internal sealed class Ticker(
             Start();
             Decision = Decide();
         }
-        else if (decision.Until is { } until && until != _remindAt)
+        else if (decision.Until is { } until)
         {
-            _remindAt = until;
-            carrier.Remind<TickDue>(until - _tree.Now);
+            TimeSpan now = _tree.Now;
+            _due.Set(now, until - now);
         }
     }
 
-    public void OnTickDue() => _remindAt = null;
+    // Whether a tick is due is asked after every message anyway.
+    public void OnTickDue() => _ = _due.IsReached(_tree.Now);
 
     public void OnBudgetOver()
     {
-        if (Current is not null)
+        if (_budget.IsReached(_tree.Now))
         {
             _tree.Telemetry.TickOverBudget(Schedule.Ticks);
             string reason = $"tick {Schedule.Ticks} takes longer than {_tree.Options.TickBudget}";
@@ -114,13 +116,13 @@ internal sealed class Ticker(
             Draining = Schedule.IsDraining,
         });
         Current = new ReactorProtocol.Tick(feed.State.TakeSnapshot(), context, causes);
-        carrier.Remind<BudgetOver>(_tree.Options.TickBudget);
+        _budget.Set(_tree.Now, _tree.Options.TickBudget);
         carrier.Send(Reactor, Current);
     }
 
     private void End()
     {
-        carrier.Forget<BudgetOver>();
+        _budget.Clear();
         troubles.Clear(TroubleSource.Tick);
         feed.QuarantineMalformed(Current!.Snapshot);
         Current = null;

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Running.State;
 
 /// <summary>Reports what happens in a tree, as events, troubles and log lines. A reactor repeats its mistake at each
 /// tick; the reports do not.</summary>
-internal sealed class TreeReporter(ICarrier carrier, TreeContext tree, IPeer root)
+internal sealed class TreeReporter(ICarrier carrier, TreeContext tree, IPeer root, Func<bool> hasListeners)
 {
     private readonly ImmutableArray<OrchestratorEvent>.Builder _events =
         ImmutableArray.CreateBuilder<OrchestratorEvent>();
@@ -107,7 +107,13 @@ internal sealed class TreeReporter(ICarrier carrier, TreeContext tree, IPeer roo
         }
     }
 
-    private void Note(OrchestratorEvent what) => _events.Add(what with { At = tree.Time.GetUtcNow() });
+    private void Note(OrchestratorEvent what)
+    {
+        if (hasListeners())
+        {
+            _events.Add(what with { At = tree.Time.GetUtcNow() });
+        }
+    }
 
     private bool IsRepeated(string group, string code)
     {

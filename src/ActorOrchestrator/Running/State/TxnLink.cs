@@ -13,6 +13,7 @@ namespace ActorOrchestrator.Running.State;
 internal sealed class TxnLink(ICarrier carrier, TreeContext tree, Feed feed, TroubleList troubles)
 {
     private readonly RevisionChase _chase = new();
+    private readonly Deadline<ChaseDue> _nextStep = new(carrier);
     private Snapshot? _supplied;
     private TimeSpan? _barrierAt;
     private bool _isClosing;
@@ -90,18 +91,18 @@ internal sealed class TxnLink(ICarrier carrier, TreeContext tree, Feed feed, Tro
 
         if (_chase.Note(isMissing: Barrier > state.Revision || Wanted is { IsOwed: true }, tree.Now))
         {
-            carrier.Remind<ChaseDue>(Limits.ProbeAfter);
+            _nextStep.Set(tree.Now, Limits.ProbeAfter);
         }
     }
 
     public void Chase()
     {
-        if (_chase.Next(tree.Now) is var (step, pause))
+        if (_nextStep.IsReached(tree.Now) && _chase.Next(tree.Now) is var (step, pause))
         {
             carrier.Send(feed.Watcher, step is ChaseStep.Resync
                 ? new WatcherProtocol.Resync(ResyncReason.Silent)
                 : new WatcherProtocol.Probe(Reconnect: step is ChaseStep.Reconnect));
-            carrier.Remind<ChaseDue>(pause);
+            _nextStep.Set(tree.Now, pause);
         }
     }
 

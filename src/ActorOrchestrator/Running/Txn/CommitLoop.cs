@@ -191,7 +191,7 @@ internal sealed class CommitLoop : Loop
                 _state.AwaitBase(new BaseWanted(_chain.Barrier, conflict.Failed));
                 break;
             case TxnVerdict.Touched:
-                _alarms.Conflicts++;
+                _alarms.OnConflict(_packer.Packed.First().Of.Group.Name);
                 _state.AwaitBase();
                 break;
             case TxnVerdict.NeedsBase open:

@@ -8,9 +8,8 @@ namespace ActorOrchestrator.Running.Watcher;
 /// <content>Events, credit and silence.</content>
 internal sealed partial class WatchLoop
 {
+    private readonly FeedWindow _window = new();
     private TimeSpan _heardAt;
-    private readonly Queue<long> _unapplied = new();
-    private long _unappliedBytes;
     private bool _isAsking;
     private bool _isProbed;
     private long _askedAt;
@@ -29,7 +28,7 @@ internal sealed partial class WatchLoop
     /// <summary>W13: who is slow is not sent more; the stream is simply not read.</summary>
     private void Ask()
     {
-        if (!_isAsking && _unapplied.Count < Limits.FeedWindow && _unappliedBytes < Limits.FeedWindowBytes)
+        if (!_isAsking && _window.IsOpen)
         {
             _isAsking = true;
             _client.Next(_number);
@@ -38,7 +37,7 @@ internal sealed partial class WatchLoop
 
     private void OnApplied()
     {
-        _unappliedBytes -= _unapplied.Dequeue();
+        _window.OnReceipt();
         if (_phase is Phase.Watching)
         {
             Ask();
@@ -63,9 +62,7 @@ internal sealed partial class WatchLoop
         if (changes.Length > 0)
         {
             long bytes = changes.Sum(change => change.Key.Bytes.Length + (change.State?.Value.Length ?? 0L));
-            _unapplied.Enqueue(bytes);
-            _unappliedBytes += bytes;
-            _state.Tell(new Changed(_cursor.Watermark, changes), _carrier.Self);
+            _state.Tell(new Changed(_cursor.Watermark, changes) { WantsReceipt = _window.Send(bytes) }, _carrier.Self);
         }
         else if (batch.Header.Revision >= before)
         {

@@ -107,6 +107,18 @@ public sealed class SupervisorTests
     }
 
     [Fact]
+    public void A_fenced_standalone_tree_is_replaced_and_the_member_keeps_its_session()
+    {
+        var root = new RootStand(ReactorScope.Standalone);
+        root.OpenStandalone();
+
+        root.Tell(new TreeProtocol.Fenced(FenceLoss.LeaseGone), root.Tree());
+
+        root.Tree().Expect<TreeProtocol.Stop>();
+        Assert.Equal(2, root.Started("session").Length);
+    }
+
+    [Fact]
     public void A_lost_key_that_the_campaign_never_reports_ends_the_session()
     {
         var root = new RootStand(ReactorScope.Owner);

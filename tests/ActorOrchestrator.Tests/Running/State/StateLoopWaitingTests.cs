@@ -102,9 +102,10 @@ public sealed class StateLoopWaitingTests
     }
 
     [Fact]
-    public void W13_Each_batch_of_events_is_acknowledged()
+    public void W13_Only_a_batch_that_asks_for_it_is_acknowledged()
     {
         _stand.Change(App.Number("a", 2, 11));
+        _stand.Tell(new WatcherProtocol.Changed(12, []) { WantsReceipt = true });
 
         _stand.Watcher.Expect<WatcherProtocol.Applied>();
         _stand.Watcher.ExpectNothing();

@@ -12,8 +12,21 @@ public sealed class TreeReporterTests
 {
     private readonly TreeStand _tree = new();
     private readonly TreeReporter _reporter;
+    private bool _hasListeners = true;
 
-    public TreeReporterTests() => _reporter = new TreeReporter(_tree.Carrier, _tree.Context, _tree.Root);
+    public TreeReporterTests() =>
+        _reporter = new TreeReporter(_tree.Carrier, _tree.Context, _tree.Root, () => _hasListeners);
+
+    [Fact]
+    public void Without_a_listener_a_commit_does_not_wake_the_root()
+    {
+        _hasListeners = false;
+
+        _reporter.Settled(new SettledGroup("a", new GroupOutcome.Committed(5, 1)), attempts: 1, isOfTick: true);
+        _reporter.Flush();
+
+        _tree.Root.ExpectNothing();
+    }
 
     [Fact]
     public void Outcomes_are_sent_in_one_message()

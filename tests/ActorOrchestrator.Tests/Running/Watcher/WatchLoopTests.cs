@@ -99,15 +99,15 @@ public sealed class WatchLoopTests
     public void W13_Who_is_slow_is_not_sent_more()
     {
         _stand.Load(10);
-        for (int i = 1; i <= Limits.FeedWindow + 10; i++)
+        for (int i = 1; i <= Limits.FeedWindow * 2; i++)
         {
             _stand.Send(10 + i, "a");
         }
 
-        Assert.Equal(Limits.FeedWindow, State.TakeAll<Changed>().Length);
+        Assert.Equal(4, State.TakeAll<Changed>().Count(changed => changed.WantsReceipt));
         _stand.Tree.Carrier.Tell(new Applied());
-        Assert.Equal(11 + Limits.FeedWindow, State.Expect<Changed>().Revision);
-        State.ExpectNothing();
+        ImmutableArray<Changed> more = State.TakeAll<Changed>();
+        Assert.Equal((11 + Limits.FeedWindow, Limits.FeedWindow / 4), (more[0].Revision, more.Length));
     }
 
     [Fact]
