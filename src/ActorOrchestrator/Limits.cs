@@ -102,8 +102,9 @@ internal static class Limits
     /// <summary>How long the children of a stopped tree may take to find out what became of a lost answer.</summary>
     public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>First pause after a conflict; it doubles (C6).</summary>
-    public static readonly TimeSpan ConflictFirst = TimeSpan.FromMilliseconds(5);
+    /// <summary>First pause after a conflict; it doubles (C6). With 5 ms, ten workers on one key needed 2.7
+    /// transactions for a commit instead of 1.9.</summary>
+    public static readonly TimeSpan ConflictFirst = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Longest pause after a conflict. With a second, the slowest of ten workers on one key got next to
     /// nothing.</summary>

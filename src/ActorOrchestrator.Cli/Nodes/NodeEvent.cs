@@ -53,7 +53,8 @@ internal sealed record NodeEvent(long Id, DateTimeOffset At, string Member, stri
                 GroupOutcome.Aborted end => Ended(tree, end.Code, end.Reason),
                 GroupOutcome.Rejected end => Ended(tree, end.Code, end.Reason),
                 GroupOutcome.Abandoned end => Ended(tree, end.Code, end.Reason),
-                GroupOutcome.Undetermined end => Ended(tree, end.Code, end.Reason),
+                GroupOutcome.Undetermined end => As(
+                    $"The group {tree.Group.Name} may or may not be committed: {end.Reason}.", tree.Reactor, end.Code),
                 _ => throw new InvalidOperationException($"Unknown outcome {tree.Group.Outcome}."),
             },
             OrchestratorEvent.DrainProgressed { TreesLeft: 0 } => As("Its work is handed over."),

@@ -46,8 +46,8 @@ public sealed class TreeBackoffTests
     {
         var pauses = new Pauses(new Random(1));
 
-        ExpectSpread(2.5, 5, () => pauses.AfterConflicts(2));
-        ExpectSpread(5, 10, () => pauses.AfterConflicts(4));
+        ExpectSpread(10, 20, () => pauses.AfterConflicts(2));
+        ExpectSpread(20, 40, () => pauses.AfterConflicts(4));
         ExpectSpread(40, 80, () => pauses.AfterConflicts(100));
         ExpectSpread(25, 75, () => pauses.AfterFailures(0, storeFull: false));
         ExpectSpread(2_500, 7_500, () => pauses.AfterFailures(50, storeFull: false));

@@ -73,9 +73,9 @@ public sealed class CommitLoopTests
         }
 
         Assert.Null(_stand.Waiting);
-        _stand.Wait(TimeSpan.FromMilliseconds(2.4));
+        _stand.Wait(TimeSpan.FromMilliseconds(9.9));
         Assert.Null(_stand.Wanted);
-        _stand.Wait(TimeSpan.FromMilliseconds(2.6));
+        _stand.Wait(TimeSpan.FromMilliseconds(10.1));
         _stand.Watch();
         _stand.Apply();
 
