@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ActorOrchestrator.DataMigration.Configuration;
 
 /// <summary>The part of a task on one source, with all that its runner needs (C2).</summary>
@@ -30,6 +32,14 @@ internal sealed record SubtaskConfig(
     /// <summary>Where in the log it begins if it has no dump, such as <c>000001.jsonl:120</c>; empty for the
     /// beginning.</summary>
     public string Start { get => field ?? ""; init; }
+
+    /// <summary>Where it starts in a binlog, safe mode, online DDL and more.</summary>
+    [JsonIgnore]
+    public SubtaskSettings Settings { get => OwnSettings ?? new SubtaskSettings(); init => OwnSettings = value; }
+
+    /// <summary>What is stored of <see cref="Settings"/>: nothing if the task has none.</summary>
+    [JsonPropertyName("settings")]
+    public SubtaskSettings? OwnSettings { get; init; }
 
     /// <summary>Its routes, in their order.</summary>
     public ImmutableArray<RouteRule> Routes { get => field.IsDefault ? [] : field; init; }
