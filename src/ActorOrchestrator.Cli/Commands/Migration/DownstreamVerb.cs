@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 

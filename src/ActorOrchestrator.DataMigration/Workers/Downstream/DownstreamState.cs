@@ -62,26 +62,3 @@ internal sealed record DownstreamState
     /// <summary>Without the checkpoint of a subtask: it begins anew.</summary>
     private static string IdOf(string task, string source) => $"{new ShardId(task, source)}";
 }
-
-/// <summary>How far a subtask is.</summary>
-/// <param name="Epoch">The highest one that has written: lower ones are refused (W6).</param>
-/// <param name="Number">Of its last batch: the next one names it (W8).</param>
-internal sealed record Checkpoint(long Epoch, long Number)
-{
-    public static Checkpoint None { get; } = new(0, 0);
-
-    /// <summary>What the subtask remembers; only the subtask understands it.</summary>
-    public ImmutableSortedDictionary<string, string> Notes { get; init; } =
-        ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
-
-    public Checkpoint After(DownstreamBatch batch)
-    {
-        ImmutableSortedDictionary<string, string> notes = Notes;
-        foreach ((string name, string? value) in batch.Notes)
-        {
-            notes = value is null ? notes.Remove(name) : notes.SetItem(name, value);
-        }
-
-        return new Checkpoint(batch.Epoch, Number + 1) { Notes = notes };
-    }
-}

@@ -27,9 +27,6 @@ internal sealed record DownstreamTable(TableSchema Schema)
 /// <param name="Position">Of the event that wrote it last, in the log of its source.</param>
 internal sealed record DownstreamRow(ImmutableArray<string> Values, RowOrigin Origin, LogPosition Position);
 
-/// <summary>An upstream table of a source.</summary>
-internal sealed record RowOrigin(string Source, TableName Table);
-
 /// <summary>A DDL that has reached the downstream.</summary>
 /// <param name="Target">The table; of a statement about a whole schema it is empty.</param>
 /// <param name="Sql">As it was executed.</param>

@@ -186,7 +186,7 @@ internal sealed partial class EventLogRunner
     /// <summary>Writes what is read, up to the last transaction that has ended.</summary>
     private async ValueTask WriteAsync(CancellationToken stop)
     {
-        (SyncState state, ImmutableArray<Downstream.RowChange> rows) = _rows.Take(_state!);
+        (SyncState state, ImmutableArray<RowChange> rows) = _rows.Take(_state!);
         await _writer.WriteAsync(state, rows, [], stop).ConfigureAwait(false);
         Written(state);
     }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.Sync;
