@@ -102,12 +102,6 @@ internal static class Limits
     /// <summary>Tables that are registered in one transaction: their schemas are texts of some kilobytes.</summary>
     public const int TablesPerGroup = 50;
 
-    /// <summary>Columns of a table: what MySQL has, so that a larger one is a mistake.</summary>
-    public const int TableColumns = 4_096;
-
-    /// <summary>Indexes of a table, for the same reason.</summary>
-    public const int TableIndexes = 64;
-
     /// <summary>Different schemas that the leader keeps in memory for locks; then it begins anew.</summary>
     public const int SchemasKnown = 1_000;
 
@@ -201,7 +195,7 @@ internal static class Limits
     public const int PatternLength = 256;
 
     /// <summary>One match of a regular expression: some take longer than the universe with an unlucky name.</summary>
-    public static readonly TimeSpan PatternTime = TimeSpan.FromMilliseconds(100);
+    public static readonly TimeSpan PatternTime = NamePattern.MatchTime;
 
     /// <summary>Levels of a source or task file. What is described there has five.</summary>
     public const int ConfigDepth = 20;

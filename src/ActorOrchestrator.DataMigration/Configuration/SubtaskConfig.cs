@@ -18,6 +18,7 @@ internal sealed record SubtaskConfig(
     public long Life { get; init; }
 
     /// <summary>By which rules its filters and routes match.</summary>
+    [System.Text.Json.Serialization.JsonConverter(typeof(Keys.KebabEnum<Matching>))]
     public Matching Matching { get; init; }
 
     /// <summary>What the source is.</summary>

@@ -61,7 +61,7 @@ internal static class SchemaCommands
         }
 
         string schema = create.Schema.ToSql(table.Table);
-        return create.Table != table ? throw Wrong($"The statement is for {create.Table}, not for {table}.")
+        return (TableName)create.Table != table ? throw Wrong($"The statement is for {create.Table}, not for {table}.")
             : schema.Length > Limits.SchemaLength ? throw Wrong(
                 $"The schema of {table} has {schema.Length} characters. The limit is {Limits.SchemaLength}.")
             : schema;

@@ -79,7 +79,7 @@ internal sealed partial class SyncCore
             .. statements
                 .Where(statement => _filter.Passes(statement.Table, KindOf(statement.Kind), sql)
                     && Route(statement.Table) is not null)
-                .GroupBy(statement => isNew ? statement.Table : Known(state, statement, position)),
+                .GroupBy(statement => isNew ? (TableName)statement.Table : Known(state, statement, position)),
         ];
         if (IsSharded && tables.Length > 1)
         {

@@ -13,7 +13,7 @@ internal sealed partial class SyncCore
     private bool IsMoved(StatementHead head, string sql)
     {
         // An ALTER TABLE may also rename, which filters tell apart when it has been read.
-        bool IsMoved(TableName table) => Route(table) is not null
+        bool IsMoved(QualifiedName table) => Route(table) is not null
             && (head.Kind is null or DdlKind.AlterTable || _filter.Passes(table, KindOf(head.Kind.Value), sql));
 
         return !head.MovesNothing && (head.Tables.IsEmpty || head.Tables.Any(IsMoved));
@@ -24,7 +24,7 @@ internal sealed partial class SyncCore
     {
         TableName known = KnownTables.Find(state.Tables, statement.Table);
         bool deletes = statement.Kind is DdlKind.DropTable or DdlKind.TruncateTable or DdlKind.DropSchema;
-        return known == statement.Table || !deletes ? known : throw Refused(
+        return known.Equals(statement.Table) || !deletes ? known : throw Refused(
             "AO-WRK-4217",
             $"{statement.ToSql(statement.Table)} would delete {known} if the source is case-insensitive. Write the "
             + "name as it is here, or skip the statement if they are two tables.",

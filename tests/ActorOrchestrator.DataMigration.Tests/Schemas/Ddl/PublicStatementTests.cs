@@ -40,7 +40,7 @@ public sealed class PublicStatementTests
     public void The_first_words_name_the_tables_that_the_parser_finds() => Assert.All(
         Statements.Where(sql => Refusal(sql) is null && !StatementHead.Read(sql, "db").MovesNothing), sql =>
         {
-            TableName[] found = [.. DdlStatement.Parse(sql, "db").Select(statement => statement.Table).Distinct()];
+            QualifiedName[] found = [.. DdlStatement.Parse(sql, "db").Select(statement => statement.Table).Distinct()];
             Assert.Subset(StatementHead.Read(sql, "db").Tables.ToHashSet(), found.ToHashSet());
         });
 
