@@ -184,7 +184,7 @@ internal sealed class LocalServer : IAsyncDisposable
         string accounts = $"""
             SET sql_log_bin = 0;
             CREATE USER IF NOT EXISTS root@'{Host}';
-            ALTER USER root@'{Host}' IDENTIFIED BY '{Password}', root@localhost IDENTIFIED BY '{Password}';
+            ALTER USER root@'{Host}' IDENTIFIED BY '{Password}';
             GRANT ALL ON *.* TO root@'{Host}' WITH GRANT OPTION;
 
             """;
@@ -198,7 +198,7 @@ internal sealed class LocalServer : IAsyncDisposable
             await ExecuteAsync("DO 1", cancellation);
             return null;
         }
-        catch (MySqlException refusal)
+        catch (MySqlException refusal) when (refusal.ErrorCode is not MySqlErrorCode.AccessDenied)
         {
             return refusal;
         }
@@ -210,7 +210,7 @@ internal sealed class LocalServer : IAsyncDisposable
         ConnectionProtocol = protocol,
         Port = (uint)Port,
         UserID = User,
-        Password = Password,
+        Password = protocol is MySqlConnectionProtocol.Tcp ? Password : "", // The folder protects the socket.
         Pooling = false,
         SslMode = MySqlSslMode.None,
         AllowPublicKeyRetrieval = true,
