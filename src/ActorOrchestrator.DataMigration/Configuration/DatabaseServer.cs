@@ -14,7 +14,7 @@ public sealed record DatabaseServer(string Host, int Port = 3306, string User = 
     public Secret? Password { get; init; }
 
     /// <summary>Requires TLS.</summary>
-    /// <value>The default is null: TLS is not required, and the server's identity is not verified.</value>
+    /// <value>The default is null: connections are not encrypted.</value>
     public TlsSettings? Security { get; init; }
 
     /// <summary>System variables that are set in each SQL session, such as <c>sql_mode</c>.</summary>

@@ -46,6 +46,11 @@ public sealed record SubtaskSettings : Stored
     /// <value>The default is empty.</value>
     public string Timezone { get => field ?? ""; init; }
 
+    /// <summary>Whether tables are moved although foreign keys change their rows (<c>CASCADE</c>, <c>SET NULL</c>).
+    /// The binlog lacks those changes.</summary>
+    /// <value>The default is false. In a file: <c>ignore-checking-items: [foreign_key_cascade]</c>.</value>
+    public bool AllowCascades { get; init; }
+
     /// <summary>Whether a run of gh-ost or pt-online-schema-change becomes an ALTER of the real table.</summary>
     /// <value>The default is false.</value>
     public bool OnlineDdl { get; init; }
