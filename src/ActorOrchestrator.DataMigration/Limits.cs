@@ -128,10 +128,23 @@ internal static class Limits
     /// <summary>See <see cref="CheckpointEvents"/>.</summary>
     public static readonly TimeSpan CheckpointInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>Time between checkpoints that only move the position: it must not fall behind a purge of the log.
+    /// </summary>
+    public static readonly TimeSpan QuietCheckpointInterval = TimeSpan.FromSeconds(30);
+
+    /// <summary>The time that a subtask's rate is averaged over: several batches.</summary>
+    public static readonly TimeSpan RateWindow = TimeSpan.FromSeconds(5);
+
+    /// <summary>A rate that is older counts as 0: its subtask is stuck.</summary>
+    public static readonly TimeSpan RateAge = TimeSpan.FromSeconds(15);
+
+    /// <summary>Warnings of a source in a report, which is written every second; later ones are left out.</summary>
+    public const int SourceWarnings = 10;
+
     /// <summary>Rows of one batch (W11): a reader of the downstream waits for no more.</summary>
     public const int BatchRows = 1_000;
 
-    /// <summary>Bytes of one batch (W11), as they are in the log.</summary>
+    /// <summary>Bytes of one batch (W11): the lengths of its values.</summary>
     public const int BatchBytes = 4 << 20;
 
     /// <summary>Rows of one transaction that become visible together; longer ones do so in parts.</summary>

@@ -9,6 +9,10 @@ namespace ActorOrchestrator.DataMigration.Connectors;
 /// </remarks>
 public interface ISource : IAsyncDisposable
 {
+    /// <summary>CREATE DATABASE statements, which give new tables their default charset. Read after
+    /// <see cref="BeginCopyAsync"/> and <see cref="GetTablesAsync"/>; none by default.</summary>
+    ImmutableArray<string> Databases => [];
+
     /// <summary>Says how far it is. Called after every step of the subtask; it must not wait for a server.</summary>
     SourceProgress GetProgress();
 
@@ -68,4 +72,8 @@ public sealed record FullCopy(string Id, LogPosition Position)
     /// <summary>Kept in the checkpoint as <see cref="ISourceTracker.CopyNote"/>. A copy that is not consistent notes
     /// here up to where rows of the log need <see cref="LogEvent.Row.NeedsSafeMode"/>.</summary>
     public string Note { get; init; } = "";
+
+    /// <summary>Whether it lies in the worker's folder, so that the source should stay on this worker.</summary>
+    /// <value>The default is true.</value>
+    public bool IsOnWorker { get; init; } = true;
 }

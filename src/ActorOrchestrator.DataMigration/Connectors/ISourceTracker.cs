@@ -7,6 +7,13 @@ public interface ISourceTracker
     /// <summary>The <see cref="FullCopy.Note"/> of the copy that was loaded; empty for none.</summary>
     string CopyNote { get; }
 
+    /// <summary>The positions that tables have reached or wait at. They must still mean the same events after a
+    /// failover of the upstream.</summary>
+    IEnumerable<LogPosition> Marks { get; }
+
+    /// <summary>Whether an operator has skipped or replaced the statement that ends at a position.</summary>
+    bool IsReplaced(LogPosition position);
+
     /// <summary>Whether the task moves a table; with an empty table name, whether it moves the schema.</summary>
     /// <exception cref="RunnerException">Two routes match the table.</exception>
     bool IsMoved(TableName table);

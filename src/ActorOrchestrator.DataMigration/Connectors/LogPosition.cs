@@ -17,6 +17,9 @@ public readonly partial record struct LogPosition(string File, long Offset) : IC
     /// <summary>Before all other positions. Its text is empty.</summary>
     public static LogPosition Start { get; } = new("", 0);
 
+    /// <summary>The file's name; empty if it is unknown, or before all files.</summary>
+    public string File { get => field ?? ""; init; } = File;
+
     /// <summary>The number of the transaction since the task began, from 1; 0 in a plain position.</summary>
     public long Transaction { get; init; }
 
@@ -84,7 +87,7 @@ public readonly partial record struct LogPosition(string File, long Offset) : IC
     public int CompareTo(LogPosition other) =>
         Transaction != other.Transaction ? Transaction.CompareTo(other.Transaction)
         : Transaction > 0 ? Step.CompareTo(other.Step)
-        : string.CompareOrdinal(File ?? "", other.File ?? "") is var order and not 0 ? order
+        : string.CompareOrdinal(File, other.File) is var order and not 0 ? order
         : Offset.CompareTo(other.Offset);
 
     /// <summary>Whether neither comes before the other.</summary>
@@ -92,14 +95,14 @@ public readonly partial record struct LogPosition(string File, long Offset) : IC
 
     /// <inheritdoc/>
     public override int GetHashCode() =>
-        Transaction > 0 ? HashCode.Combine(Transaction, Step) : HashCode.Combine(File ?? "", Offset);
+        Transaction > 0 ? HashCode.Combine(Transaction, Step) : HashCode.Combine(File, Offset);
 
     /// <summary>The text that checkpoints, locks and operators know it by.</summary>
     public override string ToString()
     {
         if (Transaction is 0)
         {
-            return File is null or "" ? "" : string.Create(CultureInfo.InvariantCulture, $"{File}:{Offset}");
+            return File is "" ? "" : string.Create(CultureInfo.InvariantCulture, $"{File}:{Offset}");
         }
 
         string rest = (Note is "" ? "" : $"~{Uri.EscapeDataString(Note)}") + (Gtid is "" ? "" : $"@{Gtid}");

@@ -7,6 +7,7 @@ using ActorOrchestrator.DataMigration.ShardDdl.Pessimism;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -52,7 +53,7 @@ public static class MigrationExtensions
         {
             TimeProvider time = services?.GetService<TimeProvider>() ?? MigrationDefaults.Clock;
             new WorkerFolder(worker.Folder).Upgrade();
-            var maker = new RunnerMaker(Runners(time), new FolderFiles(), worker.Folder, time);
+            var maker = new RunnerMaker(Runners(time, worker.Connectors), new FolderFiles(), worker.Folder, time);
             if (services?.GetService<ILoggerFactory>() is { } logs)
             {
                 desk.LogTo(logs.CreateLogger<WorkerReactor>());
@@ -66,5 +67,6 @@ public static class MigrationExtensions
     internal static IReadOnlyList<IComponent> Components(TimeProvider time) =>
         [new SchedulerComponent([Runners(time)]), new PessimistComponent(), new OptimistComponent()];
 
-    private static EventLogRunnerFactory Runners(TimeProvider time) => new(new Downstreams(time), new FolderFiles());
+    private static RunnerFactory Runners(TimeProvider time, ConnectorSet? connectors = null) =>
+        new(new Downstreams(time), new FolderFiles(), connectors);
 }

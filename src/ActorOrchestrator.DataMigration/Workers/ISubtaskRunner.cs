@@ -52,6 +52,9 @@ internal interface ISubtaskRunnerFactory
 /// <param name="Time">The clock.</param>
 internal sealed record RunnerSetting(SubtaskConfig Config, long Epoch, string Folder, TimeProvider Time)
 {
+    /// <summary>Whether the source is a folder of events, and not a server that changes while it is read.</summary>
+    public bool IsEventLog => Config.Flavor is Flavors.EventLog;
+
     /// <summary>The folder with the worker's copy of the log; empty for none: then it reads the log itself.</summary>
     public string LogCopy { get; init; } = "";
 

@@ -26,5 +26,6 @@ internal static class WorkerCatalogue
             "It hit an unexpected error.",
             "Check the worker's log, and report it. `ao dm task resume` lets it try again."),
         .. Sync.SyncCatalogue.Lines,
+        .. Running.RunningCatalogue.Lines,
     ];
 }

@@ -67,7 +67,7 @@ internal static partial class KnowledgeOfAkka
     [GeneratedRegex(
         @"^(src/ActorOrchestrator\.(Etcd|Testing|Templates|Cli/(?!Output/|Grammar/|Top/)"
         + @"|MySql/(?!Schemas/|Patterns/)|DataMigration\.MySql/"
-        + "|DataMigration/(Connectors|Workers/(EventLog|Downstream|Running))/)|samples/)",
+        + "|DataMigration/(Connectors|Workers/(EventLog|Downstream|Running|Running))/)|samples/)",
         RegexOptions.ExplicitCapture,
         1000)]
     private static partial Regex StandsAlone { get; }

@@ -20,11 +20,15 @@ internal sealed partial class SyncCore
                 table => table.Key,
                 table => new SyncTable(Route(table.Key)!.Value, table.Value)
                 {
-                    IsComplete = unit is not SyncUnit.Sync || place == LogPosition.Start,
+                    IsComplete = unit is not SyncUnit.Sync || place == LogPosition.Start || place.Transaction > 0,
                 }),
         });
         return new SyncStep(state) { Ddls = Creations(nothing, state) };
     }
+
+    /// <summary>CREATE TABLE for all tables of a state.</summary>
+    public static ImmutableArray<DdlChange> CreationsOf(SyncState state) =>
+        Creations(state with { Tables = state.Tables.Clear() }, state);
 
     /// <summary>Reads what a source says of a table.</summary>
     /// <param name="file">Its name, which begins with the schema.</param>

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ActorOrchestrator.DataMigration.Schemas;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
@@ -5,10 +6,11 @@ namespace ActorOrchestrator.DataMigration.Workers.Sync;
 /// <summary>How far a subtask is: all that its checkpoint says. Immutable.</summary>
 /// <param name="Unit">Its phase.</param>
 /// <param name="Cursor">Up to where the log is read.</param>
-internal sealed record SyncState(SyncUnit Unit, LogPosition Cursor)
+internal sealed record SyncState(
+    SyncUnit Unit, [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] LogPosition Cursor)
 {
     /// <summary>All upstream tables that are moved. They have notes of their own.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
+    [JsonIgnore]
     public ImmutableSortedDictionary<TableName, SyncTable> Tables { get; init; } =
         ImmutableSortedDictionary<TableName, SyncTable>.Empty;
 
@@ -21,6 +23,21 @@ internal sealed record SyncState(SyncUnit Unit, LogPosition Cursor)
 
     /// <summary>Which life of the task this is.</summary>
     public long Life { get; init; }
+
+    /// <summary>The epoch under which the copy that is being made began; 0 for none.</summary>
+    public long CopyEpoch { get; init; }
+
+    /// <summary>The only copy that the load can continue with; null for any.</summary>
+    public string? CopyId { get; init; }
+
+    /// <summary>See <see cref="FullCopy.Note"/>; null for none.</summary>
+    public string? CopyNote { get; init; }
+
+    /// <summary>Whether it is of <c>task-mode: dump</c>: its tables were not created downstream.</summary>
+    public bool IsDumpOnly { get; init; }
+
+    /// <summary>Rows of this phase up to here may be downstream already.</summary>
+    public LogPosition SafeUntil { get; init; }
 
     /// <summary>Events read.</summary>
     public long Events { get; init; }
@@ -49,6 +66,7 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
 {
     /// <summary>Up to where its events are downstream, if that is further than the cursor, or if it is parked.
     /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public LogPosition Applied { get; init; } = LogPosition.Start;
 
     /// <summary>Why it is left behind; null if it is not.</summary>
@@ -67,6 +85,7 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
 internal sealed record SyncPark(string Reason)
 {
     /// <summary>Pessimistic: behind the DDL that it has reached.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public LogPosition Reached { get; init; } = LogPosition.Start;
 
     /// <summary>Pessimistic: that DDL, for the downstream table.</summary>
