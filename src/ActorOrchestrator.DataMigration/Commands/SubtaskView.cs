@@ -102,7 +102,9 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
             return new SubtaskView(config, Stage.New)
             {
                 Worker = worker,
-                Reason = $"{worker} has not reported yet",
+                Reason = $"{worker} has not reported yet" + (config.Form is SubtaskConfig.ConnectorForm
+                    ? "; if it runs a release without connectors, upgrade it"
+                    : ""),
             };
         }
 

@@ -13,6 +13,12 @@ internal sealed record SubtaskConfig(
     string Task, string Source, TaskMode Mode = TaskMode.All, ShardMode ShardMode = ShardMode.None,
     bool IsStrict = false, string MetaSchema = "dm_meta") : Stored
 {
+    /// <summary>The form of subtasks that need a connector. Releases without connectors set them aside; otherwise they
+    /// would take any source for an event log, and any target for a folder.</summary>
+    public const int ConnectorForm = 2;
+
+    internal override int NewestForm => ConnectorForm;
+
     /// <summary>Grows when the task is to begin anew: a checkpoint of a smaller life is not continued. 0 continues any.
     /// </summary>
     public long Life { get; init; }

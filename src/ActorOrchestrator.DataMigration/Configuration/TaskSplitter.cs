@@ -13,6 +13,9 @@ internal static class TaskSplitter
     private static SubtaskConfig Subtask(TaskConfig task, TaskInstance instance, SourceConfig source) =>
         new(task.Name, source.SourceId, task.TaskMode, task.ShardMode, task.StrictOptimisticShardMode, task.MetaSchema)
         {
+            Form = source.Flavor is Flavors.EventLog && task.TargetDatabase.Kind is "files" or "memory"
+                ? Stored.Newest
+                : SubtaskConfig.ConnectorForm,
             Matching = task.CaseSensitive || source.CaseSensitive ? Matching.SameCase : Matching.AnyCase,
             Flavor = source.Flavor,
             From = source.From,

@@ -14,7 +14,7 @@ internal static class Document
             if (DocumentSize.WhyNot(text) is var (place, problem, fix))
             {
                 findings.Note("", place);
-                findings.Add("", "AO-CFG-4110", problem, fix);
+                findings.AddQuoting("", "AO-CFG-4110", problem, fix);
                 return null;
             }
 
@@ -32,7 +32,7 @@ internal static class Document
         catch (YamlException fault)
         {
             findings.Note("", PlaceOf(fault.Start));
-            findings.Add(
+            findings.AddQuoting(
                 "", "AO-CFG-4110", $"is not valid YAML: {fault.Message.TrimEnd('.')}.",
                 "Check indentation, quotes and brackets there and in the line before.");
         }

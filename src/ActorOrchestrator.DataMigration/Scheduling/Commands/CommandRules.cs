@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
 using ActorOrchestrator.DataMigration.Scheduling.Operations;
@@ -23,6 +24,11 @@ internal sealed class CommandRules(
         if ((WhyNotNamed(command) ?? WhyNotStage(command)) is { } refusal)
         {
             return refusal;
+        }
+
+        if (StoredSecrets.WhyUnreadable(command, tick.Options.SecretKey) is { } why)
+        {
+            return new Ruling.Refuse("AO-CFG-4133", why);
         }
 
         // A worker that starts anew must not wait for an operation that waits for this worker.

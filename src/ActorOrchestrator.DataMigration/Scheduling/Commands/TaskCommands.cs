@@ -21,7 +21,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
             return NotIn("AO-SCH-4017", config.Name, foreign);
         }
 
-        ImmutableArray<ConfigError> errors = TaskCheck.Run(config, id => view.Source(id)?.Config);
+        ImmutableArray<ConfigError> errors = TaskCheck.Run(config, SourceOf);
         if (errors is [var first, ..])
         {
             return new Ruling.Refuse(first.Code, $"{first.Message} {first.Fix}")
@@ -48,7 +48,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
                 Notes =
                 [
                     .. wanted[true].Select(id => $"Source {id} already has the task, and keeps it unchanged."),
-                    .. TaskWarnings.Of(config),
+                    .. TaskWarnings.Of(config, SourceOf),
                 ],
             };
     }
@@ -83,7 +83,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
 
         ImmutableArray<string> reasons = [.. sources.Select(id => WhyNot(config, id, runners)).OfType<string>()];
         return reasons.IsEmpty
-            ? work.Begin(command, config.Name, sources) with { Notes = TaskWarnings.Of(config) }
+            ? work.Begin(command, config.Name, sources) with { Notes = TaskWarnings.Of(config, SourceOf) }
             : new Ruling.Refuse(
             "AO-SCH-4035", $"Task \"{config.Name}\" cannot be updated now: {reasons[0]}")
             {
@@ -118,6 +118,8 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
 
     private static Ruling.Refuse NotIn(string code, string task, ImmutableArray<string> sources) =>
         new(code, $"Task \"{task}\" has no subtask on {string.Join(", ", sources)}. Nothing was changed.");
+
+    private SourceConfig? SourceOf(string id) => view.Source(id)?.Config;
 
     private Func<string, bool> Has(string task) => source =>
         tick.Snapshot.Get(tick.Keys.Subtasks, new SubtaskId(source, task)) is not Lookup<SubtaskConfig>.Absent;
