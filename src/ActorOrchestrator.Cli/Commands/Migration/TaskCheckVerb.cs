@@ -12,14 +12,17 @@ internal sealed class TaskCheckVerb : MigrationVerb
     private readonly Argument<string> _file = Required<string>("FILE", "The task.yaml.");
 
     public TaskCheckVerb()
-        : base("check", "Reports all problems with a task, without starting it.", "ao dm task check task.yaml") =>
+        : base("check", "Reports all problems with a task, without starting it.", "ao dm task check task.yaml")
+    {
         Add(_file);
+        Add(new SecretKeyOption());
+    }
 
     /// <summary>Reads a task, and looks whether the cluster can do it.</summary>
     /// <exception cref="CliException">It cannot; all errors are told.</exception>
     public static TaskConfig Read(MigrationPicture picture, Call call, string file)
     {
-        (string folder, TaskConfig task) = ConfigFiles.Read(call, [file], TaskFile.Read)[0];
+        (string folder, TaskConfig task) = ConfigFiles.Read(call, picture.Options.SecretKey, [file], TaskFile.Read)[0];
         ConfigFiles.Check(file, TaskCheck.Run(task, source => picture.View.Source(source)?.Config));
         return task.ResolvedAgainst(folder);
     }
@@ -44,7 +47,7 @@ internal sealed class TaskCheckVerb : MigrationVerb
             Note = string.Join(
                 '\n',
                 [
-                    .. TaskWarnings.Of(task),
+                    .. TaskWarnings.Of(task, source => picture.View.Source(source)?.Config),
                     $"{file} is valid. Start it with `ao dm task start {ShellWord.Of(file)}`.",
                 ]),
         });

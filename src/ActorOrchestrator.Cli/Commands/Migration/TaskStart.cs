@@ -19,6 +19,7 @@ internal sealed class TaskStart : ChangeVerb
         _isNew = isNew;
         Add(_file);
         Add(_sources);
+        Add(new SecretKeyOption());
         if (isNew)
         {
             Add(_anew);
