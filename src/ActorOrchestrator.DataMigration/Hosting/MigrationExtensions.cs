@@ -65,7 +65,7 @@ public static class MigrationExtensions
 
     /// <summary>The parts of a master, in the order in which they decide.</summary>
     internal static IReadOnlyList<IComponent> Components(TimeProvider time) =>
-        [new SchedulerComponent([Runners(time)]), new PessimistComponent(), new OptimistComponent()];
+        [new SchedulerComponent(), new PessimistComponent(), new OptimistComponent()];
 
     private static RunnerFactory Runners(TimeProvider time, ConnectorSet? connectors = null) =>
         new(new Downstreams(time), new FolderFiles(), connectors);

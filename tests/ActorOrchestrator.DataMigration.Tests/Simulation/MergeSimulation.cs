@@ -39,7 +39,7 @@ internal sealed partial class MergeSimulation : IAsyncDisposable
             _downstreams, world.IsRelayed ? new CopiesOnly(world.Files) : world.Files);
         _migration = new MigrationCluster(
             cluster,
-            () => [new SchedulerComponent([factory]), new PessimistComponent(), new OptimistComponent()],
+            () => [new SchedulerComponent(), new PessimistComponent(), new OptimistComponent()],
             folder => new RunnerMaker(factory, world.Files, folder, cluster.Time));
         _watch = cluster.Time.CreateTimer(_ => Watch(), null, Look, Look);
     }

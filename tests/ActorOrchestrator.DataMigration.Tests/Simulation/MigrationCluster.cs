@@ -52,7 +52,7 @@ internal sealed class MigrationCluster : IAsyncDisposable
         var factory = new RunnerFactory(downstreams, files);
         var migration = new MigrationCluster(
             cluster,
-            () => [new SchedulerComponent([factory]), new PessimistComponent(), new OptimistComponent()],
+            () => [new SchedulerComponent(), new PessimistComponent(), new OptimistComponent()],
             folder => new RunnerMaker(factory, files, folder, cluster.Time))
         {
             Downstreams = downstreams,

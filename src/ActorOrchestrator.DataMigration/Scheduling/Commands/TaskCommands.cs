@@ -2,7 +2,6 @@ using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Rules;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
-using ActorOrchestrator.DataMigration.Workers;
 
 namespace ActorOrchestrator.DataMigration.Scheduling.Commands;
 
@@ -65,9 +64,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         command, command.Task,
         [.. tick.Snapshot.Entries(tick.Keys.LoadTasks, command.Task).Select(load => load.Key.Source)]);
 
-    /// <param name="command">What is asked for.</param>
-    /// <param name="runners">Say whether a configuration can be replaced.</param>
-    public Ruling Update(MigrationCommand.UpdateTask command, ImmutableArray<ISubtaskRunnerFactory> runners)
+    public Ruling Update(MigrationCommand.UpdateTask command)
     {
         TaskConfig config = command.Config;
         if (Checked("AO-SCH-4018", config.Name, "AO-SCH-4034", command.Sources, out ImmutableArray<string> sources)
@@ -81,7 +78,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
             return NotIn("AO-SCH-4034", config.Name, foreign);
         }
 
-        ImmutableArray<string> reasons = [.. sources.Select(id => WhyNot(config, id, runners)).OfType<string>()];
+        ImmutableArray<string> reasons = [.. sources.Select(id => WhyNot(config, id)).OfType<string>()];
         return reasons.IsEmpty
             ? work.Begin(command, config.Name, sources) with { Notes = TaskWarnings.Of(config, SourceOf) }
             : new Ruling.Refuse(
@@ -139,7 +136,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         return Missing(sources, all) is { Length: > 0 } foreign ? NotIn(notIn, task, foreign) : null;
     }
 
-    private string? WhyNot(TaskConfig config, string id, ImmutableArray<ISubtaskRunnerFactory> runners)
+    private string? WhyNot(TaskConfig config, string id)
     {
         var subtask = new SubtaskId(id, config.Name);
         if (view.Source(id) is not { Bound: not null })
@@ -155,8 +152,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
 
         SubtaskConfig proposed = BulkWork.Subtask(config, id, view);
         return tick.Snapshot.Get(tick.Keys.Subtasks, subtask) is Lookup<SubtaskConfig>.Found current
-            ? runners.FirstOrDefault(runner => runner.Flavor.Equals(proposed.Flavor, StringComparison.Ordinal))
-                ?.WhyNotUpdatable(current.Value, proposed)
+            ? UpdateRules.WhyNot(current.Value, proposed)
             : null;
     }
 }
