@@ -219,9 +219,6 @@ internal static class Limits
     /// <summary>Threads that a task's file may ask for; more is a typing error.</summary>
     public const int ConfiguredThreads = 1_024;
 
-    /// <summary>Rows in a statement that a task's file may ask for.</summary>
-    public const int ConfiguredBatch = 1_000_000;
-
     /// <summary>Values of a source or task file, those that aliases repeat included: a list of 50,000 tables fits.
     /// </summary>
     public const int ConfigSize = 200_000;

@@ -33,7 +33,7 @@ internal static class SourceFile
             CaseSensitive = root.Flag("case-sensitive"),
             Unknown = root.Keep(
                 "enable-gtid", "relay-dir", "relay-binlog-name", "relay-binlog-gtid", "charset", "server-id",
-                "checker", "auto-fix-gtid", "meta-dir"),
+                "checker", "auto-fix-gtid", "meta-dir", "tracer"),
         };
         root.End();
         SourceRules.Check(source, findings);

@@ -18,7 +18,7 @@ public sealed record SubtaskSettings : Stored
     public bool SafeMode { get; init; }
 
     /// <summary>How long safe mode lasts after a start.</summary>
-    /// <value>The default is null: the connector decides.</value>
+    /// <value>The default is null: not at all.</value>
     public TimeSpan? SafeModeDuration { get; init; }
 
     /// <summary>The most connections that read the full copy.</summary>
@@ -33,18 +33,9 @@ public sealed record SubtaskSettings : Stored
     /// <value>The default is null: the connector decides. 1 to 1,024.</value>
     public int? SyncThreads { get; init; }
 
-    /// <summary>The most rows in one statement.</summary>
-    /// <value>The default is null: the connector decides. 1 to 1,000,000.</value>
-    public int? Batch { get; init; }
-
     /// <summary>How the full copy is matched with a position in the binlog.</summary>
     /// <value>The default is <see cref="DumpConsistency.Auto"/>.</value>
     public DumpConsistency Consistency { get; init; }
-
-    /// <summary>The task's time zone, such as <c>+04:00</c> or <c>Asia/Shanghai</c>. TIMESTAMP values travel as UTC
-    /// whatever it is.</summary>
-    /// <value>The default is empty.</value>
-    public string Timezone { get => field ?? ""; init; }
 
     /// <summary>Whether tables are moved although foreign keys change their rows (<c>CASCADE</c>, <c>SET NULL</c>).
     /// The binlog lacks those changes.</summary>

@@ -93,7 +93,9 @@ internal static class TaskFile
             ? new TargetDatabase(Flavors.MySql) { Server = ServerFields.Read(target, context) }
             : new TargetDatabase(kind is "" ? "files" : kind, target.Text("directory"));
         target.End();
-        return database;
+
+        // A wrong kind is one error; its missing directory is not a second.
+        return target.IsRefused("kind") ? new TargetDatabase("memory") : database;
     }
 
     private static TaskInstance Instance(Fields fields)

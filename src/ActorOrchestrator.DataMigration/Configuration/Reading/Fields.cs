@@ -37,6 +37,8 @@ internal sealed class Fields
     public bool Is(string name, string word) => _left.GetValueOrDefault(name) is YamlScalarNode scalar
         && word.Equals(scalar.Value, StringComparison.OrdinalIgnoreCase);
 
+    public bool IsRefused(string name) => _findings.Has(PathOf(name));
+
     /// <summary>Reports an error in one of its fields.</summary>
     public void Refuse(string name, string code, string problem, string fix) =>
         _findings.Add(PathOf(name), code, problem, fix);

@@ -19,6 +19,8 @@ internal sealed partial class Findings(string file, string text = "")
     [GeneratedRegex("""(?<=password["']?)[ :=](?!\s*["'][^"']*["']\s*[,}])""", RegexOptions.IgnoreCase, 1_000)]
     private static partial Regex Password { get; }
 
+    public bool Has(string path) => _errors.ContainsKey(path);
+
     /// <summary>Remembers where a field is.</summary>
     public void Note(string path, Place place) => _places[path] = place;
 

@@ -35,14 +35,12 @@ internal sealed partial class InstanceFields(TaskConfig task, int index)
             DumpThreads = Threads("mydumper", "threads", findings),
             LoadThreads = Threads("loader", "pool-size", findings),
             SyncThreads = Threads("syncer", "worker-count", findings),
-            Batch = (int?)syncer.Number("batch", Limits.ConfiguredBatch, findings),
             Consistency = ConsistencyOf(Unit("mydumper"), findings),
             AllowCascades = CheckItems.Ignored(task).Contains(CheckItems.Cascades),
             OnlineDdl = _task.Flag("online-ddl", findings) || _task.IsSet("online-ddl-scheme"),
             ShadowTableRules = TableRules("shadow-table-rules", findings),
             TrashTableRules = TableRules("trash-table-rules", findings),
         };
-        settings = _task.Text("timezone") is { Length: > 0 } zone ? settings with { Timezone = zone } : settings;
         return settings == new SubtaskSettings() ? null : settings;
     }
 

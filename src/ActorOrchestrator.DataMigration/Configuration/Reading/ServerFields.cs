@@ -74,7 +74,7 @@ internal static class ServerFields
             fields, "ssl-cert",
             (certificate, key) is ("", "") ? null : () => X509Certificate2.CreateFromPem(certificate, key),
             "a certificate with its unencrypted key in ssl-key");
-        return isEmpty && !verifiesHost
+        return (isEmpty && !verifiesHost) || fields.IsRefused("ssl-ca")
             ? null
             : new TlsSettings(Public(ca), Public(certificate), key is "" ? null : new Secret(key), verifiesHost)
             {

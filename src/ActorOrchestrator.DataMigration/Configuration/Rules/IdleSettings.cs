@@ -9,7 +9,7 @@ internal sealed class IdleSettings(TaskConfig task, bool readsServer)
 {
     public const string Retired = "DM itself no longer uses this";
     private const string Unknown = "unknown setting; check the spelling";
-    private const string Batching = "changes are always batched, and committed with their checkpoint";
+    private const string Batching = "the target sizes its batches, and commits each with its checkpoint";
     private const string AnsiQuotes = "each statement is read in the sql_mode that the log names";
     private const string CopyFiles = "the full copy lies in the worker's folder, in its own format, until it is loaded";
 
@@ -48,7 +48,7 @@ internal sealed class IdleSettings(TaskConfig task, bool readsServer)
 
     private static string? OfTask(KeptFields fields, string name) => name switch
     {
-        "timezone" => "TIMESTAMP values are moved as UTC, other times unchanged",
+        "timezone" => "TIMESTAMP values are moved, and compared by expression filters, in UTC",
         "remove-meta" => "it is an option of ao task start",
         "enable-heartbeat" or "heartbeat-update-interval" or "heartbeat-report-interval" =>
             "the delay is measured without a heartbeat table",
@@ -95,8 +95,8 @@ internal sealed class IdleSettings(TaskConfig task, bool readsServer)
     private string? OfSyncer(string name) => name switch
     {
         "safe-mode" or "safe-mode-duration" => null,
-        "worker-count" or "batch" => Writers,
-        "queue-size" or "checkpoint-flush-interval" or "compact" or "multiple-rows" => Batching,
+        "worker-count" => Writers,
+        "batch" or "queue-size" or "checkpoint-flush-interval" or "compact" or "multiple-rows" => Batching,
         "enable-ansi-quotes" => AnsiQuotes,
         "enable-gtid" => "it belongs in the source's file",
         "meta-file" or "max-retry" or "auto-fix-gtid" or "disable-detect" => Retired,
