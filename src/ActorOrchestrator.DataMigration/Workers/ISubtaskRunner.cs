@@ -33,15 +33,9 @@ internal interface ISubtaskRunner : IAsyncDisposable
     }
 }
 
-/// <summary>Makes runners for one flavor of sources.</summary>
+/// <summary>Makes runners.</summary>
 internal interface ISubtaskRunnerFactory
 {
-    /// <summary>Such as <c>event-log</c>.</summary>
-    string Flavor { get; }
-
-    /// <summary>Why a new configuration cannot replace one of a paused subtask; null if it can.</summary>
-    string? WhyNotUpdatable(SubtaskConfig current, SubtaskConfig proposed);
-
     ISubtaskRunner Create(RunnerSetting setting);
 }
 

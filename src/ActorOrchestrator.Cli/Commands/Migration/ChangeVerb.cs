@@ -100,7 +100,7 @@ internal abstract class ChangeVerb : MigrationVerb
     {
         foreach (Change change in changes)
         {
-            switch (picture.Rehearse(change.Command, call.Shell.Time))
+            switch (picture.Rehearse(change.Command))
             {
                 case Ruling.Refuse refuse:
                     throw new CliException(Refusal.Of(refuse.Code, refuse.Message, refuse.Details));

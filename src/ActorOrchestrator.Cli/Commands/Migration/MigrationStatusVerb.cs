@@ -2,7 +2,7 @@ using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
-using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.MySql.Patterns;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 

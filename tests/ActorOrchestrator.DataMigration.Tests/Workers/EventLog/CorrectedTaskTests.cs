@@ -157,9 +157,8 @@ public sealed class CorrectedTaskTests
     public void Routes_of_shards_change_only_when_their_locks_are_gone(ShardMode mode, bool isUpdatable)
     {
         var rig = new RunnerRig(mode);
-        var factory = new RunnerFactory(new(rig.Time), rig.Files);
 
-        string? why = factory.WhyNotUpdatable(rig.Config, rig.Config with { Routes = [] });
+        string? why = UpdateRules.WhyNot(rig.Config, rig.Config with { Routes = [] });
 
         Assert.Equal(isUpdatable, why is null);
         Assert.DoesNotContain("--remove-meta", why ?? "", StringComparison.Ordinal);
