@@ -14,6 +14,13 @@ internal readonly record struct Charset(string Name, string Collation)
     /// <summary>The charset that the table has, compared by bytes: BINARY behind a type.</summary>
     public static readonly Charset Bytewise = new("", "bin");
 
+    /// <summary>The collation by its name, also if it is the charset's own; null if none was named. Not compared.
+    /// </summary>
+    public string? Exact { get; init; }
+
+    /// <summary>The one word that says the most about it; <see cref="OfWord"/> reads it.</summary>
+    public string Word => Exact ?? Name;
+
     public bool IsNone => this == None;
 
     /// <summary>What makes two collations of different charsets alike: <c>bin</c> of <c>utf8_bin</c>.</summary>
@@ -37,8 +44,19 @@ internal readonly record struct Charset(string Name, string Collation)
     public static Charset Collated(string collation)
     {
         string name = Normal(collation).Split('_')[0];
-        return new Charset(name, IsOwn(name, Normal(collation)[name.Length..]) ? "" : Normal(collation));
+
+        // MariaDB has these in several charsets, and takes that of their place.
+        return name is "uca1400"
+            ? new Charset("", Normal(collation))
+            : new Charset(name, IsOwn(name, Normal(collation)[name.Length..]) ? "" : Normal(collation))
+            {
+                Exact = Normal(collation),
+            };
     }
+
+    /// <summary>A collation or a charset by its name.</summary>
+    public static Charset OfWord(string word) =>
+        word.Contains('_', StringComparison.Ordinal) ? Collated(word) : Named(word);
 
     /// <summary>This charset in a table: what is open is the table's.</summary>
     public Charset In(Charset table) => this switch
@@ -48,7 +66,11 @@ internal readonly record struct Charset(string Name, string Collation)
         _ => table,
     };
 
-    public override string ToString() => Name.Length is 0 ? "BINARY"
+    public bool Equals(Charset other) => Name.Is(other.Name) && Collation.Is(other.Collation);
+
+    public override int GetHashCode() => HashCode.Combine(Name, Collation);
+
+    public override string ToString() => Name.Length is 0 ? Collation is "" or "bin" ? "BINARY" : $"COLLATE {Collation}"
         : Collation.Length is 0 ? $"CHARACTER SET {Name}"
         : $"CHARACTER SET {Name} COLLATE {Collation}";
 

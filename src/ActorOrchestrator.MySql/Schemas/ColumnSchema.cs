@@ -21,6 +21,12 @@ internal sealed record ColumnSchema(string Name, ColumnType Type)
     /// <summary>Whether a generated column is stored.</summary>
     public bool IsStored { get; init; }
 
+    /// <summary>What only a server needs. Not compared.</summary>
+    public ColumnDetails Details { get; init; }
+
+    /// <summary>Its name in the capitals that it was written with.</summary>
+    public string Spelled => Name.As(Details.Spelled);
+
     /// <summary>Whether a row without it can be stored.</summary>
     public bool MayBeLeftOut =>
         IsNullable || Default is not null || IsAutoIncrement || Generated is not null || Type.Name is "TIMESTAMP";
@@ -54,4 +60,22 @@ internal sealed record ColumnSchema(string Name, ColumnType Type)
         return $"{Quoted.Write(Name)} {Type}{charset}{generated}{(IsNullable ? "" : " NOT NULL")}{value}{update}"
             + (IsAutoIncrement ? " AUTO_INCREMENT" : "");
     }
+
+    public bool Equals(ColumnSchema? other) => ReferenceEquals(this, other)
+        || (other is not null && Compared().Equals(other.Compared()));
+
+    public override int GetHashCode() => Compared().GetHashCode();
+
+    private (string, ColumnType, bool, DefaultValue?, bool, bool, string?, bool) Compared() =>
+        (Name, Type, IsNullable, Default, IsAutoIncrement, IsUpdateTime, Generated, IsStored);
 }
+
+/// <summary>What the normal form of a column leaves out; null for what it does not have.</summary>
+/// <param name="Spelled">Its name as it was written.</param>
+/// <param name="Comment">Without quotes.</param>
+/// <param name="Generated">Its expression as it was written, in parentheses.</param>
+/// <param name="Srid">The reference system of a geometry.</param>
+/// <param name="IsInvisible">Whether <c>SELECT *</c> leaves it out.</param>
+internal readonly record struct ColumnDetails(
+    string? Spelled = null, string? Comment = null, string? Generated = null, int? Srid = null,
+    bool IsInvisible = false);

@@ -12,6 +12,9 @@ internal sealed record ColumnType(string Name)
     /// <summary>Digits behind the point; -1 for FLOAT and DOUBLE without a limit.</summary>
     public int Decimals { get; init; } = Name is "FLOAT" or "DOUBLE" ? -1 : 0;
 
+    /// <summary>The written width of an integer or length of a vector; 0 for none. Not compared.</summary>
+    public int Width { get; init; }
+
     public bool IsUnsigned { get; init; }
 
     public bool IsZerofill { get; init; }

@@ -17,6 +17,9 @@ internal readonly record struct DefaultValue(string Text, bool IsExpression = fa
     /// <summary>Whether it is bytes that are no text.</summary>
     public bool IsBytes { get; init; }
 
+    /// <summary>As it was written; null if it was not. Not compared.</summary>
+    public string? Written { get; init; }
+
     /// <summary>The value as a server stores it in a column of a type, so that equal ones are equal: 1.5 is 2 in an
     /// INT, and '2024-01-01' has a time in a DATETIME. What does not fit stays as it is.</summary>
     public DefaultValue For(ColumnType type)
@@ -40,7 +43,10 @@ internal readonly record struct DefaultValue(string Text, bool IsExpression = fa
             "CHAR" => text.TrimEnd(' '),
             "BINARY" => text + new string('\0', Math.Max(0, (int)type.Length - Encoding.UTF8.GetByteCount(text))),
             _ => text,
-        });
+        })
+        {
+            Written = Written,
+        };
     }
 
     /// <summary>After DEFAULT.</summary>
@@ -55,6 +61,11 @@ internal readonly record struct DefaultValue(string Text, bool IsExpression = fa
 
     /// <summary>As SQL.</summary>
     public override string ToString() => ToSql(null);
+
+    public bool Equals(DefaultValue other) =>
+        Text.Is(other.Text) && IsExpression == other.IsExpression && IsBytes == other.IsBytes;
+
+    public override int GetHashCode() => HashCode.Combine(Text, IsExpression, IsBytes);
 
     private bool IsNumber => Text.Length < 29 && decimal.TryParse(
         Text, NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out _);

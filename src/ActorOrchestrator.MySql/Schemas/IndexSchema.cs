@@ -11,6 +11,9 @@ internal sealed record IndexSchema(
 {
     public const string Primary = "primary";
 
+    /// <summary>What only a server needs. Not compared.</summary>
+    public IndexDetails Details { get; init; }
+
     public bool IsPrimary => Name is Primary;
 
     /// <summary>Its columns, as SQL.</summary>
@@ -41,6 +44,16 @@ internal sealed record IndexSchema(
     public override int GetHashCode() => ToString().GetHashCode(StringComparison.Ordinal);
 }
 
+/// <summary>What the normal form of an index leaves out; null for what it does not have.</summary>
+/// <param name="Spelled">Its name as it was written.</param>
+/// <param name="Method">BTREE or HASH.</param>
+/// <param name="Parser">Of a full-text index.</param>
+/// <param name="Comment">Without quotes.</param>
+/// <param name="Hidden">INVISIBLE or IGNORED, if the optimizer does not use it.</param>
+internal readonly record struct IndexDetails(
+    string? Spelled = null, string? Method = null, string? Parser = null, string? Comment = null,
+    string? Hidden = null);
+
 /// <summary>A column in an index, or an expression.</summary>
 /// <param name="Name">Of the column; empty for an expression.</param>
 /// <param name="Length">How much of its beginning counts; 0 for all.</param>
@@ -48,6 +61,11 @@ internal readonly record struct IndexColumn(string Name, int Length = 0)
 {
     /// <summary>What is indexed in place of a column; null for a column.</summary>
     public string? Expression { get; init; }
+
+    /// <summary>The expression as it was written, in parentheses.</summary>
+    public string? Written { get; init; }
+
+    public bool IsDescending { get; init; }
 
     public override string ToString() => Expression is not null ? $"({Expression})"
         : Length is 0 ? Quoted.Write(Name)

@@ -19,9 +19,10 @@ internal sealed class TableSchema : IEquatable<TableSchema>
 
     /// <summary>Texts without a charset take the table's, and columns of the primary key are never NULL.</summary>
     public TableSchema(
-        ImmutableArray<ColumnSchema> columns, ImmutableArray<IndexSchema> indexes, Charset charset)
+        ImmutableArray<ColumnSchema> columns, ImmutableArray<IndexSchema> indexes, Charset charset,
+        TableDetails details = default)
     {
-        Charset = charset;
+        (Charset, Details) = (charset, details);
         Indexes = indexes.Sort((left, right) => string.CompareOrdinal(left.Name, right.Name));
         HashSet<string> primary = [.. Indexes.Where(index => index.IsPrimary).SelectMany(index => index.Columns)
             .Select(column => column.Name)];
@@ -32,7 +33,8 @@ internal sealed class TableSchema : IEquatable<TableSchema>
     /// <summary>With one column changed, and the others shared: a statement may change thousands of them.</summary>
     private TableSchema(
         TableSchema before, ImmutableArray<ColumnSchema> columns, ImmutableDictionary<string, ColumnSchema> byName) =>
-        (Charset, Indexes, Columns, _columns) = (before.Charset, before.Indexes, columns, byName);
+        (Charset, Details, Indexes, Columns, _columns) =
+            (before.Charset, before.Details, before.Indexes, columns, byName);
 
     /// <summary>In the order of the table.</summary>
     public ImmutableArray<ColumnSchema> Columns { get; }
@@ -42,6 +44,9 @@ internal sealed class TableSchema : IEquatable<TableSchema>
 
     /// <summary>Of columns that name none when they are added.</summary>
     public Charset Charset { get; }
+
+    /// <summary>What only a server needs. Not compared.</summary>
+    public TableDetails Details { get; }
 
     /// <summary>What tells rows apart: the primary key, or else the first unique index whose columns are whole and
     /// never NULL; null if there is none.</summary>
@@ -62,7 +67,19 @@ internal sealed class TableSchema : IEquatable<TableSchema>
     public IndexSchema? Index(string name) =>
         Indexes.FirstOrDefault(index => index.Name.Is(name));
 
-    public TableSchema With(ImmutableArray<ColumnSchema> columns) => new(columns, Indexes, Charset);
+    public TableSchema With(ImmutableArray<ColumnSchema> columns) => new(columns, Indexes, Charset, Details);
+
+    public TableSchema With(TableDetails details) => new(Columns, Indexes, Charset, details);
+
+    /// <summary>With a column at another place.</summary>
+    /// <param name="column">One of its own.</param>
+    /// <param name="after">Another one; null for the first place.</param>
+    public TableSchema Move(ColumnSchema column, ColumnSchema? after)
+    {
+        ImmutableArray<ColumnSchema> others = Columns.Remove(column, ByReference);
+        int place = after is null ? 0 : others.IndexOf(after, 0, ByReference) + 1;
+        return new TableSchema(this, others.Insert(place, column), _columns);
+    }
 
     /// <summary>With a column that it does not have.</summary>
     public TableSchema Add(ColumnSchema column)
@@ -84,7 +101,7 @@ internal sealed class TableSchema : IEquatable<TableSchema>
     public TableSchema Remove(ColumnSchema column) =>
         new(this, Columns.Remove(column, ByReference), _columns.Remove(column.Name));
 
-    public TableSchema With(ImmutableArray<IndexSchema> indexes) => new(Columns, indexes, Charset);
+    public TableSchema With(ImmutableArray<IndexSchema> indexes) => new(Columns, indexes, Charset, Details);
 
     /// <summary>A CREATE TABLE statement of this schema, which <see cref="Parse"/> reads. Equal schemas whose columns
     /// are in the same order have equal texts.</summary>

@@ -36,20 +36,43 @@ internal sealed class AlterOrder
 
     /// <summary>The specifications of one statement in an order in which they can be executed: that in which they were
     /// typed, as far as possible.</summary>
-    public static ImmutableArray<DdlStatement> Of(ImmutableArray<DdlStatement> typed)
+    /// <param name="typed">In the order of the statement.</param>
+    /// <param name="isCharsetFirst">Whether a new charset holds for all columns of the statement, as on a server.
+    /// Statements of other logs keep the order under which they may be stored already.</param>
+    public static ImmutableArray<DdlStatement> Of(ImmutableArray<DdlStatement> typed, bool isCharsetFirst)
     {
         if (typed.Length < 2)
         {
             return typed;
         }
 
-        var order = new AlterOrder(typed);
+        var order = new AlterOrder(isCharsetFirst ? CharsetFirst(typed) : typed);
         for (int at = 0; at < typed.Length; at++)
         {
             order.Place(at);
         }
 
         return order._ordered.ToImmutable();
+    }
+
+    /// <summary>CONVERT TO even overrides the charset that a column of the statement names.</summary>
+    private static ImmutableArray<DdlStatement> CharsetFirst(ImmutableArray<DdlStatement> typed)
+    {
+        SetCharset? convert = typed.OfType<SetCharset>().LastOrDefault(set => set.Converts);
+        ColumnDefinition Converted(ColumnDefinition definition) =>
+            convert is not null && definition.Column is { Type: { IsText: true, Charset.Name: not "binary" } } column
+                ? definition with { Column = column with { Type = column.Type with { Charset = convert.Charset } } }
+                : definition;
+
+        return
+        [
+            .. typed.OrderBy(part => part is not SetCharset).Select(part => part switch
+            {
+                AddColumn add => add with { Definition = Converted(add.Definition) },
+                ModifyColumn change => change with { Definition = Converted(change.Definition) },
+                _ => part,
+            }),
+        ];
     }
 
     private static (Type Kind, string Name)? Frees(DdlStatement statement) => statement switch

@@ -3,6 +3,9 @@ namespace ActorOrchestrator.MySql.Schemas.Ddl;
 /// <summary>ALTER TABLE with one specification.</summary>
 internal abstract record AlterTable(QualifiedName Table) : DdlStatement(DdlKind.AlterTable, Table)
 {
+    /// <summary>Whether it says IF EXISTS or IF NOT EXISTS.</summary>
+    public bool IsConditional { get; init; }
+
     /// <summary>What follows the name of the table.</summary>
     protected abstract string Specification { get; }
 
@@ -27,11 +30,12 @@ internal sealed record SetCharset(QualifiedName Table, Charset Charset, bool Con
 
     protected override DdlResult Change(TableSchema before)
     {
+        Charset charset = Charset.In(before.Charset);
         ImmutableArray<ColumnSchema> columns = !Converts ? before.Columns :
         [
             .. before.Columns.Select(column =>
-                column.Type.IsText ? column with { Type = column.Type.Convert(Charset) } : column),
+                column.Type.IsText ? column with { Type = column.Type.Convert(charset) } : column),
         ];
-        return Compare(before, new TableSchema(columns, before.Indexes, Charset));
+        return Compare(before, new TableSchema(columns, before.Indexes, charset, before.Details));
     }
 }

@@ -96,6 +96,9 @@ internal sealed record ModifyColumn(QualifiedName Table, string Column, ColumnDe
 /// <summary>RENAME COLUMN.</summary>
 internal sealed record RenameColumn(QualifiedName Table, string Column, string To) : AlterTable(Table)
 {
+    /// <summary>The new name as it was written.</summary>
+    public string? Spelled { get; init; }
+
     protected override string Specification => $"RENAME COLUMN {Quoted.Write(Column)} TO {Quoted.Write(To)}";
 
     protected override DdlResult Change(TableSchema before)
@@ -105,9 +108,10 @@ internal sealed record RenameColumn(QualifiedName Table, string Column, string T
             return before.Column(To) is null ? Missing(before, Column) : DdlResult.Already(before);
         }
 
+        ColumnSchema renamed = column with { Name = To, Details = column.Details with { Spelled = Spelled } };
         if (Column.Is(To))
         {
-            return DdlResult.Already(before);
+            return DdlResult.Already(Spelled is null ? before : before.Replace(column, renamed));
         }
 
         if (before.Column(To) is not null)
@@ -117,7 +121,7 @@ internal sealed record RenameColumn(QualifiedName Table, string Column, string T
 
         ImmutableArray<IndexSchema> indexes = [.. before.Indexes.Select(index => index.Renamed(Column, To))];
         return DdlResult.Changed((indexes.SequenceEqual(before.Indexes) ? before : before.With(indexes))
-            .Replace(column, column with { Name = To }));
+            .Replace(column, renamed));
     }
 }
 

@@ -11,18 +11,35 @@ internal sealed partial class DdlParser
         ImmutableArray<DdlStatement>.Builder all = ImmutableArray.CreateBuilder<DdlStatement>();
         while (!_reader.IsAtEnd && !_reader.Is(";"))
         {
-            all.AddRange(Specification(table));
-            if (!_reader.Take(",") && !IsCharset() && !IsOption() && !_reader.Is("PARTITION"))
+            _isConditional = false;
+            all.AddRange(Specification(table).Select(
+                part => _isConditional && part is AlterTable change ? change with { IsConditional = true } : part));
+            if (!_reader.Take(",") && !IsCharset() && !IsOption() && !_reader.Is("PARTITION") && !_reader.Is("REMOVE"))
             {
                 break;
             }
         }
 
-        return AlterOrder.Of(all.ToImmutable());
+        return
+        [
+            .. AlterOrder.Of([.. all.Where(part => part is not DetailChange)], isCharsetFirst: ddl.Session is not null),
+            .. _details == default ? [] : new DdlStatement[] { new SetOptions(table, _details) },
+            .. all.OfType<DetailChange>(),
+        ];
     }
 
     private ImmutableArray<DdlStatement> Specification(QualifiedName table)
     {
+        if (PartitionText.ReadChange(_reader, table) is { } partitions)
+        {
+            return [partitions];
+        }
+
+        if (Versioning("ADD"))
+        {
+            return [];
+        }
+
         switch (_reader.TakeOneOf("ADD", "DROP", "MODIFY", "CHANGE", "RENAME", "ALTER", "CONVERT"))
         {
             case "ADD":
@@ -30,9 +47,9 @@ internal sealed partial class DdlParser
             case "DROP":
                 return DropFrom(table) is { } dropped ? [dropped] : [];
             case "MODIFY":
-                return [Modify(table, isChange: false)];
+                return Modify(table, isChange: false);
             case "CHANGE":
-                return [Modify(table, isChange: true)];
+                return Modify(table, isChange: true);
             case "RENAME":
                 return [Rename(table)];
             case "ALTER":
@@ -44,37 +61,24 @@ internal sealed partial class DdlParser
         }
 
         return IsCharset() ? [new SetCharset(table, CharsetAfter(Charset.None), Converts: false)]
-            : IgnoredOption() || Upkeep() ? []
+            : TableOption() || Upkeep() ? []
             : throw NotSupported("ALTER TABLE with");
     }
 
     private ImmutableArray<DdlStatement> Add(QualifiedName table)
     {
-        if (_reader.Is("PARTITION"))
-        {
-            _reader.SkipRest();
-            return [];
-        }
-
-        if (_reader.Take("SYSTEM", "VERSIONING"))
-        {
-            return [];
-        }
-
         _ = _reader.Take("COLUMN");
-        _ = _reader.Take("IF", "NOT", "EXISTS");
+        Condition();
         if (_reader.Is("("))
         {
             return [.. _reader.Enclosed(Part).SelectMany(part => Added(table, part))];
         }
 
-        ImmutableArray<DdlStatement> added = Added(table, Part());
-        SkipPlace();
-        return added;
+        return Added(table, Part());
     }
 
-    private static ImmutableArray<DdlStatement> Added(QualifiedName table, TablePart part) =>
-        part.Column is { } column ? [new AddColumn(table, column)]
+    private ImmutableArray<DdlStatement> Added(QualifiedName table, TablePart part) =>
+        part.Column is { } column ? [new AddColumn(table, column), new MoveColumn(table, column.Column.Name, Place())]
         : part.Index is { } index ? [new AddIndex(table, index)]
         : [];
 
@@ -86,11 +90,6 @@ internal sealed partial class DdlParser
             return new DropIndex(table, IndexSchema.Primary);
         }
 
-        if (_reader.Is("PARTITION"))
-        {
-            throw Unlogged("DROP PARTITION");
-        }
-
         if (_reader.Take("SYSTEM", "VERSIONING") || _reader.Take("PERIOD", "FOR", "SYSTEM_TIME"))
         {
             return null;
@@ -98,7 +97,7 @@ internal sealed partial class DdlParser
 
         string? what = _reader.TakeOneOf("INDEX", "KEY", "CONSTRAINT", "CHECK", "FOREIGN", "COLUMN");
         _ = what is "FOREIGN" && !_reader.Take("KEY") ? throw _reader.Expected("KEY") : true;
-        _ = _reader.Take("IF", "EXISTS");
+        Condition();
         string name = Column();
         _ = _reader.TakeOneOf("RESTRICT", "CASCADE");
         return what switch
@@ -110,32 +109,34 @@ internal sealed partial class DdlParser
         };
     }
 
-    private ModifyColumn Modify(QualifiedName table, bool isChange)
+    private ImmutableArray<DdlStatement> Modify(QualifiedName table, bool isChange)
     {
         _ = _reader.Take("COLUMN");
-        _ = _reader.Take("IF", "EXISTS");
+        Condition();
         string? old = isChange ? Column() : null;
         ColumnDefinition definition = Definition();
-        SkipPlace();
-        return new ModifyColumn(table, old ?? definition.Column.Name, definition);
+        var modify = new ModifyColumn(table, old ?? definition.Column.Name, definition);
+        return Place() is { } place ? [modify, new MoveColumn(table, definition.Column.Name, place)] : [modify];
     }
 
     private DdlStatement Rename(QualifiedName table)
     {
         if (_reader.Take("COLUMN"))
         {
-            _ = _reader.Take("IF", "EXISTS");
+            Condition();
             string column = Column();
             _reader.Expect("TO");
-            return new RenameColumn(table, column, Column());
+            string to = _reader.Name("a column");
+            return new RenameColumn(table, column, to.ToLowerInvariant()) { Spelled = to };
         }
 
         if (_reader.TakeOneOf("INDEX", "KEY") is not null)
         {
-            _ = _reader.Take("IF", "EXISTS");
-            string index = IndexName();
+            Condition();
+            string index = IndexName().ToLowerInvariant();
             _reader.Expect("TO");
-            return new RenameIndex(table, index, IndexName());
+            string to = IndexName();
+            return new RenameIndex(table, index, to.ToLowerInvariant()) { Spelled = to };
         }
 
         _ = _reader.TakeOneOf("TO", "AS", "=");
@@ -143,19 +144,19 @@ internal sealed partial class DdlParser
     }
 
     /// <returns>Null for what does not count.</returns>
-    private SetDefault? AlterPart(QualifiedName table)
+    private AlterTable? AlterPart(QualifiedName table)
     {
         if (_reader.TakeOneOf("INDEX", "KEY", "CHECK", "CONSTRAINT") is not null)
         {
-            _ = _reader.Take("IF", "EXISTS");
-            _ = _reader.Name("a name");
-            return SkipVisibility() || _reader.Take("NOT", "ENFORCED") || _reader.Take("ENFORCED")
-                ? null
+            Condition();
+            string name = _reader.Name("a name").ToLowerInvariant();
+            return Visibility(out string? word) ? new HideIndex(table, name, word)
+                : _reader.Take("NOT", "ENFORCED") || _reader.Take("ENFORCED") ? null
                 : throw _reader.Expected("VISIBLE, INVISIBLE or ENFORCED");
         }
 
         _ = _reader.Take("COLUMN");
-        _ = _reader.Take("IF", "EXISTS");
+        Condition();
         string column = Column();
         if (_reader.Take("DROP", "DEFAULT"))
         {
@@ -163,21 +164,15 @@ internal sealed partial class DdlParser
         }
 
         _reader.Expect("SET");
-        if (SkipVisibility())
+        if (Visibility(out string? hidden))
         {
-            return null;
+            return new HideColumn(table, column, hidden is not null);
         }
 
         _reader.Expect("DEFAULT");
         return new SetDefault(table, column, LiteralText.Read(_reader));
     }
 
-    /// <summary>The order of columns does not count (L4).</summary>
-    private void SkipPlace()
-    {
-        if (!_reader.Take("FIRST") && _reader.Take("AFTER"))
-        {
-            _ = Column();
-        }
-    }
+    /// <returns>See <see cref="MoveColumn.After"/>.</returns>
+    private string? Place() => _reader.Take("FIRST") ? "" : _reader.Take("AFTER") ? Column() : null;
 }

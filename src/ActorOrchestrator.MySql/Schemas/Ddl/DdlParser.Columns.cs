@@ -5,10 +5,15 @@ internal sealed partial class DdlParser
 {
     private ColumnDefinition Definition()
     {
-        string name = Column();
+        if (_reader.Modes.HasFlag(TextModes.Oracle))
+        {
+            throw _reader.NotSupported("A column under sql_mode=ORACLE");
+        }
+
+        string name = _reader.Name("a column");
         bool isSerial = _reader.Take("SERIAL");
         ColumnType type = isSerial ? new ColumnType("BIGINT") { IsUnsigned = true } : TypeText.Read(_reader);
-        var bare = new ColumnSchema(name, type);
+        var bare = new ColumnSchema(name.ToLowerInvariant(), type) { Details = new ColumnDetails(name) };
         ColumnDefinition definition = isSerial ? Serial(bare) : new ColumnDefinition(bare);
         while (_reader.Next.Kind is TokenKind.Word && Attribute(definition) is { } more)
         {
@@ -66,6 +71,7 @@ internal sealed partial class DdlParser
         }
 
         return Attribute(column) is { } more ? definition with { Column = more }
+            : Detail(column.Details) is { } details ? definition with { Column = column with { Details = details } }
             : IgnoredAttribute() ? definition
             : null;
     }
@@ -113,6 +119,12 @@ internal sealed partial class DdlParser
         return _reader.Take("CHECK") ? Checked(column) : null;
     }
 
+    private ColumnDetails? Detail(ColumnDetails details) =>
+        _reader.Peek(1).Kind is TokenKind.Text && _reader.Take("COMMENT") ? details with { Comment = _reader.Text() }
+        : _reader.Peek(1).Kind is TokenKind.Number && _reader.Take("SRID") ? details with { Srid = _reader.Number() }
+        : _reader.TakeOneOf("VISIBLE", "INVISIBLE") is { } word ? details with { IsInvisible = word is "INVISIBLE" }
+        : null;
+
     private ColumnSchema Generated(ColumnSchema column)
     {
         if (_reader.Take("ROW"))
@@ -121,9 +133,11 @@ internal sealed partial class DdlParser
             return _reader.TakeOneOf("START", "END") is null ? throw _reader.Expected("START or END") : column;
         }
 
+        int mark = _reader.Mark;
         string expression = ExpressionText.Read(_reader);
+        ColumnDetails details = column.Details with { Generated = _reader.Since(mark) };
         string? place = _reader.TakeOneOf("VIRTUAL", "STORED", "PERSISTENT");
-        return column with { Generated = expression, IsStored = place is "STORED" or "PERSISTENT" };
+        return column with { Generated = expression, IsStored = place is "STORED" or "PERSISTENT", Details = details };
     }
 
     /// <summary>Rows of a log have passed all checks. One of them makes a text a document: MariaDB has no other JSON.
@@ -140,8 +154,9 @@ internal sealed partial class DdlParser
     /// <summary>What a server does with a column that changes none of its values.</summary>
     private bool IgnoredAttribute()
     {
-        if (_reader.TakeOneOf("VISIBLE", "INVISIBLE", "COMPRESSED", "CLUSTERED", "NONCLUSTERED") is not null
-            || _reader.Take("WITH", "SYSTEM", "VERSIONING") || _reader.Take("WITHOUT", "SYSTEM", "VERSIONING"))
+        if (_reader.Take("COMPRESSED", "=", "ZLIB") || _reader.Take("NOT", "SECONDARY")
+            || _reader.TakeOneOf("COMPRESSED", "CLUSTERED", "NONCLUSTERED") is not null
+            || Versioning("WITH") || _reader.Take("WITHOUT", "SYSTEM", "VERSIONING"))
         {
             return true;
         }

@@ -12,33 +12,33 @@ internal sealed partial class DdlParser
     {
         if (_reader.Take("PRIMARY", "KEY"))
         {
+            Condition();
+
             // It may have a name, which servers forget.
             _ = _reader.Is("(") || _reader.Is("USING") ? "" : _reader.Name("(");
-            SkipMethod();
-            return new IndexSchema(IndexSchema.Primary, Parts(), IsUnique: true);
+            return Index(IndexSchema.Primary, "UNIQUE", Method());
         }
 
         string kind = IndexKind();
         _ = _reader.TakeOneOf("INDEX", "KEY") is null && kind.Length is 0 ? throw _reader.Expected("an index") : true;
-        _ = _reader.Take("IF", "NOT", "EXISTS");
+        Condition();
         string own = _reader.Is("(") || _reader.Is("USING") ? name : IndexName();
-        SkipMethod();
-        return Index(own, kind);
+        return Index(own, kind, Method());
     }
 
     private AddIndex CreateIndex()
     {
         string kind = IndexKind();
         _reader.Expect("INDEX");
-        _ = _reader.Take("IF", "NOT", "EXISTS");
+        Condition();
         string name = IndexName();
-        SkipMethod();
+        string? method = Method();
         _reader.Expect("ON");
         QualifiedName table = Table();
-        IndexSchema index = Index(name, kind);
+        IndexSchema index = Index(name, kind, method);
         SkipWaiting();
         _ = Options();
-        return new AddIndex(table, index);
+        return new AddIndex(table, index) { IsConditional = _isConditional };
     }
 
     private DropIndex DropIndex()
@@ -54,46 +54,56 @@ internal sealed partial class DdlParser
 
     private string IndexKind() => _reader.TakeOneOf("UNIQUE", "FULLTEXT", "SPATIAL", "VECTOR") ?? "";
 
-    private IndexSchema Index(string name, string kind) =>
-        new(name, Parts(), kind is "UNIQUE", kind is "UNIQUE" ? "" : kind);
+    /// <summary>Reads the columns of an index, and the options behind them.</summary>
+    private IndexSchema Index(string name, string kind, string? method)
+    {
+        ImmutableArray<IndexColumn> parts = _reader.Enclosed(IndexPart);
+        var details = new IndexDetails(name, method);
+        while (IndexOption(details) is { } more)
+        {
+            details = more;
+        }
 
-    private string IndexName() => _reader.Name("the name of an index").ToLowerInvariant() is var name
-        && name is not IndexSchema.Primary
+        return _reader.Is("WHERE")
+            ? throw NotSupported("An index with")
+            : new IndexSchema(name.ToLowerInvariant(), parts, kind is "UNIQUE", kind is "UNIQUE" ? "" : kind)
+            {
+                Details = details,
+            };
+    }
+
+    /// <summary>As it is written.</summary>
+    private string IndexName() => _reader.Name("the name of an index") is var name
+        && name.ToLowerInvariant() is not IndexSchema.Primary
             ? name
             : throw new DdlException("AO-DDL-5204", "Only the primary key can be named PRIMARY.");
 
-    private ImmutableArray<IndexColumn> Parts()
-    {
-        ImmutableArray<IndexColumn> parts = _reader.Enclosed(IndexPart);
-        SkipMethod();
-        while (_reader.Take("WITH", "PARSER") ? _reader.Name("a parser").Length > 0
-            : SkipVisibility() || _reader.TakeOneOf("CLUSTERED", "NONCLUSTERED") is not null || IgnoredOption())
-        {
-            SkipMethod();
-        }
-
-        return _reader.Is("WHERE") ? throw NotSupported("An index with") : parts;
-    }
+    private IndexDetails? IndexOption(IndexDetails details) =>
+        _reader.Is("USING") || _reader.Is("TYPE") ? details with { Method = Method() }
+        : _reader.Take("WITH", "PARSER") ? details with { Parser = _reader.Name("a parser") }
+        : _reader.Peek(1).Kind is TokenKind.Text && _reader.Take("COMMENT") ? details with { Comment = _reader.Text() }
+        : Visibility(out string? hidden) ? details with { Hidden = hidden }
+        : _reader.TakeOneOf("CLUSTERED", "NONCLUSTERED") is not null || IgnoredOption() ? details
+        : null;
 
     private IndexColumn IndexPart()
     {
+        int mark = _reader.Mark;
         IndexColumn part = _reader.Is("(")
-            ? new IndexColumn("") { Expression = ExpressionText.Read(_reader) }
+            ? new IndexColumn("") { Expression = ExpressionText.Read(_reader), Written = _reader.Since(mark) }
             : new IndexColumn(Column(), _reader.Is("(") ? _reader.Enclosed(_reader.Number)[0] : 0);
-        _ = _reader.TakeOneOf("ASC", "DESC");
-        return part;
+        return part with { IsDescending = _reader.TakeOneOf("ASC", "DESC") is "DESC" };
     }
 
-    /// <summary>BTREE or HASH: how a server finds rows is its own affair.</summary>
-    private void SkipMethod()
+    private string? Method() => _reader.TakeOneOf("USING", "TYPE") is not null
+        && _reader.Name("BTREE or HASH").ToUpperInvariant() is ("BTREE" or "HASH") and var method
+            ? method
+            : null;
+
+    /// <summary>Reads whether the optimizer looks at an index, in the words of both servers, if that follows.</summary>
+    private bool Visibility(out string? hidden)
     {
-        if (_reader.TakeOneOf("USING", "TYPE") is not null)
-        {
-            _ = _reader.Name("BTREE or HASH");
-        }
+        hidden = _reader.TakeOneOf("INVISIBLE", "IGNORED");
+        return hidden is not null || _reader.Take("NOT", "IGNORED") || _reader.Take("VISIBLE");
     }
-
-    /// <summary>Whether the optimizer looks at an index, in the words of both servers.</summary>
-    private bool SkipVisibility() => _reader.Take("NOT", "IGNORED")
-        || _reader.TakeOneOf("VISIBLE", "INVISIBLE", "IGNORED") is not null;
 }

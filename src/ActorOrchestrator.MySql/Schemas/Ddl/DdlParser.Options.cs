@@ -33,7 +33,7 @@ internal sealed partial class DdlParser
             {
                 charset = CharsetAfter(charset);
             }
-            else if (!IgnoredOption())
+            else if (!TableOption())
             {
                 return charset;
             }
@@ -52,16 +52,52 @@ internal sealed partial class DdlParser
             _ = isCollation || _reader.Take("CHARSET") || _reader.Take("CHARACTER", "SET");
             _ = _reader.Take("=");
             string word = _reader.Next.Kind is TokenKind.Text ? _reader.Text() : _reader.Name("a charset or collation");
-            Charset named = isCollation ? Charset.Collated(word) : Charset.Named(word);
-            charset = isCollation || !named.Name.Is(charset.Name) ? named : charset;
+            Charset named = word.ToUpperInvariant() is "DEFAULT" ? isCollation ? charset : Inherited()
+                : isCollation ? Charset.Collated(word)
+                : Charset.Named(word);
+            if (named is { Name: "utf8mb4", Exact: null } && ddl.Session is { Utf8Collation: not "" and var own })
+            {
+                named = Charset.Collated(own);
+            }
+
+            charset = named.Name is "" && charset.Name is not "" ? named.In(charset)
+                : isCollation || !named.Name.Is(charset.Name) ? named
+                : charset;
         }
 
         return charset;
     }
 
+    /// <summary>The charset of what names none. That of a server is never guessed: it decides what bytes mean.
+    /// </summary>
+    private Charset Inherited() => (_subject is null ? ddl.Session?.ServerCollation : ddl.Inherited) switch
+    {
+        { Length: > 0 } word => Charset.OfWord(word),
+        _ when ddl.Session is null => Charset.Default,
+        _ => throw new DdlException(
+            "AO-DDL-5203", "The default character set is not known here: the statement needs a CHARACTER SET."),
+    };
+
+    /// <summary>Reads an option that is not a charset, if one follows, and notes those that hold on any server.
+    /// </summary>
+    private bool TableOption()
+    {
+        Token value = _reader.Peek(_reader.Is("=", 1) ? 2 : 1);
+        _details = _details.Then((_reader.Next.Text.ToUpperInvariant(), value.Text.ToUpperInvariant()) switch
+        {
+            ("COMMENT", _) => new TableDetails(Comment: $"COMMENT={Quoted.Text(value.Text)}"),
+            ("ROW_FORMAT", ("DEFAULT" or "DYNAMIC" or "COMPACT" or "REDUNDANT" or "COMPRESSED") and var format) =>
+                new TableDetails(RowFormat: $"ROW_FORMAT={format}"),
+            ("AUTO_INCREMENT", var next) when value.Kind is TokenKind.Number =>
+                new TableDetails(Counter: $"AUTO_INCREMENT={next}"),
+            _ => default,
+        });
+        return IgnoredOption();
+    }
+
     private bool IgnoredOption()
     {
-        if (_reader.Take("START", "TRANSACTION") || _reader.Take("WITH", "SYSTEM", "VERSIONING"))
+        if (_reader.Take("START", "TRANSACTION") || Versioning("WITH"))
         {
             return true;
         }

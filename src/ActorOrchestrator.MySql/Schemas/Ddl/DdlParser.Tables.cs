@@ -21,11 +21,10 @@ internal sealed partial class DdlParser
 
         ImmutableArray<TablePart> parts =
             _reader.Is("(") ? _reader.Enclosed(Part) : throw NotSupported("CREATE TABLE with");
-        Charset charset = Options() is { IsNone: false } named ? named : Charset.Default;
+        Charset charset = Options() is var named && named.Name is not "" ? named : named.In(Inherited());
         if (_reader.Is("PARTITION"))
         {
-            // Partitions do not count (L4). They are the last thing of a statement.
-            _reader.SkipRest();
+            _details = _details with { Partitions = PartitionText.Read(_reader) };
         }
 
         return _reader.Is("AS") || _reader.Is("SELECT") || _reader.Is("IGNORE") || _reader.Is("REPLACE")
@@ -33,7 +32,7 @@ internal sealed partial class DdlParser
             : new CreateTable(table, Build(table, parts, charset), ifMissing);
     }
 
-    private static TableSchema Build(QualifiedName table, ImmutableArray<TablePart> parts, Charset charset)
+    private TableSchema Build(QualifiedName table, ImmutableArray<TablePart> parts, Charset charset)
     {
         ImmutableArray<ColumnDefinition> columns = [.. parts.Select(part => part.Column).OfType<ColumnDefinition>()];
         string? twice = columns.CountBy(column => column.Column.Name, StringComparer.Ordinal)
@@ -44,7 +43,7 @@ internal sealed partial class DdlParser
             throw new DdlException("AO-DDL-5205", $"The table {Quoted.Write(table.Table)} {wrong}.");
         }
 
-        var bare = new TableSchema([.. columns.Select(column => column.Column)], [], charset);
+        var bare = new TableSchema([.. columns.Select(column => column.Column)], [], charset, _details);
         IEnumerable<IndexSchema> indexes = parts.Select(part => part.Index).OfType<IndexSchema>();
         DdlResult built = AddIndex.To(bare, columns.SelectMany(column => column.Keys()).Concat(indexes), null);
         return built.Schema
@@ -57,8 +56,8 @@ internal sealed partial class DdlParser
         string name = "";
         if (_reader.Take("CONSTRAINT"))
         {
-            _ = _reader.Take("IF", "NOT", "EXISTS");
-            name = IsIndex() || IsConstraint() ? "" : Column();
+            Condition();
+            name = IsIndex() || IsConstraint() ? "" : _reader.Name("a column");
             return IsConstraint() ? SkipConstraint() : new TablePart(Index: Index(name));
         }
 

@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.MySql.Schemas.Ddl;
 
-/// <content>What a server does with its files and partitions, which are not migrated.</content>
+/// <content>What a server does with its files and partitions.</content>
 internal sealed partial class DdlParser
 {
     /// <summary>Reads a specification of ALTER TABLE that changes neither the schema nor a row, if one follows.
@@ -18,12 +18,12 @@ internal sealed partial class DdlParser
             return true;
         }
 
-        if (_reader.Is("PARTITION", 1) && (_reader.Is("TRUNCATE") || _reader.Is("EXCHANGE")))
+        if ((_reader.Is("EXCHANGE") && _reader.Is("PARTITION", 1)) || (_reader.Is("IMPORT") && ddl.Session is not null))
         {
-            throw Unlogged($"{_reader.Next.Text.ToUpperInvariant()} PARTITION");
+            throw Unlogged($"{_reader.Next.Text} {_reader.Peek(1).Text}".ToUpperInvariant());
         }
 
-        if (_reader.Is("PARTITION") || _reader.Is("PARTITION", 1) || _reader.Take("REMOVE", "PARTITIONING"))
+        if (_reader.Is("PARTITION") || (_reader.Is("PARTITION", 1) && !_reader.Is("BY", 2)))
         {
             // They have commas of their own, and are the last thing of a statement.
             _reader.SkipRest();
@@ -52,8 +52,8 @@ internal sealed partial class DdlParser
     }
 
     /// <summary>Rows go, and no event says which.</summary>
-    private static DdlException Unlogged(string what) => new(
+    public static DdlException Unlogged(string what) => new(
         "AO-DDL-5203",
-        $"{what} changes rows without logging them, and partitions are not migrated. Make the same change downstream "
+        $"{what} changes rows without logging them, and cannot be repeated here. Make the same change downstream "
         + "if you need it there.");
 }

@@ -2,11 +2,19 @@ namespace ActorOrchestrator.MySql.Schemas.Ddl;
 
 /// <summary>Reads statements by recursive descent: one method per noun of the grammar, and no expression is looked
 /// into, so that no nesting is too deep.</summary>
-/// <param name="sql">One statement.</param>
-/// <param name="schema">Of names without one.</param>
-internal sealed partial class DdlParser(string sql, string schema)
+/// <param name="ddl">One statement.</param>
+internal sealed partial class DdlParser(WrittenDdl ddl)
 {
-    private readonly DdlReader _reader = new(sql);
+    private readonly DdlReader _reader = new(ddl.Sql, ddl.Modes());
+
+    /// <summary>The options of the table that were read so far.</summary>
+    private TableDetails _details;
+
+    /// <summary>Whether the specification that is being read has said IF EXISTS or IF NOT EXISTS.</summary>
+    private bool _isConditional;
+
+    /// <summary>The table that the statement is about; null for a database.</summary>
+    private QualifiedName? _subject;
 
     public ImmutableArray<DdlStatement> Statement()
     {
@@ -41,18 +49,22 @@ internal sealed partial class DdlParser(string sql, string schema)
 
         if (_reader.TakeOneOf("DATABASE", "SCHEMA") is not null)
         {
-            _ = _reader.Take("IF", "NOT", "EXISTS");
-            return [new SchemaStatement(DdlKind.CreateSchema, _reader.Name("a schema"), Options())];
+            bool ifMissing = _reader.Take("IF", "NOT", "EXISTS");
+            string name = _reader.Name("a schema");
+            Charset charset = Options().In(Charset.OfWord(ddl.Session?.ServerCollation ?? ""));
+            var create = new SchemaStatement(DdlKind.CreateSchema, name, charset) { IfMissing = ifMissing };
+            return isReplaced ? [new SchemaStatement(DdlKind.DropSchema, name, Charset.None), create] : [create];
         }
 
-        return _reader.Is("INDEX", 1) || _reader.Is("INDEX") ? [CreateIndex()] : throw NotSupported("CREATE");
+        AddIndex add = _reader.Is("INDEX", 1) || _reader.Is("INDEX") ? CreateIndex() : throw NotSupported("CREATE");
+        return isReplaced ? [new DropIndex(add.Table, add.Index.Name), add] : [add];
     }
 
     private ImmutableArray<DdlStatement> Alter()
     {
         if (_reader.TakeOneOf("DATABASE", "SCHEMA") is not null)
         {
-            string name = IsCharset() || IsOption() ? schema : _reader.Name("a schema");
+            string name = IsCharset() || IsOption() ? ddl.Schema : _reader.Name("a schema");
             return _reader.Take("UPGRADE", "DATA", "DIRECTORY", "NAME")
                 ? []
                 : [new SchemaStatement(DdlKind.AlterSchema, name, Options())];
@@ -118,8 +130,20 @@ internal sealed partial class DdlParser(string sql, string schema)
     private QualifiedName Table()
     {
         string name = _reader.Name("a table");
-        return _reader.Take(".") ? new QualifiedName(name, _reader.Name("a table")) : new QualifiedName(schema, name);
+        QualifiedName table = _reader.Take(".") ? new(name, _reader.Name("a table")) : new(ddl.Schema, name);
+        _subject ??= table;
+        return table;
     }
+
+    private void Condition() => _isConditional |= _reader.Take("IF", "EXISTS") || _reader.Take("IF", "NOT", "EXISTS");
+
+    /// <summary>A server logs the old versions of rows like rows, and a DELETE as an update.</summary>
+    private bool Versioning(string verb) => _reader.Take(verb, "SYSTEM", "VERSIONING")
+        && (ddl.Session is null ? true : throw new DdlException(
+            "AO-DDL-5203",
+            $"{Quoted.Write(_subject?.Table ?? "")} has system versioning, which is not supported: its history would "
+            + "arrive as current rows. Exclude the table, or type ALTER TABLE ... DROP SYSTEM VERSIONING at the source "
+            + "and copy it again."));
 
     /// <summary>Names of columns and indexes are the same in capitals.</summary>
     private string Column() => _reader.Name("a column").ToLowerInvariant();

@@ -1,17 +1,47 @@
 using System.Globalization;
+using System.Text;
 
 namespace ActorOrchestrator.MySql.Schemas.Ddl;
 
 /// <summary>Goes through the tokens of a statement. What is never reached is never looked at.</summary>
-internal sealed class DdlReader(string sql)
+internal sealed class DdlReader(string sql, TextModes modes = TextModes.None)
 {
-    private readonly Tokenizer _tokenizer = new(sql);
+    private readonly Tokenizer _tokenizer = new(sql, modes);
     private readonly List<Token> _tokens = [];
     private int _at;
 
     public Token Next => Peek(0);
 
     public bool IsAtEnd => Next.Kind is TokenKind.End;
+
+    public TextModes Modes => modes;
+
+    /// <summary>Where it is, for <see cref="Since"/>.</summary>
+    public int Mark => _at;
+
+    /// <summary>What was read since a mark, without comments, as a server in its default mode reads it.</summary>
+    public string Since(int mark)
+    {
+        var text = new StringBuilder();
+        for (int at = mark; at < _at; at++)
+        {
+            Token token = _tokens[at];
+            _ = text.Append(at == mark || token.IsAttached ? "" : " ").Append(token switch
+            {
+                { Kind: TokenKind.Text } => Quoted.Text(token.Text),
+                { Kind: TokenKind.Name } => Quoted.Write(token.Text),
+                { Kind: TokenKind.Symbol, Text: "||" } when modes.HasFlag(TextModes.PipesAsConcat) =>
+                    throw NotSupported("|| in the place of CONCAT()", token.At),
+
+                // The text is sent as UTF-8, whichever bytes it came in.
+                { Text: ['_', ..] and not "_binary" } when at + 1 < _at
+                    && _tokens[at + 1] is { Kind: TokenKind.Text } next && !Ascii.IsValid(next.Text) => "_utf8mb4",
+                _ => token.Text,
+            });
+        }
+
+        return text.ToString();
+    }
 
     /// <summary>Goes on if all of these keywords or symbols follow.</summary>
     public bool Take(params ReadOnlySpan<string> words)

@@ -13,7 +13,14 @@ internal abstract record DdlStatement(DdlKind Kind, QualifiedName Table)
     /// <param name="schema">The schema of names without one.</param>
     /// <exception cref="DdlException">AO-DDL-5203, 5204 or 5205.</exception>
     public static ImmutableArray<DdlStatement> Parse(string sql, string schema = "") =>
-        new DdlParser(sql, schema).Statement();
+        [.. WithoutDetails(new WrittenDdl(sql, schema).Read())];
+
+    /// <summary>The parts that matter to a table of nothing but columns, indexes and rows.</summary>
+    /// <exception cref="DdlException">AO-DDL-5203: one removes the rows of a partition.</exception>
+    public static IEnumerable<DdlStatement> WithoutDetails(IEnumerable<DdlStatement> statements) =>
+        statements.Where(statement => statement is ChangePartitions { RemovesRows: true } change
+            ? throw change.Refusal()
+            : statement is not DetailChange);
 
     /// <summary>The statement for another table, in one normal form: equal statements have equal texts.</summary>
     public abstract string ToSql(QualifiedName table);
@@ -49,9 +56,9 @@ internal abstract record DdlStatement(DdlKind Kind, QualifiedName Table)
             : DdlResult.Conflict(before, $"it exists with a different definition. {join.Reason}");
     }
 
-    /// <summary>Changed, or already applied if the schema is the same.</summary>
+    /// <summary>Changed, or already applied if the schema is equal; its details may be others.</summary>
     protected static DdlResult Compare(TableSchema before, TableSchema after) =>
-        after.Equals(before) ? DdlResult.Already(before) : DdlResult.Changed(after);
+        after.Equals(before) ? DdlResult.Already(after) : DdlResult.Changed(after);
 
     /// <summary>A name as SQL; one without a schema stands alone.</summary>
     protected static string Sql(QualifiedName name) => name.Schema.Length is 0 ? Quoted.Write(name.Table) : $"{name}";

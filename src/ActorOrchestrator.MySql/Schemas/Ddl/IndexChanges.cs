@@ -27,7 +27,7 @@ internal sealed record AddIndex(QualifiedName Table, IndexSchema Index) : AlterT
                 return DdlResult.Conflict(before, $"the index exists and is different: {same}.");
             }
 
-            all = same is null ? all.Add(Named(index, all)) : all;
+            all = same is null ? all.Add(Named(index, all, schema)) : all;
         }
 
         TableSchema after = all == schema.Indexes ? schema : schema.With(all);
@@ -37,13 +37,13 @@ internal sealed record AddIndex(QualifiedName Table, IndexSchema Index) : AlterT
                 before, $"a table has at most {TableSchema.ColumnsMax} columns and {TableSchema.IndexesMax} indexes.");
         }
 
-        return after.Equals(before) ? DdlResult.Already(before) : DdlResult.Changed(after);
+        return after.Equals(before) ? DdlResult.Already(after) : DdlResult.Changed(after);
     }
 
     protected override DdlResult Change(TableSchema before) => To(before, [Index], before);
 
     /// <summary>An index without a name is called after its first column, with a number if that is taken.</summary>
-    private static IndexSchema Named(IndexSchema index, ImmutableArray<IndexSchema> others)
+    private static IndexSchema Named(IndexSchema index, ImmutableArray<IndexSchema> others, TableSchema schema)
     {
         string first = index.Columns[0].Expression is null ? index.Columns[0].Name : "functional_index";
         string name = index.Name.Length > 0 ? index.Name : first;
@@ -52,7 +52,10 @@ internal sealed record AddIndex(QualifiedName Table, IndexSchema Index) : AlterT
             name = string.Create(CultureInfo.InvariantCulture, $"{first}_{number}");
         }
 
-        return index with { Name = name };
+        string? spelled = index.Name.Length > 0
+            ? index.Details.Spelled
+            : schema.Column(first)?.Spelled + name[first.Length..];
+        return index with { Name = name, Details = index.Details with { Spelled = spelled } };
     }
 }
 
@@ -75,13 +78,17 @@ internal sealed record DropIndex(QualifiedName Table, string Index, bool IsConst
 /// <summary>RENAME INDEX.</summary>
 internal sealed record RenameIndex(QualifiedName Table, string Index, string To) : AlterTable(Table)
 {
+    /// <summary>The new name as it was written.</summary>
+    public string? Spelled { get; init; }
+
     protected override string Specification => $"RENAME INDEX {Quoted.Write(Index)} TO {Quoted.Write(To)}";
 
     protected override DdlResult Change(TableSchema before) => (before.Index(Index), before.Index(To)) switch
     {
         (null, null) => DdlResult.Conflict(before, $"there is no index {Quoted.Write(Index)}."),
         (null, _) => DdlResult.Already(before),
-        ({ } index, null) => DdlResult.Changed(before.With(before.Indexes.Replace(index, index with { Name = To }))),
+        ({ } index, null) => DdlResult.Changed(before.With(before.Indexes.Replace(
+            index, index with { Name = To, Details = index.Details with { Spelled = Spelled } }))),
         _ => Index.Is(To)
             ? DdlResult.Already(before)
             : DdlResult.Conflict(before, $"indexes {Quoted.Write(Index)} and {Quoted.Write(To)} both exist."),

@@ -11,6 +11,12 @@ internal static class LiteralText
     /// <returns>Null for NULL.</returns>
     public static DefaultValue? Read(DdlReader reader)
     {
+        int mark = reader.Mark;
+        return Value(reader) is { } value ? value with { Written = reader.Since(mark) } : null;
+    }
+
+    private static DefaultValue? Value(DdlReader reader)
+    {
         if (IsNow(reader))
         {
             return new DefaultValue(DefaultValue.Now, IsExpression: true);
@@ -130,7 +136,8 @@ internal static class LiteralText
         }
 
         bool isCall = reader.Next.Kind is TokenKind.Word && reader.Peek(1) is { Kind: TokenKind.Symbol, Text: "(" };
-        return isCall || reader.Next.Kind is TokenKind.Name
+        return isCall || reader.Next.Kind is TokenKind.Name || reader.Is("CURRENT_DATE") || reader.Is("CURRENT_TIME")
+            || reader.Is("CURRENT_USER") || reader.Is("UTC_TIMESTAMP") || reader.Is("UTC_DATE")
             ? Expression(ExpressionText.ReadTerm(reader))
             : throw reader.Expected("a value");
     }

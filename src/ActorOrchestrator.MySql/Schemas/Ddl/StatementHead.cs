@@ -28,11 +28,12 @@ internal readonly record struct StatementHead(bool MovesNothing, DdlKind? Kind, 
 
     /// <param name="sql">One statement.</param>
     /// <param name="schema">The schema of names without one.</param>
-    public static StatementHead Read(string sql, string schema)
+    /// <param name="modes">Of its session.</param>
+    public static StatementHead Read(string sql, string schema, TextModes modes = TextModes.None)
     {
         try
         {
-            return ReadHead(sql, schema);
+            return ReadHead(new DdlReader(sql, modes), schema);
         }
         catch (DdlException)
         {
@@ -41,9 +42,8 @@ internal readonly record struct StatementHead(bool MovesNothing, DdlKind? Kind, 
         }
     }
 
-    private static StatementHead ReadHead(string sql, string schema)
+    private static StatementHead ReadHead(DdlReader reader, string schema)
     {
-        var reader = new DdlReader(sql);
         SkipSettings(reader);
         if (reader.IsAtEnd)
         {

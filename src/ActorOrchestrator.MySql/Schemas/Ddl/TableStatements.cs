@@ -22,7 +22,7 @@ internal sealed record CreateTable(QualifiedName Table, TableSchema Schema, bool
 internal sealed record CreateTableLike(QualifiedName Table, QualifiedName Like, bool IfMissing = false)
     : DdlStatement(DdlKind.CreateTable, Table)
 {
-    public CreateTable With(TableSchema like) => new(Table, like, IfMissing);
+    public CreateTable With(TableSchema like) => new(Table, like.With(like.Details with { Counter = null }), IfMissing);
 
     public override string ToSql(QualifiedName table) =>
         $"CREATE TABLE {(IfMissing ? "IF NOT EXISTS " : "")}{Sql(table)} LIKE {Sql(Like)}";
@@ -65,6 +65,9 @@ internal sealed record RenameTable(QualifiedName Table, QualifiedName To) : DdlS
 internal sealed record SchemaStatement(DdlKind Kind, string Schema, Charset Charset)
     : DdlStatement(Kind, new QualifiedName(Schema, ""))
 {
+    /// <summary>Whether a server keeps a database that it has.</summary>
+    public bool IfMissing { get; init; }
+
     public override string ToSql(QualifiedName table)
     {
         string name = Quoted.Write(table.Schema);

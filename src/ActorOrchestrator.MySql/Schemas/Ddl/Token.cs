@@ -4,7 +4,23 @@ namespace ActorOrchestrator.MySql.Schemas.Ddl;
 /// <param name="Kind">What it is.</param>
 /// <param name="Text">Without quotes.</param>
 /// <param name="At">The number of its first character; the first of all is 1.</param>
-internal readonly record struct Token(TokenKind Kind, string Text, int At);
+internal readonly record struct Token(TokenKind Kind, string Text, int At)
+{
+    /// <summary>Whether it follows the token before it without a blank or a comment.</summary>
+    public bool IsAttached { get; init; }
+}
+
+/// <summary>The bits of <c>sql_mode</c> that change what a text means.</summary>
+[Flags]
+internal enum TextModes : ulong
+{
+    None = 0,
+    RealAsFloat = 1,
+    PipesAsConcat = 1 << 1,
+    AnsiQuotes = 1 << 2,
+    Oracle = 1 << 9,
+    NoBackslashEscapes = 1 << 20,
+}
 
 /// <summary>What a piece of a statement is.</summary>
 internal enum TokenKind

@@ -3,7 +3,7 @@ using System.Text;
 namespace ActorOrchestrator.MySql.Schemas.Ddl;
 
 /// <summary>Cuts a statement into tokens. Comments are left out, except those that MySQL executes.</summary>
-internal sealed class Tokenizer(string sql)
+internal sealed class Tokenizer(string sql, TextModes modes = TextModes.None)
 {
     private static readonly ImmutableArray<string> Operators =
         ["<=>", "->>", "<=", ">=", "<>", "!=", "||", "&&", "->", "<<", ">>", ":="];
@@ -17,6 +17,7 @@ internal sealed class Tokenizer(string sql)
     /// <exception cref="DdlException">AO-DDL-5204: a quote or comment does not end.</exception>
     public Token Read()
     {
+        int before = _at;
         SkipBlanks();
         if (_at >= sql.Length)
         {
@@ -26,17 +27,19 @@ internal sealed class Tokenizer(string sql)
         int start = _at;
         (TokenKind kind, string text) = sql[_at] switch
         {
-            '`' => (TokenKind.Name, Quotation()),
+            char quote when IsOfName(quote) => (TokenKind.Name, Quotation()),
             '\'' or '"' => (TokenKind.Text, Quotation()),
             _ when NumberEnd() is var end && end > _at => (TokenKind.Number, Until(end)),
             char first when IsOfWord(first) => (TokenKind.Word, While(IsOfWord)),
             _ => (TokenKind.Symbol, Symbol()),
         };
-        return new Token(kind, text, start + 1);
+        return new Token(kind, text, start + 1) { IsAttached = start == before };
     }
 
     private static bool IsOfWord(char character) =>
         char.IsAsciiLetterOrDigit(character) || character is '_' or '$' or '@' or >= '\u0080';
+
+    private bool IsOfName(char quote) => quote is '`' || (quote is '"' && modes.HasFlag(TextModes.AnsiQuotes));
 
     private bool StartsWith(string text) => string.CompareOrdinal(sql, _at, text, 0, text.Length) is 0;
 
@@ -152,7 +155,8 @@ internal sealed class Tokenizer(string sql)
                 return text.ToString();
             }
 
-            bool isEscape = next is '\\' && quote is not '`' && _at < sql.Length;
+            bool isEscape = next is '\\' && !IsOfName(quote) && _at < sql.Length
+                && !modes.HasFlag(TextModes.NoBackslashEscapes);
             if (isEscape && sql[_at] is '%' or '_')
             {
                 // The backslash is for LIKE.

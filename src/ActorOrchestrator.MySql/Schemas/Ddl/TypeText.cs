@@ -39,6 +39,7 @@ internal static class TypeText
             "INT3" or "MIDDLEINT" => "MEDIUMINT",
             "INT8" => "BIGINT",
             "NUMERIC" or "DEC" or "FIXED" => "DECIMAL",
+            "REAL" when reader.Modes.HasFlag(TextModes.RealAsFloat) => "FLOAT",
             "REAL" or "FLOAT8" => "DOUBLE",
             "FLOAT4" => "FLOAT",
             "CHARACTER" or "NCHAR" => "CHAR",
@@ -80,12 +81,13 @@ internal static class TypeText
             },
         },
         { IsZerofill: true } or { Name: "TINYINT", Length: 1, IsUnsigned: false } => type,
-        _ => type with { Length = ColumnType.DefaultLength(type.Name) },
+        _ => type with { Length = ColumnType.DefaultLength(type.Name), Width = isSized ? (int)type.Length : 0 },
     };
 
     private static ColumnType InCharset(DdlReader reader, ColumnType type) =>
         reader.TakeOneOf("BINARY", "ASCII", "UNICODE", "BYTE") switch
         {
+            "BINARY" when !type.Charset.IsNone => type with { Charset = Charset.Bytewise.In(type.Charset) },
             "BINARY" => type with { Charset = Charset.Bytewise },
             "ASCII" => type with { Charset = Charset.Named("latin1") },
             "UNICODE" => type with { Charset = Charset.Named("ucs2") },
@@ -127,7 +129,8 @@ internal static class TypeText
                 ? type with { Length = size, Decimals = digits }
                 : new ColumnType(size > 24 ? "DOUBLE" : type.Name),
             { Name: "BLOB" } => ColumnType.Holding(size, type.Name),
-            { Name: "VECTOR" or "YEAR" } => type,
+            { Name: "YEAR" } => type,
+            { Name: "VECTOR" } => type with { Width = size },
             _ => type with { Length = size },
         };
     }
