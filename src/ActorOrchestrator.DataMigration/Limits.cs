@@ -102,6 +102,15 @@ internal static class Limits
     /// <summary>Tables that are registered in one transaction: their schemas are texts of some kilobytes.</summary>
     public const int TablesPerGroup = 50;
 
+    /// <summary>Online schema changes that a subtask remembers; then the oldest is forgotten (AO-DDL-5151).</summary>
+    public const int GhostRuns = 10_000;
+
+    /// <summary>ALTER statements of one ghost table, where tools make two or three; then AO-DDL-5151.</summary>
+    public const int GhostStatements = 100;
+
+    /// <summary>One match of a rule for ghost or trash tables: far more than a busy machine needs.</summary>
+    public static readonly TimeSpan OnlineRuleTime = TimeSpan.FromSeconds(5);
+
     /// <summary>Different schemas that the leader keeps in memory for locks; then it begins anew.</summary>
     public const int SchemasKnown = 1_000;
 

@@ -31,13 +31,17 @@ public sealed record DownstreamBatch(string Task, string Source, long Epoch, lon
 /// <summary>A DDL for a downstream table, or for a whole schema if the table's name is empty.</summary>
 /// <remarks>Each shard sends its own CREATE TABLE, so the table may exist. Its schema may not exist yet.</remarks>
 /// <param name="Target">Which.</param>
-/// <param name="Sql">One statement in MySQL's default syntax, whatever <see cref="SqlMode"/> says.</param>
+/// <param name="Sql">One statement in MySQL's default syntax and in a normal form: without comments, places of
+/// columns and partitions, and with names of columns in lower case.</param>
 /// <param name="Position">Of the statement in the log of its source.</param>
 /// <param name="Time">What CURRENT_TIMESTAMP is, Unix milliseconds; 0 if unknown.</param>
 /// <param name="IsSkipped">Whether it is only noted, and must not be executed.</param>
 public sealed record DdlChange(
     TableName Target, string Sql, LogPosition Position, long Time = 0, bool IsSkipped = false)
 {
-    /// <summary>The upstream session's <c>sql_mode</c>, which decides how values convert; null if unknown.</summary>
-    public string? SqlMode { get; init; }
+    /// <summary>The settings under which the source executed it; null if they are unknown or do not matter.</summary>
+    public DdlSession? Session => Origin?.Statements[0].Session;
+
+    /// <summary>What it was made of; null if <see cref="Sql"/> says it all.</summary>
+    internal Schemas.DdlOrigin? Origin { get; init; }
 }

@@ -31,9 +31,10 @@ public abstract record LogEvent(LogPosition Begin, LogPosition End, long Time)
         /// <summary>The schema of names that have none.</summary>
         public string Schema { get; init; } = "";
 
-        /// <summary>The session's <c>sql_mode</c>, such as <c>ANSI_QUOTES,STRICT_ALL_TABLES</c>; null if unknown.
+        /// <summary>The settings under which a server executed it; null for any other source. With them, a table that
+        /// names no character set needs its database in <see cref="ISource.Databases"/> or earlier in the log.
         /// </summary>
-        public string? SqlMode { get; init; }
+        public DdlSession? Session { get; init; }
     }
 
     /// <summary>Rows from here on become visible together.</summary>

@@ -32,7 +32,10 @@ public sealed class TableDefinition
     {
         try
         {
-            return new TableDefinition(TableSchema.Parse(createTable));
+            // With a session it is a server's, of which less is let through than of a file's.
+            return new WrittenDdl(createTable, "", new DdlSession(), Charset.Default.Word).Read() is [CreateTable one]
+                ? new TableDefinition(one.Schema)
+                : throw new DdlException("AO-DDL-5204", $"\"{createTable}\" is not a CREATE TABLE statement.");
         }
         catch (DdlException wrong)
         {
@@ -42,5 +45,5 @@ public sealed class TableDefinition
 
     /// <summary>Its CREATE TABLE statement.</summary>
     /// <param name="table">The table's name, without quotes.</param>
-    public string ToSql(string table) => Schema.ToSql(table);
+    public string ToSql(string table) => TableText.Create(Quoted.Write(table), Schema);
 }

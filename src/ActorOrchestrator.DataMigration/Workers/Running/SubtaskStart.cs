@@ -70,7 +70,9 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
     }
 
     private SyncStep First(SyncUnit unit, LogPosition place, IReadOnlyDictionary<TableName, TableDefinition> tables) =>
-        core.Begin(unit, place, tables.Select(table => KeyValuePair.Create(table.Key, table.Value.Schema)));
+        core.WithDatabases(
+            core.Begin(unit, place, tables.Select(table => KeyValuePair.Create(table.Key, table.Value.Schema))),
+            source.Databases);
 
     private async ValueTask<SyncStep> ResumeAsync(SyncState stored, CancellationToken stop)
     {

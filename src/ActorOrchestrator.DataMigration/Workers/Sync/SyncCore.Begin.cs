@@ -18,7 +18,7 @@ internal sealed partial class SyncCore
         {
             Tables = tables.Where(table => Route(table.Key) is not null).ToImmutableSortedDictionary(
                 table => table.Key,
-                table => new SyncTable(Route(table.Key)!.Value, table.Value)
+                table => new SyncTable(Route(table.Key)!.Value, Mergeable(table.Value))
                 {
                     IsComplete = unit is not SyncUnit.Sync || place == LogPosition.Start || place.Transaction > 0,
                 }),
@@ -90,8 +90,7 @@ internal sealed partial class SyncCore
            let target = table.Value.Target
            where !table.Value.IsDropped && !(before.Tables.GetValueOrDefault(table.Key) is { IsDropped: false } old
                && old.Target == target)
-           select new DdlChange(
-               target, new CreateTable(target, table.Value.Schema).ToSql(target), after.Cursor, after.LastEventAt),
+           select Creation(table.Value, after.Cursor, after.LastEventAt),
     ];
 
     private SyncState Reroute(SyncState state)

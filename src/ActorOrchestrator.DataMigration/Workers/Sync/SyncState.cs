@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using ActorOrchestrator.DataMigration.Schemas;
+using ActorOrchestrator.DataMigration.Workers.Changes;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -17,6 +18,14 @@ internal sealed record SyncState(
     /// <summary>The DDL that holds everything; null for none. Only one that was carried out is part of a checkpoint:
     /// any other is found again.</summary>
     public DdlWait? Wait { get; init; }
+
+    /// <summary>Optimistic: what the DDL of <see cref="Wait"/> was made of, until it is answered.</summary>
+    [JsonIgnore]
+    public DdlOrigin? Asked { get; init; }
+
+    /// <summary>Databases and online schema changes. They have notes of their own.</summary>
+    [JsonIgnore]
+    public DdlMemory Memory { get => field ?? DdlMemory.Empty; init; }
 
     /// <summary>Forced schemas that it has taken, by their revisions.</summary>
     public ImmutableArray<long> Forced { get => field.IsDefault ? [] : field; init; }
@@ -90,6 +99,9 @@ internal sealed record SyncPark(string Reason)
 
     /// <summary>Pessimistic: that DDL, for the downstream table.</summary>
     public ImmutableArray<string> Ddls { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>Pessimistic: what it was made of; null in notes of earlier versions.</summary>
+    public DdlOrigin? Origin { get; init; }
 }
 
 /// <summary>The phases of a subtask.</summary>
