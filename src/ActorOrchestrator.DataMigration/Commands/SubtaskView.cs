@@ -90,7 +90,8 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
         ];
     }
 
-    private static SubtaskView Of(SubtaskConfig config, string? worker, ReportRecord? report, DateTimeOffset now)
+    /// <summary>One subtask, by the report of its worker.</summary>
+    public static SubtaskView Of(SubtaskConfig config, string? worker, ReportRecord? report, DateTimeOffset now)
     {
         if (worker is null)
         {

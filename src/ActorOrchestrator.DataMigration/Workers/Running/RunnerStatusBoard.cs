@@ -13,7 +13,7 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
         ImmutableSortedDictionary<TableName, SyncTable>.Empty;
     private SyncUnit _unit;
     private long _measuredAt;
-    private long _caughtUpAt;
+    private long _currentAt;
     private volatile RunnerStatus _status = new();
 
     public RunnerStatus Status => _status;
@@ -24,7 +24,7 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
         ClearRates();
         _status = _status with
         {
-            LastEventAt = Math.Max(_status.LastEventAt, _caughtUpAt),
+            LastEventAt = setting.IsEventLog ? _status.LastEventAt : _currentAt,
             Figures = _status.Figures with
             {
                 RowsPerSecond = 0,
@@ -40,8 +40,15 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
         bool keepsBytes = progress.BytesKnown is 0 && state.Unit is SyncUnit.Finished;
         (long done, long known) =
             keepsBytes ? (_status.BytesDone, _status.BytesKnown) : (progress.BytesDone, progress.BytesKnown);
-        bool isCaughtUp = !setting.IsEventLog && state.Unit is SyncUnit.Sync && pump.IsAtEnd;
-        _caughtUpAt = isCaughtUp ? setting.Time.GetUtcNow().ToUnixTimeMilliseconds() : _caughtUpAt;
+        bool isParked = ReferenceEquals(_shown, state.Tables)
+            ? !_status.Parked.IsEmpty
+            : state.Tables.Values.Any(table => table.Park is not null);
+        bool isCaughtUp = !setting.IsEventLog && state.Unit is SyncUnit.Sync && pump.IsAtEnd && !isParked;
+
+        // The target is as old as its oldest table, so time stands still while one waits for a DDL.
+        _currentAt = isCaughtUp ? setting.Time.GetUtcNow().ToUnixTimeMilliseconds()
+            : isParked && _currentAt > 0 ? _currentAt
+            : Math.Max(_currentAt, state.LastEventAt);
         ImmutableArray<string> warnings = [.. progress.Warnings.Take(Limits.SourceWarnings)];
         RunnerStatus next = _status with
         {
@@ -53,7 +60,7 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
             Rows = state.Rows,
             BytesDone = done,
             BytesKnown = known,
-            LastEventAt = isCaughtUp ? state.LastEventAt : Math.Max(state.LastEventAt, _caughtUpAt),
+            LastEventAt = isCaughtUp || setting.IsEventLog ? state.LastEventAt : _currentAt,
             Hindrance = progress.Hindrance,
             Warnings = warnings.SequenceEqual(_status.Warnings) ? _status.Warnings : warnings,
             Figures = Measure(state, progress) with
