@@ -109,7 +109,10 @@ internal sealed partial class SyncCore(
     {
         try
         {
-            return _router.Route(table);
+            // The upstream may be a target itself, even this one: its checkpoints must not overwrite ours.
+            bool isMeta = config.To.Kind is not ("files" or "memory")
+                && table.Schema.Equals(config.MetaSchema, StringComparison.OrdinalIgnoreCase);
+            return isMeta ? null : _router.Route(table);
         }
         catch (RouteException twice)
         {

@@ -52,7 +52,6 @@ public sealed class EventPumpTests
     [Fact]
     public async Task A_checkpoint_that_appears_in_the_log_does_not_cause_the_next_one()
     {
-        _rig.Config = _rig.Config with { Filter = new BlockAllowList { DoDbs = ["db"] } };
         _rig.Source.Log = id => ScriptedSource.Insert(id) with { Table = new TableName("dm_meta", "checkpoint") };
         _rig.Target.BeforeCommit = _ => Task.FromResult(_rig.Source.Length++);
         ISubtaskRunner runner = _rig.Runner();
