@@ -100,6 +100,12 @@ internal static class Limits
     /// <summary>Rows of a merged table that are shown at once.</summary>
     public const int RowsShown = 100;
 
+    /// <summary>Rows of a merged table that are held before they are printed.</summary>
+    public const int PageRows = 1000;
+
+    /// <summary>Characters of their values that end a page earlier.</summary>
+    public const int PageCharacters = 4 << 20;
+
     /// <summary>How often <c>--watch</c> looks at a migration: workers report once a second.</summary>
     public static readonly TimeSpan MigrationPause = TimeSpan.FromSeconds(1);
 }

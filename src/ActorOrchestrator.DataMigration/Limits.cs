@@ -196,6 +196,15 @@ internal static class Limits
     /// seconds.</summary>
     public const long DownstreamLog = 64 << 20;
 
+    /// <summary>Bytes of recently changed rows that a file downstream keeps in memory; the rest is on disk.</summary>
+    public const long DownstreamMemory = 8 << 20;
+
+    /// <summary>Bytes of rows that are read to find one. Each such block costs about 200 bytes of memory.</summary>
+    public const int DownstreamBlock = 16 << 10;
+
+    /// <summary>Bytes that fill a scratch file: disk space is freed one file at a time.</summary>
+    public const long DownstreamScratch = 16 << 20;
+
     /// <summary>How long a batch waits for those of others.</summary>
     public static readonly TimeSpan DownstreamWait = TimeSpan.FromSeconds(30);
 
