@@ -141,6 +141,7 @@ internal sealed class DumpConnection(
             // A server that shuts down ends the dump in the same way as one that has sent everything.
             _hasEnded = IsAtEnd() ? true : throw new BinlogException(
                 BinlogErrorKind.ConnectionLost, ServerErrors.Advice(BinlogErrorKind.ConnectionLost));
+            _decoder.Transactions.EndSearch();
             return;
         }
 

@@ -103,6 +103,9 @@ internal sealed class EventDecoder(ServerFacts server, BinlogOptions options, Bi
             case EventType.Incident:
                 Transactions.Incident(new((int)body.Little(2), body.IsEmpty ? "" : body.Text(body.Byte())));
                 break;
+            case EventType.GtidList when header.IsArtificial:
+                Transactions.Skipped();
+                break;
             case EventType.Rotate:
                 long offset = body.Little(8);
                 Position = new(body.RestText(), offset);

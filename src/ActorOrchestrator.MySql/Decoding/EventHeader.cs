@@ -52,6 +52,9 @@ internal readonly record struct EventHeader(long Seconds, EventType Type, uint S
 {
     public const int SizeBytes = 19;
 
+    /// <summary>Made for this connection, and not in the file.</summary>
+    public bool IsArtificial => (Flags & 0x20) != 0;
+
     public bool IsIgnorable => (Flags & 0x80) != 0;
 
     public static EventHeader Read(ByteReader reader) => new(

@@ -6,11 +6,12 @@ namespace ActorOrchestrator.MySql.Decoding;
 /// <summary>Finds where transactions begin and end, in either flavor, and keeps the checkpoint between them.</summary>
 internal sealed class TransactionTracker(BinlogCheckpoint start, bool allowsStatements)
 {
-    // One event of the log adds at most three.
+    // One event of the log adds only a few.
     private readonly Queue<BinlogEvent> _ready = new();
     private EventHeader _header;
     private BinlogPosition _position;
     private Gtid? _gtid;
+    private BinlogEvent? _earlyIncident;
     private bool _isExplicit;
 
     public BinlogCheckpoint Checkpoint { get; private set; } = start;
@@ -28,9 +29,7 @@ internal sealed class TransactionTracker(BinlogCheckpoint start, bool allowsStat
     {
         if (next is not null)
         {
-            long ticks = next is QueryEvent query ? query.Microseconds * TimeSpan.TicksPerMicrosecond : 0;
-            DateTimeOffset time = DateTimeOffset.FromUnixTimeSeconds(_header.Seconds).AddTicks(ticks);
-            _ready.Enqueue(next with { Timestamp = time, ServerId = _header.ServerId, Position = _position });
+            _ready.Enqueue(Stamp(next));
         }
     }
 
@@ -47,7 +46,7 @@ internal sealed class TransactionTracker(BinlogCheckpoint start, bool allowsStat
                 BinlogErrorKind.InvalidStart, $"The transaction at {_position} has no GTID. Start by file and offset.");
         }
 
-        HasFoundStart = true;
+        EndSearch();
         Pass(_position with { Offset = _position.Offset - _header.Size });
         (IsOpen, _gtid, _isExplicit) = (true, transaction.Gtid, transaction.IsExplicit);
         Emit(new BeginEvent(_gtid, Checkpoint));
@@ -98,9 +97,29 @@ internal sealed class TransactionTracker(BinlogCheckpoint start, bool allowsStat
 
     public void Incident(IncidentEvent incident)
     {
+        if (!HasFoundStart)
+        {
+            // MariaDB also sends the incidents among the transactions that it skips. What follows tells which it is.
+            _earlyIncident = Checkpoint.Position == _position ? null : Stamp(incident);
+            return;
+        }
+
         Emit(incident);
         EndIfImplicit();
         Pass(_position);
+    }
+
+    /// <summary>MariaDB has skipped a transaction that the caller has, so all before it is old.</summary>
+    public void Skipped() => _earlyIncident = null;
+
+    public void EndSearch()
+    {
+        HasFoundStart = true;
+        if (_earlyIncident is not null)
+        {
+            _ready.Enqueue(_earlyIncident);
+            _earlyIncident = null;
+        }
     }
 
     public void Rotate(BinlogPosition position)
@@ -116,7 +135,7 @@ internal sealed class TransactionTracker(BinlogCheckpoint start, bool allowsStat
     public void Heartbeat(BinlogPosition position)
     {
         // Only a dump by GTID skips events. Otherwise the events themselves have moved the checkpoint.
-        HasFoundStart = true;
+        EndSearch();
         _position = Checkpoint.Gtids is null ? _position : position;
         Pass(_position);
         Emit(new HeartbeatEvent(Checkpoint));
@@ -139,6 +158,13 @@ internal sealed class TransactionTracker(BinlogCheckpoint start, bool allowsStat
                 BinlogErrorKind.InvalidStart,
                 $"{Checkpoint.Position} is inside a transaction. Start at a GTID event of SHOW BINLOG EVENTS.");
         }
+    }
+
+    private BinlogEvent Stamp(BinlogEvent next)
+    {
+        long ticks = next is QueryEvent query ? query.Microseconds * TimeSpan.TicksPerMicrosecond : 0;
+        DateTimeOffset time = DateTimeOffset.FromUnixTimeSeconds(_header.Seconds).AddTicks(ticks);
+        return next with { Timestamp = time, ServerId = _header.ServerId, Position = _position };
     }
 
     private void EndIfImplicit()

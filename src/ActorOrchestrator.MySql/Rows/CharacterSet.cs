@@ -13,18 +13,22 @@ public sealed class CharacterSet
         new("latin1", 1252), new("latin2", 28592), new("latin5", 28599), new("latin7", 28603),
         new("cp1250", 1250), new("cp1251", 1251), new("cp1256", 1256), new("cp1257", 1257),
         new("cp850", 850), new("cp852", 852), new("koi8r", 20866), new("macce", 10029),
-        new("cp866", 866),
-        new("koi8u", 21866),
+        new("cp866", 866, "\u2116\u00a4", "\u207f\u00b2"),
+        new("koi8u", 21866, "\u2219\u045e\u040e", "\u2022\u255d\u256c"),
         new("greek", 28597),
-        new("hebrew", 28598),
-        new("macroman", 10000),
-        new("tis620", 874),
+        new("hebrew", 28598, "\uf7bf\uf7c0", "\u200e\u200f"),
+        new("macroman", 10000, "\u2126", "\u03a9"),
+        new("tis620", 874, "\u20ac\u2026\u2018\u2019\u201c\u201d\u2022\u2013\u2014",
+            "\u0080\u0085\u0091\u0092\u0093\u0094\u0095\u0096\u0097"),
         new("gbk", 936), new("euckr", 949), new("cp932", 932),
-        new("gb2312", 936),
-        new("gb18030", 54936),
-        new("big5", 950),
-        new("sjis", 932),
-        new("ujis", 51932),
+        new("gb2312", 936, "\u00b7\u2014", "\u30fb\u2015"),
+        new("gb18030", 54936, "\ue7c7\u1e3f", "\u1e3f\ue7c7"),
+        new("big5", 950, "\u2027\ufe51\u00af\uff5e\u2295\u2299\u2215\ufe68\uffe5\uffe0\uffe1",
+            "\u2022\uff64\u203e\u223c\u2641\u2609\uff0f\uff3c\u00a5\u00a2\u00a3"),
+        new("sjis", 932, "\uff3c\uff5e\u2225\uff0d\uffe0\uffe1\uffe2",
+            "\u005c\u301c\u2016\u2212\u00a2\u00a3\u00ac"),
+        new("ujis", 51932, "\uff3c\uff5e\u2225\uff0d\uffe0\uffe1\uffe2",
+            "\u005c\u301c\u2016\u2212\u00a2\u00a3\u00ac"),
         new("eucjpms", 51932),
         new("armscii8", 0), new("dec8", 0), new("geostd8", 0), new("hp8", 0), new("keybcs2", 0), new("swe7", 0),
     }.ToImmutableDictionary(set => set.Name, StringComparer.OrdinalIgnoreCase);
@@ -74,9 +78,11 @@ public sealed class CharacterSet
         }
         catch (DecoderFallbackException)
         {
-            text = null;
+            text = Name is "cp932" ? WithDuplicates(bytes) : null;
         }
 
+        // The code page has private characters where the servers have kana and Cyrillic.
+        text = Name is "big5" && text.AsSpan().ContainsAnyInRange('\ue000', '\uf8ff') ? null : text;
         if (text is not null && text.AsSpan().ContainsAny(_ours))
         {
             text = string.Concat(text.Select(one => _ours.IndexOf(one) is >= 0 and int at ? _servers[at] : one));
@@ -87,6 +93,25 @@ public sealed class CharacterSet
 
     /// <summary>Returns the name.</summary>
     public override string ToString() => Name;
+
+    // Some characters have two codes. Only the lenient decoder knows the second, and it gives a dot for wrong ones.
+    private static string? WithDuplicates(ReadOnlySpan<byte> bytes)
+    {
+        Encoding? lenient = CodePagesEncodingProvider.Instance.GetEncoding(932);
+        var text = new StringBuilder();
+        for (int length; !bytes.IsEmpty; bytes = bytes[length..])
+        {
+            length = bytes is [(> 0x80 and < 0xa0) or >= 0xe0, _, ..] ? 2 : 1;
+            if (lenient?.GetString(bytes[..length]) is not [char one] || (one == '\u30fb') != bytes is [0x81, 0x45, ..])
+            {
+                return null;
+            }
+
+            text.Append(one);
+        }
+
+        return text.ToString();
+    }
 
     private static Encoding Strict(int codePage) =>
         CodePagesEncodingProvider.Instance.GetEncoding(

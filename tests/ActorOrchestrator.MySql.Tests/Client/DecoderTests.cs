@@ -89,6 +89,13 @@ public sealed class DecoderTests
         (1L << 32) + 20,
         Decode([Frame(Bytes(Begin), end: uint.MaxValue - 10), Frame(Bytes(Commit), end: 20)])[1].Position.Offset);
 
+    [Theory]
+    [InlineData("utf8", "61FF")]
+    [InlineData("cp932", "87908540")]
+    [InlineData("ascii_bin", "80")]
+    public void Bytes_that_are_not_text_are_never_replaced(string set, string hex) =>
+        Fails(BinlogErrorKind.InvalidText, () => CharacterSet.FromName(set)!.Decode(Bytes(hex)));
+
     [Fact]
     public void Json_that_contains_itself_is_refused() =>
         Fails(BinlogErrorKind.Corrupt, () => JsonText.Of(BinaryJson.Document(Bytes("02 0100 0700 020000"))));

@@ -93,7 +93,7 @@ public sealed class TransactionsContract(BinlogServer fixture) : BinlogRig(fixtu
         await RunAsync("CREATE TABLE m (id INT) ENGINE = MyISAM");
 
         List<BinlogEvent> log = await LogOfAsync("""
-            BEGIN; INSERT m VALUES (9); INSERT t VALUES (1); SAVEPOINT `a``b`; INSERT t VALUES (2);
+            BEGIN; INSERT t VALUES (1); SAVEPOINT `a``b`; INSERT t VALUES (2); INSERT m VALUES (9);
             ROLLBACK TO `a``b`; COMMIT
             """);
 
@@ -109,7 +109,12 @@ public sealed class TransactionsContract(BinlogServer fixture) : BinlogRig(fixtu
             () => RunAsync($"INSERT m SELECT REPEAT('x', 1000) FROM {Numbers} x"));
         await RunAsync("SET GLOBAL max_binlog_stmt_cache_size = DEFAULT; INSERT t VALUES (1)");
 
-        Assert.Matches(@"incident:1 .*\[ >1 \]$", (await ReadAsync(start)).Story());
+        List<BinlogEvent> log = await ReadAsync(start);
+
+        Assert.Matches(@"incident:1 .*\[ >1 \]$", log.Story());
+        CommitEvent? before = log.TakeWhile(next => next is not IncidentEvent).OfType<CommitEvent>().LastOrDefault();
+        Assert.Contains(await ReadAsync(before?.Checkpoint ?? start), next => next is IncidentEvent);
+        Assert.Equal("[ >2 ]", (await LogOfAsync("INSERT t VALUES (2)")).Story());
     }
 
     [Fact]

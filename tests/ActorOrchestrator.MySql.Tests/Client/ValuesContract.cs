@@ -160,11 +160,13 @@ public sealed class ValuesContract(BinlogServer fixture) : BinlogRig(fixture)
     }
 
     [Fact]
-    public async Task Every_character_of_one_or_two_bytes_decodes_as_the_server_converts_it()
+    public async Task A_character_decodes_as_the_server_converts_it_or_not_at_all()
     {
         await RunAsync($"""
-            SET sql_log_bin = 0; CREATE TABLE a (b VARBINARY(2)); INSERT a SELECT CHAR(n) FROM {Numbers} x;
-            INSERT a SELECT CHAR(x.n, y.n) FROM {Numbers} x, {Numbers} y WHERE x.n > 128 AND y.n > 63
+            SET sql_log_bin = 0; CREATE TABLE a (b VARBINARY(4)); INSERT a SELECT CHAR(n) FROM {Numbers} x;
+            INSERT a SELECT CHAR(x.n, y.n) FROM {Numbers} x, {Numbers} y WHERE x.n > 128 AND y.n > 63;
+            INSERT a SELECT CONCAT(X'8F', b) FROM a WHERE b BETWEEN X'A2A1' AND X'B1FE';
+            INSERT a SELECT CHAR(129, x.n, y.n, 55) FROM {Numbers} x, {Numbers} y WHERE x.n BETWEEN 48 AND 57
             """);
         List<string> wrong = [];
 
@@ -178,8 +180,11 @@ public sealed class ValuesContract(BinlogServer fixture) : BinlogRig(fixture)
             Assert.Equal(set.IsSupported, rows.Count > 100);
             foreach (string?[] row in rows)
             {
-                set.TryDecode(Convert.FromHexString(row[0]!), out string? text);
-                if (!string.Equals(text, row[1], StringComparison.Ordinal))
+                bool isRare = (set.Name, row[0]![..2]) is ("big5", "A2" or "C6" or "C7")
+                    or ("ujis" or "eucjpms", "8F" or "AD" or ['F', _]);
+                if (set.TryDecode(Convert.FromHexString(row[0]!), out string? text)
+                    ? !string.Equals(text, row[1], StringComparison.Ordinal)
+                    : !isRare)
                 {
                     wrong.Add($"{set} {row[0]}: {(int?)text?[0]:x4}, not {(int)row[1]![0]:x4}");
                 }
