@@ -81,8 +81,7 @@ public sealed class CharacterSet
             text = Name is "cp932" ? WithDuplicates(bytes) : null;
         }
 
-        // The code page has private characters where the servers have kana and Cyrillic.
-        text = Name is "big5" && text.AsSpan().ContainsAnyInRange('\ue000', '\uf8ff') ? null : text;
+        text = IsMisread(bytes, text) ? null : text;
         if (text is not null && text.AsSpan().ContainsAny(_ours))
         {
             text = string.Concat(text.Select(one => _ours.IndexOf(one) is >= 0 and int at ? _servers[at] : one));
@@ -93,6 +92,20 @@ public sealed class CharacterSet
 
     /// <summary>Returns the name.</summary>
     public override string ToString() => Name;
+
+    // The code pages give other characters than the servers for the extensions of Big5 and the last rows of EUC-JP.
+    private bool IsMisread(ReadOnlySpan<byte> bytes, string? text)
+    {
+        for (int at = 0; Name is "ujis" or "eucjpms" && at < bytes.Length; at += bytes[at] < 0x80 ? 1 : 2)
+        {
+            if (bytes[at] is 0x8f or >= 0xf5)
+            {
+                return true;
+            }
+        }
+
+        return Name is "big5" && text.AsSpan().ContainsAnyInRange('\ue000', '\uf8ff');
+    }
 
     // Some characters have two codes. Only the lenient decoder knows the second, and it gives a dot for wrong ones.
     private static string? WithDuplicates(ReadOnlySpan<byte> bytes)

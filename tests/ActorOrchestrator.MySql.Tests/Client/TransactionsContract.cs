@@ -90,14 +90,13 @@ public sealed class TransactionsContract(BinlogServer fixture) : BinlogRig(fixtu
     [Fact]
     public async Task Rows_that_a_savepoint_takes_back_are_marked()
     {
-        await RunAsync("CREATE TABLE m (id INT) ENGINE = MyISAM");
-
+        // The servers log such rows only if the transaction also did something that cannot be undone.
         List<BinlogEvent> log = await LogOfAsync("""
-            BEGIN; INSERT t VALUES (1); SAVEPOINT `a``b`; INSERT t VALUES (2); INSERT m VALUES (9);
+            BEGIN; INSERT t VALUES (1); SAVEPOINT `a``b`; INSERT t VALUES (2); CREATE TEMPORARY TABLE m (id INT);
             ROLLBACK TO `a``b`; COMMIT
             """);
 
-        Assert.Equal("[ >9 ] [ >1 save:a`b >2 back:a`b ]", log.Story());
+        Assert.Equal("[ >1 save:a`b >2 back:a`b ]", log.Story());
     }
 
     [Fact]
