@@ -64,7 +64,7 @@ public sealed class BatchPlannerTests
 
         Assert.Equal(
             [
-                "SELECT COUNT(*),0 FROM `d`.`t` FORCE INDEX (`id`) WHERE `id` IN (1,2) FOR UPDATE",
+                "SELECT COUNT(*),0 FROM `d`.`t` FORCE INDEX (`id`) WHERE `id` IN (1,2)",
                 $"INSERT INTO `d`.`t` (`id`,`u`) VALUES (1,2),(2,NULL){end}",
             ],
             new RowStatements(new(version, 1 << 20)).Of(lane).Select(statement => statement.Sql));

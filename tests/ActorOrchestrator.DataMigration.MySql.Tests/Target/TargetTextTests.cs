@@ -36,7 +36,8 @@ public sealed class TargetTextTests
         const string Quotes = @"`COLLATE a_0900_bin\` DEFAULT 'it\'s'' COLLATE a_0900_bin'";
         var collations = new Collations(new HashSet<string> { "a_nopad_bin" });
 
-        Assert.Equal($"{Quotes} collate = a_nopad_bin", collations.Translate($"{Quotes} collate = 'A_0900_bin'", out _));
+        Assert.Equal(
+            $"{Quotes} collate = a_nopad_bin", collations.Translate($"{Quotes} collate = 'A_0900_bin'", out _));
     }
 
     [Fact]

@@ -23,18 +23,26 @@ internal sealed class RowSql(bool hasRowAlias)
             ',', columns.Select(name => hasRowAlias ? $"{name}={alias}.{name}" : $"{name}=VALUES({name})")).ToString();
     }
 
-    /// <summary>Counts and locks the old rows.</summary>
+    /// <summary>Counts the old rows. It takes no locks: a server may answer by a scan of the index.</summary>
     public string Count(RowShape shape, ReadOnlySpan<RowChange> rows)
     {
         _sql.Clear().Append("SELECT COUNT(*),0 FROM ").Append(shape.Searched);
-        return Where(shape, rows).Append(" FOR UPDATE").ToString();
+        return Where(shape, rows).ToString();
     }
 
     public string Delete(RowShape shape, ReadOnlySpan<RowChange> rows)
     {
-        _sql.Clear().Append(rows.Length > 1 ? $"DELETE {shape.Table.Sql} FROM {shape.Searched}"
-            : $"DELETE FROM {shape.Table.Sql}");
-        return Where(shape, rows).ToString();
+        if (rows.Length is 1)
+        {
+            _sql.Clear().Append("DELETE FROM ").Append(shape.Table.Sql);
+            return Where(shape, rows).ToString();
+        }
+
+        // Servers scan even a forced index if it has all columns of the statement, so this names one more.
+        string? other = shape.Table.Columns.Except(shape.Compared.Select(cell => cell.Column))
+            .FirstOrDefault(column => !column.IsGenerated)?.Sql;
+        _sql.Clear().Append("DELETE ").Append(shape.Table.Sql).Append(" FROM ").Append(shape.Searched);
+        return Where(shape, rows).Append(other is null ? "" : $" AND ({other} IS NULL OR TRUE)").ToString();
     }
 
     public string Update(RowShape shape, RowChange row)

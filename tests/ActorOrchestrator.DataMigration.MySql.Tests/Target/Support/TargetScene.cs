@@ -35,7 +35,8 @@ public abstract class TargetScene(ServerFixture fixture) : IAsyncLifetime
     {
         RunnerException failure = await Assert.ThrowsAsync<RunnerException>(work);
         Assert.True(
-            failure.Code.Equals(code, StringComparison.Ordinal) && failure.Reason.Contains(text, StringComparison.Ordinal),
+            failure.Code.Equals(code, StringComparison.Ordinal)
+                && failure.Reason.Contains(text, StringComparison.Ordinal),
             failure.ToString());
         return failure;
     }
