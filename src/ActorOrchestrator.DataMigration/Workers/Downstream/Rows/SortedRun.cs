@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 
-/// <summary>Rows in key order on disk; memory holds only the first and last key of each block. Immutable.</summary>
+/// <summary>Rows in key order on disk; memory holds only the last key and a filter for each block. Immutable.</summary>
 internal sealed class SortedRun
 {
     private readonly List<Block> _blocks = [];
@@ -13,7 +13,8 @@ internal sealed class SortedRun
     public SortedRun(IEnumerable<PackedRow> rows, ScratchSpace scratch)
     {
         var block = new ArrayBufferWriter<byte>();
-        string first = "", last = "";
+        string last = "";
+        KeyFilter keys = default;
         foreach (PackedRow row in rows)
         {
             // A large row gets a block of its own, so that finding its neighbours does not read it.
@@ -22,7 +23,8 @@ internal sealed class SortedRun
                 Flush();
             }
 
-            (first, last) = (block.WrittenCount is 0 ? row.Key : first, row.Key);
+            last = row.Key;
+            keys.Add(last);
             Varint.WriteCounted(block, MemoryMarshal.AsBytes(row.Key.AsSpan()));
             Varint.WriteCounted(block, row.Bytes.Span);
             Weight += row.MemoryBytes;
@@ -34,8 +36,9 @@ internal sealed class SortedRun
         {
             if (block.WrittenCount > 0)
             {
-                _blocks.Add(new Block(first, last, scratch.Write(block.WrittenSpan)));
+                _blocks.Add(new Block(last, keys, scratch.Write(block.WrittenSpan)));
                 block.ResetWrittenCount();
+                keys = default;
             }
         }
     }
@@ -47,7 +50,7 @@ internal sealed class SortedRun
     public PackedRow? Find(string key)
     {
         int at = BlockOf(key);
-        if (at == _blocks.Count || string.CompareOrdinal(key, _blocks[at].First) < 0)
+        if (at == _blocks.Count || !_blocks[at].Keys.MayContain(key))
         {
             return null;
         }
@@ -55,9 +58,10 @@ internal sealed class SortedRun
         byte[] buffer = ArrayPool<byte>.Shared.Rent(_blocks[at].Extent.Length);
         try
         {
+            ReadOnlySpan<byte> wanted = MemoryMarshal.AsBytes(key.AsSpan());
             for (ReadOnlySpan<byte> rest = _blocks[at].Extent.Read(buffer).Span; !rest.IsEmpty;)
             {
-                bool isFound = Varint.ReadCounted(ref rest).SequenceEqual(MemoryMarshal.AsBytes(key.AsSpan()));
+                bool isFound = Varint.ReadCounted(ref rest).SequenceEqual(wanted);
                 ReadOnlySpan<byte> bytes = Varint.ReadCounted(ref rest);
                 if (isFound)
                 {
@@ -112,5 +116,5 @@ internal sealed class SortedRun
         return low;
     }
 
-    private readonly record struct Block(string First, string Last, Extent Extent);
+    private sealed record Block(string Last, KeyFilter Keys, Extent Extent);
 }
