@@ -164,9 +164,9 @@ internal static class Errors
             "Type `list` after the noun to see all, or name the cluster with --cluster."),
         new(
             "AO-CLI-9132",
-            "An in-memory downstream cannot be read.",
-            "Its target-database has kind: memory, which only its worker's process can access.",
-            "Use kind: files to read it with ao."),
+            "This kind of downstream cannot be read.",
+            "Its target-database has kind: memory, or a custom connector; only its worker can access it.",
+            "Use kind: files or a MySQL server to read it with ao."),
         new(
             "AO-CLI-9133",
             "It is not clear which statement is meant.",

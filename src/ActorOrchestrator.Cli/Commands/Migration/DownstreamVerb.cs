@@ -1,7 +1,8 @@
 using System.CommandLine;
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.DataMigration.Connectors;
-using ActorOrchestrator.DataMigration.Workers;
+using ActorOrchestrator.DataMigration.MySql.Reading;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.Downstream.Files;
 
@@ -13,7 +14,11 @@ internal abstract class DownstreamVerb : MigrationVerb
     private readonly Argument<string> _task = Required<string>("TASK", "The task.");
 
     protected DownstreamVerb(string name, string what, string example)
-        : base(name, what, example) => Add(_task);
+        : base(name, what, example)
+    {
+        Add(_task);
+        Add(new SecretKeyOption());
+    }
 
     /// <summary>Prints the result.</summary>
     protected abstract Task ShowAsync(Call call, IDownstreamReader downstream, CancellationToken stop);
@@ -29,6 +34,8 @@ internal abstract class DownstreamVerb : MigrationVerb
             {
                 "files" =>
                     new FolderReader(await new Downstreams(call.Shell.Time).At(task.TargetDatabase).ReadAsync(stop)),
+                "mysql" when StoredSecrets.Decrypted(task.TargetDatabase.Server, picture.Options.SecretKey) is { } at =>
+                    new ServerReader(at, task.MetaSchema, task.Name),
                 _ => throw new CliException("AO-CLI-9132"),
             };
             await ShowAsync(call, downstream, stop);

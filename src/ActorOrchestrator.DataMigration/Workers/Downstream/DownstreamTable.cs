@@ -42,4 +42,7 @@ internal enum HistoryOutcome
 
     /// <summary>It was left out: another source has executed it, or a shard cannot decide it alone.</summary>
     Skipped,
+
+    /// <summary>A server is executing it, or was interrupted, and the result is not known yet.</summary>
+    Pending,
 }
