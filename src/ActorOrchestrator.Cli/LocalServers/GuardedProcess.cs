@@ -21,6 +21,7 @@ internal sealed class GuardedProcess : IAsyncDisposable
         var start = new ProcessStartInfo("/bin/sh", ["-c", Script, "sh", folder, .. command])
         {
             RedirectStandardInput = true,
+            UseShellExecute = false,
         };
         _process = Process.Start(start) ?? throw new UnreachableException();
         Id = _process.Id;
