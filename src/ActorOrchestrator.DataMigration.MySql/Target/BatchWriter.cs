@@ -6,12 +6,13 @@ using MySqlConnector;
 namespace ActorOrchestrator.DataMigration.MySql.Target;
 
 /// <summary>Writes the rows of a batch and its checkpoint, all or nothing (decision 0013).</summary>
-/// <remarks>It tries the fastest way first. Whatever goes wrong there is rolled back and done again in a plainer way,
-/// with fresh descriptions of the tables. Only the plainest way reports a row.</remarks>
-internal sealed class BatchWriter(ConnectorContext context, Lanes lanes, CheckpointStore store, TableCache tables)
+/// <remarks>It tries the fastest way first. Whatever goes wrong there is rolled back and done again in a plainer way.
+/// Only the plainest way reports a row.</remarks>
+internal sealed class BatchWriter(ConnectorContext context, Lanes lanes, CheckpointStore store)
 {
     private readonly RedoLog _redo = new(store, context.Config.Life);
     private readonly BatchPlanner _planner = new();
+    private readonly TableCache _tables = new(context.Time);
     private bool _mayHaveRedo = true;
     private int _serialBatches;
 
@@ -97,8 +98,7 @@ internal sealed class BatchWriter(ConnectorContext context, Lanes lanes, Checkpo
             }
             catch (Exception failure) when (lanes[0].IsOpen && Next(way, failure, deadlocks) is { } next)
             {
-                if (way is Way.Split && failure is MySqlException error
-                    && ServerErrors.Classify(error) is Trouble.Locked or Trouble.Deadlock)
+                if (way is Way.Split && !ServerErrors.IsLost(failure))
                 {
                     _serialBatches = TargetLimits.SerialBatches;
                 }
@@ -106,7 +106,6 @@ internal sealed class BatchWriter(ConnectorContext context, Lanes lanes, Checkpo
                 (deadlocks, way) = (next == way ? deadlocks + 1 : deadlocks, next);
                 await lanes.ShrinkAsync(1).ConfigureAwait(false);
                 await lanes[0].ExecuteAsync("ROLLBACK", stop).ConfigureAwait(false);
-                tables.Clear();
             }
         }
     }
@@ -131,7 +130,7 @@ internal sealed class BatchWriter(ConnectorContext context, Lanes lanes, Checkpo
         }
 
         IReadOnlyList<ShapedRow> rows =
-            await tables.ShapeAsync(lanes[0], batch.Rows, batch.IsSafeMode, stop).ConfigureAwait(false);
+            await _tables.ShapeAsync(lanes[0], batch.Rows, batch.IsSafeMode, stop).ConfigureAwait(false);
         if (way is Way.OneByOne or Way.Traced)
         {
             var sender = new RowSender(lanes[0], batch.IsSafeMode);

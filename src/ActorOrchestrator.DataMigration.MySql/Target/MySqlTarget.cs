@@ -2,7 +2,6 @@ using System.Net.Sockets;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Target.Ddl;
 using ActorOrchestrator.DataMigration.MySql.Target.Meta;
-using ActorOrchestrator.DataMigration.MySql.Target.Rows;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Target;
@@ -15,7 +14,6 @@ internal sealed class MySqlTarget : ITarget
     private readonly DatabaseServer _server;
     private readonly CheckpointStore _store;
     private readonly Lanes _lanes;
-    private readonly TableCache _tables;
     private readonly BatchWriter _writer;
     private readonly DdlExecutor _ddls;
 
@@ -24,8 +22,7 @@ internal sealed class MySqlTarget : ITarget
         _server = context.To.Server ?? throw new ArgumentException("The target names no server.", nameof(context));
         _store = new CheckpointStore(context);
         _lanes = new Lanes(context, _server, _store);
-        _tables = new TableCache(context.Time);
-        _writer = new BatchWriter(context, _lanes, _store, _tables);
+        _writer = new BatchWriter(context, _lanes, _store);
         _ddls = new DdlExecutor(context, _store);
     }
 
@@ -52,7 +49,7 @@ internal sealed class MySqlTarget : ITarget
             {
                 prepared = await PrepareAsync(batch, cancellationToken).ConfigureAwait(false);
             }
-            catch (Exception failure) when (IsLost(failure))
+            catch (Exception failure) when (ServerErrors.IsLost(failure))
             {
                 // The server drops idle sessions, which is not worth a report. No COMMIT of rows has been sent.
                 await _lanes.ShrinkAsync(0).ConfigureAwait(false);
@@ -64,14 +61,9 @@ internal sealed class MySqlTarget : ITarget
 
     public ValueTask DisposeAsync() => _lanes.DisposeAsync();
 
-    private static bool IsLost(Exception failure) => failure is IOException or SocketException
-        || (failure is MySqlException { ErrorCode: not MySqlErrorCode.CommandTimeoutExpired } error
-            && ServerErrors.Classify(error) is Trouble.Unreachable);
-
     private async Task ConnectAsync(CancellationToken stop)
     {
         await _lanes.ShrinkAsync(0).ConfigureAwait(false);
-        _tables.Clear();
         await _lanes.TakeOverAsync(stop).ConfigureAwait(false);
         await _writer.RecoverAsync(stop).ConfigureAwait(false);
     }
@@ -83,13 +75,8 @@ internal sealed class MySqlTarget : ITarget
             await ConnectAsync(stop).ConfigureAwait(false);
         }
 
-        List<string> closing = [];
-        if (!batch.Ddls.IsEmpty)
-        {
-            _tables.Clear();
-            closing = await _ddls.ExecuteAsync(_lanes[0], batch, stop).ConfigureAwait(false);
-        }
-
+        List<string> closing =
+            batch.Ddls.IsEmpty ? [] : await _ddls.ExecuteAsync(_lanes[0], batch, stop).ConfigureAwait(false);
         return await _writer.PrepareAsync(batch, closing, stop).ConfigureAwait(false);
     }
 

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
 using MySqlConnector;
@@ -32,6 +33,11 @@ internal static class ServerErrors
     /// <summary>Whether the statement is at fault, and not the state of the server.</summary>
     public static bool IsRefusal(MySqlException failure) =>
         Classify(failure) is Trouble.Refused or Trouble.Duplicate or Trouble.NoTable;
+
+    /// <summary>Whether the connection has ended, so that a new one may succeed at once.</summary>
+    public static bool IsLost(Exception failure) => failure is IOException or SocketException
+        || (failure is MySqlException { ErrorCode: not MySqlErrorCode.CommandTimeoutExpired } error
+            && Classify(error) is Trouble.Unreachable);
 
     public static RunnerException OfLogin(DatabaseServer server, MySqlException failure) =>
         Classify(failure) is Trouble.Unreachable

@@ -24,7 +24,7 @@ internal static class TargetLimits
     /// <summary>Rows that pay for one more connection's commit and redo record.</summary>
     public const int LaneRowsLeast = 250;
 
-    /// <summary>Batches that take one connection after several have waited for each other.</summary>
+    /// <summary>Batches that take one connection after several have failed, since that tends to repeat.</summary>
     public const int SerialBatches = 50;
 
     /// <summary>Repetitions of a batch after deadlocks. Then the subtask reports it, and backs off.</summary>
@@ -58,7 +58,6 @@ internal static class TargetLimits
     /// <summary>Characters of a statement or a server's message that an error quotes.</summary>
     public const int QuotedCharacters = 400;
 
-    /// <summary>How long the description of a table is trusted while nothing fails: operators alter tables, too.
-    /// </summary>
+    /// <summary>How long the description of a table is kept: a new trigger does not show in its definition.</summary>
     public static readonly TimeSpan TableAge = TimeSpan.FromMinutes(1);
 }

@@ -159,6 +159,31 @@ public sealed class TargetCrashContract(ServerFixture fixture) : TargetScene(fix
         Assert.Equal("99|1", await RowsAsync("COUNT(*),SUM(n)"));
     }
 
+    [Fact]
+    public async Task Lanes_that_wait_for_each_other_give_way_to_one_connection()
+    {
+        TestTable table = await TableAsync("id INT PRIMARY KEY");
+        (TestWorker worker, CuttingProxy proxy) = await ProxiedAsync();
+        Task? altering = null;
+        proxy.OnQuery = async sql =>
+        {
+            // The ALTER waits for lane 0, the other lanes wait behind it, and lane 0 waits for them.
+            if (altering is null && sql.StartsWith("SHOW INDEX", StringComparison.Ordinal))
+            {
+                altering = SqlAsync("ALTER TABLE t ADD n INT");
+                await UntilAsync("SELECT 1 FROM information_schema.PROCESSLIST WHERE STATE LIKE '%metadata lock'");
+            }
+
+            return Fate.Pass;
+        };
+
+        await worker.WriteAsync(Thousand(table));
+        await altering!;
+
+        Assert.Contains("ROLLBACK", proxy.Queries);
+        Assert.Equal("1000", await RowsAsync("COUNT(*)"));
+    }
+
     private static IEnumerable<RowChange> Thousand(TestTable table) =>
         Enumerable.Range(0, 1000).Select(id => table.Insert($"{id}"));
 

@@ -201,6 +201,30 @@ public sealed class TargetRowContract(ServerFixture fixture) : TargetScene(fixtu
     }
 
     [Fact]
+    public async Task A_key_that_is_widened_behind_its_back_does_not_turn_updates_into_inserts()
+    {
+        TestTable table = await TableAsync("id INT PRIMARY KEY, n INT");
+        TestWorker worker = await WorkerAsync();
+        await worker.WriteAsync(table.Insert("1|0"), table.Insert("2|0"));
+
+        await SqlAsync("ALTER TABLE t DROP PRIMARY KEY, ADD PRIMARY KEY (id, n)");
+        await worker.WriteAsync(table.Update("1|0", "1|1"), table.Update("2|0", "2|1"));
+
+        Assert.Equal("1|1 2|1", await RowsAsync());
+    }
+
+    [Fact]
+    public async Task An_update_fires_no_insert_trigger()
+    {
+        TestTable table = await TableAsync(Pair);
+        await SqlAsync("INSERT t VALUES (1,1),(2,2);CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW SET NEW.u=NULL");
+
+        await (await WorkerAsync()).WriteAsync(table.Update("1|1", "1|3"), table.Update("2|2", "2|4"));
+
+        Assert.Equal("1|3 2|4", await RowsAsync());
+    }
+
+    [Fact]
     public async Task Statements_stay_within_the_packet_limit_and_a_row_of_20_MB_needs_a_larger_one()
     {
         TestTable table = await TableAsync("id INT PRIMARY KEY, v LONGBLOB");

@@ -15,8 +15,8 @@ internal static class RowErrors
 
     public static RunnerException Misfit(RowChange row, string problem, Exception? cause = null) => new(
         "AO-TGT-4711",
-        $"{Subject(row)} does not fit {row.Kind.Target}: {ServerErrors.Quote(problem)}. Nothing of its batch was "
-        + $"written. Alter the table on the target, {Resume}",
+        $"{Subject(row)} does not fit {row.Kind.Target}: {ServerErrors.Quote(problem)}. "
+        + $"Alter the table on the target, {Resume}",
         cause: cause);
 
     public static RunnerException Refused(RowChange row, MySqlException failure) =>
@@ -30,7 +30,7 @@ internal static class RowErrors
     public static RunnerException Missing(RowChange row) => new(
         "AO-WRK-4237",
         $"{Subject(row)} is to be {(row.Kind.Names.IsEmpty ? "deleted" : "changed")}, but it is not in "
-        + $"{row.Kind.Target}. Nothing of its batch was written. Restore the row on the target, or set safe-mode: true "
+        + $"{row.Kind.Target}. Restore the row on the target, or set safe-mode: true "
         + $"with ao task update <file>; {Resume}");
 
     public static RunnerException Ambiguous(RowChange row) => new(
@@ -39,10 +39,10 @@ internal static class RowErrors
         + $"{string.Join(", ", row.Kind.KeyNames.Select(Quoted.Write))}, and the log has no other old values. Set "
         + "binlog_row_image = FULL upstream, and start the task again with --remove-meta on empty tables.");
 
-    public static RunnerException NoTable(TableName table, Exception cause) => new(
+    public static RunnerException NoTable(Exception cause) => new(
         "AO-TGT-4713",
-        $"{table} does not exist on the target. Start the task again with --remove-meta, or restore the table, "
-        + Resume,
+        $"A migrated table does not exist on the target: {ServerErrors.Quote(cause.Message)}. Start the task again "
+        + $"with --remove-meta, or restore the table, {Resume}",
         cause: cause);
 
     public static RunnerException NoTransactions(TableName table) => new(

@@ -3,48 +3,36 @@ using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Target.Rows;
 
-/// <summary>Asks the server what its tables look like, and remembers it for a while.</summary>
+/// <summary>Asks the server what its tables look like, and remembers it while they stay the same.</summary>
 internal sealed class TableCache(TimeProvider time)
 {
+    /// <summary>Of the statements that pin one table, at most.</summary>
+    private const int PinCharacters = 400;
+
     private readonly Dictionary<TableName, TargetTable> _tables = [];
+    private readonly Dictionary<TableName, string> _definitions = [];
     private readonly Dictionary<RowKind, RowShape> _shapes = new(ReferenceEqualityComparer.Instance);
     private readonly List<ShapedRow> _rows = [];
     private long _since = time.GetTimestamp();
 
-    /// <exception cref="RunnerException">AO-TGT-4713.</exception>
-    public static async Task<TargetTable> DescribeAsync(TargetSession session, TableName name, CancellationToken stop)
-    {
-        ImmutableArray<TargetColumn> columns;
-        try
-        {
-            List<string[]> all = await session.QueryAsync($"SHOW FULL COLUMNS FROM {name}", stop).ConfigureAwait(false);
-            columns = [.. all.Select(Column)];
-        }
-        catch (MySqlException failure) when (ServerErrors.Classify(failure) is Trouble.NoTable)
-        {
-            throw RowErrors.NoTable(name, failure);
-        }
-
-        List<string[]> parts = await session.QueryAsync($"SHOW INDEX FROM {name}", stop).ConfigureAwait(false);
-        IEnumerable<UniqueKey> keys = parts.Where(part => part[1] is "0")
-            .GroupBy(part => part[2], StringComparer.Ordinal).Select(index => Key(index, columns, session.Server));
-        return new TargetTable(name, columns, [.. keys.OrderBy(key => (!key.IsIdentity, key.Name is not "PRIMARY"))]);
-    }
-
-    public void Clear()
-    {
-        _tables.Clear();
-        _shapes.Clear();
-        _since = time.GetTimestamp();
-    }
-
+    /// <summary>Maps changes to their tables, in the session's open transaction.</summary>
     /// <returns>Valid until the next call.</returns>
     public async Task<IReadOnlyList<ShapedRow>> ShapeAsync(
         TargetSession session, ImmutableArray<RowChange> rows, bool isSafe, CancellationToken stop)
     {
         if (_shapes.Count > TargetLimits.Shapes || time.GetElapsedTime(_since) > TargetLimits.TableAge)
         {
-            Clear();
+            _tables.Clear();
+            _definitions.Clear();
+            _shapes.Clear();
+            _since = time.GetTimestamp();
+        }
+
+        IEnumerable<TableName> names = rows.Select(row => row.Kind)
+            .Distinct<RowKind>(ReferenceEqualityComparer.Instance).Select(kind => kind.Target).Distinct();
+        foreach (TableName[] some in names.Chunk(Math.Max(1, session.Server.StatementCharacters / PinCharacters)))
+        {
+            await PinAsync(session, some, stop).ConfigureAwait(false);
         }
 
         _rows.Clear();
@@ -63,6 +51,16 @@ internal sealed class TableCache(TimeProvider time)
         }
 
         return _rows;
+    }
+
+    private static async Task<TargetTable> DescribeAsync(TargetSession session, TableName name, CancellationToken stop)
+    {
+        List<string[]> shown = await session.QueryAsync($"SHOW FULL COLUMNS FROM {name}", stop).ConfigureAwait(false);
+        ImmutableArray<TargetColumn> columns = [.. shown.Select(Column)];
+        List<string[]> parts = await session.QueryAsync($"SHOW INDEX FROM {name}", stop).ConfigureAwait(false);
+        IEnumerable<UniqueKey> keys = parts.Where(part => part[1] is "0")
+            .GroupBy(part => part[2], StringComparer.Ordinal).Select(index => Key(index, columns, session.Server));
+        return new TargetTable(name, columns, [.. keys.OrderBy(key => (!key.IsIdentity, key.Name is not "PRIMARY"))]);
     }
 
     private static TargetColumn Column(string[] shown)
@@ -92,6 +90,38 @@ internal sealed class TableCache(TimeProvider time)
             CanBeForced = first[TypeAt] is "BTREE"
                 && (first.Length <= VisibilityAt || (first[VisibilityAt] is "YES") != server.IsMariaDb),
         };
+    }
+
+    /// <summary>Keeps tables from being altered until the transaction ends, and forgets those that were altered by
+    /// another shard or by hand. With a key that is no longer unique, an update would add a row.</summary>
+    private async Task PinAsync(TargetSession session, TableName[] names, CancellationToken stop)
+    {
+        List<string[]> shown;
+        try
+        {
+            shown = await session.QueryAsync(
+                string.Concat(names.Select(one => $"SELECT 1 FROM {one} WHERE 0 FOR UPDATE;SHOW CREATE TABLE {one};")),
+                stop).ConfigureAwait(false);
+        }
+        catch (MySqlException failure) when (ServerErrors.Classify(failure) is Trouble.NoTable)
+        {
+            throw RowErrors.NoTable(failure);
+        }
+
+        foreach ((int at, TableName name) in names.Index())
+        {
+            // The options at the end have the next AUTO_INCREMENT value.
+            string definition = shown[at][1];
+            int options = definition.LastIndexOf("\n)", StringComparison.Ordinal) + 1;
+            int counter = definition.IndexOf(" AUTO_INCREMENT=", options, StringComparison.Ordinal);
+            definition = counter < 0 ? definition : definition[..counter];
+            if (!definition.Is(_definitions.GetValueOrDefault(name, "")) && _tables.Remove(name))
+            {
+                _shapes.Clear();
+            }
+
+            _definitions[name] = definition;
+        }
     }
 
     private async Task<TargetTable> LoadAsync(TargetSession session, TableName name, CancellationToken stop)
