@@ -3,6 +3,7 @@ using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Rules;
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -12,7 +13,7 @@ internal sealed class TaskCheckVerb : MigrationVerb
     private readonly Argument<string> _file = Required<string>("FILE", "The task.yaml.");
 
     public TaskCheckVerb()
-        : base("check", "Reports all problems with a task, without starting it.", "ao dm task check task.yaml")
+        : base("check", "Checks a task and its servers, without starting it.", "ao dm task check task.yaml")
     {
         Add(_file);
         Add(new SecretKeyOption());
@@ -35,6 +36,8 @@ internal sealed class TaskCheckVerb : MigrationVerb
         TaskConfig task = Read(picture, call, file);
         ImmutableArray<SubtaskConfig> subtasks =
             TaskSplitter.Split(task, source => picture.View.Source(source)?.Config);
+        var start = new MigrationCommand.StartTask(task);
+        ImmutableArray<string> findings = await ServerCheck.RunAsync(picture, start, stop);
         return call.Print(new Report(
             ["task", "source", "flavor", "worker", "mode", "shardMode", "routes"],
             [
@@ -48,6 +51,8 @@ internal sealed class TaskCheckVerb : MigrationVerb
                 '\n',
                 [
                     .. TaskWarnings.Of(task, source => picture.View.Source(source)?.Config),
+                    .. StoredSecrets.Warnings(start, picture.Options.SecretKey),
+                    .. findings,
                     $"{file} is valid. Start it with `ao dm task start {ShellWord.Of(file)}`.",
                 ]),
         });
