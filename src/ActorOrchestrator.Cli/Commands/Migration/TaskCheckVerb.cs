@@ -37,7 +37,19 @@ internal sealed class TaskCheckVerb : MigrationVerb
         ImmutableArray<SubtaskConfig> subtasks =
             TaskSplitter.Split(task, source => picture.View.Source(source)?.Config);
         var start = new MigrationCommand.StartTask(task);
-        ImmutableArray<string> findings = await ServerCheck.RunAsync(picture, start, stop);
+        string[] warnings =
+        [
+            .. TaskWarnings.Of(task, source => picture.View.Source(source)?.Config),
+            .. StoredSecrets.Warnings(start, picture.Options.SecretKey),
+            .. await ServerCheck.RunAsync(picture, start, stop),
+        ];
+
+        // Notes are printed only under tables, and a script's log needs these too.
+        foreach (string warning in call.Settings.Output is OutputFormat.Table ? [] : warnings)
+        {
+            await call.Shell.Error.WriteLineAsync(Escapes.Lines(warning));
+        }
+
         return call.Print(new Report(
             ["task", "source", "flavor", "worker", "mode", "shardMode", "routes"],
             [
@@ -50,9 +62,7 @@ internal sealed class TaskCheckVerb : MigrationVerb
             Note = string.Join(
                 '\n',
                 [
-                    .. TaskWarnings.Of(task, source => picture.View.Source(source)?.Config),
-                    .. StoredSecrets.Warnings(start, picture.Options.SecretKey),
-                    .. findings,
+                    .. warnings,
                     $"{file} is valid. Start it with `ao dm task start {ShellWord.Of(file)}`.",
                 ]),
         });
