@@ -1,6 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
-
 namespace ActorOrchestrator.DataMigration.Schemas;
 
 /// <summary>Changes that a server makes by one statement.</summary>
@@ -14,11 +11,9 @@ internal sealed record DdlStep(
     TableName Target, DdlKind Kind, string Position, long Time, ImmutableArray<string> Sql, DdlOrigin? Origin)
 {
     /// <summary>Of the source; null if it is not a server.</summary>
-    [JsonIgnore]
     public DdlSession? Session => Origin?.Statements[0].Session;
 
     /// <summary>The database that has to exist before; null for none.</summary>
-    [JsonIgnore]
     public string? Database => Kind switch
     {
         DdlKind.CreateTable or DdlKind.AlterSchema => Target.Schema,
@@ -27,7 +22,6 @@ internal sealed record DdlStep(
     };
 
     /// <summary>Whether SHOW CREATE TABLE does not tell if it was executed, and twice does no more than once.</summary>
-    [JsonIgnore]
     public bool IsRepeatable =>
         First(Sql[0]) is SchemaStatement or TruncateTable or ChangePartitions { What: PartitionChange.Truncate };
 
@@ -55,11 +49,6 @@ internal sealed record DdlStep(
 
         return [.. steps];
     }
-
-    public static DdlStep FromJson(string json) =>
-        JsonSerializer.Deserialize(json, DdlStepJson.Default.DdlStep) ?? throw new JsonException("A step is null.");
-
-    public string ToJson() => JsonSerializer.Serialize(this, DdlStepJson.Default.DdlStep);
 
     /// <summary>The statement to execute; null if the target is so already.</summary>
     /// <param name="shown">SHOW CREATE TABLE of the target; null if it does not exist, and for a database.</param>
@@ -93,9 +82,3 @@ internal sealed record DdlStep(
 /// <param name="Statements">At least one. They may name another table, and have parts that are not executed.</param>
 /// <param name="IsSpread">Whether the source's rows were changed at different times: by shards, or by a copy.</param>
 internal sealed record DdlOrigin(ImmutableArray<WrittenDdl> Statements, bool IsSpread = false);
-
-/// <summary>The contract of a step that a target has noted.</summary>
-[JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.KebabCaseLower, UseStringEnumConverter = true)]
-[JsonSerializable(typeof(DdlStep))]
-internal sealed partial class DdlStepJson : JsonSerializerContext;

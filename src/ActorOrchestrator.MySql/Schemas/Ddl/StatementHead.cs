@@ -115,8 +115,22 @@ internal readonly record struct StatementHead(bool MovesNothing, DdlKind? Kind, 
                 return new StatementHead(false, DdlKind.DropTable, reader.List(() => Table(reader, schema)));
             default:
                 DdlKind kind = verb is "CREATE" ? DdlKind.CreateTable : DdlKind.AlterTable;
-                return new StatementHead(false, kind, [Table(reader, schema)]);
+                return new StatementHead(false, kind, [Table(reader, schema), .. Partner(reader, schema)]);
         }
+    }
+
+    /// <summary>The table that gives or takes the rows of a partition, if there is one.</summary>
+    private static ImmutableArray<QualifiedName> Partner(DdlReader reader, string schema)
+    {
+        for (bool has = reader.TakeOneOf("EXCHANGE", "CONVERT") is not null; has && !reader.IsAtEnd; _ = reader.Any())
+        {
+            if (reader.Take("TABLE"))
+            {
+                return [Table(reader, schema)];
+            }
+        }
+
+        return [];
     }
 
     /// <summary>ALTER DATABASE may leave out the name: then options follow at once.</summary>

@@ -73,7 +73,7 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
         _state = step.State;
         foreach (DdlStep each in DdlStep.Of(step.Ddls))
         {
-            await ExecuteAsync(DdlStep.FromJson(each.ToJson()));
+            await ExecuteAsync(each);
         }
 
         IEnumerable<string> tables = sql.StartsWith("set ", StringComparison.Ordinal) ? [] :
