@@ -84,15 +84,14 @@ internal sealed class TableSchema : IEquatable<TableSchema>
     /// <summary>With a column that it does not have.</summary>
     public TableSchema Add(ColumnSchema column)
     {
-        ColumnSchema added = Settle(column, isPrimary: false);
+        ColumnSchema added = Settle(column, IsPrimary(column));
         return new TableSchema(this, Columns.Add(added), _columns.Add(added.Name, added));
     }
 
     /// <summary>With another definition in the place of a column that it has.</summary>
     public TableSchema Replace(ColumnSchema old, ColumnSchema column)
     {
-        bool isPrimary = Index(IndexSchema.Primary)?.Columns.Any(part => part.Name.Is(column.Name)) is true;
-        ColumnSchema changed = Settle(column, isPrimary);
+        ColumnSchema changed = Settle(column, IsPrimary(column));
         return new TableSchema(
             this, Columns.Replace(old, changed, ByReference), _columns.Remove(old.Name).Add(changed.Name, changed));
     }
@@ -141,6 +140,9 @@ internal sealed class TableSchema : IEquatable<TableSchema>
 
         return true;
     }
+
+    private bool IsPrimary(ColumnSchema column) =>
+        Index(IndexSchema.Primary)?.Columns.Any(part => part.Name.Is(column.Name)) is true;
 
     private ColumnSchema Settle(ColumnSchema column, bool isPrimary)
     {

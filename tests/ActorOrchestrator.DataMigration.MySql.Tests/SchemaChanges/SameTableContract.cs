@@ -12,7 +12,13 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.SchemaChanges;
 public sealed class SameTableContract(ServerFixture fixture, ITestOutputHelper output)
 {
     /// <summary>What is not carried over, as docs/reference/schema-changes.md says.</summary>
-    private static readonly string[] LeftOut = ["foreign key", "myisam", "exchange partition", " directory"];
+    private static readonly string[] LeftOut =
+    [
+        "foreign key", "myisam", "exchange partition", " directory",
+
+        // An index without a name that is like another one.
+        "t3 add unique (id_gen)", "KEY(id, a), UNIQUE KEY(id, a)",
+    ];
 
     private static readonly string[] Cases =
         string.Join('\n', SchemaServer.Lines("details.txt")).Trim().Split("\n\n");
@@ -48,7 +54,7 @@ public sealed class SameTableContract(ServerFixture fixture, ITestOutputHelper o
 
         await Assert.AllAsync(statements, async each =>
         {
-            if (each.Head.Kind is DdlKind.CreateTable)
+            if (each.Head.Kind is DdlKind.CreateTable && mirror.Has(each.Head.Tables[0]))
             {
                 Assert.Null(await mirror.RunAsync($"drop table if exists {each.Head.Tables[0]}"));
             }

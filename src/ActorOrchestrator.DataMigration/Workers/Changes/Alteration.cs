@@ -11,12 +11,11 @@ internal sealed record Alteration(ImmutableArray<DdlStatement> Parts, TableSchem
         var counted = ImmutableArray.CreateBuilder<DdlStatement>();
         foreach (WrittenDdl written in statements)
         {
-            AlterTable[] parts = [.. written.Read().OfType<AlterTable>()];
             TableSchema before = schema;
             HashSet<string> defined = new(StringComparer.Ordinal);
-            foreach (AlterTable part in parts)
+            foreach (AlterTable part in written.Read().OfType<AlterTable>())
             {
-                if (written.Session is not null && part.IsConditional && IsIdle(part, before, parts))
+                if (written.Session is not null && part.IsConditional && IsIdle(part, before))
                 {
                     // Other shards may need it, and wait for this one to name it too.
                     if (part.Try(schema).Effect is DdlEffect.AlreadyApplied)
@@ -38,15 +37,14 @@ internal sealed record Alteration(ImmutableArray<DdlStatement> Parts, TableSchem
     }
 
     /// <summary>MariaDB logs the parts that IF EXISTS or IF NOT EXISTS has made it leave out.</summary>
-    private static bool IsIdle(AlterTable part, TableSchema table, AlterTable[] all) => part switch
+    private static bool IsIdle(AlterTable part, TableSchema table) => part switch
     {
         AddColumn add => table.Column(add.Column) is not null,
         DropColumn drop => table.Column(drop.Column) is null,
         ModifyColumn change => table.Column(change.Column) is null,
         RenameColumn rename => table.Column(rename.Column) is null,
         SetDefault set => table.Column(set.Column) is null,
-        AddIndex { Index: var index } => table.Index(index.Name is "" ? index.Columns[0].Name : index.Name) is { } there
-            && (there.IsPrimary || !all.OfType<DropIndex>().Any(drop => drop.Index.Is(there.Name))),
+        AddIndex { Index: var key } => table.Index(key.Name is "" ? key.Columns[0].Name : key.Name) is not null,
         RenameIndex rename => table.Index(rename.Index) is null,
         _ => false,
     };

@@ -10,10 +10,18 @@ namespace ActorOrchestrator.DataMigration.Workers.Sync;
 internal sealed record SyncState(
     SyncUnit Unit, [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] LogPosition Cursor)
 {
+    private static readonly ImmutableSortedDictionary<TableName, SyncTable> NoTables =
+        ImmutableSortedDictionary.Create<TableName, SyncTable>(null, ReferenceEqualityComparer.Instance);
+
     /// <summary>All upstream tables that are moved. They have notes of their own.</summary>
     [JsonIgnore]
-    public ImmutableSortedDictionary<TableName, SyncTable> Tables { get; init; } =
-        ImmutableSortedDictionary<TableName, SyncTable>.Empty;
+    public ImmutableSortedDictionary<TableName, SyncTable> Tables
+    {
+        get;
+
+        // A dictionary keeps its value in place of an equal one, and schemas are equal in any order of their columns.
+        init => field = value?.WithComparers(value.KeyComparer, ReferenceEqualityComparer.Instance) ?? NoTables;
+    } = NoTables;
 
     /// <summary>The DDL that holds everything; null for none. Only one that was carried out is part of a checkpoint:
     /// any other is found again.</summary>

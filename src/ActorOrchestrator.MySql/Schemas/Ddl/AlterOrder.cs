@@ -37,16 +37,16 @@ internal sealed class AlterOrder
     /// <summary>The specifications of one statement in an order in which they can be executed: that in which they were
     /// typed, as far as possible.</summary>
     /// <param name="typed">In the order of the statement.</param>
-    /// <param name="isCharsetFirst">Whether a new charset holds for all columns of the statement, as on a server.
+    /// <param name="isFromServer">Whether the parts bear on each other as on a server: <see cref="AsWhole"/>.
     /// Statements of other logs keep the order under which they may be stored already.</param>
-    public static ImmutableArray<DdlStatement> Of(ImmutableArray<DdlStatement> typed, bool isCharsetFirst)
+    public static ImmutableArray<DdlStatement> Of(ImmutableArray<DdlStatement> typed, bool isFromServer)
     {
         if (typed.Length < 2)
         {
             return typed;
         }
 
-        var order = new AlterOrder(isCharsetFirst ? CharsetFirst(typed) : typed);
+        var order = new AlterOrder(isFromServer ? AsWhole(typed) : typed);
         for (int at = 0; at < typed.Length; at++)
         {
             order.Place(at);
@@ -55,8 +55,9 @@ internal sealed class AlterOrder
         return order._ordered.ToImmutable();
     }
 
-    /// <summary>CONVERT TO even overrides the charset that a column of the statement names.</summary>
-    private static ImmutableArray<DdlStatement> CharsetFirst(ImmutableArray<DdlStatement> typed)
+    /// <summary>A new charset holds for all columns of the statement, and CONVERT TO even overrides their own. A
+    /// column that is dropped and added stays in its indexes.</summary>
+    private static ImmutableArray<DdlStatement> AsWhole(ImmutableArray<DdlStatement> typed)
     {
         SetCharset? convert = typed.OfType<SetCharset>().LastOrDefault(set => set.Converts);
         ColumnDefinition Converted(ColumnDefinition definition) =>
@@ -68,6 +69,10 @@ internal sealed class AlterOrder
         [
             .. typed.OrderBy(part => part is not SetCharset).Select(part => part switch
             {
+                DropColumn drop => drop with
+                {
+                    IsReplaced = typed.OfType<AddColumn>().Any(add => !add.IsConditional && add.Column.Is(drop.Column)),
+                },
                 AddColumn add => add with { Definition = Converted(add.Definition) },
                 ModifyColumn change => change with { Definition = Converted(change.Definition) },
                 _ => part,

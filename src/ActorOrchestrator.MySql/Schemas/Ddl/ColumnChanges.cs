@@ -47,6 +47,9 @@ internal sealed record AddColumn(QualifiedName Table, ColumnDefinition Definitio
 /// <summary>DROP COLUMN. Its indexes lose it, and go when they are empty.</summary>
 internal sealed record DropColumn(QualifiedName Table, string Column) : AlterTable(Table)
 {
+    /// <summary>Whether the same statement adds a column of this name, which takes its place in the indexes.</summary>
+    public bool IsReplaced { get; init; }
+
     protected override string Specification => $"DROP COLUMN {Quoted.Write(Column)}";
 
     protected override DdlResult Change(TableSchema before)
@@ -61,7 +64,7 @@ internal sealed record DropColumn(QualifiedName Table, string Column) : AlterTab
             return DdlResult.Conflict(before, "a table needs at least one column.");
         }
 
-        ImmutableArray<IndexSchema> indexes =
+        ImmutableArray<IndexSchema> indexes = IsReplaced ? before.Indexes :
         [
             .. before.Indexes.Select(index => index.Without(Column)).Where(index => !index.Columns.IsEmpty),
         ];

@@ -22,7 +22,7 @@ internal sealed partial class DdlParser
 
         return
         [
-            .. AlterOrder.Of([.. all.Where(part => part is not DetailChange)], isCharsetFirst: ddl.Session is not null),
+            .. AlterOrder.Of([.. all.Where(part => part is not DetailChange)], isFromServer: ddl.Session is not null),
             .. _details == default ? [] : new DdlStatement[] { new SetOptions(table, _details) },
             .. all.OfType<DetailChange>(),
         ];

@@ -56,9 +56,12 @@ internal static class AlterText
             return $"RENAME COLUMN {name} TO {Quoted.Write(column.Spelled)}";
         }
 
-        return own.Default is { IsExpression: false, Written: not ['(', ..] } value && !old.IsUpdateTime
-            && old.Default is not { IsExpression: true } && IsAll(old with { Default = column.Default })
-            ? $"ALTER COLUMN {name} SET DEFAULT {TableText.Of(value, own.Type)}"
+        string change = own.Default is { } value ? $"SET DEFAULT {TableText.Of(value, own.Type)}"
+            : own.IsNullable ? "SET DEFAULT NULL"
+            : "DROP DEFAULT";
+        return own.Default is null or { IsExpression: false, Written: not ['(', ..] } && !draft.IsDefined(column.Name)
+            && IsAll(old with { Default = column.Default })
+            ? $"ALTER COLUMN {name} {change}"
             : $"CHANGE COLUMN {name} {TableText.Of(own, draft.After.Charset)}{place}";
     }
 

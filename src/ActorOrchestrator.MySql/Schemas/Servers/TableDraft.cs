@@ -31,6 +31,9 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect)
     /// <summary>Whether a column of <see cref="Before"/> was given a place.</summary>
     public bool IsMoved(ColumnSchema origin) => _moved.Contains(origin.Name);
 
+    /// <summary>Whether a column of <see cref="After"/> was added, modified or renamed.</summary>
+    public bool IsDefined(string column) => _defined.Contains(column);
+
     /// <summary>Makes one change of an ALTER TABLE.</summary>
     /// <exception cref="DdlException">It does not fit the table.</exception>
     public void Apply(DdlStatement written)

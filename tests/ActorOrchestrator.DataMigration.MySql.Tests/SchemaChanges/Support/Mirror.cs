@@ -11,6 +11,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.SchemaChanges.Support;
 /// <summary>Executes statements in the database <c>up</c>, and what a task makes of them in <c>down</c>.</summary>
 internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : IAsyncDisposable
 {
+    private const string TargetMode = "SET sql_mode = 'STRICT_ALL_TABLES'";
+
     private readonly SyncCore _core = new(
         new SubtaskConfig("task", "s1") { To = new TargetDatabase("mysql"), Routes = [new("up", "", "down", "")] },
         ImmutableSortedDictionary<string, string>.Empty, []);
@@ -21,7 +23,9 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
     {
         await server.ExecuteAsync(SchemaServer.Reset + "CREATE DATABASE copied");
         MySqlConnection source = await server.OpenAsync();
-        var mirror = new Mirror(source, await server.OpenAsync());
+        MySqlConnection target = await server.OpenAsync();
+        await QueryAsync(target, TargetMode);
+        var mirror = new Mirror(source, target);
         Assert.Null(await mirror.RunAsync("create database up charset latin1"));
         await source.ChangeDatabaseAsync("up");
         return mirror;
@@ -32,7 +36,8 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
     {
         string where = $"WHERE TABLE_SCHEMA = '{database}' AND TABLE_NAME = {Quoted.Text(table)}";
         string[] lines = await QueryAsync(on, $"""
-            SELECT ORDINAL_POSITION, COLUMN_NAME, COLUMN_TYPE, IS_NULLABLE, COLUMN_DEFAULT, COLLATION_NAME, EXTRA,
+            SELECT ORDINAL_POSITION, COLUMN_NAME, COLUMN_TYPE, IS_NULLABLE, COLUMN_DEFAULT, COLLATION_NAME,
+                IF(COLUMN_DEFAULT IS NULL, TRIM(REPLACE(EXTRA, 'DEFAULT_GENERATED', '')), EXTRA),
                 COLUMN_COMMENT, GENERATION_EXPRESSION {(TestServers.IsMariaDb ? "" : ", SRS_ID")}
                 FROM information_schema.COLUMNS {where};
             SELECT INDEX_NAME, SEQ_IN_INDEX, COLUMN_NAME, NON_UNIQUE, COLLATION, SUB_PART, INDEX_TYPE, INDEX_COMMENT,
@@ -47,6 +52,8 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
         return [.. lines.Concat(values).Order(StringComparer.Ordinal)];
     }
 
+    public bool Has(TableName table) => _state.Tables.ContainsKey(table);
+
     /// <summary>Runs a statement both ways, and compares the tables that it is about.</summary>
     /// <returns>Why the server refuses the statement itself; null if it takes it.</returns>
     public async Task<string?> RunAsync(string sql)
@@ -57,7 +64,7 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
         }
         catch (MySqlException refused)
         {
-            return $"{sql}: {refused.Message}";
+            return $"{refused.Message}: {sql}";
         }
 
         if (sql.StartsWith("insert into ", StringComparison.Ordinal))
@@ -93,7 +100,7 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
         await QueryAsync(target, "SET sql_mode = 'ANSI_QUOTES'");
         string? shown = await ShowAsync(new TableName("up", table));
         var copy = new TableName("copied", "t");
-        await QueryAsync(target, $"SET sql_mode = DEFAULT; DROP TABLE IF EXISTS {copy}");
+        await QueryAsync(target, $"{TargetMode}; DROP TABLE IF EXISTS {copy}");
         if (shown is not null)
         {
             await ExecuteAsync(Creation(copy, shown));
