@@ -14,6 +14,7 @@ public sealed class LoggedChangeContract(ServerFixture fixture)
     [Theory]
     [InlineData("gh-ost.txt", ShardMode.None)]
     [InlineData("gh-ost.txt", ShardMode.Pessimistic)]
+    [InlineData("pt-osc.txt", ShardMode.Pessimistic)]
     [InlineData("pt-osc.txt", ShardMode.Optimistic)]
     public async Task An_online_schema_change_ends_as_one_alter(string tool, ShardMode mode)
     {
