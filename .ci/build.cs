@@ -188,60 +188,21 @@ int Format()
 // A test project says what it needs, such as <NeedsEtcd>true</NeedsEtcd>; nothing else is installed.
 bool IsNeeded(string need) => Projects("tests", need, LeftOut()) is not [];
 
-int Install() => Missing() is [] ? 0 : InstallPackages();
+int Install() => Missing() is [] || (OnPath("apt-get") && Start(["sh", ".ci/install-debian.sh", .. Missing()]) == 0)
+    ? 0
+    : Fail($"Programs are missing: type \"sudo apt-get install {string.Join(' ', Missing())}\", then repeat.");
 
 string[] Missing() => [.. new (string Need, string Tool, string Package)[]
     {
         ("NeedsEtcd", "etcd", "etcd-server"), ("NeedsEtcd", "etcdctl", "etcd-client"),
-        ("NeedsEtcd", "node", "nodejs"), ("NeedsEtcd", "npm", "npm"),
-        ("NeedsMariaDb", "mariadbd", "mariadb-server"),
+        ("NeedsEtcd", "node", "nodejs"), ("NeedsEtcd", "npm", "npm"), ("NeedsMariaDb", "mariadbd", "mariadb-server"),
     }
     .Where(e => !OnPath(e.Tool) && IsNeeded(e.Need)).Select(e => e.Package)];
 
-int InstallPackages()
-{
-    // Tests start their own servers, so no service is started; a policy that the machine has already is kept.
-    // --no-remove: MariaDB must not replace a MySQL that is installed.
-    const string Script = """
-        policy=/usr/sbin/policy-rc.d
-        if [ ! -e $policy ] && [ ! -L $policy ]; then
-            trap 'rm -f $policy' EXIT
-            trap 'exit 1' HUP INT TERM
-            printf '#!/bin/sh\nexit 101\n' > $policy
-            chmod +x $policy
-        fi
-        export DEBIAN_FRONTEND=noninteractive
-        apt-get -q -y update
-        apt-get -q -y --no-remove install "$@"
-        case "$*" in *mariadb-server*) [ ! -d /run/systemd/system ] || systemctl disable mariadb ;; esac
-        """;
-    string[] missing = Missing();
-    string[] shell = Environment.IsPrivilegedProcess ? ["sh"] : ["sudo", "-n", "sh"]; // -n: asks for no password.
-    bool installed = OnPath("apt-get") && OnPath(shell[0]) && Start([.. shell, "-ec", Script, "sh", .. missing]) == 0;
-    string type = $"sudo apt-get install {string.Join(' ', missing)}";
-    return installed ? 0 : Fail($"Programs are missing: type \"{type}\", then repeat.");
-}
-
 bool HasMySql() => File.Exists(Path.Combine(mysql, "bin", "mysqld"));
 
-// Debian has no MySQL. Without it the other tests still run, and Test names what did not.
-int InstallMySql()
-{
-    if (HasMySql() || !IsNeeded("NeedsMySql") || !OnPath("micromamba"))
-    {
-        return 0;
-    }
-
-    Say("Installing MySQL 8.4 …");
-    int exit = Start(["micromamba", "create", "-q", "-y", "-p", mysql, "--override-channels", "-c", "conda-forge",
-        "mysql-server=8.4", "mysql-client=8.4"]);
-    if (exit != 0 && Directory.Exists(mysql))
-    {
-        Directory.Delete(mysql, recursive: true); // Half a server must not count as installed.
-    }
-
-    return exit == 0 || interrupted ? exit : Say("MySQL could not be installed; its tests will not run.");
-}
+int InstallMySql() =>
+    !HasMySql() && IsNeeded("NeedsMySql") && OnPath("micromamba") ? Start(["sh", ".ci/install-mysql.sh", mysql]) : 0;
 
 bool OnPath(string tool) => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
     .Append("/usr/sbin")
