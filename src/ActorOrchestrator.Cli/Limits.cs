@@ -55,6 +55,9 @@ internal static class Limits
     /// <summary>Events of a source of <c>ao dev</c> between two changes of a schema.</summary>
     public const int DevRows = 400;
 
+    /// <summary>For rows to reach the target of <c>ao dev --once</c>; the largest run needs a part of it.</summary>
+    public static readonly TimeSpan DevMerge = TimeSpan.FromMinutes(10);
+
     /// <summary>How long the sources of <c>ao dev</c> rest between two parts of their events.</summary>
     public static readonly TimeSpan FeedPace = TimeSpan.FromMilliseconds(100);
 
