@@ -88,15 +88,15 @@ public sealed class TransactionsContract(BinlogServer fixture) : BinlogRig(fixtu
     }
 
     [Fact]
-    public async Task Rows_that_a_savepoint_takes_back_are_marked()
+    public async Task Rows_that_a_savepoint_takes_back_are_marked_or_absent()
     {
-        // The servers log such rows only if the transaction also did something that cannot be undone.
+        // MariaDB logs such rows if the transaction did something that cannot be undone; MySQL leaves them out.
         List<BinlogEvent> log = await LogOfAsync("""
             BEGIN; INSERT t VALUES (1); SAVEPOINT `a``b`; INSERT t VALUES (2); CREATE TEMPORARY TABLE m (id INT);
             ROLLBACK TO `a``b`; COMMIT
             """);
 
-        Assert.Equal("[ >1 save:a`b >2 back:a`b ]", log.Story());
+        Assert.Equal(ByFlavor("[ >1 save:a`b >2 back:a`b ]", "[ >1 save:a`b ]"), log.Story());
     }
 
     [Fact]
