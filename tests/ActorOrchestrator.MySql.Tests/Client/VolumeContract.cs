@@ -26,6 +26,7 @@ public sealed class VolumeContract(BinlogServer fixture, ITestOutputHelper outpu
             """);
         await using BinlogClient client = await BinlogClient.ConnectAsync(Options(), start);
         (long sum, long began, long bytes) = (0, Environment.TickCount64, GC.GetTotalAllocatedBytes());
+        TimeSpan used = Environment.CpuUsage.TotalTime;
 
         await foreach (BinlogEvent next in client.ReadAllAsync(Patience))
         {
@@ -34,6 +35,7 @@ public sealed class VolumeContract(BinlogServer fixture, ITestOutputHelper outpu
 
         Assert.Equal(count * (count - 1) / 2, sum);
         output.WriteLine($"{count * 1000 / Math.Max(1, Environment.TickCount64 - began)} rows/s, "
+            + $"{count / (Environment.CpuUsage.TotalTime - used).TotalSeconds:f0} a second of processor time, "
             + $"{(GC.GetTotalAllocatedBytes() - bytes) / count} bytes allocated a row");
     }
 
