@@ -45,13 +45,14 @@ public sealed class ReconnectContract(BinlogServer fixture) : BinlogRig(fixture)
     }
 
     [Fact]
-    public async Task After_a_crash_and_a_new_server_id_only_gtids_continue()
+    public async Task Reading_continues_after_a_restart_but_on_another_server_only_by_gtid()
     {
         await using BinlogClient byGtid = await BinlogClient.ConnectAsync(Following());
         await using BinlogClient byFile = await BinlogClient.ConnectAsync(Following(), await EndAsync(byGtid: false));
+        await Server.RestartAsync();
         await RunAsync("INSERT t VALUES (1)");
-        await UntilAsync<CommitEvent>(byGtid);
-        await UntilAsync<CommitEvent>(byFile);
+        Assert.Equal("[ >1 ]", (await UntilAsync<CommitEvent>(byGtid)).Story());
+        Assert.Equal("[ >1 ]", (await UntilAsync<CommitEvent>(byFile)).Story());
 
         await Server.KillAsync();
         await Server.RestartAsync(["--server-id=99999"]);
