@@ -139,7 +139,7 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
         try
         {
             ServerFlavor flavor = server.IsMariaDb ? ServerFlavor.MariaDb : ServerFlavor.MySql;
-            BinlogCheckpoint start = meta.BinlogGtid is ""
+            BinlogCheckpoint start = meta.BinlogGtid is "" || (!config.From.EnableGtid && meta.BinlogName is not "")
                 ? new(new BinlogPosition(meta.BinlogName, meta.BinlogPos), null)
                 : new(null, GtidSet.Parse(flavor, meta.BinlogGtid));
 

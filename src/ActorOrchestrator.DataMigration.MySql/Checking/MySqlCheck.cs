@@ -20,7 +20,7 @@ public sealed class MySqlCheck
     /// <summary>Only these sources are visited; none means all.</summary>
     internal ImmutableArray<string> Only { get; init; } = [];
 
-    /// <summary>The sources that have the task already; for targets that cannot be asked.</summary>
+    /// <summary>The sources that have the task already.</summary>
     internal ImmutableArray<string> Running { get; init; } = [];
 
     /// <summary>Checks one server after the other. A login may take 15 seconds, and each query a minute.</summary>
@@ -106,6 +106,14 @@ public sealed class MySqlCheck
         {
             var target = new TargetCheck(server, task, report);
             HashSet<string> started = RemoveMeta ? [] : [.. await target.StartedAsync(stop).ConfigureAwait(false)];
+            foreach (string source in Running.Where(source => !RemoveMeta && !started.Contains(source)))
+            {
+                report.Warn(
+                    "AO-CHK-4809", CheckItems.MetaPosition,
+                    $"The target has no checkpoint for {source}, so the task starts over there. If it is another "
+                    + $"server than before, copy the tables and {Quoted.Write(task.MetaSchema)} to it first.");
+            }
+
             tables = await SourcesAsync(started).ConfigureAwait(false);
             target.CheckAccess(task.TaskMode is TaskMode.Dump ? [] : tables);
             if (started.Count is 0 && task.TaskMode is not TaskMode.Dump)

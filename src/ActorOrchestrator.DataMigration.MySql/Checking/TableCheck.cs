@@ -103,7 +103,7 @@ internal sealed partial class TableCheck(CheckedServer server, SubtaskConfig con
                 + $". Type: ALTER TABLE {table.Name} ADD PRIMARY KEY (...);");
         }
 
-        if (Copies && engine is not "InnoDB" && config.Settings.Consistency is not DumpConsistency.None
+        if (Copies && engine is not "InnoDB" && (Follows || config.Settings.Consistency is not DumpConsistency.None)
             && !server.Grants.Has("LOCK TABLES", table.Name.Schema))
         {
             report.Error(

@@ -58,7 +58,9 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
         }
 
         var ofDm = new TableName(task.MetaSchema, $"{task.Name}_syncer_checkpoint");
-        if (await HasRowsAsync(ofDm, stop).ConfigureAwait(false))
+
+        // Table names cannot have characters beyond the basic plane, though task names can.
+        if (!task.Name.Any(char.IsSurrogate) && await HasRowsAsync(ofDm, stop).ConfigureAwait(false))
         {
             report.Add(
                 "AO-CHK-4819", copies || task.Instances.Any(one => one.Settings?.Meta is null), CheckItems.MetaPosition,

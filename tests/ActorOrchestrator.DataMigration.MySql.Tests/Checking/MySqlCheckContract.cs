@@ -92,9 +92,20 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     [InlineData("binlog-name: binlog.000099", "E4809")]
     [InlineData("binlog-name: binlog.000001, binlog-pos: 99999999", "E4809")]
     [InlineData("binlog-name: binlog.000001, binlog-pos: 9", "E4809")]
+    [InlineData("binlog-name: binlog.000001, binlog-gtid: unused without enable-gtid", "")]
     [InlineData("binlog-gtid: nonsense", "E4809")]
     public Task The_start_of_an_incremental_task_is_tried(string meta, string expected) =>
         ExpectAsync(expected, Incremental, $"meta: {{ {meta} }}");
+
+    [Fact]
+    public async Task A_task_that_is_given_a_target_without_its_checkpoint_is_warned()
+    {
+        TaskConfig task = ReadTask("", "") with { Name = "any name: `'😀" };
+
+        CheckFinding finding = Assert.Single(await new MySqlCheck { Running = ["s"] }.RunAsync(task, [Source]));
+
+        Assert.Contains("starts over", finding.Message, StringComparison.Ordinal);
+    }
 
     [Fact]
     public async Task Wrong_servers_and_logins_are_found()

@@ -74,6 +74,12 @@ public sealed class ServerFileTests
     public void A_field_without_effect_is_named(string before, string after, string warning) => Assert.Contains(
         warning, Assert.Single(TaskWarnings.Of(Read(before, after).Value!, SourceOf)), StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData("\tsyncer-thread: 3")]
+    [InlineData("    syncer-thread:\u00A03")]
+    public void An_invisible_character_is_named_with_its_line(string line) => Assert.StartsWith(
+        "Line 11 has", Assert.Single(Read("    syncer-thread: 3", line).Errors).Fix, StringComparison.Ordinal);
+
     [Fact]
     public void A_copy_of_some_rows_is_refused()
     {

@@ -34,11 +34,20 @@ internal static class Document
             findings.Note("", PlaceOf(fault.Start));
             findings.AddQuoting(
                 "", "AO-CFG-4110", $"is not valid YAML: {fault.Message.TrimEnd('.')}.",
-                "Check indentation, quotes and brackets there and in the line before.");
+                OddSpace(text) ?? "Check indentation, quotes and brackets there and in the line before.");
         }
 
         return null;
     }
 
     public static Place PlaceOf(Mark mark) => new((int)mark.Line, (int)mark.Column);
+
+    /// <summary>People cannot see these, and the parser names another line.</summary>
+    private static string? OddSpace(string text) =>
+        Array.FindIndex(
+            text.Split('\n'),
+            line => line.TrimStart(' ').StartsWith('\t') || line.Contains('\u00A0', StringComparison.Ordinal))
+        is var index and >= 0
+            ? $"Line {index + 1} has a tab or a no-break space; write ordinary spaces."
+            : null;
 }
