@@ -71,6 +71,17 @@ public sealed class BatchPlannerTests
     }
 
     [Fact]
+    public void Statements_have_many_rows_and_fit_a_packet()
+    {
+        List<RowGroup> lane = Plan(Table(), 1, [.. Enumerable.Range(0, 900).Select(id => _t.Insert($"{id}|1"))])[0];
+
+        RowStatement[] statements = [.. new RowStatements(new("8.4.2", 4096)).Of(lane)];
+
+        Assert.InRange(statements.Length, 2, 90);
+        Assert.All(statements, statement => Assert.InRange(statement.Sql.Length, 1, 4096));
+    }
+
+    [Fact]
     public void A_lane_survives_its_redo_record_and_a_cut_record_is_refused()
     {
         RowChange[] rows = [_t.Insert("1|\"😀\""), _t.Change("id", "1", "u", "null"), _t.Delete("1|null")];

@@ -137,9 +137,9 @@ public sealed class TargetDdlContract(ServerFixture fixture) : TargetScene(fixtu
         TestWorker worker = await WorkerAsync();
 
         await worker.ExecuteAsync(Ddl("CREATE TABLE t (a CHAR(1) COLLATE utf8mb4_0900_as_cs PRIMARY KEY, "
-            + "b CHAR(1) COLLATE utf8mb4_uca1400_as_cs UNIQUE)"));
+            + "b CHAR(1) COLLATE utf8mb4_uca1400_as_cs UNIQUE, d TEXT COLLATE utf8mb4_unicode_520_nopad_ci)"));
 
-        await SqlAsync("INSERT INTO t VALUES ('a','a'),('A','A')");
+        await SqlAsync("INSERT INTO t (a,b) VALUES ('a','a'),('A','A')");
         DdlChange[] unknown = Ddl("ALTER TABLE t ADD c TEXT COLLATE utf8mb4_klingon_ci");
         await FailsAsync("AO-TGT-4721", "collation utf8mb4_klingon_ci", () => worker.ExecuteAsync(unknown));
     }
