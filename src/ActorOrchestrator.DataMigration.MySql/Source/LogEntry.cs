@@ -102,7 +102,8 @@ internal sealed class LogEntry(SourceScope scope, ServerFacts facts, MySqlConnec
 
     private bool Matches(LogPosition mark, BinlogEvent next) => next switch
     {
-        CommitEvent commit => mark.Step is 0 && mark.Gtid.Equals($"{commit.Checkpoint.Gtids}", StringComparison.Ordinal),
+        CommitEvent commit =>
+            mark.Step is 0 && mark.Gtid.Equals($"{commit.Checkpoint.Gtids}", StringComparison.Ordinal),
         BeginEvent begin => mark.Gtid.Equals($"{begin.Checkpoint.Gtids}", StringComparison.Ordinal)
             && ResumeNote.Of(mark, scope).Open.Equals(ResumeNote.Digest($"{begin.Gtid}"), StringComparison.Ordinal),
         _ => false,

@@ -25,7 +25,7 @@ internal sealed class MySqlSource(ConnectorContext context, ISourceTracker track
     public SourceProgress GetProgress() => (_job?.Progress ?? _copy?.Progress ?? new SourceProgress()) with
     {
         Hindrance = _log?.Hindrance ?? "",
-        Warnings = _scope.Warnings,
+        Warnings = _scope.Warnings.AddRange(_job?.Progress.Warnings ?? []),
     };
 
     public ValueTask<LogPosition> FindStartAsync(CancellationToken cancellationToken) => ConnectedAsync(

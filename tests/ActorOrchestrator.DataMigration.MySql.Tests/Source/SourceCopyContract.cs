@@ -14,7 +14,7 @@ public sealed class SourceCopyContract(SourceServers servers)
     [Theory]
     [InlineData($"{Reader}, RELOAD", "InnoDB")]
     [InlineData($"{Reader}, LOCK TABLES", "MyISAM")]
-    [InlineData($"{Reader}, RELOAD, LOCK TABLES", "MyISAM")]
+    [InlineData("ALL", "MyISAM")]
     [InlineData(Reader, "InnoDB")]
     public async Task Copies_under_four_writers_lose_and_repeat_nothing(string privileges, string engine)
     {
@@ -24,10 +24,12 @@ public sealed class SourceCopyContract(SourceServers servers)
             await using Subtask subtask = await Subtask.OnAsync(
                 servers, $"CREATE TABLE t {Columns}; CREATE TABLE u {Columns} ENGINE = {engine}");
             await subtask.UseAccountAsync(privileges);
-            MySqlConnection[] writers = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => servers.Upstream.OpenAsync()));
+            MySqlConnection[] writers =
+                await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => servers.Upstream.OpenAsync()));
 
             var copying = Task.Run(() => subtask.RunUntilAsync(_ => subtask.Status.Unit is "load"));
-            await Task.WhenAll(writers.Select((writer, at) => WriteAsync(writer, $"{subtask.Name}.{"tu"[at % 2]}", copying)));
+            await Task.WhenAll(
+                writers.Select((writer, at) => WriteAsync(writer, $"{subtask.Name}.{"tu"[at % 2]}", copying)));
             await copying;
 
             await subtask.AssertEqualAsync("SELECT 't', t.* FROM t UNION ALL SELECT 'u', u.* FROM u ORDER BY 1, 2");
@@ -55,7 +57,7 @@ public sealed class SourceCopyContract(SourceServers servers)
         await using Subtask subtask = await Subtask.OnAsync(servers, $"{Table}; CREATE TABLE a LIKE t;"
             + "CREATE TABLE b LIKE t; CREATE TABLE u LIKE t; INSERT INTO b VALUES (2, 'b'); INSERT u VALUES (3, 'c')");
         subtask.Config = subtask.Config with { OwnSettings = new SubtaskSettings { DumpThreads = 1 } };
-        var once = new Lazy<Task>(() => subtask.WriteAsync(ddl));
+        var once = new Lazy<Task>(() => subtask.WriteAsync($"SET lock_wait_timeout = 20; {ddl}"));
 
         subtask.BeforeDiskWrite = () => once.Value.GetAwaiter().GetResult();
 
@@ -68,6 +70,7 @@ public sealed class SourceCopyContract(SourceServers servers)
     {
         await using Subtask subtask =
             await Subtask.OnAsync(servers, $"{Table}; INSERT INTO t SELECT n, SHA2(n, 256) FROM {Subtask.Numbers(4)}");
+        await subtask.SetGlobalAsync("sql_select_limit", "1000");
         await subtask.RunUntilAsync(_ => subtask.Status.Rows > 5_000);
         Assert.Equal(("load", 10_001), (subtask.Status.Unit, subtask.Status.Figures.CopyTotal));
 

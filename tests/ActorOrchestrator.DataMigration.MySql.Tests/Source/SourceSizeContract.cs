@@ -2,12 +2,11 @@ using Xunit.Abstractions;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 
-/// <summary><b>Goal</b>: memory does not grow with rows. <b>Method</b>: the live heap is sampled while more rows pass
-/// than would fit into the allowance. AO_LONG=1 gives the full sizes.</summary>
+/// <summary><b>Goal</b>: memory does not grow with rows. <b>Method</b>: the live heap is sampled while they pass.
+/// AO_LONG=1 gives the full sizes; only there is a transaction larger than what the runner may hold.</summary>
 [Collection(nameof(SourceServers))]
 public sealed class SourceSizeContract(SourceServers servers, ITestOutputHelper output)
 {
-    private const long AllowedBytes = 48_000_000;
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY, n INT, v VARCHAR(64))";
     private const string Sums = "SELECT COUNT(*), SUM(CRC32(CONCAT(id, n, v))) FROM t";
 
@@ -35,7 +34,7 @@ public sealed class SourceSizeContract(SourceServers servers, ITestOutputHelper 
         }
 
         await subtask.WriteAsync("ANALYZE TABLE t");
-        await AssertFlatAsync(subtask);
+        await AssertFlatAsync(subtask, megabytes: 40);
     }
 
     [Fact]
@@ -46,20 +45,22 @@ public sealed class SourceSizeContract(SourceServers servers, ITestOutputHelper 
 
         await subtask.WriteAsync($"BEGIN; {string.Concat(Inserts(TestServers.IsLong ? 1_000_000 : 150_000))} COMMIT");
 
-        await AssertFlatAsync(subtask);
+        // The runner commits 100,000 rows of a transaction while it reads as many more.
+        await AssertFlatAsync(subtask, megabytes: TestServers.IsLong ? 140 : 80);
     }
 
     private static IEnumerable<string> Inserts(int rows) => Enumerable.Range(0, rows / 10_000).Select(at =>
         $"INSERT t SELECT n + {at}0000 - 500, n, SHA2(n + {at}0000, 256) FROM {Subtask.Numbers(4)} ORDER BY n;");
 
-    private async Task AssertFlatAsync(Subtask subtask)
+    private async Task AssertFlatAsync(Subtask subtask, int megabytes)
     {
         (long before, long growth, int steps) = (GC.GetTotalMemory(true), 0, 0);
-        subtask.AfterStep = () => growth = ++steps % 23 > 0 ? growth : Math.Max(growth, GC.GetTotalMemory(true) - before);
+        subtask.AfterStep =
+            () => growth = ++steps % 23 > 0 ? growth : Math.Max(growth, GC.GetTotalMemory(true) - before);
 
         await subtask.AssertEqualAsync(Sums);
 
         output.WriteLine($"{subtask.Status.Rows} rows; the live heap grew by at most {growth / 1_000_000} MB.");
-        Assert.InRange(growth, 0, AllowedBytes);
+        Assert.InRange(growth, 0, megabytes * 1_000_000L);
     }
 }

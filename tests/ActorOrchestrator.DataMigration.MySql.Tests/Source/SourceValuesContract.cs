@@ -14,7 +14,6 @@ public sealed class SourceValuesContract(SourceServers servers)
         { "binlog_row_image", "MINIMAL" },
         { "binlog_row_image", "NOBLOB" },
         { TestServers.IsMariaDb ? "log_bin_compress" : "binlog_transaction_compression", "ON" },
-        { "sql_select_limit", "1" },
     };
 
     [Theory]

@@ -13,6 +13,9 @@ namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
 /// </remarks>
 internal sealed class CopyJob(SourceScope scope, CopyFolder folder) : IAsyncDisposable
 {
+    private const string DdlsWait = "Run no DDL on the moved tables now: it would wait for the full copy, and their "
+        + "users behind it. The privilege BINLOG ADMIN avoids this for later copies.";
+
     private readonly CancellationTokenSource _stop = new();
     private readonly List<TableChunk> _chunks = [];
     private readonly List<BlockWriter> _writers = [];
@@ -35,6 +38,7 @@ internal sealed class CopyJob(SourceScope scope, CopyFolder folder) : IAsyncDisp
                 BytesDone = _writers.Sum(writer => writer.Bytes),
                 RowsDone = rows,
                 RowsKnown = IsComplete ? rows : Math.Max(rows, _rowsEstimated),
+                Warnings = _snapshot is { BlocksDdls: true } && !IsComplete ? [DdlsWait] : [],
             };
         }
     }

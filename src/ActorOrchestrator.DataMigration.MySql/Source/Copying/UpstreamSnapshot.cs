@@ -25,6 +25,9 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerFacts facts) : I
     /// <summary>False if the readers may also see transactions from behind <see cref="Place"/>.</summary>
     public bool IsExact { get; private set; } = true;
 
+    /// <summary>Whether a table stays locked against DDLs after it was read.</summary>
+    public bool BlocksDdls { get; private set; }
+
     private DumpConsistency Consistency => scope.Config.Settings.Consistency;
 
     public async Task TakeAsync(MySqlConnection control, ImmutableArray<UpstreamTable> tables, CancellationToken stop)
@@ -101,6 +104,12 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerFacts facts) : I
     /// <summary>MariaDB tells each snapshot its place. Those that a commit has come between are given up.</summary>
     private async Task<BinlogPosition> StartAtOnePlaceAsync(CancellationToken stop)
     {
+        foreach (MySqlConnection reader in Readers)
+        {
+            // In a session that may write to the binlog, rolling back to a savepoint keeps the locks on definitions.
+            BlocksDdls |= await reader.RunIfAllowedAsync("SET sql_log_bin = 0", stop).ConfigureAwait(false) is null;
+        }
+
         await Task.WhenAll(Readers.Select(reader => reader.RunAsync(Start, stop))).ConfigureAwait(false);
         List<BinlogPosition> places = [];
         foreach (MySqlConnection reader in Readers)

@@ -81,7 +81,7 @@ internal sealed class RowDecoders(SourceScope scope, bool isMariaDb)
     private static bool IsLong(ColumnType type) => type.Name is "JSON"
         || type.Name.EndsWith("TEXT", StringComparison.Ordinal) || type.Name.EndsWith("BLOB", StringComparison.Ordinal);
 
-    private static bool NeedsHash(TableSchema schema, IndexSchema index) => index.IsUnique && index.Columns.Sum(part =>
+    private static bool NeedsHash(TableSchema schema, IndexSchema index) => index.Columns.Sum(part =>
         schema.Column(part.Name)?.Type is { } type && part.Length is 0
             ? Math.Max(type.Length * type.Charset.BytesMost, IsLong(type) ? KeyBytesMax + 1 : 0)
             : 0) > KeyBytesMax;
@@ -114,7 +114,8 @@ internal sealed class RowDecoders(SourceScope scope, bool isMariaDb)
         const string Hashes = "INDEX_TYPE = 'HASH' AND NON_UNIQUE = 0 AND SEQ_IN_INDEX = 1 AND INDEX_NAME <> 'PRIMARY'";
         return isMariaDb
             ? extra.All(column => column.Type is BinlogType.BigInt)
-                && (extra.Length == schema.Indexes.Count(index => NeedsHash(schema, index))
+                && (extra.Length <= schema.Indexes.Count(index => index is { IsUnique: true, IsPrimary: false }
+                        && (index.Details.Method is "HASH" || NeedsHash(schema, index)))
                     || extra.Length == await CountAsync("STATISTICS", Hashes, table, stop).ConfigureAwait(false))
             : extra.Length == schema.Indexes.Sum(index => index.Columns.Count(part => part.Expression is not null));
     }

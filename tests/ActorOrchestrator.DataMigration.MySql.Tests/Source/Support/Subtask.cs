@@ -94,7 +94,8 @@ internal sealed class Subtask : IAsyncDisposable
 
     public async Task UseAccountAsync(string privileges)
     {
-        await WriteAsync($"CREATE USER {Name} IDENTIFIED BY '{Upstream.Password}'; GRANT {privileges} ON *.* TO {Name}");
+        await WriteAsync(
+            $"CREATE USER {Name} IDENTIFIED BY '{Upstream.Password}'; GRANT {privileges} ON *.* TO {Name}");
         Config = Config with { From = new Upstream { Server = AddressOf(Upstream) with { User = Name } } };
     }
 
