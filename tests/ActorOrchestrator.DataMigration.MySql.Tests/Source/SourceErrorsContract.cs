@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Workers;
+using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 
@@ -54,6 +55,21 @@ public sealed class SourceErrorsContract(SourceServers servers)
         }
 
         await subtask.FailsAsync("AO-SRC-4604", "--remove-meta");
+    }
+
+    [Fact]
+    public async Task Rows_that_the_server_failed_to_log_stop_the_task_until_that_is_accepted()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, $"{Table}; CREATE TABLE m (v TEXT) ENGINE MyISAM");
+        await subtask.CatchUpAsync();
+        await subtask.SetGlobalAsync("binlog_stmt_cache_size", "4096");
+        await subtask.SetGlobalAsync("max_binlog_stmt_cache_size", "4096");
+
+        await Assert.ThrowsAsync<MySqlException>(() => subtask.WriteAsync("INSERT m VALUES (REPEAT('x', 60000))"));
+
+        StepOutcome.Failed failed = await subtask.FailsAsync("AO-SRC-4616", "missing from its log");
+        subtask.Replaced = subtask.Replaced.Add(failed.Statement, "");
+        await subtask.AssertEqualAsync();
     }
 
     [Fact]

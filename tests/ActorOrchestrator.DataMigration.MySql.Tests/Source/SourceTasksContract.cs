@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Source;
 using ActorOrchestrator.DataMigration.Workers;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
@@ -68,6 +69,21 @@ public sealed class SourceTasksContract(SourceServers servers)
         await subtask.FailsAsync("AO-WRK-4215", "ao dm schema set");
         subtask.Forced = [new(new TableName(subtask.Name, "t"), "CREATE TABLE t (id INT PRIMARY KEY, v INT)", 1)];
         await subtask.AssertEqualAsync("SELECT id, v FROM t WHERE id > 1 ORDER BY id");
+    }
+
+    [Fact]
+    public async Task A_meta_within_a_transaction_is_refused()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Table);
+        BinlogMeta end = await subtask.LogEndAsync();
+        await subtask.WriteAsync("INSERT t VALUES (2, 2)");
+        IReadOnlyList<string?[]> events =
+            await servers.Upstream.QueryAsync($"SHOW BINLOG EVENTS IN '{end.BinlogName}' FROM {end.BinlogPos}");
+
+        BeginAt(subtask, end with { BinlogPos = Queries.Number(events.First(row => row[2] is "Table_map")[1]!) });
+
+        await subtask.RunUntilAsync(outcome =>
+            Assert.IsType<StepOutcome.Failed>(outcome).Message.Contains("inside a trans", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -154,7 +154,7 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerFacts facts) : I
     private async Task<bool> TryLockAsync(MySqlConnection connection, string sql, CancellationToken stop)
     {
         string seconds = SourceLimits.LockWaitSeconds.ToString(CultureInfo.InvariantCulture);
-        string limited = $"SET SESSION lock_wait_timeout = LEAST(@@lock_wait_timeout, {seconds}); {sql}";
+        string limited = $"SET SESSION lock_wait_timeout = CAST(LEAST(@@lock_wait_timeout, {seconds}) AS SIGNED); {sql}";
         try
         {
             return Consistency is not DumpConsistency.None
