@@ -69,6 +69,14 @@ public sealed class SourceLogContract(SourceServers servers)
     {
         await using Subtask subtask =
             await Subtask.OnAsync(servers, $"{Table}; CREATE TABLE m (id INT PRIMARY KEY) ENGINE = MyISAM");
+        if (!TestServers.IsMariaDb)
+        {
+            // MySQL lets a transaction mix engines only without GTIDs.
+            await subtask.SetGlobalAsync("gtid_mode", "ON_PERMISSIVE");
+            await subtask.SetGlobalAsync("gtid_mode", "OFF_PERMISSIVE");
+            await subtask.SetGlobalAsync("enforce_gtid_consistency", "OFF");
+        }
+
         await subtask.CatchUpAsync();
 
         await subtask.WriteAsync($"""
