@@ -41,7 +41,8 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerFacts facts) : I
 
         UpstreamTable[] unsteady = [.. tables.Where(table => !table.HasSnapshots)];
         Locker = unsteady is [] ? null : await scope.OpenAsync(stop).ConfigureAwait(false);
-        bool hasPlace = scope.FollowsLog || (facts.HasLog && await MayReadLogAsync(control, stop).ConfigureAwait(false));
+        bool hasPlace =
+            scope.FollowsLog || (facts.HasLog && await MayReadLogAsync(control, stop).ConfigureAwait(false));
         bool isLocked = !facts.IsMariaDb && await StopWritersAsync(control, tables, stop).ConfigureAwait(false);
         if (Locker is not null && !await TryLockAsync(Locker, LockSql(unsteady), stop).ConfigureAwait(false))
         {
@@ -154,7 +155,7 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerFacts facts) : I
     private async Task<bool> TryLockAsync(MySqlConnection connection, string sql, CancellationToken stop)
     {
         string seconds = SourceLimits.LockWaitSeconds.ToString(CultureInfo.InvariantCulture);
-        string limited = $"SET SESSION lock_wait_timeout = CAST(LEAST(@@lock_wait_timeout, {seconds}) AS SIGNED); {sql}";
+        string limited = $"SET lock_wait_timeout = CAST(LEAST(@@lock_wait_timeout, {seconds}) AS SIGNED); {sql}";
         try
         {
             return Consistency is not DumpConsistency.None

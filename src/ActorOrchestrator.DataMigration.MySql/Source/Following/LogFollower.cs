@@ -106,8 +106,9 @@ internal sealed class LogFollower : IAsyncDisposable
             case QueryEvent query:
                 _cursor.Enter(null);
                 (LogPosition before, LogPosition end) = (_cursor.Position, _cursor.Advance());
-                return end > _given ? await _statements.PassAsync(query, before, end, stop)
-                    .ConfigureAwait(false) : null;
+                return end > _given
+                    ? await _statements.PassAsync(query, before, end, stop).ConfigureAwait(false)
+                    : null;
             case XaEvent xa:
                 OnXa(xa);
                 return null;

@@ -94,8 +94,8 @@ internal sealed class RowDecoders(SourceScope scope, bool isMariaDb)
         TableName table, TableSchema schema, TableMap map, CancellationToken stop)
     {
         int extra = map.Columns.Length - schema.Columns.Length;
-        if (extra < 0 || (extra > 0 && !await AreHiddenAsync(table, schema, map.Columns[^extra..], stop)
-            .ConfigureAwait(false)))
+        if (extra < 0
+            || (extra > 0 && !await AreHiddenAsync(table, schema, map.Columns[^extra..], stop).ConfigureAwait(false)))
         {
             return string.Create(
                 CultureInfo.InvariantCulture,
