@@ -68,7 +68,7 @@ public sealed class SameTableContract(ServerFixture fixture, ITestOutputHelper o
         });
 
         output.WriteLine($"{taken} statements compared");
-        Assert.InRange(taken, TestServers.IsLong ? 5000 : 40, 11_108);
+        Assert.InRange(taken, TestServers.IsLong ? 600 : 40, 1_108);
     }
 
     [Fact]
