@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-
 namespace ActorOrchestrator.DataMigration.Connectors;
 
 /// <summary>The columns and keys of a table. Immutable.</summary>

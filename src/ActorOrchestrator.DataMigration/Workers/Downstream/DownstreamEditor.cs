@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
 using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream;

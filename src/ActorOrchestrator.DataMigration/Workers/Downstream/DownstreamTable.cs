@@ -1,4 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 

@@ -1,6 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
-using ActorOrchestrator.DataMigration.Schemas.Lattice;
 using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 

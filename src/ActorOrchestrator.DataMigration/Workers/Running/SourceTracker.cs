@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Running;

@@ -1,5 +1,4 @@
 using ActorOrchestrator.DataMigration.Configuration;
-using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;

@@ -1,4 +1,3 @@
-using ActorOrchestrator.DataMigration.Values;
 using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream.Files;
