@@ -147,7 +147,8 @@ internal readonly record struct StatementHead(bool MovesNothing, DdlKind? Kind, 
     /// <summary>Rows that were changed by a statement: the log of a source has to have the rows themselves.</summary>
     /// <param name="table">The first of the statement.</param>
     /// <param name="isOnly">Whether there is no other.</param>
-    private static StatementHead OfRows(QualifiedName table, bool isOnly) => isOnly ? new(false, null, [table]) : Unknown;
+    private static StatementHead OfRows(QualifiedName table, bool isOnly) =>
+        isOnly ? new(false, null, [table]) : Unknown;
 
     private static QualifiedName Renamed(DdlReader reader, string schema)
     {
