@@ -17,6 +17,9 @@ internal sealed record ServerFacts(
     public static async Task<ServerFacts> ReadAsync(
         PacketChannel channel, BinlogOptions options, CancellationToken cancellation)
     {
+        // A global limit would cut the answers short, and a forced character set would recode them.
+        await channel.QueryAsync("SET NAMES utf8mb4, sql_select_limit = 65535, sql_big_selects = ON", cancellation)
+            .ConfigureAwait(false);
         List<string?[]> rows = await channel.QueryAsync(Variables, cancellation).ConfigureAwait(false);
         string Get(string name) => rows.Find(row => name.Equals(row[0], StringComparison.Ordinal))?[^1] ?? "";
 
@@ -32,7 +35,7 @@ internal sealed record ServerFacts(
         string table = isMariaDb && version >= new Version(10, 10)
             ? "COLLATION_CHARACTER_SET_APPLICABILITY"
             : "COLLATIONS";
-        string sql = $"SELECT ID, CHARACTER_SET_NAME FROM information_schema.{table} WHERE ID > 0 LIMIT 65535";
+        string sql = $"SELECT ID, CHARACTER_SET_NAME FROM information_schema.{table} WHERE ID > 0";
         Dictionary<int, CharacterSet?> collations = [];
         foreach (string?[] row in await channel.QueryAsync(sql, cancellation).ConfigureAwait(false))
         {

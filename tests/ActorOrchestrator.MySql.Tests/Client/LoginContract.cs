@@ -49,6 +49,20 @@ public sealed class LoginContract(BinlogServer fixture) : BinlogRig(fixture)
     }
 
     [Fact]
+    public async Task Global_limits_on_queries_do_not_matter()
+    {
+        await RunAsync("SET GLOBAL sql_select_limit = 1, GLOBAL max_join_size = 1");
+        try
+        {
+            await AcceptsAsync(Options());
+        }
+        finally
+        {
+            await RunAsync("SET GLOBAL sql_select_limit = DEFAULT, GLOBAL max_join_size = DEFAULT");
+        }
+    }
+
+    [Fact]
     public async Task A_client_certificate_is_presented()
     {
         BinlogOptions user = await UserAsync($"IDENTIFIED BY '{Password}' REQUIRE SUBJECT '/CN=client'");
