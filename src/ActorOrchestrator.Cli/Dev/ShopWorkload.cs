@@ -15,8 +15,8 @@ internal sealed class ShopWorkload(int rows)
     public static ImmutableArray<(string Name, string Mode)> Tables =>
         [("customers", "optimistic"), ("orders", "pessimistic")];
 
-    /// <summary>The changes of rows and schemas of one table of one shop.</summary>
-    public long Events => (Steps * ((2L * _batch) + 1)) + 2;
+    /// <summary>The least that a subtask counts: rows copied, rows changed, and three commits a step.</summary>
+    public long Events => Last(0) + (Steps * ((2L * _batch) + 1 + 3));
 
     /// <summary>The ids of the rows that the two shops add last in a step; step 0 is the creation.</summary>
     public string LastIds(int step) => $"{2 * Last(step)}, {(2 * Last(step)) + 1}";
