@@ -63,7 +63,7 @@ public abstract class BinlogRig(BinlogServer fixture) : IAsyncLifetime
 
     protected Task RunAsync(string sql) => Server.ExecuteAsync("USE d; " + sql, Patience);
 
-    protected async Task<List<BinlogEvent>> ReadAsync(BinlogCheckpoint? start, BinlogOptions? options = null)
+    internal async Task<List<BinlogEvent>> ReadAsync(BinlogCheckpoint? start, BinlogOptions? options = null)
     {
         await using BinlogClient client = await BinlogClient.ConnectAsync(options ?? Options(), start, Patience);
         List<BinlogEvent> events = [];
@@ -75,14 +75,14 @@ public abstract class BinlogRig(BinlogServer fixture) : IAsyncLifetime
         return events;
     }
 
-    protected async Task<List<BinlogEvent>> LogOfAsync(string sql, BinlogOptions? options = null)
+    internal async Task<List<BinlogEvent>> LogOfAsync(string sql, BinlogOptions? options = null)
     {
         BinlogCheckpoint start = await EndAsync();
         await RunAsync(sql);
         return await ReadAsync(start, options);
     }
 
-    protected async Task<List<BinlogEvent>> UntilAsync<T>(BinlogClient client)
+    internal async Task<List<BinlogEvent>> UntilAsync<T>(BinlogClient client)
     {
         List<BinlogEvent> events = [];
         while (events is not [.., T])

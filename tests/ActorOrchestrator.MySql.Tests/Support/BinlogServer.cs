@@ -18,13 +18,13 @@ public sealed class BinlogServer : ServerFixture
 
     public string PathOf(string name) => Path.Combine(_folder, name);
 
-    public override Task InitializeAsync()
+    public override async Task InitializeAsync()
     {
         using X509Certificate2 authority = Issue("ca", null);
         Issue("server", authority).Dispose();
         Issue("client", authority).Dispose();
         Issue("stranger", null).Dispose();
-        return base.InitializeAsync();
+        await base.InitializeAsync();
     }
 
     public override Task DisposeAsync()
