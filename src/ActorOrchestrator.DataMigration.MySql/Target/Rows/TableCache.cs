@@ -100,7 +100,7 @@ internal sealed class TableCache(TimeProvider time)
         try
         {
             shown = await session.QueryAsync(
-                string.Concat(names.Select(one => $"SELECT 1 FROM {one} WHERE 0 FOR UPDATE;SHOW CREATE TABLE {one};")),
+                string.Concat(names.Select(one => $"SELECT 1 FROM {one} LIMIT 0;SHOW CREATE TABLE {one};")),
                 stop).ConfigureAwait(false);
         }
         catch (MySqlException failure) when (ServerErrors.Classify(failure) is Trouble.NoTable)
