@@ -83,7 +83,7 @@ internal sealed class MigrationCluster : IAsyncDisposable
     {
         Task<MigrationReply> asked = Ask(command);
         await Cluster.RunUntilAsync(() => asked.IsCompleted);
-        Assert.IsType<MigrationReply.Accepted>(await asked);
+        Assert.True(await asked is MigrationReply.Accepted, $"{await asked}");
     }
 
     public async Task AddAsync()

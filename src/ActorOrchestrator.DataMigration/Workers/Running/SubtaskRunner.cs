@@ -77,11 +77,17 @@ internal sealed class SubtaskRunner(
         _unmatchedBefore += writer?.UnmatchedRows ?? 0;
         try
         {
-            await (source?.DisposeAsync() ?? ValueTask.CompletedTask).ConfigureAwait(false);
+            if (source is not null)
+            {
+                await source.DisposeAsync().ConfigureAwait(false);
+            }
         }
         finally
         {
-            await (writer?.DisposeAsync() ?? ValueTask.CompletedTask).ConfigureAwait(false);
+            if (writer is not null)
+            {
+                await writer.DisposeAsync().ConfigureAwait(false);
+            }
         }
     }
 

@@ -30,7 +30,7 @@ internal static class SyncCatalogue
             "AO-WRK-4216",
             "A row does not fit the schema of its table.",
             "It has an unknown column, lacks one that is needed, or a value does not match its column's type.",
-            "Correct the schema with ao dm schema set, or the line of an event log, and type ao dm task resume <task>."),
+            "Correct the schema with ao dm schema set, or the event log's line, and type ao dm task resume <task>."),
         new(
             "AO-WRK-4217",
             "A statement is not supported here.",
