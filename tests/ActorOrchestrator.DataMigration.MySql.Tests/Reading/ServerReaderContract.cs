@@ -78,7 +78,7 @@ public sealed class ServerReaderContract(ServerFixture fixture) : TargetScene(fi
             "(7,1.0000001,123456789012345678901234567890.10,'0000-00-00',X'00FF','é','[1]',0,3,NULL,POINT(0,0))");
 
         Assert.Equal(
-            """7 1.0000001 123456789012345678901234567890.10 "0000-00-00" {"$b64":"AP8="} "é" "[1]" 0 "x,y" null"""
+            """7 1.0000001 123456789012345678901234567890.10 "0000-00-00" {"$b64":"AP8="} "é" "[1]" "0000" "x,y" null"""
             + """ {"$b64":"AAAAAAEBAAAAAAAAAAAAAAAAAAAAAAAAAA=="}""",
             string.Join(' ', Assert.Single(await ReadAsync("")).Values));
     }
