@@ -157,6 +157,11 @@ internal abstract class ChangeVerb : MigrationVerb
                 .FirstOrDefault(text => text is not null);
             if (missing is null)
             {
+                if (told is not "")
+                {
+                    call.Progress("Done.");
+                }
+
                 return;
             }
 

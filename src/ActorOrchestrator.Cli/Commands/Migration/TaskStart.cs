@@ -77,8 +77,8 @@ internal sealed class TaskStart : ChangeVerb
         }
 
         return task.Subtasks.FirstOrDefault(one => one.Stage is Stage.New) is { } slow
-            ? $"Task {task.Name} has not started on "
-                + $"{slow.Config.Source}{(slow.Reason is "" ? "" : $": {slow.Reason}")}."
+            ? $"Task {task.Name} has not started on {slow.Config.Source}"
+                + (slow is { Reason: not "", Worker: null or "" } ? $": {slow.Reason}." : " yet.")
             : null;
     }
 }
