@@ -91,7 +91,7 @@ public sealed class TaskFileTests
             3 AO-CFG-4109 shard-mod (task.yaml:3) is not a known field.
               Did you mean shard-mode?
             6 AO-CFG-4103 target-database.kind (task.yaml:6) is "file".
-              Allowed: files, memory.
+              Allowed: files, memory, mysql. Did you mean files?
             9 AO-CFG-4107 mysql-instances[0].route-rules[1] (task.yaml:9) is "merge" again.
               Remove it.
             9 AO-CFG-4106 mysql-instances[0].route-rules[2] (task.yaml:9) is "marge", which is not in routes.

@@ -26,7 +26,7 @@ public sealed class CheckedServers : IAsyncLifetime
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
-        using X509Certificate2 own = request.Create(ca, ca.NotBefore, ca.NotAfter, [1]);
+        using X509Certificate2 own = request.Create(ca, new(ca.NotBefore), new(ca.NotAfter), [1]);
         Task<LocalServer> target = TestServers.StartAsync("--skip-log-bin");
         Source = await TestServers.StartAsync(
             "--binlog-ignore-db=unlogged", $"--ssl-ca={Path.Combine(Folder, "ca.pem")}",
