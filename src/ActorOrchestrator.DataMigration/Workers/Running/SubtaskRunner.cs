@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Running;
@@ -118,7 +119,7 @@ internal sealed class SubtaskRunner(
                 Statement = problem.Statement,
             };
         }
-        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+        catch (Exception problem) when (problem is IOException or SocketException or UnauthorizedAccessException)
         {
             return Unreadable(problem);
         }
