@@ -41,8 +41,7 @@ internal static class AlterText
     /// </summary>
     private static string? Change(TableDraft draft, ColumnSchema old, ColumnSchema column, string place)
     {
-        bool IsAll(ColumnSchema changed) =>
-            place is "" && TableText.Of(changed, Charset.None).Is(TableText.Of(column, Charset.None));
+        bool IsAll(ColumnSchema changed) => place is "" && Comparable(changed).Is(Comparable(column));
 
         string name = Quoted.Write(old.Spelled);
         ColumnSchema own = draft.Dialect.Of(column);
@@ -63,6 +62,24 @@ internal static class AlterText
             && IsAll(old with { Default = column.Default })
             ? $"ALTER COLUMN {name} {change}"
             : $"CHANGE COLUMN {name} {TableText.Of(own, draft.After.Charset)}{place}";
+    }
+
+    /// <summary>MariaDB shows a BIGINT as bigint(20): the width that a type has by default is no difference.</summary>
+    private static string Comparable(ColumnSchema column)
+    {
+        ColumnType type = column.Type;
+        int sign = type.IsUnsigned ? 0 : 1;
+        int usual = type.Name switch
+        {
+            "TINYINT" => 3 + sign,
+            "SMALLINT" => 5 + sign,
+            "MEDIUMINT" => 8 + sign,
+            "INT" => 10 + sign,
+            "BIGINT" => 20,
+            _ => 0,
+        };
+        ColumnSchema plain = type.Width == usual ? column with { Type = type with { Width = 0 } } : column;
+        return TableText.Of(plain, Charset.None);
     }
 
     private static IEnumerable<string> Indexes(TableDraft draft, Dictionary<string, string> names)

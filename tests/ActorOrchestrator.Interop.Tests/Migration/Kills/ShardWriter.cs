@@ -23,7 +23,7 @@ internal sealed class ShardWriter(LocalServer server, int number, int rows, int 
 
     public int Transactions { get; private set; }
 
-    /// <summary>Each ALTER is about a column or index of its own, which has this name.</summary>
+    /// <summary>Each ALTER names a column or index of its own.</summary>
     public static string NameOf(int alter) => Invariant($"x{alter:000}");
 
     public Task CreateAsync()
@@ -46,14 +46,14 @@ internal sealed class ShardWriter(LocalServer server, int number, int rows, int 
         await server.ExecuteAsync($"ALTER TABLE {Table} " + (Altered % 4) switch
         {
             0 => $"ADD COLUMN {name} INT NOT NULL DEFAULT 5 AFTER u",
-            1 => $"MODIFY COLUMN {name} BIGINT DEFAULT 7",
+            1 => Invariant($"MODIFY COLUMN {name} BIGINT DEFAULT 7, MODIFY COLUMN note VARCHAR({60 + Altered})"),
             2 => $"DROP COLUMN {name}",
             _ => $"ADD INDEX {name} (n)",
         });
         _newColumn = (Altered++ % 4) switch
         {
             0 => $", {name} = {name} + 1",
-            1 => $", {name} = {name} + 5000000000",
+            1 => $", {name} = {name} + 5000000000, note = REPEAT('x', {59 + Altered})",
             _ => _newColumn,
         };
     }
