@@ -22,8 +22,8 @@ internal sealed class StoreAlarmDisarm : Verb
             return call.Print(preview);
         }
 
-        if (!await call.ConfirmAsync(preview with { Note =
-            "They will be disarmed, and writes will be accepted again." }, stop))
+        const string Consequence = "They will be disarmed, and writes will be accepted again.";
+        if (!await call.ConfirmAsync(preview with { Note = Consequence }, stop))
         {
             return ExitCodes.Done;
         }
