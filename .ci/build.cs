@@ -13,18 +13,21 @@ const string Help = """
     usage: ./build.sh [target...]      targets run in the order given; without one: build
 
       run [argument...]     starts a whole cluster on this machine and shows it at work; the arguments are ao dev's
-      test                  builds and runs all tests; --unit leaves out what is slow or needs etcd,
+      test                  builds and runs all tests; --unit leaves out what is slow or needs a server,
                             --filter EXPRESSION runs what dotnet test selects by it
-      bench NAME [row...]   runs a benchmark: etcd-client, store, or etcd-server, core or migration with the rows wanted
+      bench NAME [row...]   runs a benchmark: etcd-client, store, or etcd-server, core, migration or mysql
+                            with the rows wanted
       pack                  packs all packages into artifacts/packages
       format                checks the formatting; --fix repairs it
-      install               installs the Debian packages that the tests need
+      install               installs what the tests need: Debian packages, and MySQL where micromamba is
       restore, build, help
     """;
 
 XNamespace trxSchema = "http://microsoft.com/schemas/VisualStudio/TeamTest/2010";
 string program = Path.Combine(Ao, "bin", "Debug", "net10.0", OperatingSystem.IsWindows() ? "ao.exe" : "ao");
 string dotnet = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
+string home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
+string mysql = Path.Combine(home, ".cache", "actororchestrator", "mysql");
 string? filter = null;
 bool unit = false, fix = false, interrupted = false;
 string[] passedOn = [];
@@ -33,11 +36,11 @@ List<string> asked = [];
 Dictionary<string, Func<int>[]> targets = new()
 {
     ["run"] = [BuildAo, Run],
-    ["test"] = [Restore, Build, Install, Test],
+    ["test"] = [Restore, Build, Install, InstallMySql, Test],
     ["bench"] = [Restore, Bench],
     ["pack"] = [Pack],
     ["format"] = [Restore, Format],
-    ["install"] = [Install],
+    ["install"] = [Install, InstallMySql],
     ["restore"] = [Restore],
     ["build"] = [Restore, Build],
     ["help"] = [() => Say(Help)],
@@ -142,7 +145,9 @@ int Test()
     Directory.CreateDirectory(Results).Delete(recursive: true); // Results of an earlier run must not be counted.
     int exit = 0, passed = 0, failed = 0, skipped = 0;
     string[] selected = filter is null ? [] : ["--filter", filter];
-    foreach (string project in Projects("tests", "IsTestProject", LeftOut()).TakeWhile(_ => !interrupted))
+    string[] withoutServer = HasMySql() ? [] : Projects("tests", "NeedsMySql", LeftOut());
+    string[] projects = [.. Projects("tests", "IsTestProject", LeftOut()).Except(withoutServer)];
+    foreach (string project in projects.TakeWhile(_ => !interrupted))
     {
         string name = Path.GetFileNameWithoutExtension(project);
         string trx = Path.Combine(Results, name + ".trx");
@@ -157,12 +162,17 @@ int Test()
         exit = silent ? Fail($"{name} produced no results.") : ended == 0 ? exit : ended;
     }
 
+    foreach (string project in withoutServer)
+    {
+        Say($"Not run: {Path.GetFileNameWithoutExtension(project)}. It needs MySQL 8.4, which micromamba installs.");
+    }
+
     exit = passed + failed == 0 ? Fail("No test ran.") : exit;
     Say($"{passed} passed, {failed} failed{(skipped > 0 ? $", {skipped} skipped" : "")}");
     return exit;
 }
 
-string[] LeftOut() => unit ? ["NeedsEtcd", "SlowTests"] : [];
+string[] LeftOut() => unit ? ["NeedsEtcd", "NeedsMariaDb", "NeedsMySql", "SlowTests"] : [];
 
 int Pack() => Dotnet("pack", "src/Packages.proj", "-c", "Release", "--nologo", "-o", "artifacts/packages");
 
@@ -175,25 +185,27 @@ int Format()
         () => Dotnet(["format", "whitespace", ".ci", "--folder", .. verify]));
 }
 
-// Test projects say <NeedsEtcd>true</NeedsEtcd>; as long as none does, nothing is installed.
-int Install() => Missing() is [] || Projects("tests", "NeedsEtcd", LeftOut()) is [] ? 0 : InstallPackages();
+// A test project says what it needs, such as <NeedsEtcd>true</NeedsEtcd>; nothing else is installed.
+bool IsNeeded(string need) => Projects("tests", need, LeftOut()) is not [];
 
-string[] Missing() => [.. new (string Tool, string Package)[]
-    { ("etcd", "etcd-server"), ("etcdctl", "etcd-client"), ("node", "nodejs"), ("npm", "npm") }
-    .Where(e => !OnPath(e.Tool)).Select(e => e.Package)];
+int Install() => Missing() is [] || (OnPath("apt-get") && Start(["sh", ".ci/install-debian.sh", .. Missing()]) == 0)
+    ? 0
+    : Fail($"Programs are missing: type \"sudo apt-get install {string.Join(' ', Missing())}\", then repeat.");
 
-int InstallPackages()
-{
-    string[] missing = Missing();
-    string[] root = Environment.IsPrivilegedProcess ? ["env"] : ["sudo", "-n", "env"]; // -n: asks for no password.
-    string[] apt = [.. root, "DEBIAN_FRONTEND=noninteractive", "apt-get", "-q", "-y"];
-    bool installed = OnPath("apt-get") && OnPath(apt[0])
-        && InTurn(() => Start([.. apt, "update"]), () => Start([.. apt, "install", .. missing])) == 0;
-    string type = $"sudo apt-get install {string.Join(' ', missing)}";
-    return installed ? 0 : Fail($"Programs are missing: type \"{type}\", then repeat.");
-}
+string[] Missing() => [.. new (string Need, string Tool, string Package)[]
+    {
+        ("NeedsEtcd", "etcd", "etcd-server"), ("NeedsEtcd", "etcdctl", "etcd-client"),
+        ("NeedsEtcd", "node", "nodejs"), ("NeedsEtcd", "npm", "npm"), ("NeedsMariaDb", "mariadbd", "mariadb-server"),
+    }
+    .Where(e => !OnPath(e.Tool) && IsNeeded(e.Need)).Select(e => e.Package)];
+
+bool HasMySql() => File.Exists(Path.Combine(mysql, "bin", "mysqld"));
+
+int InstallMySql() =>
+    !HasMySql() && IsNeeded("NeedsMySql") && OnPath("micromamba") ? Start(["sh", ".ci/install-mysql.sh", mysql]) : 0;
 
 bool OnPath(string tool) => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
+    .Append("/usr/sbin")
     .Any(folder => File.Exists(Path.Combine(folder, tool)) || File.Exists(Path.Combine(folder, tool + ".exe")));
 
 // What a project is stands in its own file.

@@ -98,6 +98,12 @@ internal static class Errors
             "--initial-cluster-state is existing, which keeps a server that lost its data from starting empty.",
             "Pass the right folder with --data-dir, or use --initial-cluster-state new to begin with an empty store."),
         new(
+            "AO-CLI-9105",
+            "The sample's MariaDB servers are not available.",
+            "MariaDB is not installed, or a server failed; the details say which.",
+            "Install it with `sudo apt-get install mariadb-server` or `brew install mariadb`, on Windows in WSL. "
+            + "Without --databases nothing has to be installed."),
+        new(
             "AO-CLI-9110",
             "The member cannot start.",
             "Its settings are invalid, or its port is taken.",
@@ -164,9 +170,9 @@ internal static class Errors
             "Type `list` after the noun to see all, or name the cluster with --cluster."),
         new(
             "AO-CLI-9132",
-            "An in-memory downstream cannot be read.",
-            "Its target-database has kind: memory, which only its worker's process can access.",
-            "Use kind: files to read it with ao."),
+            "This kind of downstream cannot be read.",
+            "Its target-database has kind: memory, or a custom connector; only its worker can access it.",
+            "Use kind: files or a MySQL server to read it with ao."),
         new(
             "AO-CLI-9133",
             "It is not clear which statement is meant.",

@@ -55,6 +55,9 @@ internal static class Limits
     /// <summary>Events of a source of <c>ao dev</c> between two changes of a schema.</summary>
     public const int DevRows = 400;
 
+    /// <summary>For rows to reach the target of <c>ao dev --once</c>; the largest run needs a part of it.</summary>
+    public static readonly TimeSpan DevMerge = TimeSpan.FromMinutes(10);
+
     /// <summary>How long the sources of <c>ao dev</c> rest between two parts of their events.</summary>
     public static readonly TimeSpan FeedPace = TimeSpan.FromMilliseconds(100);
 
@@ -99,6 +102,12 @@ internal static class Limits
 
     /// <summary>Rows of a merged table that are shown at once.</summary>
     public const int RowsShown = 100;
+
+    /// <summary>Rows of a merged table that are held before they are printed.</summary>
+    public const int PageRows = 1000;
+
+    /// <summary>Characters of their values that end a page earlier.</summary>
+    public const int PageCharacters = 4 << 20;
 
     /// <summary>How often <c>--watch</c> looks at a migration: workers report once a second.</summary>
     public static readonly TimeSpan MigrationPause = TimeSpan.FromSeconds(1);

@@ -102,11 +102,14 @@ internal static class Limits
     /// <summary>Tables that are registered in one transaction: their schemas are texts of some kilobytes.</summary>
     public const int TablesPerGroup = 50;
 
-    /// <summary>Columns of a table: what MySQL has, so that a larger one is a mistake.</summary>
-    public const int TableColumns = 4_096;
+    /// <summary>Online schema changes that a subtask remembers; then the oldest is forgotten (AO-DDL-5151).</summary>
+    public const int GhostRuns = 10_000;
 
-    /// <summary>Indexes of a table, for the same reason.</summary>
-    public const int TableIndexes = 64;
+    /// <summary>ALTER statements of one ghost table, where tools make two or three; then AO-DDL-5151.</summary>
+    public const int GhostStatements = 100;
+
+    /// <summary>One match of a rule for ghost or trash tables: far more than a busy machine needs.</summary>
+    public static readonly TimeSpan OnlineRuleTime = TimeSpan.FromSeconds(5);
 
     /// <summary>Different schemas that the leader keeps in memory for locks; then it begins anew.</summary>
     public const int SchemasKnown = 1_000;
@@ -134,10 +137,23 @@ internal static class Limits
     /// <summary>See <see cref="CheckpointEvents"/>.</summary>
     public static readonly TimeSpan CheckpointInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>Time between checkpoints that only move the position: it must not fall behind a purge of the log.
+    /// </summary>
+    public static readonly TimeSpan QuietCheckpointInterval = TimeSpan.FromSeconds(30);
+
+    /// <summary>The time that a subtask's rate is averaged over: several batches.</summary>
+    public static readonly TimeSpan RateWindow = TimeSpan.FromSeconds(5);
+
+    /// <summary>A rate that is older counts as 0: its subtask is stuck.</summary>
+    public static readonly TimeSpan RateAge = TimeSpan.FromSeconds(15);
+
+    /// <summary>Warnings of a source in a report, which is written every second; later ones are left out.</summary>
+    public const int SourceWarnings = 10;
+
     /// <summary>Rows of one batch (W11): a reader of the downstream waits for no more.</summary>
     public const int BatchRows = 1_000;
 
-    /// <summary>Bytes of one batch (W11), as they are in the log.</summary>
+    /// <summary>Bytes of one batch (W11): the lengths of its values.</summary>
     public const int BatchBytes = 4 << 20;
 
     /// <summary>Rows of one transaction that become visible together; longer ones do so in parts.</summary>
@@ -180,6 +196,15 @@ internal static class Limits
     /// seconds.</summary>
     public const long DownstreamLog = 64 << 20;
 
+    /// <summary>Bytes of recently changed rows that a file downstream keeps in memory; the rest is on disk.</summary>
+    public const long DownstreamMemory = 8 << 20;
+
+    /// <summary>Bytes of rows that are read to find one. Each such block costs about 200 bytes of memory.</summary>
+    public const int DownstreamBlock = 16 << 10;
+
+    /// <summary>Bytes that fill a scratch file: disk space is freed one file at a time.</summary>
+    public const long DownstreamScratch = 16 << 20;
+
     /// <summary>How long a batch waits for those of others.</summary>
     public static readonly TimeSpan DownstreamWait = TimeSpan.FromSeconds(30);
 
@@ -201,10 +226,16 @@ internal static class Limits
     public const int PatternLength = 256;
 
     /// <summary>One match of a regular expression: some take longer than the universe with an unlucky name.</summary>
-    public static readonly TimeSpan PatternTime = TimeSpan.FromMilliseconds(100);
+    public static readonly TimeSpan PatternTime = NamePattern.MatchTime;
 
     /// <summary>Levels of a source or task file. What is described there has five.</summary>
     public const int ConfigDepth = 20;
+
+    /// <summary>Characters of a file with a password or certificates. They are stored with each subtask.</summary>
+    public const int NamedFileLength = 32 * 1024;
+
+    /// <summary>Threads that a task's file may ask for; more is a typing error.</summary>
+    public const int ConfiguredThreads = 1_024;
 
     /// <summary>Values of a source or task file, those that aliases repeat included: a list of 50,000 tables fits.
     /// </summary>

@@ -55,6 +55,16 @@ public sealed class PackageTests(PackedFeed feed)
     }
 
     [Fact]
+    public void The_replication_client_stands_alone_and_only_the_connectors_bring_a_database_driver()
+    {
+        Assert.DoesNotContain(DependenciesOf("ActorOrchestrator.MySql").Select(IdOf), id =>
+            id is "Akka" || id.StartsWith("ActorOrchestrator", StringComparison.Ordinal));
+        Assert.Equal(
+            ["ActorOrchestrator.DataMigration.MySql"],
+            Checkout.Packages.Where(id => DependenciesOf(id).Any(package => IdOf(package) is "MySqlConnector")));
+    }
+
+    [Fact]
     public void No_package_has_a_path_of_the_machine_that_made_it()
     {
         string[] packages = Directory.GetFiles(feed.Packages);

@@ -55,9 +55,9 @@ public sealed class PackedFeed : IDisposable
         .Single(metadata => metadata.Key is "NuGetPackageRoot").Value!;
 
     /// <summary>A terminal of a user, in a new folder.</summary>
-    internal Command Open(string folder) => new(
+    internal Command Open(string folder, params (string Name, string Value)[] environment) => new(
         Directory.CreateDirectory(Path.Combine(Users, folder)).FullName,
-        ("NUGET_PACKAGES", Path.Combine(_root.FullName, "unpacked")));
+        [("NUGET_PACKAGES", Path.Combine(_root.FullName, "unpacked")), .. environment]);
 
     public void Dispose() => _root.Delete(recursive: true);
 

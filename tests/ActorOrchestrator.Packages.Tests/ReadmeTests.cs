@@ -5,18 +5,25 @@ namespace ActorOrchestrator.Packages.Tests;
 /// <summary>
 /// Goal: what a reader copies from a README compiles and runs.
 /// Method: each program gets a project outside of the checkout, with central package versions; all are built at once,
-/// and run beside an etcd that <c>ao</c> started.
+/// and run beside an etcd that <c>ao</c> started and a MariaDB.
 /// </summary>
 [Collection(PackedFeedTests.Name)]
 public sealed class ReadmeTests(PackedFeed feed)
 {
     [Fact]
-    public void Programs_of_READMEs_compile_and_run() => feed.Open("store").RunUntil(
-        "ready to serve client requests on",
-        line => BuildAndRun(line.TrimEnd('.').Split(' ')[^1]),
-        feed.Ao, "etcd", "--listen-client-urls", "http://127.0.0.1:0");
+    public async Task Programs_of_READMEs_compile_and_run()
+    {
+        await using LocalServer database = await TestServers.StartAsync("--binlog-row-metadata=FULL");
+        await database.ExecuteAsync(
+            "CREATE DATABASE shop; CREATE TABLE shop.orders (item TEXT); INSERT INTO shop.orders VALUES ('teapot')");
 
-    private void BuildAndRun(string etcd)
+        feed.Open("store").RunUntil(
+            "ready to serve client requests on",
+            line => BuildAndRun(line.TrimEnd('.').Split(' ')[^1], database),
+            feed.Ao, "etcd", "--listen-client-urls", "http://127.0.0.1:0");
+    }
+
+    private void BuildAndRun(string etcd, LocalServer database)
     {
         Example[] examples = [.. Example.All, BesideAkkaCluster()];
         string folder = Path.Combine(feed.Users, "examples");
@@ -30,9 +37,15 @@ public sealed class ReadmeTests(PackedFeed feed)
             .Save(Path.Combine(folder, "Examples.slnx"));
         feed.Open("examples").Run("dotnet", "build", "--nologo");
 
-        Assert.All(examples, example => Assert.NotEmpty(feed.Open($"examples/{example.Name}").RunUntil(
-            "Application started", _ => { },
-            Path.Combine(folder, example.Name, "bin", "Debug", "net10.0", example.Name))));
+        (string, string)[] login =
+        [
+            ("MYSQL_HOST", database.Host), ("MYSQL_TCP_PORT", $"{database.Port}"), ("MYSQL_USER", database.User),
+            ("MYSQL_PWD", database.Password),
+        ];
+        string Run(string name) => feed.Open($"examples/{name}", login).RunUntil(
+            "Application started", _ => { }, Path.Combine(folder, name, "bin", "Debug", "net10.0", name));
+        Assert.All(examples, example => Assert.NotEmpty(Run(example.Name)));
+        Assert.Contains("teapot", Run("ActorOrchestrator.MySql.Example"), StringComparison.Ordinal);
     }
 
     // An application that has Akka.Cluster already adds these packages.

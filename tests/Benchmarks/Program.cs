@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using Benchmarks.Core;
 using Benchmarks.Etcd;
 using Benchmarks.Migration;
+using Benchmarks.MySql;
 using Benchmarks.Server;
 
 // One run: every figure with its limit and with a peer, so that two machines can be compared.
@@ -23,13 +24,15 @@ switch (args)
         return await CoreBenchmarks.RunAsync(rows);
     case ["migration", .. var rows]:
         return await MigrationBenchmarks.RunAsync(rows);
+    case ["mysql", .. var rows]:
+        return await MySqlBenchmarks.RunAsync(rows);
     case ["store"]:
         await StoreBenchmarks.RunAsync();
         return 0;
     default:
         Console.Error.WriteLine(
             $"Unknown benchmark '{string.Join(' ', args)}': "
-                + "type etcd-client, store, or etcd-server, core or migration with the rows that are wanted.");
+                + "type etcd-client, store, or etcd-server, core, migration or mysql with the rows that are wanted.");
         return 2;
 }
 

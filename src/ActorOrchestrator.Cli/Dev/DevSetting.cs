@@ -14,6 +14,9 @@ internal sealed record DevSetting
     /// <summary>Whether the own one is the etcd that is installed, instead of the server that is in ao.</summary>
     public bool IsRealEtcd { get; init; }
 
+    /// <summary>Whether sources and target are MariaDB servers, instead of files.</summary>
+    public bool HasDatabases { get; init; }
+
     /// <summary>The migration cluster that is started.</summary>
     public MigrationOptions Migration { get; init; } = new();
 

@@ -1,7 +1,5 @@
 using ActorOrchestrator.DataMigration;
-using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.Scheduling;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ShardMerge;
 
@@ -13,7 +11,7 @@ namespace ActorOrchestrator.Cli.Dev;
 /// <param name="rows">Events of a source between two changes of a schema.</param>
 /// <param name="time">The clock.</param>
 /// <param name="options">The cluster that does it; null for the usual one.</param>
-internal sealed class MergeJob(string folder, int rows, TimeProvider time, MigrationOptions? options = null)
+internal sealed class MergeJob(string folder, int rows, TimeProvider time, MigrationOptions? options = null) : IDevJob
 {
     // Each half of a source's events.
     private const int Parts = 10;
@@ -25,6 +23,9 @@ internal sealed class MergeJob(string folder, int rows, TimeProvider time, Migra
 
     private readonly ShardWorkload _workload = new(rows, hasConflict: true);
     private volatile bool _isFed;
+
+    /// <inheritdoc/>
+    public string Subject => "three sources";
 
     /// <summary>All events that there will be, for all tasks: each reads all of a source.</summary>
     public long EventCount => (long)_workload.EventCount * Tables.Length;
@@ -41,18 +42,7 @@ internal sealed class MergeJob(string folder, int rows, TimeProvider time, Migra
     public async Task StartAsync(IEtcdClient etcd, CancellationToken stop)
     {
         _workload.WriteFiles(folder);
-        var client = new MigrationClient(etcd, options, time) { By = "ao dev" };
-        foreach (string file in Directory.EnumerateFiles(folder, "source-*.yaml").Order(StringComparer.Ordinal))
-        {
-            SourceConfig source = SourceFile.Read(await File.ReadAllTextAsync(file, stop), file).Value!;
-            await AskAsync(client, new MigrationCommand.AddSource(source.ResolvedAgainst(folder)), stop);
-        }
-
-        foreach (string file in Directory.EnumerateFiles(folder, "task-*.yaml").Order(StringComparer.Ordinal))
-        {
-            TaskConfig task = TaskFile.Read(await File.ReadAllTextAsync(file, stop), file).Value!;
-            await AskAsync(client, new MigrationCommand.StartTask(task.ResolvedAgainst(folder)), stop);
-        }
+        await JobFiles.SubmitAsync(folder, etcd, options, time, stop);
     }
 
     /// <summary>Lets the events happen, part by part. Between its halves the first source contradicts the others, and
@@ -151,19 +141,4 @@ internal sealed class MergeJob(string folder, int rows, TimeProvider time, Migra
     }
 
     private static string Plain(string json) => json.Trim('"');
-
-    private async Task AskAsync(MigrationClient client, MigrationCommand command, CancellationToken stop)
-    {
-        long since = time.GetTimestamp();
-        while (await client.AskAsync(command, Limits.FirstLeader, stop) is MigrationReply.Refused refused)
-        {
-            // Workers of a new cluster need a moment to take their sources.
-            if (refused.Code is not Refusal.SourcesUnserved || time.GetElapsedTime(since) > Limits.FirstLeader)
-            {
-                throw new CliException("AO-CLI-9111", $"{refused.Code}  {refused.Message}", details: refused.Details);
-            }
-
-            await Task.Delay(Limits.EffectPause, time, stop);
-        }
-    }
 }

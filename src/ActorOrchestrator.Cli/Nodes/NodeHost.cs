@@ -140,7 +140,7 @@ internal sealed class NodeHost : IAsyncDisposable
                 // A free port is another one after a restart: that would be another worker of the same name.
                 Address = setting.Listen.Port == 0 ? "" : address,
                 Capacity = setting.Capacity,
-            },
+            }.WithMySql(),
             setting.Migration);
     }
 

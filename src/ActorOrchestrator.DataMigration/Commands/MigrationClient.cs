@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Globalization;
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.DataMigration.Hosting;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.Etcd;
@@ -23,15 +24,17 @@ public sealed class MigrationClient
     private readonly IEtcdClient _etcd;
     private readonly DmKeys _keys;
     private readonly TimeProvider _time;
+    private readonly SecretKey? _secretKey;
 
     /// <param name="etcd">The store of the cluster; it is not disposed of.</param>
-    /// <param name="options">Which cluster; null for the default one.</param>
+    /// <param name="options">Which cluster, and its secret key; null for the default one.</param>
     /// <param name="time">Null for the real clock.</param>
     public MigrationClient(IEtcdClient etcd, MigrationOptions? options = null, TimeProvider? time = null)
     {
         ArgumentNullException.ThrowIfNull(etcd);
         _etcd = etcd;
         _keys = DmKeys.Of((options ?? new MigrationOptions()).Cluster);
+        _secretKey = options?.SecretKey;
         _time = time ?? MigrationDefaults.Clock;
     }
 
@@ -57,8 +60,13 @@ public sealed class MigrationClient
             // The lease is new, and so is an id that is made of it.
             string id = lease.ID.ToString("x16", CultureInfo.InvariantCulture);
             string key = _keys.Commands.At(id).Key.ToString();
-            await SendAsync(key, command, lease.ID, cancellationToken).ConfigureAwait(false);
-            return await HearAsync(key, lease.Header.Revision + 1, patience, cancellationToken).ConfigureAwait(false);
+            MigrationCommand sent = _secretKey is null ? command : StoredSecrets.Encrypted(command, _secretKey);
+            await SendAsync(key, sent, lease.ID, cancellationToken).ConfigureAwait(false);
+            MigrationReply reply =
+                await HearAsync(key, lease.Header.Revision + 1, patience, cancellationToken).ConfigureAwait(false);
+            return reply is MigrationReply.Accepted accepted
+                ? accepted with { Notes = accepted.Notes.AddRange(StoredSecrets.Warnings(command, _secretKey)) }
+                : reply;
         }
         finally
         {

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Scheduling;
@@ -20,6 +21,16 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
 
     /// <summary>Where in the source's log.</summary>
     public string Position { get; init; } = "";
+
+    /// <summary>The same in its parts; null while the full copy is made or loaded.</summary>
+    public LogPosition? LogPosition => (Unit is "sync" || Stage is Stage.Finished) && Position is not ""
+        && Connectors.LogPosition.TryParse(Position, out LogPosition position) ? position : null;
+
+    /// <summary>The number in the name of the log's file: 7 for binlog.000007 and 000007.jsonl.</summary>
+    public long? FileNumber => long.TryParse(
+        LogPosition?.File.Split('.').LastOrDefault(part => part.All(char.IsAsciiDigit)),
+        CultureInfo.InvariantCulture,
+        out long number) ? number : null;
 
     /// <summary>Events read since the beginning.</summary>
     public long Events { get; init; }
@@ -49,6 +60,12 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     /// <summary>Since when it waits for it.</summary>
     public DateTimeOffset? WaitsSince { get; init; }
 
+    /// <summary>Its rate, and the progress of its copy.</summary>
+    public Throughput Figures { get => field ?? Throughput.None; init; }
+
+    /// <summary>What its source wants an operator to know.</summary>
+    public ImmutableArray<string> Warnings { get => field.IsDefault ? [] : field; init; }
+
     /// <summary>Upstream tables that are left behind until a lock resolves, with the reason.</summary>
     public ImmutableArray<string> Parked { get; init; } = [];
 
@@ -73,7 +90,8 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
         ];
     }
 
-    private static SubtaskView Of(SubtaskConfig config, string? worker, ReportRecord? report, DateTimeOffset now)
+    /// <summary>One subtask, by the report of its worker.</summary>
+    public static SubtaskView Of(SubtaskConfig config, string? worker, ReportRecord? report, DateTimeOffset now)
     {
         if (worker is null)
         {
@@ -85,7 +103,9 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
             return new SubtaskView(config, Stage.New)
             {
                 Worker = worker,
-                Reason = $"{worker} has not reported yet",
+                Reason = $"{worker} has not reported yet" + (config.Form is SubtaskConfig.ConnectorForm
+                    ? "; if it runs a release without connectors, upgrade it"
+                    : ""),
             };
         }
 
@@ -97,7 +117,13 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
             Position = report.Position,
             Events = report.Events,
             Rows = report.Rows,
-            Percent = report.BytesKnown > 0 ? Math.Floor(1000.0 * report.BytesDone / report.BytesKnown) / 10 : null,
+            Percent = PercentOf(report),
+
+            // A subtask that is stuck in a commit cannot report that its rate has dropped.
+            Figures = now - DateTimeOffset.FromUnixTimeMilliseconds(report.Figures.MeasuredAt) > Limits.RateAge
+                ? report.Figures with { RowsPerSecond = 0, SecondsLeft = null }
+                : report.Figures,
+            Warnings = report.Warnings,
             Delay = DelayOf(report, now),
             Code = report.Code,
             Statement = report.Statement,
@@ -112,9 +138,19 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
         };
     }
 
+    private static double? PercentOf(ReportRecord report) => report switch
+    {
+        { Figures.IsCaughtUp: true } or { Figures.IsCaughtUp: false, Stage: Stage.Finished } => 100,
+        { Figures: { CopyRows: { } rows, CopyTotal: > 0 and { } total } } => Math.Floor(1000.0 * rows / total) / 10,
+        { BytesKnown: > 0 } => Math.Floor(1000.0 * report.BytesDone / report.BytesKnown) / 10,
+        _ => null,
+    };
+
     private static TimeSpan? DelayOf(ReportRecord report, DateTimeOffset now) => report switch
     {
-        { BytesKnown: > 0 } when report.BytesDone >= report.BytesKnown => TimeSpan.Zero,
+        { Figures.IsCaughtUp: true } => TimeSpan.Zero,
+        { Figures.IsCaughtUp: false, Stage: Stage.Finished } => null,
+        { Figures.IsCaughtUp: null, BytesKnown: > 0 } when report.BytesDone >= report.BytesKnown => TimeSpan.Zero,
         { LastEventAt: 0 } => null,
         _ => now - DateTimeOffset.FromUnixTimeMilliseconds(report.LastEventAt) is var delay && delay > TimeSpan.Zero
             ? delay

@@ -13,13 +13,13 @@ internal static class ConfigurationCatalogue
         new(
             "AO-CFG-4102",
             "A task has an unknown mode.",
-            "It is full, incremental or all.",
+            "It is all, full, incremental or dump.",
             "Write task-mode: all, or leave it out."),
         new(
             "AO-CFG-4103",
             "A task has no usable target database.",
             "Its target-database is missing, incomplete, or of an unknown kind.",
-            "Write target-database: { kind: files, directory: ./downstream }."),
+            "Write target-database: { kind: files, directory: ./downstream }, or host, port and user."),
         new(
             "AO-CFG-4104",
             "A task has no source.",
@@ -95,12 +95,12 @@ internal static class ConfigurationCatalogue
             "AO-CFG-4122",
             "A source has an unknown flavor.",
             "It is event-log, mysql or mariadb.",
-            "Write flavor: event-log."),
+            "Write one of them, or leave it out."),
         new(
             "AO-CFG-4123",
             "A source has no location.",
             "Its from: field is incomplete for its flavor.",
-            "Write from: { directory: ./events }."),
+            "Write from: { directory: ./events }, or host, port and user of a server."),
         new(
             "AO-CFG-4124",
             "No worker could serve the source.",
@@ -108,14 +108,9 @@ internal static class ConfigurationCatalogue
             "Correct placement: in the source's file, or leave it out."),
         new(
             "AO-CFG-4126",
-            "The task needs a feature that is not supported yet.",
-            "Its source has a flavor that is reserved: mysql or mariadb.",
-            "Use sources of flavor event-log."),
-        new(
-            "AO-CFG-4127",
-            "Row validation is not supported yet.",
-            "A validator has a mode other than none.",
-            "Write mode: none, or leave the validator out."),
+            "A MySQL or MariaDB source has no login.",
+            "It was added by a release that could not connect, or by a program that did not set From.Server.",
+            "Type `ao dm source update <file>`."),
         new(
             "AO-CFG-4128",
             "A source has invalid purge settings.",
@@ -127,5 +122,35 @@ internal static class ConfigurationCatalogue
             "Something in a file has no effect.",
             "The field is not supported yet, or another rule takes precedence. The rest of the file still applies.",
             "Remove it, or change what the message names."),
+        new(
+            "AO-CFG-4130",
+            "A setting of a database server is invalid.",
+            "A host, port, size or variable name is outside what MySQL allows.",
+            "Correct the field that the message names."),
+        new(
+            "AO-CFG-4131",
+            "A file needs a feature of DM that is not supported.",
+            "Without it the target would get other data than the file asks for.",
+            "Follow the message; docs/guides/from-dm.md lists these features."),
+        new(
+            "AO-CFG-4132",
+            "A password, key or certificate cannot be read.",
+            "The file or environment variable is missing, empty or in another format.",
+            "Provide it where the command runs."),
+        new(
+            "AO-CFG-4133",
+            "Stored credentials cannot be decrypted.",
+            "This process has no secret key, or not the one that encrypted them.",
+            "Give all members and commands the same --secret-key-file."),
+        new(
+            "AO-CFG-4134",
+            "Credentials are stored unencrypted.",
+            "No secret key was given, so every reader of etcd or its backups can see them.",
+            "Give members and commands --secret-key-file, change the password, and update the source or task."),
+        new(
+            "AO-CFG-4135",
+            "A password may not be the real one.",
+            "It looks like one that dmctl has encrypted with another key, or masked in an export.",
+            "Give DM's key with --secret-key-file, or the clear password with password-file."),
     ];
 }

@@ -16,6 +16,10 @@ internal enum EventKinds
     DropTable = 1 << 8,
     TruncateTable = 1 << 9,
     RenameTable = 1 << 10,
+    CreateIndex = 1 << 11,
+    DropIndex = 1 << 12,
+    CreateView = 1 << 13,
+    DropView = 1 << 14,
     AllDml = Insert | Update | Delete,
     AllDdl = CreateDatabase | AlterDatabase | DropDatabase | CreateTable | AlterTable | DropTable | TruncateTable
         | RenameTable,
@@ -31,7 +35,15 @@ internal static class EventWords
     public static ImmutableArray<string> All { get; } = [.. Kinds.Keys];
 
     /// <returns>Null for a word that means nothing.</returns>
-    public static EventKinds? Read(string word) => Kinds.TryGetValue(word, out EventKinds kind) ? kind : null;
+    public static EventKinds? Read(string word) => Kinds.TryGetValue(word, out EventKinds kind) ? kind
+        : word.ToLowerInvariant() switch
+        {
+            "create schema" => EventKinds.CreateDatabase,
+            "alter schema" => EventKinds.AlterDatabase,
+            "drop schema" => EventKinds.DropDatabase,
+            "truncate" => EventKinds.TruncateTable,
+            _ => null,
+        };
 
     // TruncateTable is written as truncate table.
     private static string WordOf(EventKinds kind) =>

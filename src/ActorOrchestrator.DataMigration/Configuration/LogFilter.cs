@@ -6,8 +6,10 @@ namespace ActorOrchestrator.DataMigration.Configuration;
 /// <param name="filters">Those that hold for the source.</param>
 /// <param name="matching">By which rules.</param>
 /// <exception cref="ArgumentException">A pattern cannot be read.</exception>
-internal sealed class LogFilter(ImmutableArray<EventFilter> filters, Matching matching)
+internal sealed partial class LogFilter(ImmutableArray<EventFilter> filters, Matching matching)
 {
+    private const string Comments = @"^(\s|/\*([^*]|\*+[^*/])*\*+/)*";
+
     private readonly ImmutableArray<Rule> _rules = [.. filters.Select(filter => new Rule(filter, matching))];
     private readonly Dictionary<TableName, EventKinds> _rows = [];
 
@@ -39,7 +41,7 @@ internal sealed class LogFilter(ImmutableArray<EventFilter> filters, Matching ma
     /// <param name="kind">One kind.</param>
     /// <param name="sql">The statement.</param>
     public bool Passes(TableName table, EventKinds kind, string sql) =>
-        !_rules.Any(rule => rule.Matches(table) && rule.LeavesOut(kind, sql));
+        !_rules.Any(rule => rule.Matches(table) && rule.LeavesOut(kind | IndexKind(sql), sql));
 
     /// <summary>Whether a statement is left out by its text alone: it may be one that nobody can parse.</summary>
     /// <param name="schema">In which it was typed.</param>
@@ -53,6 +55,17 @@ internal sealed class LogFilter(ImmutableArray<EventFilter> filters, Matching ma
     /// <exception cref="NotSupportedException">It looks around, or back at a group.</exception>
     public static Regex Expression(string pattern) =>
         new(pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.NonBacktracking);
+
+    [GeneratedRegex(
+        Comments + @"((?<drop>DROP)|CREATE(\s+(OR|REPLACE|UNIQUE|FULLTEXT|SPATIAL))*)\s+INDEX\b",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 10_000)]
+    private static partial Regex IndexStatement { get; }
+
+    /// <summary>These two are parsed as ALTER TABLE, but filters can also name them apart.</summary>
+    private static EventKinds IndexKind(string sql) =>
+        IndexStatement.Match(sql) is not { Success: true } match ? EventKinds.None
+        : match.Groups["drop"].Success ? EventKinds.DropIndex
+        : EventKinds.CreateIndex;
 
     private sealed class Rule(EventFilter filter, Matching matching)
     {

@@ -5,7 +5,8 @@ namespace ActorOrchestrator.DataMigration;
 
 /// <summary>One upstream, as <c>source.yaml</c> describes it.</summary>
 /// <param name="SourceId">Its name; 1 to 32 characters.</param>
-/// <param name="Flavor">What it is: <c>event-log</c>. <c>mysql</c> and <c>mariadb</c> are reserved.</param>
+/// <param name="Flavor">What it is: <c>event-log</c>, <c>mysql</c> or <c>mariadb</c>. The last two are read alike: the
+/// server is asked what it is.</param>
 /// <param name="Enable">Whether it is served at all.</param>
 /// <param name="EnableRelay">Whether the worker that serves it copies its log first.</param>
 public sealed record SourceConfig(
@@ -37,7 +38,22 @@ public sealed record SourceConfig(
 
 /// <summary>Where an upstream is.</summary>
 /// <param name="Directory">Of the event log.</param>
-public sealed record Upstream(string Directory = "") : Stored;
+public sealed record Upstream(string Directory = "") : Stored
+{
+    /// <summary>The MySQL or MariaDB server.</summary>
+    /// <value>The default is null, as for an event log.</value>
+    public DatabaseServer? Server { get; init; }
+
+    /// <summary>The server id that the binlog is read under.</summary>
+    /// <value>The default is 0: one is chosen.</value>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public uint ServerId { get; init; }
+
+    /// <summary>Whether tasks must resume by GTID, so that they survive a failover to another server.</summary>
+    /// <value>The default is false.</value>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool EnableGtid { get; init; }
+}
 
 /// <summary>When a worker deletes the oldest files of its copy of a log. What a task could still read stays.</summary>
 /// <param name="Interval">Seconds between two looks; 1 to 86,400.</param>

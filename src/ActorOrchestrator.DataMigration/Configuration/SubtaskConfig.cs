@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ActorOrchestrator.DataMigration.Configuration;
 
 /// <summary>The part of a task on one source, with all that its runner needs (C2).</summary>
@@ -11,11 +13,18 @@ internal sealed record SubtaskConfig(
     string Task, string Source, TaskMode Mode = TaskMode.All, ShardMode ShardMode = ShardMode.None,
     bool IsStrict = false, string MetaSchema = "dm_meta") : Stored
 {
+    /// <summary>The form of subtasks that need a connector. Releases without connectors set them aside; otherwise they
+    /// would take any source for an event log, and any target for a folder.</summary>
+    public const int ConnectorForm = 2;
+
+    internal override int NewestForm => ConnectorForm;
+
     /// <summary>Grows when the task is to begin anew: a checkpoint of a smaller life is not continued. 0 continues any.
     /// </summary>
     public long Life { get; init; }
 
     /// <summary>By which rules its filters and routes match.</summary>
+    [System.Text.Json.Serialization.JsonConverter(typeof(Keys.KebabEnum<Matching>))]
     public Matching Matching { get; init; }
 
     /// <summary>What the source is.</summary>
@@ -30,6 +39,14 @@ internal sealed record SubtaskConfig(
     /// <summary>Where in the log it begins if it has no dump, such as <c>000001.jsonl:120</c>; empty for the
     /// beginning.</summary>
     public string Start { get => field ?? ""; init; }
+
+    /// <summary>Where it starts in a binlog, safe mode, online DDL and more.</summary>
+    [JsonIgnore]
+    public SubtaskSettings Settings { get => OwnSettings ?? new SubtaskSettings(); init => OwnSettings = value; }
+
+    /// <summary>What is stored of <see cref="Settings"/>: nothing if the task has none.</summary>
+    [JsonPropertyName("settings")]
+    public SubtaskSettings? OwnSettings { get; init; }
 
     /// <summary>Its routes, in their order.</summary>
     public ImmutableArray<RouteRule> Routes { get => field.IsDefault ? [] : field; init; }

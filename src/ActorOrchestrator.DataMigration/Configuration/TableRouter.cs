@@ -7,6 +7,7 @@ namespace ActorOrchestrator.DataMigration.Configuration;
 internal sealed class TableRouter
 {
     private readonly TableFilter _filter;
+    private readonly OnlineTables _online;
     private readonly ImmutableArray<TableRoute> _tables;
     private readonly ImmutableArray<TableRoute> _schemas;
     private readonly ConcurrentDictionary<TableName, TableName?> _known = new();
@@ -14,6 +15,7 @@ internal sealed class TableRouter
     private TableRouter(SubtaskConfig config)
     {
         _filter = new TableFilter(config.Filter, config.Matching);
+        _online = new OnlineTables(config.Settings);
         ImmutableArray<TableRoute> routes = [.. config.Routes.Select(rule => new TableRoute(rule, config.Matching))];
         _tables = [.. routes.Where(route => route.Table is not null)];
         _schemas = [.. routes.Where(route => route.Table is null)];
@@ -38,7 +40,7 @@ internal sealed class TableRouter
     }
 
     private TableName? Find(TableName table) =>
-        !_filter.Passes(table) ? null
+        !_filter.Passes(table) || (_online.IsOn && _online.IsOfTool(table)) ? null
         : (table.Table is "" ? null : Only(_tables, table)) ?? Only(_schemas, table) ?? table;
 }
 

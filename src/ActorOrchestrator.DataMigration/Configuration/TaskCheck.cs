@@ -23,20 +23,49 @@ internal static class TaskCheck
                     path, "AO-CFG-4111", $"is \"{instance.SourceId}\", which is not configured.",
                     "Type `ao dm source add <file>`, or `ao dm source list` to see all.");
             }
-            else if (source.Flavor is not Flavors.EventLog)
+            else if (Flavors.IsServer(source.Flavor) && source.From.Server is null)
             {
                 findings.Add(
-                    path, "AO-CFG-4126",
-                    $"is \"{instance.SourceId}\" of flavor {source.Flavor}, which is not supported yet.",
-                    $"Allowed: sources of flavor {Flavors.EventLog}.");
+                    path, "AO-CFG-4126", $"is \"{instance.SourceId}\", which was stored without a login.",
+                    "Type `ao dm source update <file>`.");
             }
-            else if (task.TaskMode is TaskMode.Incremental)
+            else if (source.From.Server is not null)
+            {
+                CheckReading(task, index, findings);
+            }
+            else if (task.TaskMode is TaskMode.Incremental && source.Flavor is Flavors.EventLog)
             {
                 CheckStart($"mysql-instances[{index}].{LogStart.Field}", instance, findings);
             }
         }
 
         return findings.All;
+    }
+
+    private static void CheckReading(TaskConfig task, int index, Findings findings)
+    {
+        var fields = new InstanceFields(task, index);
+        if (task.TaskMode is TaskMode.Incremental)
+        {
+            if (task.Instances[index].Settings?.Meta is { BinlogName: "", BinlogGtid: "" })
+            {
+                findings.Add(
+                    fields.Own.PathOf(LogStart.Field), "AO-CFG-4110", "has neither binlog-name nor binlog-gtid.",
+                    "Write one of them, or leave meta out to start at the current position.");
+            }
+
+            return;
+        }
+
+        KeptFields dumper = fields.Unit("mydumper");
+        if (dumper.IsSet("where")
+            || dumper.Text("extra-args").Split(' ', '=').Any(word => word is "--where" or "--no-data" or "-d"))
+        {
+            findings.Add(
+                dumper.PathOf(dumper.IsSet("where") ? "where" : "extra-args"), "AO-CFG-4131",
+                "leaves rows out of the full copy, which is not supported: all rows would be moved.",
+                "Remove it, or copy the rows yourself and use task-mode: incremental.");
+        }
     }
 
     private static void CheckStart(string path, TaskInstance instance, Findings findings)

@@ -64,9 +64,14 @@ public sealed record TaskConfig(
 }
 
 /// <summary>Where the rows of a task go.</summary>
-/// <param name="Kind"><c>files</c> or <c>memory</c>.</param>
+/// <param name="Kind"><c>files</c>, <c>memory</c>, or <c>mysql</c> for any server with that protocol.</param>
 /// <param name="Directory">Of the files; of a store in memory its name in the process.</param>
-public sealed record TargetDatabase(string Kind = "files", string Directory = "") : Stored;
+public sealed record TargetDatabase(string Kind = "files", string Directory = "") : Stored
+{
+    /// <summary>The server of kind <c>mysql</c>.</summary>
+    /// <value>The default is null.</value>
+    public DatabaseServer? Server { get; init; }
+}
 
 /// <summary>The part of a task on one source.</summary>
 /// <param name="SourceId">The source.</param>
@@ -81,6 +86,10 @@ public sealed record TaskInstance(string SourceId, string BlockAllowList = "") :
 
     /// <summary>Names of its filters by values.</summary>
     public ImmutableArray<string> ExpressionFilters { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>Where it starts, safe mode, online DDL and more.</summary>
+    /// <value>The default is null: the defaults of all settings.</value>
+    public SubtaskSettings? Settings { get; init; }
 }
 
 /// <summary>Tables that match go to one target.</summary>
@@ -124,6 +133,9 @@ public enum TaskMode
 
     /// <summary>Changes from a position on.</summary>
     Incremental,
+
+    /// <summary>Nothing: what is there is copied to the worker's folder, and stays there.</summary>
+    Dump,
 }
 
 /// <summary>How DDLs of sharded tables are coordinated.</summary>

@@ -10,7 +10,7 @@ internal static class TaskFile
     /// <summary>What DM called its lists before version 2.</summary>
     private const string OldList = "black-white-list";
 
-    /// <summary>Fields of DM that nothing heeds yet.</summary>
+    /// <summary>Fields of DM that are stored as they were written.</summary>
     private static ReadOnlySpan<string> Kept => new[]
     {
         "ignore-checking-items", "timezone", "online-ddl", "online-ddl-scheme", "shadow-table-rules",
@@ -26,12 +26,16 @@ internal static class TaskFile
 
     /// <param name="text">The document.</param>
     /// <param name="file">Its name, for messages.</param>
-    public static Parsed<TaskConfig> Read(string text, string file)
+    public static Parsed<TaskConfig> Read(string text, string file) => Read(text, file, new FileContext());
+
+    /// <summary>The same, with the passwords and certificates that it names.</summary>
+    public static Parsed<TaskConfig> Read(string text, string file, FileContext context)
     {
-        var findings = new Findings(file);
-        TaskConfig? task = Document.Open(text, findings) is { } root ? Read(root) : null;
+        var findings = new Findings(file, text);
+        TaskConfig? task = Document.Open(text, findings) is { } root ? Read(root, context) : null;
         if (task is not null)
         {
+            task = WithSettings(task, findings);
             TaskRules.Check(task, findings);
         }
 
@@ -39,9 +43,18 @@ internal static class TaskFile
         return new Parsed<TaskConfig>(errors.IsEmpty ? task : null, errors);
     }
 
-    private static TaskConfig Read(Fields root)
+    private static TaskConfig WithSettings(TaskConfig task, Findings findings) => task with
     {
-        string mode = root.Word("task-mode", "AO-CFG-4102", "all", "full", "incremental");
+        Instances =
+        [
+            .. task.Instances.Select((instance, index) =>
+                instance with { Settings = new InstanceFields(task, index).Settings(findings) }),
+        ],
+    };
+
+    private static TaskConfig Read(Fields root, FileContext context)
+    {
+        string mode = root.Word("task-mode", "AO-CFG-4102", "all", "full", "incremental", "dump");
         string shardMode = root.Word("shard-mode", "AO-CFG-4110", "pessimistic", "optimistic", "none");
         bool isSharding = root.Flag("is-sharding");
         var task = new TaskConfig(
@@ -52,7 +65,7 @@ internal static class TaskFile
                 : ShardMode.None,
             root.Text("meta-schema", "dm_meta"))
         {
-            TargetDatabase = Target(root.Object("target-database")),
+            TargetDatabase = Target(root.Object("target-database"), context),
             Instances = [.. root.Objects("mysql-instances").Select(Instance)],
             Routes = root.Named("routes", (all, name) => Route(all.Object(name))),
             BlockAllowList = root.Named("block-allow-list", (all, name) => List(all.Object(name)))
@@ -63,20 +76,26 @@ internal static class TaskFile
             CaseSensitive = root.Flag("case-sensitive"),
             Unknown = root.Keep([.. Kept, .. References.KeptByTasks]),
         };
+        RefuseColumns(root, "column-mappings");
         root.End();
         return task;
     }
 
-    private static TargetDatabase Target(Fields? target)
+    private static TargetDatabase Target(Fields? target, FileContext context)
     {
         if (target is null)
         {
             return new TargetDatabase();
         }
 
-        var database = new TargetDatabase(target.Text("kind", "files"), target.Text("directory"));
+        string kind = target.Word("kind", "AO-CFG-4103", "files", "memory", Flavors.MySql);
+        TargetDatabase database = kind is Flavors.MySql || (kind is "" && (target.Has("host") || target.Has("user")))
+            ? new TargetDatabase(Flavors.MySql) { Server = ServerFields.Read(target, context) }
+            : new TargetDatabase(kind is "" ? "files" : kind, target.Text("directory"));
         target.End();
-        return database;
+
+        // A wrong kind is one error; its missing directory is not a second.
+        return target.IsRefused("kind") ? new TargetDatabase("memory") : database;
     }
 
     private static TaskInstance Instance(Fields fields)
@@ -89,6 +108,7 @@ internal static class TaskFile
             ExpressionFilters = fields.Texts("expression-filters"),
             Unknown = fields.Keep([.. KeptByInstances, .. References.KeptByInstances]),
         };
+        RefuseColumns(fields, "column-mapping-rules");
         fields.End();
         return instance;
     }
@@ -103,8 +123,20 @@ internal static class TaskFile
         var route = new RouteRule(
             fields.Text("schema-pattern"), fields.Text("table-pattern"), fields.Text("target-schema"),
             fields.Text("target-table"));
+        RefuseColumns(fields, "extract-table", "extract-schema", "extract-source");
         fields.End();
         return route;
+    }
+
+    private static void RefuseColumns(Fields fields, params string[] names)
+    {
+        var kept = new KeptFields(fields.Keep([.. names.Where(fields.Has)]));
+        foreach (string name in kept.Names.Where(kept.IsSet))
+        {
+            fields.Refuse(
+                name, "AO-CFG-4131", "is not supported: rows would lack the values that tell shards apart.",
+                "Store these values in a column of the source tables, and remove the field.");
+        }
     }
 
     /// <summary>A filter of a task, or of a source.</summary>
@@ -113,6 +145,14 @@ internal static class TaskFile
         if (fields is null)
         {
             return new EventFilter("");
+        }
+
+        if (fields.Is("action", "Error"))
+        {
+            fields.Refuse(
+                "action", "AO-CFG-4131", "is Error, which is not supported: what it forbids would be executed.",
+                "Write action: Ignore with an sql-pattern, or remove the filter.");
+            return new EventFilter("*") { Events = ["all"] };
         }
 
         string action = fields.Word("action", "AO-CFG-4110", "Ignore", "Do");

@@ -13,10 +13,18 @@ internal static class TaskSplitter
     private static SubtaskConfig Subtask(TaskConfig task, TaskInstance instance, SourceConfig source) =>
         new(task.Name, source.SourceId, task.TaskMode, task.ShardMode, task.StrictOptimisticShardMode, task.MetaSchema)
         {
+            Form = source.Flavor is Flavors.EventLog && task.TargetDatabase.Kind is "files" or "memory"
+                ? Stored.Newest
+                : SubtaskConfig.ConnectorForm,
             Matching = task.CaseSensitive || source.CaseSensitive ? Matching.SameCase : Matching.AnyCase,
             Flavor = source.Flavor,
             From = source.From,
-            Start = task.TaskMode is TaskMode.Incremental ? LogStart.Of(instance) : "",
+            Start = task.TaskMode is TaskMode.Incremental && source.Flavor is Flavors.EventLog
+                ? LogStart.Of(instance)
+                : "",
+            OwnSettings = task.TaskMode is not TaskMode.Incremental && instance.Settings is { } settings
+                ? settings with { Meta = null }
+                : instance.Settings,
             To = task.TargetDatabase,
             Routes = [.. instance.RouteRules.Select(name => task.Routes[name])],
             Filter = instance.BlockAllowList is ""

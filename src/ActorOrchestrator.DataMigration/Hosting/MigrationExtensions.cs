@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.DataMigration.Hosting;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
@@ -7,6 +8,7 @@ using ActorOrchestrator.DataMigration.ShardDdl.Pessimism;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -27,7 +29,7 @@ public static class MigrationExtensions
         MigrationOptions used = MigrationRules.Checked(options ?? new MigrationOptions());
         var keys = DmKeys.Of(used.Cluster);
         MigrationReactors.AddMaster(
-            orchestrator.AddSchema(keys.Schema), keys, used, () => Components(MigrationDefaults.Clock));
+            orchestrator.AddSchema(keys.Schema), keys, used, Components);
         return orchestrator.AddShell(MigrationReactors.Master, _ => MasterGuardActor.Props(used.StartTimeout));
     }
 
@@ -52,7 +54,9 @@ public static class MigrationExtensions
         {
             TimeProvider time = services?.GetService<TimeProvider>() ?? MigrationDefaults.Clock;
             new WorkerFolder(worker.Folder).Upgrade();
-            var maker = new RunnerMaker(Runners(time), new FolderFiles(), worker.Folder, time);
+            ConnectorSet connectors = StoredSecrets.Decrypting(worker.Connectors, options?.SecretKey);
+            var runners = new RunnerFactory(new Downstreams(time), new FolderFiles(), connectors);
+            var maker = new RunnerMaker(runners, new FolderFiles(), worker.Folder, time);
             if (services?.GetService<ILoggerFactory>() is { } logs)
             {
                 desk.LogTo(logs.CreateLogger<WorkerReactor>());
@@ -63,8 +67,6 @@ public static class MigrationExtensions
     }
 
     /// <summary>The parts of a master, in the order in which they decide.</summary>
-    internal static IReadOnlyList<IComponent> Components(TimeProvider time) =>
-        [new SchedulerComponent([Runners(time)]), new PessimistComponent(), new OptimistComponent()];
-
-    private static EventLogRunnerFactory Runners(TimeProvider time) => new(new Downstreams(time), new FolderFiles());
+    internal static IReadOnlyList<IComponent> Components() =>
+        [new SchedulerComponent(), new PessimistComponent(), new OptimistComponent()];
 }

@@ -7,6 +7,10 @@ public sealed record MigrationOptions
     /// <value>The default is <c>default</c>; 1 to 32 of a-z, 0-9 and <c>-</c>.</value>
     public string Cluster { get; init; } = "default";
 
+    /// <summary>A <see cref="MigrationClient"/> encrypts passwords with it, and workers decrypt them.</summary>
+    /// <value>The default is null: they are stored unencrypted, with a warning.</value>
+    public SecretKey? SecretKey { get; init; }
+
     /// <summary>How long a source waits for the worker that it has lost before it goes elsewhere.</summary>
     /// <value>The default is 0; 0 to 1 hour.</value>
     public TimeSpan HoldForLast { get; init; }

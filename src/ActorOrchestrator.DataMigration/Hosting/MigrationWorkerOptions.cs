@@ -18,4 +18,8 @@ public sealed record MigrationWorkerOptions(string Name, string Folder)
     /// <value>The default is none.</value>
     public ImmutableSortedDictionary<string, string> Labels { get; init; } =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
+
+    /// <summary>The flavors of sources and kinds of targets that it can serve.</summary>
+    /// <value>The default is the built-in ones.</value>
+    public ConnectorSet Connectors { get; init; } = ConnectorSet.Default;
 }

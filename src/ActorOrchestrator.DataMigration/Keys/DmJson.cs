@@ -1,12 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
 
 namespace ActorOrchestrator.DataMigration.Keys;
 
 /// <summary>The contracts of all values in the store: JSON with names in kebab case.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.KebabCaseLower,
+    Converters = [typeof(StoredSecretJson)],
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(WorkerRecord))]
 [JsonSerializable(typeof(AliveRecord))]

@@ -45,6 +45,12 @@ internal sealed record ReportRecord(string Worker, long Epoch, Stage Stage, stri
     /// <summary>Since when it waits, Unix milliseconds.</summary>
     public long WaitsSince { get; init; }
 
+    /// <summary>Its rate, and the progress of its copy.</summary>
+    public Throughput Figures { get => field ?? Throughput.None; init; }
+
+    /// <summary>What its source wants an operator to know.</summary>
+    public ImmutableArray<string> Warnings { get => field.IsDefault ? [] : field; init; }
+
     /// <summary>Upstream tables that are left behind until a lock resolves, with the reason.</summary>
     public ImmutableArray<string> Parked { get => field.IsDefault ? [] : field; init; }
 }

@@ -15,6 +15,9 @@ public abstract record Stored
     [JsonInclude]
     internal int Form { get; init; } = Newest;
 
+    /// <summary>The newest form of this type, if it has more than the others.</summary>
+    internal virtual int NewestForm => Newest;
+
     /// <summary>What this program does not know.</summary>
     [JsonExtensionData]
     [JsonInclude]

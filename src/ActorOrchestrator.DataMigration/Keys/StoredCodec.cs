@@ -24,9 +24,9 @@ internal sealed class StoredCodec<T>(JsonTypeInfo<T> contract) : ICodec<T>
     public T Read(ReadOnlySpan<byte> from)
     {
         T value = _json.Read(from);
-        return value.Form <= Stored.Newest
+        return value.Form <= value.NewestForm
             ? value
             : throw new FormatException(
-                $"AO-SCH-4045  It has format version {value.Form}, but this program understands {Stored.Newest}.");
+                $"AO-SCH-4045  It has format version {value.Form}, but this program understands {value.NewestForm}.");
     }
 }

@@ -19,6 +19,7 @@ internal sealed partial class MasterWatch
             "actororchestrator.dm.locks", Locks, "{lock}", "Shard DDL locks, by mode and state.");
         _meter.CreateObservableGauge(
             "actororchestrator.dm.lock.age", Ages, "s", "Age of the oldest lock, by mode.");
+        SubtaskMeters.AddTo(_meter, SubtasksNow);
     }
 
     [LoggerMessage(

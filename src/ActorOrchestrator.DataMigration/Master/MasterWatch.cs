@@ -1,5 +1,7 @@
 using System.Diagnostics.Metrics;
+using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Scheduling;
 using ActorOrchestrator.DataMigration.ShardDdl;
 using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 using ActorOrchestrator.DataMigration.ShardDdl.Pessimism;
@@ -84,6 +86,9 @@ internal sealed partial class MasterWatch : IDisposable
         group _time.GetUtcNow() - one.Since!.Value by one.Mode into ages
         select new Measurement<double>(
             ages.Max().TotalSeconds, KeyValuePair.Create("mode", (object?)$"{ages.Key}".ToLowerInvariant()));
+
+    private ImmutableArray<SubtaskView> SubtasksNow() =>
+        _last is { } last ? SubtaskView.Of(SchedulerView.Of(_keys, last), _time.GetUtcNow()) : [];
 
     private IEnumerable<LockView> LocksNow() => _last is not { } last
         ? []

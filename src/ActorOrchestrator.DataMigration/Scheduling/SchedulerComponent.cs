@@ -1,7 +1,6 @@
 using ActorOrchestrator.DataMigration.Master;
 using ActorOrchestrator.DataMigration.Scheduling.Commands;
 using ActorOrchestrator.DataMigration.Scheduling.Operations;
-using ActorOrchestrator.DataMigration.Workers;
 
 namespace ActorOrchestrator.DataMigration.Scheduling;
 
@@ -9,8 +8,7 @@ namespace ActorOrchestrator.DataMigration.Scheduling;
 /// </summary>
 /// <remarks>It remembers nothing but that there was nothing to do: all else is in the store. It has to see each tick
 /// from its first one on, since it asks what has changed in between.</remarks>
-/// <param name="runners">Say whether the configuration of a subtask can be replaced.</param>
-internal sealed class SchedulerComponent(ImmutableArray<ISubtaskRunnerFactory> runners) : IComponent
+internal sealed class SchedulerComponent : IComponent
 {
     private SchedulerView? _view;
     private bool _isQuiet;
@@ -26,7 +24,7 @@ internal sealed class SchedulerComponent(ImmutableArray<ISubtaskRunnerFactory> r
             return null;
         }
 
-        return new CommandRules(tick, ViewOf(tick), ++_ruled, runners).Rule(command);
+        return new CommandRules(tick, ViewOf(tick), ++_ruled).Rule(command);
     }
 
     public ComponentPlan Reconcile(MasterTick tick)

@@ -5,6 +5,21 @@ internal static class SchemaCatalogue
 {
     public static ImmutableArray<AoError> Lines { get; } =
     [
+        new("AO-DDL-5150", "An online schema change has reached its cut-over, but online-ddl is off.",
+            "gh-ost or pt-online-schema-change has replaced a migrated table by its altered copy.",
+            "Set online-ddl: true, and type ao dm task update <file>, then ao dm task resume <task>."),
+        new("AO-DDL-5151", "The cut-over of an online schema change cannot be followed.",
+            "The task began after the tool did, or the ghost table is not the real table with the tool's changes.",
+            "Replace the cut-over with the tool's ALTER TABLE: ao dm statement replace <task> -s <source>."),
+        new("AO-DDL-5152", "A table is dropped during its online schema change.",
+            "pt-online-schema-change does this with drop_swap, and the rows then live on in the ghost table.",
+            "For drop_swap type ao dm statement skip <task> -s <source>; else replace the statement with itself."),
+        new("AO-DDL-5153", "A replacement would leave other columns than the source's table has.",
+            "A binlog identifies columns by their places, so the tracked table must have the same ones in order.",
+            "Give a replacement with the same columns and places, or change the target by hand and skip it."),
+        new("AO-DDL-5154", "A new column would have other values in the target than in the source.",
+            "The source filled it with random values, counters or different times, and did not log them.",
+            "Add the column to the target by hand and type ao dm task resume <task>, or copy the tables again."),
         new("AO-DDL-5203", "A statement is not supported.",
             "The source's log has a DDL of a kind that is not migrated.",
             "Skip or replace it: ao dm statement replace <task> -s <source>."),

@@ -9,6 +9,12 @@ namespace ActorOrchestrator.DataMigration;
 [JsonConverter(typeof(TableNameJson))]
 public readonly record struct TableName(string Schema, string Table) : IComparable<TableName>
 {
+    /// <summary>The table that a statement names.</summary>
+    public static implicit operator TableName(QualifiedName name) => new(name.Schema, name.Table);
+
+    /// <summary>The name of a table in a statement.</summary>
+    public static implicit operator QualifiedName(TableName name) => new(name.Schema, name.Table);
+
     /// <summary>Whether one is before another, by bytes.</summary>
     public static bool operator <(TableName left, TableName right) => left.CompareTo(right) < 0;
 

@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-
 namespace ActorOrchestrator.DataMigration.ShardDdl;
 
 /// <summary>The coordination of DDLs for one downstream table of a task. As text <c>task-`db`.`t`</c>.</summary>

@@ -33,15 +33,9 @@ internal interface ISubtaskRunner : IAsyncDisposable
     }
 }
 
-/// <summary>Makes runners for one flavor of sources.</summary>
+/// <summary>Makes runners.</summary>
 internal interface ISubtaskRunnerFactory
 {
-    /// <summary>Such as <c>event-log</c>.</summary>
-    string Flavor { get; }
-
-    /// <summary>Why a new configuration cannot replace one of a paused subtask; null if it can.</summary>
-    string? WhyNotUpdatable(SubtaskConfig current, SubtaskConfig proposed);
-
     ISubtaskRunner Create(RunnerSetting setting);
 }
 
@@ -52,6 +46,9 @@ internal interface ISubtaskRunnerFactory
 /// <param name="Time">The clock.</param>
 internal sealed record RunnerSetting(SubtaskConfig Config, long Epoch, string Folder, TimeProvider Time)
 {
+    /// <summary>Whether the source is a folder of events, and not a server that changes while it is read.</summary>
+    public bool IsEventLog => Config.Flavor is Flavors.EventLog;
+
     /// <summary>The folder with the worker's copy of the log; empty for none: then it reads the log itself.</summary>
     public string LogCopy { get; init; } = "";
 

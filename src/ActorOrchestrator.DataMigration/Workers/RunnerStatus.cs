@@ -1,3 +1,5 @@
+using ActorOrchestrator.DataMigration.Keys;
+
 namespace ActorOrchestrator.DataMigration.Workers;
 
 /// <summary>Where a runner is.</summary>
@@ -38,6 +40,12 @@ internal sealed record RunnerStatus
     /// <summary>All upstream tables that it moves.</summary>
     public ImmutableSortedDictionary<TableName, TrackedTable> Tables { get; init; } =
         ImmutableSortedDictionary<TableName, TrackedTable>.Empty;
+
+    /// <summary>Its rate, and the progress of its copy.</summary>
+    public Throughput Figures { get => field ?? Throughput.None; init; }
+
+    /// <summary>What its source wants an operator to know.</summary>
+    public ImmutableArray<string> Warnings { get => field.IsDefault ? [] : field; init; }
 
     /// <summary>Upstream tables that are left behind until a lock resolves, with the reason.</summary>
     public ImmutableSortedDictionary<TableName, string> Parked { get; init; } =

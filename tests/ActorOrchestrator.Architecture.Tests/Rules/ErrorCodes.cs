@@ -21,9 +21,12 @@ internal static partial class ErrorCodes
             ],
             ["ActorOrchestrator.DataMigration"] =
             [
-                ("SCH", 4000, 4099), ("CFG", 4100, 4199), ("WRK", 4200, 4299), ("MST", 4300, 4999),
+                ("SCH", 4000, 4099), ("CFG", 4100, 4199), ("WRK", 4200, 4299), ("MST", 4300, 4499),
                 ("DDL", 5000, 5999),
             ],
+            ["ActorOrchestrator.MySql"] = [("MYS", 4500, 4599), ("DDL", 5000, 5999)],
+            ["ActorOrchestrator.DataMigration.MySql"] =
+                [("CFG", 4130, 4199), ("SRC", 4600, 4699), ("TGT", 4700, 4799), ("CHK", 4800, 4899)],
             ["ActorOrchestrator.EtcdServer"] = [("RFT", 6000, 6999), ("SRV", 7000, 7999)],
             ["ActorOrchestrator.ChangeCapture"] = [("CAP", 8000, 8999)],
             ["ActorOrchestrator.Cli"] = [("CLI", 9000, 9499)],
@@ -33,8 +36,10 @@ internal static partial class ErrorCodes
     /// <summary>The lines of a project's catalogues: static properties <c>All</c> of errors.</summary>
     public static IEnumerable<AoError> Of(IEnumerable<Type> types) => types
         .Select(type => type.GetProperty("All", BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static))
-        .Where(property => property?.PropertyType == typeof(ImmutableArray<AoError>))
-        .SelectMany(property => (ImmutableArray<AoError>)property!.GetValue(null)!);
+        .Where(property => property?.PropertyType.GenericTypeArguments is [var line] && IsLine(line))
+        .SelectMany(property => (IEnumerable<object>)property!.GetValue(null)!)
+        .Select(line => line as AoError ?? new AoError(
+            Text(line, "Code"), Text(line, "Message"), Text(line, "Cause"), Text(line, "Workaround")));
 
     /// <summary>What is wrong with a project's lines by themselves.</summary>
     public static IEnumerable<string> Violations(string project, IEnumerable<AoError> errors)
@@ -77,6 +82,12 @@ internal static partial class ErrorCodes
             .Concat(mentions.Where(mention => !known.Contains(mention.Code))
                 .Select(mention => $"{mention.Path}: {mention.Code} is in no catalogue."));
     }
+
+    // The replication client references no other project, so it has a type of its own with the same properties.
+    private static bool IsLine(Type type) => type == typeof(AoError)
+        || (type.Assembly.GetName().Name is "ActorOrchestrator.MySql" && type.GetProperty("Workaround") is not null);
+
+    private static string Text(object line, string name) => (string)line.GetType().GetProperty(name)!.GetValue(line)!;
 
     private static IEnumerable<(string Path, string Code, bool IsUse)> Mentions(SourceFile source)
     {

@@ -66,7 +66,8 @@ internal static partial class KnowledgeOfAkka
     // Of the tool, what is written is decided by pure code; the rest talks to servers and people.
     [GeneratedRegex(
         @"^(src/ActorOrchestrator\.(Etcd|Testing|Templates|Cli/(?!Output/|Grammar/|Top/)"
-        + "|DataMigration/Workers/(EventLog|Downstream)/)|samples/)",
+        + @"|MySql/(?!Schemas/|Patterns/)|DataMigration\.MySql/"
+        + "|DataMigration/(Connectors|Workers/(EventLog|Downstream|Running|Running))/)|samples/)",
         RegexOptions.ExplicitCapture,
         1000)]
     private static partial Regex StandsAlone { get; }

@@ -16,14 +16,17 @@ internal static class ProjectArrows
         ["ActorOrchestrator.Templates"] = [],
         ["ActorOrchestrator.Cluster"] = ["ActorOrchestrator"],
         ["ActorOrchestrator.ChangeCapture"] = ["ActorOrchestrator"],
-        ["ActorOrchestrator.DataMigration"] = ["ActorOrchestrator"],
+        ["ActorOrchestrator.MySql"] = [],
+        ["ActorOrchestrator.DataMigration"] = ["ActorOrchestrator", "ActorOrchestrator.MySql"],
+        ["ActorOrchestrator.DataMigration.MySql"] = ["ActorOrchestrator.DataMigration", "ActorOrchestrator.MySql"],
         ["ActorOrchestrator.Dashboard"] =
             ["ActorOrchestrator", "ActorOrchestrator.ChangeCapture", "ActorOrchestrator.DataMigration"],
         ["ActorOrchestrator.Cli"] =
         [
             "ActorOrchestrator", "ActorOrchestrator.ChangeCapture", "ActorOrchestrator.Dashboard",
             "ActorOrchestrator.DataMigration", "ActorOrchestrator.Etcd", "ActorOrchestrator.Etcd.Protocol",
-            "ActorOrchestrator.EtcdServer", "ActorOrchestrator.Raft",
+            "ActorOrchestrator.EtcdServer", "ActorOrchestrator.Raft", "ActorOrchestrator.MySql",
+            "ActorOrchestrator.DataMigration.MySql",
         ],
     };
 

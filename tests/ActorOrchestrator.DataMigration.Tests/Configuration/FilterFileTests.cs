@@ -45,7 +45,7 @@ public sealed class FilterFileTests
     [InlineData("{ events: [all] }", "AO-CFG-4110", "is missing")]
     [InlineData("{ schema-pattern: '*' }", "AO-CFG-4110", "names no events")]
     [InlineData("{ schema-pattern: '*', events: [truncate-table] }", "AO-CFG-4110", "Did you mean truncate table?")]
-    [InlineData("{ schema-pattern: '*', events: [sleep] }", "AO-CFG-4110", "drop database, drop table")]
+    [InlineData("{ schema-pattern: '*', events: [sleep] }", "AO-CFG-4110", "drop database, drop index")]
     [InlineData("{ schema-pattern: '*', events: [all], action: Drop }", "AO-CFG-4110", "Allowed: Ignore, Do.")]
     [InlineData("{ schema-pattern: '~(', events: [all] }", "AO-CFG-4115", "is not a valid pattern")]
     [InlineData("{ schema-pattern: '*', sql-pattern: ['('] }", "AO-CFG-4115", "which is not a valid pattern")]

@@ -56,7 +56,7 @@ public sealed class SourceFileTests
     [InlineData("source-id: s\nfrom: { directory: d }\npurge: { interval: 1h }", "AO-CFG-4110", 3)]
     [InlineData("source-id: s\nfrom: { directory: d }\npurge: { remain-spce: 1 }", "AO-CFG-4109", 3)]
     [InlineData("source-id: s\nfrom: { directory: d }\nenabled: true", "AO-CFG-4109", 3)]
-    [InlineData("source-id: s\nflavor: mysql\nfrom: { host: h, password: secret }", "AO-CFG-4109", 3)]
+    [InlineData("source-id: s\nflavor: event-log\nfrom: { directory: d, password: secret }", "AO-CFG-4109", 3)]
     public void A_mistake_has_its_code_and_its_line(string text, string code, int line)
     {
         Parsed<SourceConfig> parsed = SourceFile.Read(text, "source.yaml");

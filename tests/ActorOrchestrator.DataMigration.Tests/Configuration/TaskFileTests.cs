@@ -87,11 +87,11 @@ public sealed class TaskFileTests
         Assert.Equal(
             """
             2 AO-CFG-4102 task-mode (task.yaml:2) is "everything".
-              Allowed: all, full, incremental.
+              Allowed: all, full, incremental, dump.
             3 AO-CFG-4109 shard-mod (task.yaml:3) is not a known field.
               Did you mean shard-mode?
             6 AO-CFG-4103 target-database.kind (task.yaml:6) is "file".
-              Allowed: files, memory.
+              Allowed: files, memory, mysql. Did you mean files?
             9 AO-CFG-4107 mysql-instances[0].route-rules[1] (task.yaml:9) is "merge" again.
               Remove it.
             9 AO-CFG-4106 mysql-instances[0].route-rules[2] (task.yaml:9) is "marge", which is not in routes.
@@ -186,7 +186,7 @@ public sealed class TaskFileTests
     [InlineData("source-id: s1", "source-id: s1, route-rules: r1", "AO-CFG-4110", 4)]
     [InlineData("name: t", "name: t\nroutes: { r1: x }", "AO-CFG-4110", 2)]
     [InlineData("name: t", "name: t\nstrict-optimistic-shard-mode: true", "AO-CFG-4112", 2)]
-    [InlineData("name: t", "name: t\nvalidators: { v: { mode: full } }", "AO-CFG-4127", 2)]
+    [InlineData("name: t", "name: t\nvalidators: { v: { mode: full } }", "AO-CFG-4108", 2)]
     public void A_mistake_has_its_code_and_its_line(string right, string wrong, string code, int line)
     {
         ImmutableArray<ConfigError> errors = Errors(Smallest.Replace(right, wrong, StringComparison.Ordinal));

@@ -24,9 +24,9 @@ public sealed class WarningTests
 
     [Theory]
     [InlineData("timezone: Asia/Tokyo", "timezone has no effect")]
-    [InlineData("online-ddl: true", "online-ddl has no effect")]
+    [InlineData("online-ddl: true", null)]
     [InlineData("online-ddl: false", null)]
-    [InlineData("ignore-checking-items: [all]\nenable-heartbeat: true", "No effect: enable-heartbeat, ignore-")]
+    [InlineData("ignore-checking-items: [all]\nenable-heartbeat: true", "enable-heartbeat has no effect")]
     [InlineData("ignore-checking-items: []", null)]
     [InlineData("meta-schema: meta", "meta-schema has no effect")]
     [InlineData("case-sensitive: true", null)]
@@ -37,10 +37,10 @@ public sealed class WarningTests
         Assert.Equal(warning is null ? 2 : 3, warnings.Length);
         Assert.Contains(warnings, line => line.Contains(warning ?? "", StringComparison.Ordinal));
         Assert.Contains(
-            "AO-CFG-4129  mydumpers.g has no effect: threads, extra-args \"--where 'id > 100'\". Dumps are migrated in "
-            + "full.",
+            "AO-CFG-4129  mydumpers.g.extra-args, mydumpers.g.threads have no effect: the dump of an event log is "
+            + "migrated in full, as it is.",
             warnings);
-        Assert.Contains("AO-CFG-4129  syncers.g has no effect: worker-count.", warnings);
+        Assert.Contains("AO-CFG-4129  syncers.g.worker-count has no effect: this target has one writer.", warnings);
     }
 
     [Theory]
@@ -94,7 +94,8 @@ public sealed class WarningTests
 
         Assert.Equal(["shop"], TaskSplitter.Split(task, id => new SourceConfig(id))[0].Filter.DoDbs.AsEnumerable());
         Assert.Equal(
-            ["AO-CFG-4129  No effect in mysql-instances[0]: syncer-thread."], TaskWarnings.Of(task).AsEnumerable());
+            ["AO-CFG-4129  mysql-instances[0].syncer-thread has no effect: this target has one writer."],
+            TaskWarnings.Of(task).AsEnumerable());
     }
 
     [Fact]
@@ -114,7 +115,7 @@ public sealed class WarningTests
     }
 
     [Fact]
-    public void A_source_that_nothing_can_read_yet_is_named_and_so_are_fields_of_databases()
+    public void Fields_of_databases_are_named_in_an_event_log()
     {
         SourceConfig log = SourceFile.Read(
             "{ source-id: s, from: { directory: d, port: 3306 }, enable-gtid: false, server-id: 7 }", "s.yaml").Value!;
@@ -122,9 +123,7 @@ public sealed class WarningTests
 
         Assert.Equal(
             ["AO-CFG-4129  No effect on an event log: server-id, from.port."], SourceWarnings.Of(log).AsEnumerable());
-        Assert.StartsWith(
-            "AO-CFG-4126  Nothing can read s yet: it has flavor mysql", Assert.Single(SourceWarnings.Of(database)),
-            StringComparison.Ordinal);
+        Assert.Empty(SourceWarnings.Of(database));
     }
 
     private static ImmutableArray<string> Warnings(string text) => TaskWarnings.Of(Read(text));

@@ -12,7 +12,6 @@ namespace ActorOrchestrator.DataMigration.Tests.Scheduling;
 /// <param name="isRestless">Whether another leader takes over before each step (A12).</param>
 internal sealed class SchedulingBench(MigrationOptions options, bool isRestless = false) : IReactor
 {
-    private readonly FakeRunners _runners = new();
     private MasterReactor? _leader;
     private ReactorTester? _tester;
     private int _commands;
@@ -28,9 +27,6 @@ internal sealed class SchedulingBench(MigrationOptions options, bool isRestless 
         this, Keys.Root, reactor => reactor.WriteIdentical = true);
 
     public SchedulerView View => SchedulerView.Of(Keys, Tester.Snapshot);
-
-    /// <summary>What runners say about new configurations; null for yes.</summary>
-    public string? WhyNotUpdatable { set => _runners.Reason = value; }
 
     /// <summary>Who serves a source; empty for nobody.</summary>
     public string WorkerOf(string source) => View.Source(source)?.Bound?.Worker.Name ?? "";
@@ -50,7 +46,7 @@ internal sealed class SchedulingBench(MigrationOptions options, bool isRestless 
     {
         _leader ??= new MasterReactor(
             Keys, options, new MasterWatch(Keys, options, Tester.Clock, NullLogger.Instance),
-            new SchedulerComponent([_runners]));
+            new SchedulerComponent());
         long before = GC.GetAllocatedBytesForCurrentThread();
         TickResult result = _leader.Tick(snapshot, context);
         Allocated = GC.GetAllocatedBytesForCurrentThread() - before;

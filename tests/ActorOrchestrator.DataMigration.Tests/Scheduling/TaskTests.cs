@@ -133,11 +133,10 @@ public sealed class TaskTests
         Assert.Equal("AO-SCH-4025", bench.Ask(new UpdateSource(new SourceConfig("s1"))).Code);
 
         bench.Ask(new SetTaskStage("task1", Stage.Paused));
-        bench.WhyNotUpdatable = "The meta schema cannot change.";
-        AnswerRecord refused = bench.Ask(new UpdateTask(wanted));
-        Assert.Equal(("AO-SCH-4035", "The meta schema cannot change."), (refused.Code, refused.Details.Single()));
+        AnswerRecord refused = bench.Ask(new UpdateTask(wanted with { TaskMode = TaskMode.Full }));
+        Assert.Equal("AO-SCH-4035", refused.Code);
+        Assert.StartsWith("task-mode cannot change", refused.Details.Single(), StringComparison.Ordinal);
 
-        bench.WhyNotUpdatable = null;
         Assert.Equal("", bench.Ask(new UpdateTask(wanted)).Code);
         Assert.Equal("other", bench.Tester.Snapshot.All(bench.Keys.Subtasks).Single().Value.MetaSchema);
         Assert.Equal("", bench.Ask(new UpdateSource(new SourceConfig("s1", EnableRelay: true))).Code);

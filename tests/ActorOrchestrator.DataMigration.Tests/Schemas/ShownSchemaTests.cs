@@ -1,6 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
-
 namespace ActorOrchestrator.DataMigration.Tests.Schemas;
 
 /// <summary>

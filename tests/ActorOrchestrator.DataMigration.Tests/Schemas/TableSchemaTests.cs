@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-
 namespace ActorOrchestrator.DataMigration.Tests.Schemas;
 
 /// <summary>

@@ -6,6 +6,7 @@ using ActorOrchestrator.DataMigration.ShardDdl.Pessimism;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using ActorOrchestrator.Testing.Clusters;
 
 namespace ActorOrchestrator.DataMigration.Tests.Simulation;
@@ -34,11 +35,11 @@ internal sealed partial class MergeSimulation : IAsyncDisposable
     {
         (_world, _random) = (world, new Random(cluster.Seed));
         _downstreams = new Downstreams(cluster.Time);
-        var factory = new EventLogRunnerFactory(
+        var factory = new RunnerFactory(
             _downstreams, world.IsRelayed ? new CopiesOnly(world.Files) : world.Files);
         _migration = new MigrationCluster(
             cluster,
-            () => [new SchedulerComponent([factory]), new PessimistComponent(), new OptimistComponent()],
+            () => [new SchedulerComponent(), new PessimistComponent(), new OptimistComponent()],
             folder => new RunnerMaker(factory, world.Files, folder, cluster.Time));
         _watch = cluster.Time.CreateTimer(_ => Watch(), null, Look, Look);
     }

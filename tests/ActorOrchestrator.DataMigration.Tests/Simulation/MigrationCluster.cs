@@ -7,6 +7,7 @@ using ActorOrchestrator.DataMigration.ShardDdl.Pessimism;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using ActorOrchestrator.Testing.Clusters;
 using ActorOrchestrator.Testing.Model;
 
@@ -48,10 +49,10 @@ internal sealed class MigrationCluster : IAsyncDisposable
         TestCluster cluster = await TestCluster.StartAsync(members: 0, etcd: etcd);
         files ??= new MemoryFiles();
         var downstreams = new Downstreams(cluster.Time);
-        var factory = new EventLogRunnerFactory(downstreams, files);
+        var factory = new RunnerFactory(downstreams, files);
         var migration = new MigrationCluster(
             cluster,
-            () => [new SchedulerComponent([factory]), new PessimistComponent(), new OptimistComponent()],
+            () => [new SchedulerComponent(), new PessimistComponent(), new OptimistComponent()],
             folder => new RunnerMaker(factory, files, folder, cluster.Time))
         {
             Downstreams = downstreams,
@@ -82,7 +83,7 @@ internal sealed class MigrationCluster : IAsyncDisposable
     {
         Task<MigrationReply> asked = Ask(command);
         await Cluster.RunUntilAsync(() => asked.IsCompleted);
-        Assert.IsType<MigrationReply.Accepted>(await asked);
+        Assert.True(await asked is MigrationReply.Accepted, $"{await asked}");
     }
 
     public async Task AddAsync()

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Values;
 using FsCheck;
 using FsCheck.Fluent;
 

@@ -1,6 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Values;
-
 namespace ActorOrchestrator.DataMigration.Tests.Values;
 
 /// <summary>

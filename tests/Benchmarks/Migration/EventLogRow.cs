@@ -5,6 +5,7 @@ using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using ActorOrchestrator.Etcd;
 using Benchmarks.Core;
 
@@ -46,7 +47,7 @@ internal static class EventLogRow
     {
         TimeProvider time = EtcdDefaults.Clock;
         var config = new SubtaskConfig("task", "s", TaskMode.Incremental) { From = new Upstream("s"), To = to };
-        var runners = new EventLogRunnerFactory(new Downstreams(time), log);
+        var runners = new RunnerFactory(new Downstreams(time), log);
         ISubtaskRunner runner = runners.Create(new RunnerSetting(config, 1, "", time));
         var client = new RunnerClient(runner);
         var drive = new SubtaskDrive(runner, new SubtaskOrder(1, config, IsPaused: false), time);

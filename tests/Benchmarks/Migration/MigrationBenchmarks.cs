@@ -17,6 +17,7 @@ internal static class MigrationBenchmarks
         new("optimist-lock", "a column in 1,000 tables", LockRows.OptimistAsync),
         new("lattice-join", "the join of 1,000 tables with 2 schemas (processor time)", SchemaRows.JoinAsync),
         new("event-log-sync", "one subtask", EventLogRow.RunAsync),
+        new("file-target", "500,000 rows with random keys", FileTargetRow.RunAsync),
         new("idle", "1,000 sources to which nothing happens", IdleClusterRow.RunAsync),
     ];
 

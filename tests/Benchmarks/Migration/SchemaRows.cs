@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Lattice;
 using ActorOrchestrator.DataMigration.ShardDdl;
 using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
+using ActorOrchestrator.MySql.Schemas;
+using ActorOrchestrator.MySql.Schemas.Lattice;
 using Benchmarks.Core;
 
 namespace Benchmarks.Migration;

@@ -2,9 +2,9 @@ using System.Globalization;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.MySql.Schemas;
+using ActorOrchestrator.MySql.Schemas.Ddl;
 using static Benchmarks.Migration.PlayedCluster;
 
 namespace Benchmarks.Migration;

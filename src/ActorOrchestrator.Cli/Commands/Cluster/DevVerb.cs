@@ -2,9 +2,11 @@ using System.CommandLine;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Dev;
 using ActorOrchestrator.Cli.Grammar;
+using ActorOrchestrator.Cli.LocalServers;
 using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Cli.Top;
+using MySqlConnector;
 
 namespace ActorOrchestrator.Cli.Commands.Cluster;
 
@@ -18,6 +20,9 @@ internal sealed class DevVerb : Verb
     private readonly Option<string?> _etcd = Value<string?>(
         "--etcd", "real for the installed etcd, or the address of a running one; the built-in server by default.",
         "embedded|real|URL,…");
+
+    private readonly Option<string?> _databases = Value<string?>(
+        "--databases", "Merges two temporary MariaDB servers into a third; by default, files are merged.", "mariadb");
 
     private readonly Option<string?> _data =
         Value<string?>("--data", "Folder for all data; by default nothing is kept after the run.", "DIR");
@@ -34,7 +39,7 @@ internal sealed class DevVerb : Verb
     public DevVerb()
         : base("dev", "Starts a whole cluster on this machine, and shows it at work.", "ao dev --nodes 4")
     {
-        foreach (Option option in (ReadOnlySpan<Option>)[_nodes, _etcd, _data, _pace, _rows, _once])
+        foreach (Option option in (ReadOnlySpan<Option>)[_nodes, _etcd, _databases, _data, _pace, _rows, _once])
         {
             Add(option);
         }
@@ -57,29 +62,43 @@ internal sealed class DevVerb : Verb
         {
             throw new CliException(Fault.Of(failed).AskedAt(given, "--etcd"));
         }
+        catch (MySqlException failed)
+        {
+            throw new CliException("AO-CLI-9105", details: [failed.Message]);
+        }
     }
 
     private static async Task<int> RunAsync(Call call, DevSetting setting, CancellationToken stop)
     {
         TimeProvider time = call.Shell.Time;
+        await using DevDatabases? databases = setting.HasDatabases ? await StartDatabasesAsync(call, stop) : null;
         await using DevCluster cluster = await DevCluster.StartAsync(setting, call.Shell.Folder, time, stop);
         call.Progress($"etcd is at {cluster.Address}.");
         await using IEtcdClient etcd = call.Shell.Connect(
             (call.Settings with { Endpoints = cluster.Address }).ClientOptions(time));
-        var job = new MergeJob(cluster.Data, setting.Rows, time, setting.Migration);
+        IDevJob job = databases is null
+            ? new MergeJob(cluster.Data, setting.Rows, time, setting.Migration)
+            : new DatabaseJob(databases, cluster.Data, setting, time);
         cluster.StartNodes(setting.Nodes, setting.CapacityFor(job.EventsBySource.Count), time);
         PrivateFiles.Begin();
         await job.StartAsync(etcd, stop);
-        call.Progress($"{setting.Nodes} members merge the tables of three sources; all data is in {cluster.Data}.");
+        call.Progress($"{setting.Nodes} members merge the tables of {job.Subject}; all data is in {cluster.Data}.");
 
         long began = time.GetTimestamp();
         using var feeding = CancellationTokenSource.CreateLinkedTokenSource(stop);
         Task feed = job.FeedAsync(etcd, setting.Pace, feeding.Token);
-        ClusterView last = await ShowAsync(call, setting, cluster, etcd, job, stop);
-        TimeSpan took = time.GetElapsedTime(began);
-        await feeding.CancelAsync();
-        await feed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        ClusterView last;
+        try
+        {
+            last = await ShowAsync(call, setting, cluster, etcd, job, feed, stop);
+        }
+        finally
+        {
+            await feeding.CancelAsync();
+            await feed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
 
+        TimeSpan took = time.GetElapsedTime(began);
         call.Progress("The members are handing over their work. Ctrl+C stops them immediately.");
         ImmutableArray<int> exits = await cluster.StopNodesAsync();
         int? rows = last.Merge.IsDone ? await CompareAsync(job) : null;
@@ -89,7 +108,19 @@ internal sealed class DevVerb : Verb
             : ExitCodes.Done;
     }
 
-    private static async Task<int> CompareAsync(MergeJob job)
+    private static async Task<DevDatabases> StartDatabasesAsync(Call call, CancellationToken stop)
+    {
+        call.Progress("Starting three MariaDB servers; they are deleted at the end.");
+        DevDatabases databases = await DevDatabases.StartAsync(call.Shell.Time, stop);
+        foreach ((string id, LocalServer server) in databases.Sources.Add(("target", databases.Target)))
+        {
+            call.Progress($"{id}: mariadb --no-defaults -u {server.User} -S {server.SocketPath}");
+        }
+
+        return databases;
+    }
+
+    private static async Task<int> CompareAsync(IDevJob job)
     {
         (int rows, ImmutableArray<string> faults) = await job.CompareAsync(CancellationToken.None);
         return faults.IsEmpty ? rows : throw new CliException("AO-CLI-9113", details: faults);
@@ -98,7 +129,8 @@ internal sealed class DevVerb : Verb
     /// <summary>Shows the cluster until Ctrl+C, or until all is done if that is enough.</summary>
     /// <returns>How it was last.</returns>
     private static async Task<ClusterView> ShowAsync(
-        Call call, DevSetting setting, DevCluster cluster, IEtcdClient etcd, MergeJob job, CancellationToken stop)
+        Call call, DevSetting setting, DevCluster cluster, IEtcdClient etcd, IDevJob job, Task feed,
+        CancellationToken stop)
     {
         using var watch = new ClusterWatch(etcd, setting.Migration, call.Shell.Time);
         using LiveScreen? screen = setting.IsOnce ? null : new LiveScreen(call.Shell);
@@ -110,6 +142,8 @@ internal sealed class DevVerb : Verb
         {
             while (!(setting.IsOnce && view.Merge.IsDone))
             {
+                await (feed.IsFaulted ? feed : Task.CompletedTask);
+
                 // Asked before the look: what is fed by then is seen by it.
                 bool isFed = job.IsFed;
                 view = await watch.LookAsync(cluster.Address, cluster.Nodes, Limits.Look, stop);
@@ -171,7 +205,9 @@ internal sealed class DevVerb : Verb
                     : throw new FormatException($"--nodes is {nodes}. Allowed: 1 to {Limits.DevMembers}."),
                 Etcd = etcd is null or Embedded or Real ? null : EtcdAddress.Parse(etcd),
                 IsRealEtcd = etcd is Real,
-                Data = arguments.GetValue(_data) is { } data && Directory.Exists(Path.Combine(data, "events"))
+                HasDatabases = arguments.GetValue(_databases) is { } kind
+                    && (kind is "mariadb" ? true : throw new FormatException("--databases must be mariadb.")),
+                Data = arguments.GetValue(_data) is { } data && JobFiles.AreIn(data)
                     ? throw new FormatException(
                         $"{data} contains the sources of an earlier run. Choose another folder, or delete it.")
                     : arguments.GetValue(_data),

@@ -35,12 +35,13 @@ internal sealed class NodeVerb : Verb
         "--pace", "Pause between steps of its jobs; 50ms by default.", "TIME");
 
     private readonly Option<bool> _verbose = Flag("--verbose", "Logs everything.");
+    private readonly SecretKeyOption _secretKey = new();
 
     public NodeVerb()
         : base("node", "Runs one member of a cluster until Ctrl+C.", "ao node --name n4")
     {
         foreach (Option option in
-            (ReadOnlySpan<Option>)[_name, _listen, _roles, _capacity, _data, _with, _pace, _verbose])
+            (ReadOnlySpan<Option>)[_name, _listen, _roles, _capacity, _data, _secretKey, _with, _pace, _verbose])
         {
             Add(option);
         }
@@ -115,7 +116,7 @@ internal sealed class NodeVerb : Verb
                     : throw new FormatException($"'{listen}' is not an address with a port."),
                 Work = work,
                 Migration = work is NodeWork.Migration
-                    ? MigrationRoot.Required(call.Settings.Root)
+                    ? MigrationRoot.Required(call.Settings.Root) with { SecretKey = _secretKey.Read(call) }
                     : setting.Migration, // The sample's keys have a place of their own.
                 IsMaster = isMaster,
                 IsWorker = isWorker,

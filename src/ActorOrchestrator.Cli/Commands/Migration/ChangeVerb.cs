@@ -37,6 +37,13 @@ internal abstract class ChangeVerb : MigrationVerb
     /// <exception cref="CliException">An argument or a file is not usable.</exception>
     protected abstract ImmutableArray<Change> Plan(MigrationPicture picture, Call call);
 
+    /// <summary>Looks outside the cluster whether the first change can work.</summary>
+    /// <returns>Warnings.</returns>
+    /// <exception cref="CliException">It cannot.</exception>
+    protected virtual Task<ImmutableArray<string>> CheckAsync(
+        MigrationPicture picture, Call call, Change change, CancellationToken stop) =>
+        Task.FromResult(ImmutableArray<string>.Empty);
+
     /// <summary>What is shown before it is done.</summary>
     protected virtual Report Preview(MigrationPicture picture, ImmutableArray<Change> changes) =>
         new(["what", "change"], [.. changes.Select(change => new Row(change.Subject, change.Effect))])
@@ -55,8 +62,10 @@ internal abstract class ChangeVerb : MigrationVerb
             return call.Print(new Report([], []) { Note = "There is nothing to do." });
         }
 
+        ImmutableArray<string> warnings = await CheckAsync(picture, call, changes[0], stop);
         if (call.Settings.DryRun)
         {
+            warnings.ToList().ForEach(call.Progress);
             Rehearse(picture, call, changes);
         }
 
@@ -71,7 +80,8 @@ internal abstract class ChangeVerb : MigrationVerb
         {
             try
             {
-                done.Add((change, await store.AskAsync(change.Command, stop)));
+                MigrationReply.Accepted reply = await store.AskAsync(change.Command, stop);
+                done.Add((change, reply with { Notes = [.. reply.Notes, .. warnings] }));
             }
             catch (CliException refused) when (done.Count > 0)
             {
@@ -100,7 +110,7 @@ internal abstract class ChangeVerb : MigrationVerb
     {
         foreach (Change change in changes)
         {
-            switch (picture.Rehearse(change.Command, call.Shell.Time))
+            switch (picture.Rehearse(change.Command))
             {
                 case Ruling.Refuse refuse:
                     throw new CliException(Refusal.Of(refuse.Code, refuse.Message, refuse.Details));
@@ -147,6 +157,11 @@ internal abstract class ChangeVerb : MigrationVerb
                 .FirstOrDefault(text => text is not null);
             if (missing is null)
             {
+                if (told is not "")
+                {
+                    call.Progress("Done.");
+                }
+
                 return;
             }
 

@@ -16,18 +16,19 @@ internal sealed class DownstreamHistory : DownstreamVerb
             "ao dm downstream history orders") => Add(_table);
 
     /// <inheritdoc/>
-    protected override Report Look(DownstreamState downstream, ParseResult arguments)
+    protected override async Task ShowAsync(Call call, IDownstreamReader downstream, CancellationToken stop)
     {
-        TableName? wanted = arguments.GetValue(_table) is { } table ? Names.TableOf(table) : null;
-        return new Report(
+        TableName? wanted = call.Arguments.GetValue(_table) is { } table ? Names.TableOf(table) : null;
+        ImmutableArray<ExecutedDdl> history = await downstream.HistoryAsync(stop);
+        call.Printer.Print(new Report(
             ["source", "position", "outcome", new("sql", IsLong: true)],
             [
-                .. from ddl in downstream.History
+                .. from ddl in history
                    where wanted is null || ddl.Target == wanted
                    select new Row(ddl.Source, Values.Some(ddl.Position.ToString()), Values.Word(ddl.Outcome), ddl.Sql),
             ])
         {
-            Note = downstream.History.IsEmpty ? "There are no DDLs yet." : null,
-        };
+            Note = history.IsEmpty ? "There are no DDLs yet." : null,
+        });
     }
 }

@@ -1,7 +1,5 @@
 using System.CommandLine;
-using System.Text.Json;
-using System.Text.Json.Nodes;
-using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
@@ -25,35 +23,30 @@ internal sealed class DownstreamRows : DownstreamVerb
     }
 
     /// <inheritdoc/>
-    protected override Report Look(DownstreamState downstream, ParseResult arguments)
+    protected override async Task ShowAsync(Call call, IDownstreamReader downstream, CancellationToken stop)
     {
-        DownstreamTable table = TableOf(downstream, arguments.GetRequiredValue(_table));
-        string[] columns = [.. table.Schema.Columns.Select(column => column.Name)];
-        int limit = arguments.GetResult(_limit) is null ? Limits.RowsShown : (int)arguments.GetValue(_limit);
-        KeyValuePair<string, DownstreamRow>[] rows = [.. table.Page(arguments.GetValue(_after) ?? "", limit)];
-        return new Report(
-            ["from", .. columns.Select(column => new Column(column))],
-            [.. rows.Select(row => new Row([OriginOf(row.Value), .. row.Value.Values.Select(TextOf)]))])
+        ParseResult arguments = call.Arguments;
+        string name = arguments.GetRequiredValue(_table);
+        long limit = arguments.GetResult(_limit) is null ? Limits.RowsShown : arguments.GetValue(_limit);
+        ShownRows table = await downstream.RowsAsync(Names.TableOf(name), arguments.GetValue(_after) ?? "", stop)
+            ?? throw CliException.Usage(
+                "AO-CLI-9131", $"There is no table {name} downstream.",
+                "Type `ao dm downstream tables TASK` to see all.");
+        var pages = new RowPages(call.Printer, table.Columns);
+        (long count, string last) = (0, arguments.GetValue(_after) ?? "");
+        await foreach (ShownRow row in table.Rows.WithCancellation(stop))
         {
-            Document = new JsonArray([.. rows.Select(row => Document(columns, row.Value))]),
-            Note = rows is [] ? "There are no rows."
-                : rows.Length < limit ? null
-                : $"{rows.Length} of {table.Rows.Count} rows. Type --after '{rows[^1].Key}' for the next ones.",
-        };
+            if (count >= limit)
+            {
+                string total = table.Total is { } all ? $" of {all}" : "";
+                pages.End($"{count}{total} rows. Type --after {ShellWord.Of(last)} for the next ones.");
+                return;
+            }
+
+            pages.Add(row);
+            (count, last) = (count + 1, row.Key);
+        }
+
+        pages.End(count is 0 ? "There are no rows." : null);
     }
-
-    private static string OriginOf(DownstreamRow row) => $"{row.Origin.Source} {row.Origin.Table}";
-
-    // People read a text without its quotes, and a number with all its digits.
-    private static string? TextOf(string json) =>
-        JsonNode.Parse(json) is { } value && value.GetValueKind() is JsonValueKind.String
-            ? value.GetValue<string>()
-            : json is "null" ? null : json;
-
-    private static JsonObject Document(string[] columns, DownstreamRow row) => new()
-    {
-        ["from"] = OriginOf(row),
-        ["values"] = new JsonObject(columns.Zip(
-            row.Values, (column, value) => KeyValuePair.Create(column, JsonNode.Parse(value)))),
-    };
 }

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 
@@ -13,14 +12,14 @@ internal sealed class DownstreamTables : DownstreamVerb
     }
 
     /// <inheritdoc/>
-    protected override Report Look(DownstreamState downstream, ParseResult arguments) => new(
-        ["table", "rows", "collisions", new("schema", IsLong: true)],
-        [
-            .. downstream.Tables.Select(table => new Row(
-                table.Key.ToString(), table.Value.Rows.Count, table.Value.Collisions,
-                table.Value.Schema.ToSql(table.Key.Table))),
-        ])
+    protected override async Task ShowAsync(Call call, IDownstreamReader downstream, CancellationToken stop)
     {
-        Note = downstream.Tables.IsEmpty ? "Nothing has been written yet." : null,
-    };
+        ImmutableArray<ShownTable> tables = await downstream.TablesAsync(stop);
+        call.Printer.Print(new Report(
+            ["table", "rows", "collisions", new("schema", IsLong: true)],
+            [.. tables.Select(table => new Row(table.Name.ToString(), table.Rows, table.Collisions, table.Sql))])
+        {
+            Note = tables.IsEmpty ? "Nothing has been written yet." : null,
+        });
+    }
 }

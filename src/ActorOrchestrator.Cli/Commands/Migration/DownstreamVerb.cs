@@ -1,8 +1,10 @@
 using System.CommandLine;
-using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
-using ActorOrchestrator.DataMigration.Workers;
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Reading;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
+using ActorOrchestrator.DataMigration.Workers.Downstream.Files;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -12,32 +14,32 @@ internal abstract class DownstreamVerb : MigrationVerb
     private readonly Argument<string> _task = Required<string>("TASK", "The task.");
 
     protected DownstreamVerb(string name, string what, string example)
-        : base(name, what, example) => Add(_task);
+        : base(name, what, example)
+    {
+        Add(_task);
+        Add(new SecretKeyOption());
+    }
 
-    /// <summary>Says what people see.</summary>
-    protected abstract Report Look(DownstreamState downstream, ParseResult arguments);
-
-    /// <summary>The table of a name.</summary>
-    /// <exception cref="CliException">There is none.</exception>
-    protected static DownstreamTable TableOf(DownstreamState downstream, string name) =>
-        downstream.Tables.GetValueOrDefault(Names.TableOf(name)) ?? throw CliException.Usage(
-            "AO-CLI-9131", $"There is no table {name} downstream.", "Type `ao dm downstream tables TASK` to see all.");
+    /// <summary>Prints the result.</summary>
+    protected abstract Task ShowAsync(Call call, IDownstreamReader downstream, CancellationToken stop);
 
     /// <inheritdoc/>
     protected sealed override async Task<int> RunAsync(Call call, MigrationStore store, CancellationToken stop)
     {
         MigrationPicture picture = await store.LookAsync(stop);
-        TargetDatabase target =
-            picture.Task(call.Arguments.GetRequiredValue(_task)).Record.Config.TargetDatabase;
-        if (target.Kind is "memory")
-        {
-            throw new CliException("AO-CLI-9132");
-        }
-
+        TaskConfig task = picture.Task(call.Arguments.GetRequiredValue(_task)).Record.Config;
         try
         {
-            IDownstream downstream = new Downstreams(call.Shell.Time).At(target);
-            return call.Print(Look(await downstream.ReadAsync(stop), call.Arguments));
+            await using IDownstreamReader downstream = task.TargetDatabase.Kind switch
+            {
+                "files" =>
+                    new FolderReader(await new Downstreams(call.Shell.Time).At(task.TargetDatabase).ReadAsync(stop)),
+                "mysql" when StoredSecrets.Decrypted(task.TargetDatabase.Server, picture.Options.SecretKey) is { } at =>
+                    new ServerReader(at, task.MetaSchema, task.Name),
+                _ => throw new CliException("AO-CLI-9132"),
+            };
+            await ShowAsync(call, downstream, stop);
+            return ExitCodes.Done;
         }
         catch (RunnerException failed)
         {

@@ -46,8 +46,8 @@ internal sealed record MigrationPicture(SchedulerView View, MigrationOptions Opt
     }
 
     /// <summary>What the leader would say to a command.</summary>
-    public Ruling? Rehearse(MigrationCommand command, TimeProvider time) => Rehearsal.Of(
-        command, MigrationExtensions.Components(time), View.Keys, View.Snapshot, Options, Now);
+    public Ruling? Rehearse(MigrationCommand command) => Rehearsal.Of(
+        command, MigrationExtensions.Components(), View.Keys, View.Snapshot, Options, Now);
 
     /// <summary>The source of a name.</summary>
     public SourceStatus Source(string name) => Find(Sources, one => one.Source.Id, name, "source");

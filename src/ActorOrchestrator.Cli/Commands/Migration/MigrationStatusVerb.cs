@@ -2,7 +2,7 @@ using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
-using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.MySql.Patterns;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -36,6 +36,9 @@ internal sealed class MigrationStatusVerb : LookVerb
             .. tasks.Where(task => task.Subtasks.Any(subtask => subtask.Config.Matching is Matching.First))
                 .Select(task => $"{task.Name}: its filters and routes match as in the version that started it. To use "
                     + "the current rules, type `ao dm task pause`, `update FILE` and `resume`."),
+            .. from subtask in tasks.SelectMany(task => task.Subtasks)
+               from warning in subtask.Warnings
+               select $"{subtask.Config.Task} of {subtask.Config.Source}: {Escapes.Controls(warning)}",
         ];
         SubtaskView[] subtasks =
         [
@@ -65,6 +68,12 @@ internal sealed class MigrationStatusVerb : LookVerb
             "task", "source", "stage", new("done", "%"), new("delay", "s"), new("reason", IsLong: true), "worker",
             "rows", "unit", "code",
             .. more ? (ImmutableArray<Column>)["wanted", "position", "events", "parked"] : [],
+
+            // Scripts count the columns of plain output, so later ones go to the end.
+            new("rate", "rows/s"), new("left", "s"),
+            .. more
+                ? (ImmutableArray<Column>)["copyRows", "copyTotal", "file", "offset", "gtid", "unmatched", "warnings"]
+                : [],
         ],
         [.. subtasks.Select(subtask => Row(subtask, more))]);
 
@@ -84,5 +93,19 @@ internal sealed class MigrationStatusVerb : LookVerb
             ? (ImmutableArray<object?>)
                 [Values.Word(subtask.Wanted), Values.Some(subtask.Position), subtask.Events, subtask.Parked]
             : [],
+        subtask.Figures.RowsPerSecond,
+        subtask.Figures.SecondsLeft,
+        .. more ? Details(subtask) : [],
     ]);
+
+    private static ImmutableArray<object?> Details(SubtaskView subtask) =>
+    [
+        subtask.Figures.CopyRows,
+        subtask.Figures.CopyTotal,
+        Values.Some(subtask.LogPosition?.File ?? ""),
+        subtask.LogPosition?.Offset,
+        Values.Some(subtask.LogPosition?.Gtid ?? ""),
+        subtask.Figures.Unmatched,
+        subtask.Warnings,
+    ];
 }

@@ -24,6 +24,7 @@ internal sealed class SourceAdd : ChangeVerb
     {
         _isNew = isNew;
         Add(_files);
+        Add(new SecretKeyOption());
         if (isNew)
         {
             Add(_worker);
@@ -35,7 +36,7 @@ internal sealed class SourceAdd : ChangeVerb
 
     /// <summary>Other files for known ones.</summary>
     public static SourceAdd Update() => new("update",
-        "Replaces the configuration of sources that no task uses.", isNew: false);
+        "Replaces the configuration of sources whose tasks are paused.", isNew: false);
 
     /// <inheritdoc/>
     protected override ImmutableArray<Change> Plan(MigrationPicture picture, Call call)
@@ -43,7 +44,8 @@ internal sealed class SourceAdd : ChangeVerb
         string worker = _isNew ? call.Arguments.GetValue(_worker) ?? "" : "";
         return
         [
-            .. from file in ConfigFiles.Read(call, call.Arguments.GetRequiredValue(_files), SourceFile.Read)
+            .. from file in ConfigFiles.Read(
+                   call, picture.Options.SecretKey, call.Arguments.GetRequiredValue(_files), SourceFile.Read)
                let config = file.Value.ResolvedAgainst(file.Folder)
                select _isNew
                    ? new Change(

@@ -28,7 +28,9 @@ internal sealed class SourceShow : LookVerb
         return Report.One(
             ("source", status.Source.Id),
             ("flavor", status.Source.Config.Flavor),
-            ("directory", status.Source.Config.From.Directory),
+            status.Source.Config.From.Server is { } server
+                ? ("server", $"{server.User}@{server.Address}")
+                : ("directory", status.Source.Config.From.Directory),
             ("state", Values.Word(status.State)),
             ("reason", Values.Some(status.Reason)),
             ("worker", status.Source.Bound?.Worker.Name),

@@ -2,8 +2,8 @@ using System.CommandLine;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
+using ActorOrchestrator.MySql.Schemas;
+using ActorOrchestrator.MySql.Schemas.Ddl;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 

@@ -3,6 +3,7 @@ using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Rules;
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -12,14 +13,17 @@ internal sealed class TaskCheckVerb : MigrationVerb
     private readonly Argument<string> _file = Required<string>("FILE", "The task.yaml.");
 
     public TaskCheckVerb()
-        : base("check", "Reports all problems with a task, without starting it.", "ao dm task check task.yaml") =>
+        : base("check", "Checks a task and its servers, without starting it.", "ao dm task check task.yaml")
+    {
         Add(_file);
+        Add(new SecretKeyOption());
+    }
 
     /// <summary>Reads a task, and looks whether the cluster can do it.</summary>
     /// <exception cref="CliException">It cannot; all errors are told.</exception>
     public static TaskConfig Read(MigrationPicture picture, Call call, string file)
     {
-        (string folder, TaskConfig task) = ConfigFiles.Read(call, [file], TaskFile.Read)[0];
+        (string folder, TaskConfig task) = ConfigFiles.Read(call, picture.Options.SecretKey, [file], TaskFile.Read)[0];
         ConfigFiles.Check(file, TaskCheck.Run(task, source => picture.View.Source(source)?.Config));
         return task.ResolvedAgainst(folder);
     }
@@ -32,6 +36,20 @@ internal sealed class TaskCheckVerb : MigrationVerb
         TaskConfig task = Read(picture, call, file);
         ImmutableArray<SubtaskConfig> subtasks =
             TaskSplitter.Split(task, source => picture.View.Source(source)?.Config);
+        var start = new MigrationCommand.StartTask(task);
+        string[] warnings =
+        [
+            .. TaskWarnings.Of(task, source => picture.View.Source(source)?.Config),
+            .. StoredSecrets.Warnings(start, picture.Options.SecretKey),
+            .. await ServerCheck.RunAsync(picture, start, stop),
+        ];
+
+        // Notes are printed only under tables, and a script's log needs these too.
+        foreach (string warning in call.Settings.Output is OutputFormat.Table ? [] : warnings)
+        {
+            await call.Shell.Error.WriteLineAsync(Escapes.Lines(warning));
+        }
+
         return call.Print(new Report(
             ["task", "source", "flavor", "worker", "mode", "shardMode", "routes"],
             [
@@ -44,7 +62,7 @@ internal sealed class TaskCheckVerb : MigrationVerb
             Note = string.Join(
                 '\n',
                 [
-                    .. TaskWarnings.Of(task),
+                    .. warnings,
                     $"{file} is valid. Start it with `ao dm task start {ShellWord.Of(file)}`.",
                 ]),
         });

@@ -22,7 +22,7 @@ internal sealed class TaskList : LookVerb
                 Values.Word(task.Record.Config.TaskMode),
                 Values.Word(task.Record.Config.ShardMode),
                 task.Subtasks.Select(subtask => subtask.Config.Source).ToImmutableArray(),
-                task.Record.Config.TargetDatabase.Directory)),
+                task.Record.Config.TargetDatabase.Server?.Address ?? task.Record.Config.TargetDatabase.Directory)),
         ])
     {
         Note = picture.Tasks.IsEmpty ? "There are no tasks. Start one with `ao dm task start FILE`." : null,

@@ -11,6 +11,8 @@ internal sealed class TaskStart : ChangeVerb
     private readonly Option<string[]> _sources = SourcesOption("Only this source; can be repeated.");
     private readonly Option<bool> _anew = Flag("--remove-meta",
         "Starts from scratch, discarding checkpoints of earlier runs.");
+    private readonly Option<bool> _unchecked = Flag("--no-check",
+        "Does not connect to the servers, as when only workers can reach them.");
     private readonly bool _isNew;
 
     private TaskStart(string name, string what, bool isNew)
@@ -19,6 +21,8 @@ internal sealed class TaskStart : ChangeVerb
         _isNew = isNew;
         Add(_file);
         Add(_sources);
+        Add(_unchecked);
+        Add(new SecretKeyOption());
         if (isNew)
         {
             Add(_anew);
@@ -53,6 +57,17 @@ internal sealed class TaskStart : ChangeVerb
         ];
     }
 
+    /// <inheritdoc/>
+    protected override async Task<ImmutableArray<string>> CheckAsync(
+        MigrationPicture picture, Call call, Change change, CancellationToken stop) => change.Command switch
+        {
+            _ when call.Arguments.GetValue(_unchecked) => [],
+            MigrationCommand.StartTask start => await ServerCheck.RunAsync(picture, start, stop),
+            MigrationCommand.UpdateTask update =>
+                await ServerCheck.RunAsync(picture, new(update.Config) { Sources = update.Sources }, stop),
+            var other => throw new InvalidOperationException($"Unexpected command {other.GetType().Name}."),
+        };
+
     // It has begun when each worker has said so; an error ends the waiting.
     private static string? MissingOf(TaskView task)
     {
@@ -62,8 +77,8 @@ internal sealed class TaskStart : ChangeVerb
         }
 
         return task.Subtasks.FirstOrDefault(one => one.Stage is Stage.New) is { } slow
-            ? $"Task {task.Name} has not started on "
-                + $"{slow.Config.Source}{(slow.Reason is "" ? "" : $": {slow.Reason}")}."
+            ? $"Task {task.Name} has not started on {slow.Config.Source}"
+                + (slow is { Reason: not "", Worker: null or "" } ? $": {slow.Reason}." : " yet.")
             : null;
     }
 }

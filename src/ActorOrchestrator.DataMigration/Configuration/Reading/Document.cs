@@ -14,7 +14,7 @@ internal static class Document
             if (DocumentSize.WhyNot(text) is var (place, problem, fix))
             {
                 findings.Note("", place);
-                findings.Add("", "AO-CFG-4110", problem, fix);
+                findings.AddQuoting("", "AO-CFG-4110", problem, fix);
                 return null;
             }
 
@@ -32,13 +32,22 @@ internal static class Document
         catch (YamlException fault)
         {
             findings.Note("", PlaceOf(fault.Start));
-            findings.Add(
+            findings.AddQuoting(
                 "", "AO-CFG-4110", $"is not valid YAML: {fault.Message.TrimEnd('.')}.",
-                "Check indentation, quotes and brackets there and in the line before.");
+                OddSpace(text) ?? "Check indentation, quotes and brackets there and in the line before.");
         }
 
         return null;
     }
 
     public static Place PlaceOf(Mark mark) => new((int)mark.Line, (int)mark.Column);
+
+    /// <summary>People cannot see these, and the parser names another line.</summary>
+    private static string? OddSpace(string text) =>
+        Array.FindIndex(
+            text.Split('\n'),
+            line => line.TrimStart(' ').StartsWith('\t') || line.Contains('\u00A0', StringComparison.Ordinal))
+        is var index and >= 0
+            ? $"Line {index + 1} has a tab or a no-break space; write ordinary spaces."
+            : null;
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Numerics;
 using System.Text.Json;
 using ActorOrchestrator.Hosting;
 using YamlDotNet.Core;
@@ -16,7 +17,7 @@ internal sealed class Fields
     public Fields(YamlMappingNode node, string path, Findings findings)
     {
         (Path, _findings) = (path, findings);
-        foreach ((YamlNode key, YamlNode value) in node.Children)
+        foreach ((YamlNode key, YamlNode value) in MergeKeys.FieldsOf(node))
         {
             string name = key is YamlScalarNode { Value: { } text } ? text : key.ToString();
             _left[name] = value;
@@ -29,25 +30,39 @@ internal sealed class Fields
 
     public string PathOf(string name) => Path is "" ? name : $"{Path}.{name}";
 
+    /// <summary>Whether a field is there, and not taken yet.</summary>
+    public bool Has(string name) => _left.ContainsKey(name);
+
+    /// <summary>Whether a field that is not taken yet is this word, in any case of letters.</summary>
+    public bool Is(string name, string word) => _left.GetValueOrDefault(name) is YamlScalarNode scalar
+        && word.Equals(scalar.Value, StringComparison.OrdinalIgnoreCase);
+
+    public bool IsRefused(string name) => _findings.Has(PathOf(name));
+
+    /// <summary>Reports an error in one of its fields.</summary>
+    public void Refuse(string name, string code, string problem, string fix) =>
+        _findings.Add(PathOf(name), code, problem, fix);
+
     public string Text(string name, string fallback = "") =>
         Take(name) is { } node ? TextOf(node, PathOf(name)) ?? fallback : fallback;
 
     public bool Flag(string name, bool fallback = false)
     {
         string text = Text(name);
-        if (text is "" || YamlWords.Flag(text) is not null)
+        if (text is "" || YamlWords.LooseFlag(text) is not null)
         {
-            return YamlWords.Flag(text) ?? fallback;
+            return YamlWords.LooseFlag(text) ?? fallback;
         }
 
         _findings.Add(PathOf(name), "AO-CFG-4110", $"is \"{text}\".", "Allowed: true, false.");
         return fallback;
     }
 
-    public int Number(string name, int fallback)
+    public T Number<T>(string name, T fallback)
+        where T : struct, IBinaryInteger<T>
     {
         string text = Text(name);
-        if (text is "" || int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out fallback))
+        if (text is "" || T.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out fallback))
         {
             return fallback;
         }
@@ -118,6 +133,7 @@ internal sealed class Fields
             if (YamlJson.Of(node) is { } json)
             {
                 kept[name] = json;
+                NotePlaces(node, PathOf(name));
             }
             else
             {
@@ -133,11 +149,20 @@ internal sealed class Fields
     {
         foreach (string name in _left.Keys)
         {
-            _findings.Add(
+            _findings.AddQuoting(
                 PathOf(name), "AO-CFG-4109", "is not a known field.",
                 Spelling.Nearest(name, [.. _known]) is { } near
                     ? $"Did you mean {near}?"
-                    : $"Allowed: {string.Join(", ", _known)}.");
+                    : $"Allowed: {string.Join(", ", _known.Distinct(StringComparer.Ordinal))}.");
+        }
+    }
+
+    private void NotePlaces(YamlNode node, string path)
+    {
+        foreach ((YamlNode key, YamlNode value) in node is YamlMappingNode fields ? MergeKeys.FieldsOf(fields) : [])
+        {
+            _findings.Note($"{path}.{key}", Document.PlaceOf(key.Start));
+            NotePlaces(value, $"{path}.{key}");
         }
     }
 

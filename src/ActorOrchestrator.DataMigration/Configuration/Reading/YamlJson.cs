@@ -37,7 +37,7 @@ internal sealed class YamlJson
         return node switch
         {
             _ when _isTooLarge => null,
-            YamlMappingNode fields => new JsonObject(fields.Children.Select(field => KeyValuePair.Create(
+            YamlMappingNode fields => new JsonObject(MergeKeys.FieldsOf(fields).Select(field => KeyValuePair.Create(
                 field.Key is YamlScalarNode { Value: { } name } ? name : field.Key.ToString(),
                 Convert(field.Value, depth + 1)))),
             YamlSequenceNode items => new JsonArray([.. items.Children.Select(item => Convert(item, depth + 1))]),

@@ -12,4 +12,12 @@ internal static class YamlWords
         "false" or "False" or "FALSE" => false,
         _ => null,
     };
+
+    /// <summary>Also the words of YAML 1.1, for fields that can only be flags.</summary>
+    public static bool? LooseFlag(string word) => word.ToLowerInvariant() switch
+    {
+        "true" or "yes" or "y" or "on" => true,
+        "false" or "no" or "n" or "off" => false,
+        _ => null,
+    };
 }

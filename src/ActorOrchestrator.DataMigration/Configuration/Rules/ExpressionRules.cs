@@ -1,5 +1,4 @@
 using ActorOrchestrator.DataMigration.Configuration.Reading;
-using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Values.Expressions;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Rules;

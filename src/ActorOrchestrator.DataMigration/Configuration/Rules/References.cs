@@ -44,7 +44,7 @@ internal static class References
             JsonValueKind.Object => [.. value.EnumerateObject().Select(entry => entry.Name)],
             JsonValueKind.Array => [.. value.EnumerateArray().Select(entry => entry.ToString())],
             JsonValueKind.Null => [],
-            _ => [value.ToString()],
+            _ => value.ToString() is { Length: > 0 } name ? [name] : [],
         };
 
     private static void Check(

@@ -16,13 +16,18 @@ internal static class SourceRules
         }
 
         string missing = source.Flavor is Flavors.EventLog ? "directory" : "host";
-        if (source.From.Directory is "" && source.From.Unknown?.ContainsKey(missing) is not true)
+        if ((source.Flavor is Flavors.EventLog ? source.From.Directory : source.From.Server?.Host) is null or "")
         {
             findings.Add(
                 $"from.{missing}", "AO-CFG-4123", $"is missing. A source of flavor {source.Flavor} needs it.",
                 source.Flavor is Flavors.EventLog
                     ? "Write from: { directory: ./events }, with the folder of the log."
                     : "Write from: { host: db1, port: 3306, user: repl }.");
+        }
+
+        if (source.From.Server is { } server)
+        {
+            ServerRules.Check("from", server, findings);
         }
 
         foreach ((int index, EventFilter filter) in source.Filters.Index())

@@ -50,9 +50,15 @@ internal static class TaskRules
 
     private static void CheckTarget(TargetDatabase target, Findings findings)
     {
-        if (target.Kind is not ("files" or "memory"))
+        if (target is { Kind: Flavors.MySql, Server: null or { Host: "" } })
         {
-            findings.Add("target-database.kind", "AO-CFG-4103", $"is \"{target.Kind}\".", "Allowed: files, memory.");
+            findings.Add(
+                "target-database.host", "AO-CFG-4103", "is missing.",
+                "Write target-database: { host: db3, port: 3306, user: dm }.");
+        }
+        else if (target.Server is { } server)
+        {
+            ServerRules.Check("target-database", server, findings);
         }
         else if (target is { Kind: "files", Directory: "" })
         {
@@ -83,16 +89,6 @@ internal static class TaskRules
             findings.Add(
                 "loaders", "AO-CFG-4113", $"has different import modes: {string.Join(", ", modes)}.",
                 "Write the same import-mode for all instances.");
-        }
-
-        foreach (string name in References.NamesIn(task, "validators"))
-        {
-            if (ModeOf(task, "validators", name, "mode", "none") is not "none" and var mode)
-            {
-                findings.Add(
-                    $"validators.{name}", "AO-CFG-4127", $"has mode \"{mode}\". Row validation is not supported yet.",
-                    "Write mode: none.");
-            }
         }
     }
 

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace ActorOrchestrator.DataMigration.Configuration.Rules;
 
 /// <summary>Finds what a task says in vain: today nothing heeds it, or another rule wins. The task works without it,
@@ -8,102 +6,33 @@ internal static class TaskWarnings
 {
     /// <summary>A sentence for each, with its code.</summary>
     /// <param name="task">Without errors.</param>
-    public static ImmutableArray<string> Of(TaskConfig task) =>
-        [.. Fields(task).Concat(Instances(task)).Concat(Lists(task)).Select(warning => $"AO-CFG-4129  {warning}")];
-
-    private static IEnumerable<string> Fields(TaskConfig task)
+    /// <param name="sourceOf">The configuration of a source; null if all are event logs.</param>
+    public static ImmutableArray<string> Of(TaskConfig task, Func<string, SourceConfig?>? sourceOf = null)
     {
-        if (task.MetaSchema is not "dm_meta")
-        {
-            yield return "meta-schema has no effect: checkpoints are stored with the rows.";
-        }
-
-        KeyValuePair<string, JsonElement>[] kept =
-        [
-            .. (task.Unknown ?? Enumerable.Empty<KeyValuePair<string, JsonElement>>())
-                .OrderBy(one => one.Key, StringComparer.Ordinal),
-        ];
-        foreach (string warning in kept.Where(one => References.KeptByTasks.Contains(one.Key))
-            .SelectMany(one => Settings(one.Key, one.Value)))
-        {
-            yield return warning;
-        }
-
-        string[] others = [.. kept.Where(one => WantsSomething(one.Key, one.Value)).Select(one => one.Key)];
-        foreach (string field in others)
-        {
-            if (Consequence(field) is { } consequence)
-            {
-                yield return $"{field} has no effect: {consequence}";
-            }
-        }
-
-        string[] harmless = [.. others.Where(field => Consequence(field) is null)];
-        if (harmless is not [])
-        {
-            yield return $"No effect: {string.Join(", ", harmless)}.";
-        }
+        bool[] areServers = [.. task.Instances.Select(one => sourceOf?.Invoke(one.SourceId)?.From.Server is not null)];
+        IEnumerable<IdleField> idle =
+            new IdleSettings(task, areServers.Contains(true)).All().Concat(Meta(task, areServers));
+        return [.. IdleField.Sentences(idle).Concat(Lists(task)).Select(warning => $"AO-CFG-4129  {warning}")];
     }
 
-    /// <summary>What is false or empty asks for what is done anyway.</summary>
-    private static bool WantsSomething(string field, JsonElement value) => !References.KeptByTasks.Contains(field)
-        && value.ValueKind is not JsonValueKind.False
-        && !(value.ValueKind is JsonValueKind.Array && value.GetArrayLength() is 0);
-
-    /// <summary>What people could miss; null for nothing.</summary>
-    private static string? Consequence(string field) => field switch
+    private static IEnumerable<IdleField> Meta(TaskConfig task, bool[] areServers)
     {
-        "timezone" => "times are copied from the log unchanged.",
-        "remove-meta" => "it is an option of ao task start.",
-        "online-ddl" => "gh-ost and pt-osc tables are migrated like any other.",
-        _ => null,
-    };
-
-    private static IEnumerable<string> Settings(string field, JsonElement all)
-    {
-        foreach (JsonProperty one in all.ValueKind is JsonValueKind.Object ? all.EnumerateObject() : [])
+        if (task.MetaSchema is not "dm_meta" && task.TargetDatabase.Server is null)
         {
-            string[] names =
-            [
-                .. from setting in one.Value.ValueKind is JsonValueKind.Object ? one.Value.EnumerateObject() : []
-                   where (field, setting.Name) is not (("validators", "mode") or ("loaders", "import-mode"))
-                   select setting.Value.ValueKind is JsonValueKind.String && setting.Value.GetString() is not ""
-                       ? $"{setting.Name} \"{setting.Value}\""
-                       : setting.Name,
-            ];
-            if (names is not [])
-            {
-                yield return $"{field}.{one.Name} has no effect: {string.Join(", ", names)}."
-                    + (field is "mydumpers" ? " Dumps are migrated in full." : "");
-            }
+            yield return new("meta-schema", "checkpoints are stored with the rows");
         }
-    }
 
-    private static IEnumerable<string> Instances(TaskConfig task)
-    {
-        foreach ((int index, TaskInstance instance) in task.Instances.Index())
+        foreach ((int index, TaskInstance instance) in task.Instances.Index()
+            .Where(one => one.Item.Settings?.Meta is not null || one.Item.Unknown?.ContainsKey(LogStart.Field) is true))
         {
-            string path = $"mysql-instances[{index}]";
-            string[] fields =
-            [
-                .. (instance.Unknown?.Keys ?? []).Where(field => !References.KeptByInstances.Contains(field))
-                    .Order(StringComparer.Ordinal),
-            ];
-            if (fields.Contains(LogStart.Field, StringComparer.Ordinal))
+            string path = $"mysql-instances[{index}].meta";
+            if (task.TaskMode is not TaskMode.Incremental)
             {
-                if (task.TaskMode is not TaskMode.Incremental)
-                {
-                    yield return $"{path}.meta has no effect: it only applies with task-mode: incremental.";
-                }
-                else if (LogStart.Text(instance, "binlog-name") is "")
-                {
-                    yield return $"{path}.meta has no effect: an event log is read from binlog-name and binlog-pos on.";
-                }
+                yield return new(path, "it only applies with task-mode: incremental");
             }
-
-            if (fields.Where(field => field is not LogStart.Field).ToArray() is { Length: > 0 } others)
+            else if (!areServers[index] && LogStart.Text(instance, "binlog-name") is "")
             {
-                yield return $"No effect in {path}: {string.Join(", ", others)}.";
+                yield return new(path, "an event log is read from binlog-name and binlog-pos on");
             }
         }
     }

@@ -1,8 +1,8 @@
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
 using ActorOrchestrator.DataMigration.Scheduling.Operations;
 using ActorOrchestrator.DataMigration.Scheduling.Placing;
-using ActorOrchestrator.DataMigration.Workers;
 
 namespace ActorOrchestrator.DataMigration.Scheduling.Commands;
 
@@ -11,9 +11,7 @@ namespace ActorOrchestrator.DataMigration.Scheduling.Commands;
 /// <param name="tick">The tick.</param>
 /// <param name="view">What there is.</param>
 /// <param name="number">Of the command in this tick.</param>
-/// <param name="runners">Say whether the configuration of a subtask can be replaced.</param>
-internal sealed class CommandRules(
-    MasterTick tick, SchedulerView view, int number, ImmutableArray<ISubtaskRunnerFactory> runners)
+internal sealed class CommandRules(MasterTick tick, SchedulerView view, int number)
 {
     private readonly BulkWork _work = new(tick, view, number);
 
@@ -23,6 +21,11 @@ internal sealed class CommandRules(
         if ((WhyNotNamed(command) ?? WhyNotStage(command)) is { } refusal)
         {
             return refusal;
+        }
+
+        if (StoredSecrets.WhyUnreadable(command, tick.Options.SecretKey) is { } why)
+        {
+            return new Ruling.Refuse("AO-CFG-4133", why);
         }
 
         // A worker that starts anew must not wait for an operation that waits for this worker.
@@ -50,7 +53,7 @@ internal sealed class CommandRules(
             MigrationCommand.StopRelay stop => RelayRules.Stop(stop, tick, view),
             MigrationCommand.SetRelayStage set => RelayRules.SetStage(set, view, _work),
             MigrationCommand.StartTask start => tasks.Start(start),
-            MigrationCommand.UpdateTask update => tasks.Update(update, runners),
+            MigrationCommand.UpdateTask update => tasks.Update(update),
             MigrationCommand.StopTask stop => tasks.Stop(stop),
             MigrationCommand.SetTaskStage set => tasks.SetStage(set),
             MigrationCommand.RemoveLoadTasks remove => tasks.RemoveLoads(remove),

@@ -1,3 +1,5 @@
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Configuration.Rules;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
 
@@ -22,6 +24,14 @@ internal static class RelayRules
         }
 
         PatchGroup group = tick.Group($"relay/{source.Id}");
+        if (source.Config.Flavor is not Flavors.EventLog)
+        {
+            return new Ruling.Accept(group)
+            {
+                Notes = [$"AO-CFG-4129  A relay of {source.Id} has no effect: {SourceWarnings.NoRelay}."],
+            };
+        }
+
         if (command.Workers.IsEmpty)
         {
             return WorkersOf(view, source.Id) is { Length: > 0 } explicitly

@@ -1,8 +1,6 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
 
 namespace ActorOrchestrator.DataMigration.Scheduling.Commands;
 
@@ -61,7 +59,7 @@ internal static class SchemaCommands
         }
 
         string schema = create.Schema.ToSql(table.Table);
-        return create.Table != table ? throw Wrong($"The statement is for {create.Table}, not for {table}.")
+        return (TableName)create.Table != table ? throw Wrong($"The statement is for {create.Table}, not for {table}.")
             : schema.Length > Limits.SchemaLength ? throw Wrong(
                 $"The schema of {table} has {schema.Length} characters. The limit is {Limits.SchemaLength}.")
             : schema;

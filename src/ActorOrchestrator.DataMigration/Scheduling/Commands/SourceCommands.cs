@@ -1,4 +1,5 @@
 using System.Text.Json;
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Rules;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
@@ -11,7 +12,7 @@ internal static class SourceCommands
 {
     public static Ruling Add(MigrationCommand.AddSource command, MasterTick tick, SchedulerView view)
     {
-        SourceConfig config = command.Config;
+        SourceConfig config = Effective(command.Config);
         if (view.Source(config.SourceId) is not null)
         {
             return new Ruling.Refuse(
@@ -30,7 +31,7 @@ internal static class SourceCommands
                 Notes =
                 [
                     .. isWaiting ? (string[])["No worker is online: the source waits for one."] : [],
-                    .. SourceWarnings.Of(config),
+                    .. SourceWarnings.Of(command.Config),
                 ],
             };
         }
@@ -52,7 +53,7 @@ internal static class SourceCommands
             Transfers.Writer(tick).Bind(group, config.SourceId, worker, []), $"source:{config.SourceId}",
             $"It is added, and goes to {worker.Name} on request."))
         {
-            Notes = SourceWarnings.Of(config),
+            Notes = SourceWarnings.Of(command.Config),
         };
     }
 
@@ -64,8 +65,9 @@ internal static class SourceCommands
             return Refusal.UnknownSource(id);
         }
 
-        PatchGroup group = tick.Group($"update/{id}").Mutate(tick.Keys.Sources, id, _ => Patch.Set(command.Config));
-        if (IsPurgeAlone(source.Config, command.Config))
+        SourceConfig config = Effective(command.Config);
+        PatchGroup group = tick.Group($"update/{id}").Mutate(tick.Keys.Sources, id, _ => Patch.Set(config));
+        if (config.Flavor is Flavors.EventLog && IsPurgeAlone(source.Config, config))
         {
             // A disk gets full while its relay runs, and to stop that would mean a new copy.
             return new Ruling.Accept(tick.Journaled(group, $"source:{id}", "Its purge settings were changed."));
@@ -80,6 +82,20 @@ internal static class SourceCommands
                 Details = [.. running.Select(task => $"Task {task} is running.")],
             };
         }
+
+        // Paused tasks log in as the new file says.
+        ImmutableArray<string> paused = config.From.Server is null ? [] : Transfers.TasksOf(view, id);
+        if (paused.Length > Limits.KeysPerGroup)
+        {
+            return new Ruling.Refuse(
+                "AO-SCH-4025", $"Source \"{id}\" has {paused.Length} tasks, and {Limits.KeysPerGroup} can be changed "
+                + "at once. Stop the others, update it, and start them again.");
+        }
+
+        group = paused.Aggregate(group, (some, task) => some.Mutate(tick.Keys.Subtasks, new SubtaskId(id, task), old =>
+            old is Lookup<SubtaskConfig>.Found { Value.From.Server: not null } found
+                ? Patch.Set(found.Value with { From = config.From })
+                : Patch.Unchanged));
 
         // The file is the newest word about the place, too; what was noted about moves stays.
         PlaceRecord place = SourceView.PlaceOf(command.Config);
@@ -168,6 +184,10 @@ internal static class SourceCommands
                 })),
             $"source:{source.Id}", "Its placement rules were changed; they apply from the next placement."));
     }
+
+    /// <summary>Only event logs are relayed.</summary>
+    private static SourceConfig Effective(SourceConfig config) =>
+        config.Flavor is Flavors.EventLog ? config : config with { EnableRelay = false };
 
     /// <summary>Whether nothing is different but when copies of the log are purged.</summary>
     private static bool IsPurgeAlone(SourceConfig before, SourceConfig after)

@@ -2,7 +2,6 @@ using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Rules;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
-using ActorOrchestrator.DataMigration.Workers;
 
 namespace ActorOrchestrator.DataMigration.Scheduling.Commands;
 
@@ -21,7 +20,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
             return NotIn("AO-SCH-4017", config.Name, foreign);
         }
 
-        ImmutableArray<ConfigError> errors = TaskCheck.Run(config, id => view.Source(id)?.Config);
+        ImmutableArray<ConfigError> errors = TaskCheck.Run(config, SourceOf);
         if (errors is [var first, ..])
         {
             return new Ruling.Refuse(first.Code, $"{first.Message} {first.Fix}")
@@ -48,7 +47,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
                 Notes =
                 [
                     .. wanted[true].Select(id => $"Source {id} already has the task, and keeps it unchanged."),
-                    .. TaskWarnings.Of(config),
+                    .. TaskWarnings.Of(config, SourceOf),
                 ],
             };
     }
@@ -65,9 +64,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         command, command.Task,
         [.. tick.Snapshot.Entries(tick.Keys.LoadTasks, command.Task).Select(load => load.Key.Source)]);
 
-    /// <param name="command">What is asked for.</param>
-    /// <param name="runners">Say whether a configuration can be replaced.</param>
-    public Ruling Update(MigrationCommand.UpdateTask command, ImmutableArray<ISubtaskRunnerFactory> runners)
+    public Ruling Update(MigrationCommand.UpdateTask command)
     {
         TaskConfig config = command.Config;
         if (Checked("AO-SCH-4018", config.Name, "AO-SCH-4034", command.Sources, out ImmutableArray<string> sources)
@@ -81,9 +78,9 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
             return NotIn("AO-SCH-4034", config.Name, foreign);
         }
 
-        ImmutableArray<string> reasons = [.. sources.Select(id => WhyNot(config, id, runners)).OfType<string>()];
+        ImmutableArray<string> reasons = [.. sources.Select(id => WhyNot(config, id)).OfType<string>()];
         return reasons.IsEmpty
-            ? work.Begin(command, config.Name, sources) with { Notes = TaskWarnings.Of(config) }
+            ? work.Begin(command, config.Name, sources) with { Notes = TaskWarnings.Of(config, SourceOf) }
             : new Ruling.Refuse(
             "AO-SCH-4035", $"Task \"{config.Name}\" cannot be updated now: {reasons[0]}")
             {
@@ -119,6 +116,8 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
     private static Ruling.Refuse NotIn(string code, string task, ImmutableArray<string> sources) =>
         new(code, $"Task \"{task}\" has no subtask on {string.Join(", ", sources)}. Nothing was changed.");
 
+    private SourceConfig? SourceOf(string id) => view.Source(id)?.Config;
+
     private Func<string, bool> Has(string task) => source =>
         tick.Snapshot.Get(tick.Keys.Subtasks, new SubtaskId(source, task)) is not Lookup<SubtaskConfig>.Absent;
 
@@ -137,7 +136,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         return Missing(sources, all) is { Length: > 0 } foreign ? NotIn(notIn, task, foreign) : null;
     }
 
-    private string? WhyNot(TaskConfig config, string id, ImmutableArray<ISubtaskRunnerFactory> runners)
+    private string? WhyNot(TaskConfig config, string id)
     {
         var subtask = new SubtaskId(id, config.Name);
         if (view.Source(id) is not { Bound: not null })
@@ -153,8 +152,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
 
         SubtaskConfig proposed = BulkWork.Subtask(config, id, view);
         return tick.Snapshot.Get(tick.Keys.Subtasks, subtask) is Lookup<SubtaskConfig>.Found current
-            ? runners.FirstOrDefault(runner => runner.Flavor.Equals(proposed.Flavor, StringComparison.Ordinal))
-                ?.WhyNotUpdatable(current.Value, proposed)
+            ? UpdateRules.WhyNot(current.Value, proposed)
             : null;
     }
 }

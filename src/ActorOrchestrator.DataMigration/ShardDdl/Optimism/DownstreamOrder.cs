@@ -1,6 +1,4 @@
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
 
 namespace ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 

@@ -1,5 +1,4 @@
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.Schemas;
 
 namespace ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using ActorOrchestrator.DataMigration.Schemas;
 
 namespace ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
-using ActorOrchestrator.DataMigration.Schemas;
 
 namespace ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 

@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
 using Node = System.Func<
     ActorOrchestrator.DataMigration.Values.Expressions.SqlValue[],
     ActorOrchestrator.DataMigration.Values.Expressions.SqlValue>;

@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-
 namespace ActorOrchestrator.DataMigration.Values.Expressions;
 
 /// <summary>A condition on the columns of a row, such as <c>status = 'test' AND id % 2 = 0</c>, or a value that is

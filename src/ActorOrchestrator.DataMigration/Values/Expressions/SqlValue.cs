@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-
 namespace ActorOrchestrator.DataMigration.Values.Expressions;
 
 /// <summary>A value within an expression.</summary>

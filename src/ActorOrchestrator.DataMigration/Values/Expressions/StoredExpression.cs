@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
-
 namespace ActorOrchestrator.DataMigration.Values.Expressions;
 
 /// <summary>What is different in expressions whose result is stored, and not only asked whether it is true.</summary>

@@ -1,10 +1,9 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
+using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream;
 
 /// <summary>Applies the changes of one batch to the tables of a state.</summary>
-internal sealed class DownstreamEditor(DownstreamState before, DownstreamBatch batch)
+internal sealed class DownstreamEditor(DownstreamState before, DownstreamBatch batch, ScratchSpace? scratch)
 {
     private readonly Dictionary<TableName, TableEditor?> _tables = [];
     private readonly List<ExecutedDdl> _history = [];
@@ -47,15 +46,27 @@ internal sealed class DownstreamEditor(DownstreamState before, DownstreamBatch b
             }
         }
 
+        Trim(tables);
         return before with
         {
             Tables = tables.ToImmutable(),
+            UnmatchedRows = _tables.Values.Sum(table => table?.UnmatchedRows ?? 0),
             History = _history.Count is 0 ? before.History
                 : [.. before.History.Concat(_history).TakeLast(Limits.DdlHistory)],
         };
     }
 
     private static bool IsIn(TableName name, string schema) => name.Schema.Equals(schema, StringComparison.Ordinal);
+
+    /// <summary>All tables share the memory: those that hold the most move their rows to disk.</summary>
+    private void Trim(ImmutableSortedDictionary<TableName, DownstreamTable>.Builder tables)
+    {
+        while (scratch is not null && tables.Values.Sum(table => table.Rows.MemoryBytes) > scratch.MemoryBytes)
+        {
+            (TableName name, DownstreamTable largest) = tables.MaxBy(table => table.Value.Rows.MemoryBytes);
+            tables[name] = largest with { Rows = largest.Rows.Spill(scratch) };
+        }
+    }
 
     private HistoryOutcome ExecuteOnSchema(DdlStatement statement)
     {
@@ -85,7 +96,7 @@ internal sealed class DownstreamEditor(DownstreamState before, DownstreamBatch b
         }
 
         _tables[ddl.Target] = result.Schema is { } schema
-            ? new TableEditor(ddl.Target, new DownstreamTable(schema), batch.IsRepeated)
+            ? new TableEditor(ddl.Target, new DownstreamTable(schema), batch.IsRepeated, scratch)
             : null;
         return result.Effect is DdlEffect.Changed ? HistoryOutcome.Executed : HistoryOutcome.AlreadyApplied;
     }
@@ -95,7 +106,7 @@ internal sealed class DownstreamEditor(DownstreamState before, DownstreamBatch b
         if (!_tables.TryGetValue(name, out TableEditor? table))
         {
             table = before.Tables.TryGetValue(name, out DownstreamTable? there)
-                ? new TableEditor(name, there, batch.IsRepeated)
+                ? new TableEditor(name, there, batch.IsRepeated, scratch)
                 : null;
             _tables[name] = table;
         }

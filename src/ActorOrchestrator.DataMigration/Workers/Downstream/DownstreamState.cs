@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream;
 
@@ -17,32 +18,21 @@ internal sealed record DownstreamState
     public ImmutableSortedDictionary<string, Checkpoint> Checkpoints { get; init; } =
         ImmutableSortedDictionary.Create<string, Checkpoint>(StringComparer.Ordinal);
 
+    /// <summary>Updates and deletes of the last batch that found no row. It is not stored.</summary>
+    public long UnmatchedRows { get; init; }
+
     public Checkpoint CheckpointOf(string task, string source) =>
         Checkpoints.GetValueOrDefault(IdOf(task, source)) ?? Checkpoint.None;
 
     /// <summary>The state after a batch. The same batch on the same state always gives the same.</summary>
+    /// <param name="batch">The changes.</param>
+    /// <param name="scratch">For rows that do not fit into memory; null keeps all of them there.</param>
     /// <exception cref="RunnerException">It is refused as a whole: AO-WRK-4216, 4218, 4231, 4232 or 4234.</exception>
-    public DownstreamState Apply(DownstreamBatch batch)
+    public DownstreamState Apply(DownstreamBatch batch, ScratchSpace? scratch = null)
     {
         Checkpoint last = CheckpointOf(batch.Task, batch.Source);
-        if (batch.Epoch < last.Epoch)
-        {
-            throw new RunnerException(
-                "AO-WRK-4231",
-                $"Task {batch.Task} of source {batch.Source} is now served under epoch {last.Epoch}, but this worker "
-                + $"has {batch.Epoch}. Nothing was written, and there is nothing to do.");
-        }
-
-        if (batch.Follows != last.Number)
-        {
-            throw new RunnerException(
-                "AO-WRK-4232",
-                $"The batch follows checkpoint {batch.Follows} of task {batch.Task} on source {batch.Source}, but the "
-                + $"latest is {last.Number}. Nothing was written; rereading the checkpoint and retrying.",
-                isPassing: true);
-        }
-
-        var editor = new DownstreamEditor(this, batch);
+        last.Admit(batch);
+        var editor = new DownstreamEditor(this, batch, scratch);
         foreach (DdlChange ddl in batch.Ddls)
         {
             editor.Execute(ddl);
@@ -59,29 +49,5 @@ internal sealed record DownstreamState
         };
     }
 
-    /// <summary>Without the checkpoint of a subtask: it begins anew.</summary>
     private static string IdOf(string task, string source) => $"{new ShardId(task, source)}";
-}
-
-/// <summary>How far a subtask is.</summary>
-/// <param name="Epoch">The highest one that has written: lower ones are refused (W6).</param>
-/// <param name="Number">Of its last batch: the next one names it (W8).</param>
-internal sealed record Checkpoint(long Epoch, long Number)
-{
-    public static Checkpoint None { get; } = new(0, 0);
-
-    /// <summary>What the subtask remembers; only the subtask understands it.</summary>
-    public ImmutableSortedDictionary<string, string> Notes { get; init; } =
-        ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
-
-    public Checkpoint After(DownstreamBatch batch)
-    {
-        ImmutableSortedDictionary<string, string> notes = Notes;
-        foreach ((string name, string? value) in batch.Notes)
-        {
-            notes = value is null ? notes.Remove(name) : notes.SetItem(name, value);
-        }
-
-        return new Checkpoint(batch.Epoch, Number + 1) { Notes = notes };
-    }
 }

@@ -1,4 +1,4 @@
-using ActorOrchestrator.DataMigration.Schemas;
+using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream;
@@ -8,27 +8,17 @@ namespace ActorOrchestrator.DataMigration.Workers.Downstream;
 internal sealed record DownstreamTable(TableSchema Schema)
 {
     /// <summary>All rows by their key, in its order.</summary>
-    public ImmutableSortedDictionary<string, DownstreamRow> Rows { get; init; } =
-        ImmutableSortedDictionary.Create<string, DownstreamRow>(StringComparer.Ordinal);
+    public RowSet Rows { get; init; } = RowSet.Empty;
 
     /// <summary>How many rows took the key of a row of another upstream table.</summary>
     public long Collisions { get; init; }
-
-    /// <summary>The next rows.</summary>
-    /// <param name="after">The key of the last row of the page before; empty for the first page.</param>
-    /// <param name="limit">How many at most.</param>
-    public IEnumerable<KeyValuePair<string, DownstreamRow>> Page(string after, int limit) =>
-        Rows.SkipWhile(row => string.CompareOrdinal(row.Key, after) <= 0).Take(limit);
 }
 
 /// <summary>A row, and where it comes from.</summary>
 /// <param name="Values">As JSON, each in the order of the columns: numbers keep all their digits.</param>
 /// <param name="Origin">The upstream table.</param>
-/// <param name="Position">Of the event that wrote it last, in the log of its source.</param>
+/// <param name="Position">Of the event that wrote it last, without its GTID set and note.</param>
 internal sealed record DownstreamRow(ImmutableArray<string> Values, RowOrigin Origin, LogPosition Position);
-
-/// <summary>An upstream table of a source.</summary>
-internal sealed record RowOrigin(string Source, TableName Table);
 
 /// <summary>A DDL that has reached the downstream.</summary>
 /// <param name="Target">The table; of a statement about a whole schema it is empty.</param>
@@ -51,4 +41,7 @@ internal enum HistoryOutcome
 
     /// <summary>It was left out: another source has executed it, or a shard cannot decide it alone.</summary>
     Skipped,
+
+    /// <summary>A server is executing it, or was interrupted, and the result is not known yet.</summary>
+    Pending,
 }

@@ -1,7 +1,4 @@
 using System.Runtime.InteropServices;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
-using ActorOrchestrator.DataMigration.Values;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream;

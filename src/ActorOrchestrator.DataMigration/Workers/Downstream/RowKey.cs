@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-
 namespace ActorOrchestrator.DataMigration.Workers.Downstream;
 
 /// <summary>Keys of rows as texts whose order by ordinal is that of the values, whole numbers included.</summary>

@@ -1,6 +1,4 @@
 using System.Runtime.InteropServices;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Values;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream;
@@ -89,13 +87,17 @@ internal sealed class RowLayout
         $"The row of {change.Kind.Origin.Table} at {change.Position} does not fit: {change.Kind.Target} "
         + $"{problem.TrimEnd('.')}. Fix the line, or the table, and type ao dm task resume <task>.");
 
+    /// <summary>What a database holds in a column of this type is valid, even if strict mode refuses it.</summary>
+    private static bool IsStoredUpstream(RowKind kind, ColumnSchema column, string json) => kind.IsVerified
+        && json is not JsonText.Null && column.Type.Equals(kind.Definition?.Schema.Column(column.Name)?.Type);
+
     /// <summary>A shard can be behind the table, or before it: 5 is '5' where the column is text already.</summary>
     private string Fitted(RowChange change, ColumnSchema column, string json)
     {
         string? value = json is JsonText.Null && column is { IsNullable: false, Generated: null }
             ? null
             : ValueFit.Fit(column.Type, json);
-        return value ?? (_isRepeated ? json : throw Misfit(
+        return value ?? (_isRepeated || IsStoredUpstream(change.Kind, column, json) ? json : throw Misfit(
             change,
             json is JsonText.Null
                 ? $"does not allow NULL in {Quoted.Write(column.Name)}"

@@ -1,6 +1,4 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
-using ActorOrchestrator.DataMigration.Schemas.Lattice;
+using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream;
@@ -9,15 +7,19 @@ namespace ActorOrchestrator.DataMigration.Workers.Downstream;
 /// <param name="name">Its name.</param>
 /// <param name="before">What it was.</param>
 /// <param name="isRepeated">See <see cref="DownstreamBatch.IsRepeated"/>.</param>
-internal sealed class TableEditor(TableName name, DownstreamTable before, bool isRepeated)
+/// <param name="scratch">For rows that do not fit into memory; null keeps all of them there.</param>
+internal sealed class TableEditor(TableName name, DownstreamTable before, bool isRepeated, ScratchSpace? scratch)
 {
-    private readonly ImmutableSortedDictionary<string, DownstreamRow>.Builder _rows = before.Rows.ToBuilder();
+    private readonly Dictionary<RowKind, RowLayout> _layouts = new(ReferenceEqualityComparer.Instance);
+    private RowSet.Builder _rows = new(before.Rows, scratch);
     private ImmutableArray<int> _key = RowKey.Columns(name, before.Schema);
     private long _collisions = before.Collisions;
     private DdlChange? _ddl;
-    private (RowKind? Kind, RowLayout Layout) _last;
 
     public TableSchema Schema { get; private set; } = before.Schema;
+
+    /// <summary>Updates and deletes that found no row.</summary>
+    public long UnmatchedRows { get; private set; }
 
     public static RunnerException Conflict(DdlChange ddl, string reason) => new(
         "AO-WRK-4234",
@@ -47,7 +49,7 @@ internal sealed class TableEditor(TableName name, DownstreamTable before, bool i
             case DdlEffect.AlreadyApplied:
                 return HistoryOutcome.AlreadyApplied;
             case DdlEffect.Changed when statement.Kind is DdlKind.TruncateTable:
-                _rows.Clear();
+                _rows = new(RowSet.Empty, scratch);
                 return HistoryOutcome.Executed;
             default:
                 Carry(result.Schema!, statement, ddl);
@@ -58,35 +60,40 @@ internal sealed class TableEditor(TableName name, DownstreamTable before, bool i
     public void Write(RowChange change)
     {
         FindKeys();
-        if (!ReferenceEquals(_last.Kind, change.Kind))
+        if (!_layouts.TryGetValue(change.Kind, out RowLayout? layout))
         {
-            _last = (change.Kind, new RowLayout(change, Schema, _key, isRepeated));
+            _layouts[change.Kind] = layout = new RowLayout(change, Schema, _key, isRepeated);
         }
 
-        RowLayout layout = _last.Layout;
         string? oldKey = layout.OldKey(change);
-        DownstreamRow? old = oldKey is null ? null : _rows.GetValueOrDefault(oldKey);
+        DownstreamRow? old = oldKey is null ? null : _rows.Find(oldKey);
         if (oldKey is not null && (old is null || change.Kind.Names.IsEmpty))
         {
-            // Who took the key of another shard's row has replaced it, and may have deleted it since.
-            _ = old is null && change.Kind.MustExist && _collisions is 0 ? throw Missing(change) : _rows.Remove(oldKey);
+            // A row of another shard may have taken its key, and may have been deleted since.
+            if (old is null && change.Kind.MustExist && _collisions is 0)
+            {
+                throw Missing(change);
+            }
+
+            UnmatchedRows += old is null ? 1 : 0;
+            _rows.Replace(oldKey, old, row: null);
             return;
         }
 
         ImmutableArray<string> values = layout.Values(change, old);
         string key = RowKey.Of(values, _key);
-        bool isMoved = !Same(key, oldKey);
-        if (isMoved && oldKey is not null)
+        if (!Same(key, oldKey))
         {
-            _rows.Remove(oldKey);
+            if (oldKey is not null)
+            {
+                _rows.Replace(oldKey, old, row: null);
+            }
+
+            old = _rows.Find(key);
+            _collisions += old is not null && old.Origin != change.Kind.Origin ? 1 : 0;
         }
 
-        if (isMoved && _rows.TryGetValue(key, out DownstreamRow? other) && other.Origin != change.Kind.Origin)
-        {
-            _collisions++;
-        }
-
-        _rows[key] = new DownstreamRow(values, change.Kind.Origin, change.Position);
+        _rows.Replace(key, old, new DownstreamRow(values, change.Kind.Origin, change.Position));
     }
 
     public DownstreamTable Finish()
@@ -111,22 +118,23 @@ internal sealed class TableEditor(TableName name, DownstreamTable before, bool i
             return;
         }
 
-        DownstreamRow[] rows = [.. _rows.Values];
-        _rows.Clear();
-        foreach (DownstreamRow row in rows)
+        RowSet rows = _rows.ToImmutable();
+        _rows = new(RowSet.Empty, scratch);
+        foreach (DownstreamRow row in rows.Values)
         {
             string itsKey = RowKey.Of(row.Values, key);
-            if (_rows.TryGetValue(itsKey, out DownstreamRow? other) && other.Origin == row.Origin && !isRepeated)
+            DownstreamRow? other = _rows.Find(itsKey);
+            if (other is not null && other.Origin == row.Origin && !isRepeated)
             {
                 throw RowCarrier.Misfit(
                     ddl, $"the rows at {other.Position} and {row.Position} of {row.Origin.Table} would get the same "
                         + "key.");
             }
 
-            _rows[itsKey] = row;
+            _rows.Replace(itsKey, other, row);
         }
 
-        _collisions += rows.Length - _rows.Count;
+        _collisions += rows.Count - _rows.Count;
         _key = key;
     }
 
@@ -135,14 +143,13 @@ internal sealed class TableEditor(TableName name, DownstreamTable before, bool i
         var carrier = new RowCarrier(Schema, after, statement, ddl, isRepeated);
         if (!carrier.IsIdle)
         {
-            foreach ((string key, DownstreamRow row) in _rows.ToArray())
-            {
-                _rows[key] = carrier.Carry(row);
-            }
+            IEnumerable<PackedRow> carried =
+                _rows.ToImmutable().Select(row => PackedRow.Of(row.Key, carrier.Carry(row.Value)));
+            _rows = new(RowSet.Of(carried, scratch), scratch);
         }
 
         Schema = after;
-        _last = default;
+        _layouts.Clear();
         _ddl = ddl;
 
         // Until rows are looked for they stand under their old keys; -1 is a column whose values were others then.

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using ActorOrchestrator.DataMigration.Configuration.Reading;
-using ActorOrchestrator.DataMigration.Values;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.EventLog;

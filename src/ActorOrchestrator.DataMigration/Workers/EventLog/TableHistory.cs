@@ -1,6 +1,4 @@
 using ActorOrchestrator.DataMigration.Configuration;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.EventLog;
@@ -27,7 +25,7 @@ internal sealed class TableHistory(ISourceFiles files, SubtaskConfig config)
         }
 
         var log = new LogReader(files, $"{_source}/log");
-        if (config.Mode is TaskMode.All && place > LogPosition.Start)
+        if (config.Mode is not TaskMode.Incremental && place > LogPosition.Start)
         {
             // What lies beside the log is as old as the dump.
             log.Seek(DumpCopy.PositionOf(files, $"{_source}/dump"));

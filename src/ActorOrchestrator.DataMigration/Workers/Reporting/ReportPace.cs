@@ -30,7 +30,9 @@ internal sealed class ReportPace
             report.WaitsFor, report.WaitsSince);
 
     private static bool HasMoved(ReportRecord told, ReportRecord report) => told.Events != report.Events
-        || told.BytesDone != report.BytesDone || told.BytesKnown != report.BytesKnown;
+        || told.BytesDone != report.BytesDone || told.BytesKnown != report.BytesKnown
+        || told.Figures != report.Figures || told.LastEventAt != report.LastEventAt
+        || !told.Warnings.SequenceEqual(report.Warnings);
 
     private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
 }

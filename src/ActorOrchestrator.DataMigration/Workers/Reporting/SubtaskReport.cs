@@ -34,6 +34,8 @@ internal sealed class SubtaskReport
             BytesDone = runner.BytesDone,
             BytesKnown = runner.BytesKnown,
             LastEventAt = runner.LastEventAt,
+            Figures = runner.Figures,
+            Warnings = runner.Warnings,
             WaitsFor = waitsFor,
             WaitsSince = waitsFor is "" ? 0 : _waitsSince.ToUnixTimeMilliseconds(),
             Parked = [.. runner.Parked.Select(parked => $"{parked.Key} {parked.Value}")],

@@ -1,6 +1,4 @@
 using System.Globalization;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Values;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 

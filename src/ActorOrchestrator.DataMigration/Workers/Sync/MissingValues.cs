@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Values;
 using ActorOrchestrator.DataMigration.Values.Expressions;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;

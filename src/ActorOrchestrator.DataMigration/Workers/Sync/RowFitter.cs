@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Values;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
@@ -35,8 +33,11 @@ internal sealed class RowFitter(string source, ValueFilter filter)
 
     private static RunnerException Misfit(LogEvent.Row row, string problem) => new(
         "AO-WRK-4216",
-        $"The row of {row.Table} at {row.End} does not fit its schema: {problem}. Fix the line, and type ao dm task "
-        + "resume <task>.");
+        $"The row of {row.Table} at {row.End} does not fit its schema: {problem}. "
+        + (row.IsVerified || row.End.Transaction > 0
+            ? "Pause the task, correct the schema with ao dm schema set"
+            : "Fix the line")
+        + ", and type ao dm task resume <task>.");
 
     /// <summary>How rows with certain columns fit a table.</summary>
     private sealed class RowFit
@@ -55,7 +56,9 @@ internal sealed class RowFitter(string source, ValueFilter filter)
             ImmutableArray<string> names, ValueFilter filter)
         {
             TableSchema schema = table.Schema;
-            if ((row.Key is not null && keyNames.IsEmpty) || (row.Values is not null && names.IsEmpty))
+            bool mayBeAllDefaults = row is { IsVerified: true, Key: null };
+            if ((row.Key is not null && keyNames.IsEmpty)
+                || (row.Values is not null && names.IsEmpty && !mayBeAllDefaults))
             {
                 throw Misfit(row, "key and row each need at least one column");
             }
@@ -75,10 +78,11 @@ internal sealed class RowFitter(string source, ValueFilter filter)
             ImmutableArray<ColumnSchema> all = schema.Columns;
             _width = all.Length;
             _added = row.Key is not null ? []
-                : [.. Enumerable.Range(0, _width).Where(at => !names.Contains(all[at].Name, StringComparer.Ordinal))];
+                : [.. Enumerable.Range(0, _width).Where(at => !names.Contains(all[at].Name, StringComparer.Ordinal)
+                    && !(row.IsVerified && all[at].Generated is not null))];
             _missing = new MissingValues(schema, _added);
-            if (_added.Select(at => all[at]).FirstOrDefault(column => !column.MayBeLeftOut || column.IsAutoIncrement)
-                is { } needed)
+            if (_added.Select(at => all[at]).FirstOrDefault(
+                column => !(column.MayBeLeftOut || row.IsVerified) || column.IsAutoIncrement) is { } needed)
             {
                 throw Misfit(row, $"{Quoted.Write(needed.Name)} is missing and has no default");
             }
@@ -89,6 +93,8 @@ internal sealed class RowFitter(string source, ValueFilter filter)
             _kind = new RowKind(table.Target, origin, keyNames, [.. names, .. _added.Select(at => all[at].Name)])
             {
                 MustExist = table.IsComplete,
+                IsVerified = row.IsVerified,
+                Definition = new TableDefinition(schema),
             };
             _leavesOut = filter.For(schema, _kind, row.End);
         }
@@ -123,6 +129,16 @@ internal sealed class RowFitter(string source, ValueFilter filter)
         private static ImmutableArray<string> Fitted(
             LogEvent.Row row, ColumnSchema[] columns, ImmutableArray<string> values)
         {
+            if (values.Length != columns.Length)
+            {
+                throw Misfit(row, $"it has {values.Length} values for {columns.Length} columns");
+            }
+
+            if (row.IsVerified)
+            {
+                return values;
+            }
+
             ImmutableArray<string> fitted = values;
             for (int i = 0; i < columns.Length; i++)
             {

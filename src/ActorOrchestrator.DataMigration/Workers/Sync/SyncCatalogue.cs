@@ -24,12 +24,13 @@ internal static class SyncCatalogue
             "AO-WRK-4215",
             "The schema of a table is not known.",
             "Neither the checkpoint, nor the folder schema/, nor the log has its CREATE TABLE statement.",
-            "Add the statement to schema/ and type ao dm task resume <task>, or leave the table out."),
+            "Give the statement to ao dm schema set, or add it to schema/ of an event log, and type ao dm task resume "
+            + "<task>; or leave the table out."),
         new(
             "AO-WRK-4216",
             "A row does not fit the schema of its table.",
             "It has an unknown column, lacks one that is needed, or a value does not match its column's type.",
-            "Fix the line, and type ao dm task resume <task>."),
+            "Correct the schema with ao dm schema set, or the event log's line, and type ao dm task resume <task>."),
         new(
             "AO-WRK-4217",
             "A statement is not supported here.",

@@ -1,6 +1,5 @@
 using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
-using ActorOrchestrator.DataMigration.Workers.Downstream;
+using ActorOrchestrator.DataMigration.Workers.Changes;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -38,13 +37,16 @@ internal sealed partial class SyncCore
     private static IEnumerable<KeyValuePair<TableName, SyncTable>> Group(SyncState state, TableName target) =>
         state.Tables.Where(table => table.Value.Target == target && !table.Value.IsDropped);
 
+    private static TableSchema Apply(TableSchema schema, IEnumerable<WrittenDdl> statements, LogPosition at) =>
+        LoggedDdl.At(at, () => Alteration.Of(statements, schema).After);
+
     private static DdlWait Ask(TableName name, SyncTable table, LogPosition at, ImmutableArray<string> ddls)
     {
         var after = ImmutableArray.CreateBuilder<string>(ddls.Length);
         TableSchema schema = table.Schema;
         foreach (string ddl in ddls)
         {
-            schema = Apply(schema, Parse(ddl, "", $"{at}"), $"{at}");
+            schema = Apply(schema, [new WrittenDdl(ddl)], at);
             after.Add(schema.ToSql(table.Target.Table));
         }
 
@@ -58,12 +60,13 @@ internal sealed partial class SyncCore
 
     /// <summary>Pessimistic: a table has reached a DDL, and is left behind there until all have.</summary>
     private static SyncState Reach(
-        SyncState state, TableName name, SyncTable table, LogEvent.Ddl ddl, ImmutableArray<string> ddls)
+        SyncState state, TableName name, SyncTable table, LogEvent.Ddl ddl, ImmutableArray<string> ddls,
+        DdlOrigin origin)
     {
         if (Group(state, table.Target).FirstOrDefault(t => t.Value.Park is { Ddls.IsEmpty: false }) is
             { Value.Park: { } first } other && !first.Ddls.SequenceEqual(ddls))
         {
-            throw Refused(
+            throw LoggedDdl.Refused(
                 "AO-DDL-5008",
                 $"{name} has reached \"{string.Join("; ", ddls)}\", but {other.Key}, which also goes to "
                 + $"{table.Target}, has reached \"{string.Join("; ", first.Ddls)}\".",
@@ -75,6 +78,7 @@ internal sealed partial class SyncCore
         {
             Reached = ddl.End,
             Ddls = ddls,
+            Origin = origin,
         };
         return state with { Tables = state.Tables.SetItem(name, table with { Applied = ddl.Begin, Park = park }) };
     }
@@ -105,14 +109,17 @@ internal sealed partial class SyncCore
     private SyncStep Pass(SyncState state, DdlWait wait, ImmutableArray<string> executed, long operation)
     {
         var at = LogPosition.Parse(wait.Position);
-        ImmutableArray<DdlStatement> ddls = [.. wait.Ddls.SelectMany(ddl => Parse(ddl, "", wait.Position))];
         bool isGroup = config.ShardMode is ShardMode.Pessimistic;
+
+        // Each shard has its own order of columns. One that an earlier version has parked has only the normal form.
+        DdlOrigin? OriginOf(SyncTable table) => isGroup ? table.Park!.Origin : state.Asked;
+        ImmutableArray<WrittenDdl> normal = [.. wait.Ddls.Select(sql => new WrittenDdl(sql))];
         KeyValuePair<TableName, SyncTable>[] passed =
         [
             .. from table in isGroup ? Group(state, wait.Target) : [new(wait.Table, state.Tables[wait.Table])]
                select KeyValuePair.Create(table.Key, table.Value with
                {
-                   Schema = Apply(table.Value.Schema, ddls, wait.Position),
+                   Schema = Apply(table.Value.Schema, OriginOf(table.Value)?.Statements ?? normal, at),
                    Applied = isGroup ? table.Value.Park!.Reached : at,
                    Park = null,
                }),
@@ -124,7 +131,10 @@ internal sealed partial class SyncCore
             [
                 .. wait.Ddls.Except(executed, StringComparer.Ordinal)
                     .Select(sql => new DdlChange(wait.Target, sql, at, state.LastEventAt, IsSkipped: true)),
-                .. executed.Select(sql => new DdlChange(wait.Target, sql, at, state.LastEventAt)),
+                .. executed.Select(sql => new DdlChange(wait.Target, sql, at, state.LastEventAt)
+                {
+                    Origin = OriginOf(state.Tables[wait.Table]),
+                }),
             ],
         };
     }

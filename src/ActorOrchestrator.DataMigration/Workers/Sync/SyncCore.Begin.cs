@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
@@ -18,13 +16,17 @@ internal sealed partial class SyncCore
         {
             Tables = tables.Where(table => Route(table.Key) is not null).ToImmutableSortedDictionary(
                 table => table.Key,
-                table => new SyncTable(Route(table.Key)!.Value, table.Value)
+                table => new SyncTable(Route(table.Key)!.Value, Mergeable(table.Value))
                 {
-                    IsComplete = unit is not SyncUnit.Sync || place == LogPosition.Start,
+                    IsComplete = unit is not SyncUnit.Sync || place == LogPosition.Start || place.Transaction > 0,
                 }),
         });
         return new SyncStep(state) { Ddls = Creations(nothing, state) };
     }
+
+    /// <summary>CREATE TABLE for all tables of a state.</summary>
+    public static ImmutableArray<DdlChange> CreationsOf(SyncState state) =>
+        Creations(state with { Tables = state.Tables.Clear() }, state);
 
     /// <summary>Reads what a source says of a table.</summary>
     /// <param name="file">Its name, which begins with the schema.</param>
@@ -86,8 +88,7 @@ internal sealed partial class SyncCore
            let target = table.Value.Target
            where !table.Value.IsDropped && !(before.Tables.GetValueOrDefault(table.Key) is { IsDropped: false } old
                && old.Target == target)
-           select new DdlChange(
-               target, new CreateTable(target, table.Value.Schema).ToSql(target), after.Cursor, after.LastEventAt),
+           select Creation(table.Value, after.Cursor, after.LastEventAt),
     ];
 
     private SyncState Reroute(SyncState state)

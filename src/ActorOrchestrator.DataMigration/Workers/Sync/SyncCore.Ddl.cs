@@ -1,7 +1,6 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
-using ActorOrchestrator.DataMigration.Workers.Downstream;
+using ActorOrchestrator.DataMigration.Workers.Changes;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -10,177 +9,158 @@ internal sealed partial class SyncCore
 {
     private bool IsSharded => config.ShardMode is not ShardMode.None;
 
-    private static ImmutableArray<DdlStatement> Parse(string sql, string schema, string position)
-    {
-        try
-        {
-            return DdlStatement.Parse(sql, schema);
-        }
-        catch (DdlException wrong)
-        {
-            throw Refused(wrong.Code, wrong.Reason, position, wrong);
-        }
-    }
+    /// <summary>Whether each table has one like it on a server: with its name, its options and its partitions.
+    /// </summary>
+    private bool IsMirrored => !IsSharded && Flavors.IsServer(config.To.Kind);
 
-    private static TableSchema Apply(TableSchema schema, IEnumerable<DdlStatement> statements, string position)
-    {
-        try
-        {
-            return statements.Aggregate(schema, (before, statement) => statement.Apply(before)!);
-        }
-        catch (DdlException wrong)
-        {
-            throw Refused(wrong.Code, wrong.Reason, position, wrong);
-        }
-    }
+    private DdlSieve Sieve => field ??= new DdlSieve(new OnlineTables(config.Settings), _filter, Route);
 
-    private static RunnerException Refused(string code, string reason, string position, Exception? cause = null) => new(
-        code,
-        $"{reason} Position {position}. Replace or skip the statement: "
-        + "ao dm statement replace|skip <task> -s <source>.",
-        cause: cause)
+    /// <summary>The first step, with the databases of a server. Those that get tables are created.</summary>
+    /// <param name="first">See <see cref="Begin"/>.</param>
+    /// <param name="databases">Their CREATE DATABASE statements.</param>
+    public SyncStep WithDatabases(SyncStep first, IEnumerable<string> databases)
     {
-        Statement = position,
-    };
+        SyncState state = first.State;
+        HashSet<string> used = new(state.Tables.Values.Select(table => table.Target.Schema), StringComparer.Ordinal);
+        List<DdlChange> creations = [];
+        foreach (LoggedDdl ddl in databases.Select(sql => new LoggedDdl(new WrittenDdl(sql), first.State.Cursor)))
+        {
+            SchemaStatement create = ddl.Parts().OfType<SchemaStatement>().Single();
+            state = state with { Memory = state.Memory.With(create) };
+            if (Route(create.Table) is { } target && used.Remove(target.Schema))
+            {
+                creations.Add(new(target, create.ToSql(target), state.Cursor) { Origin = new([ddl.Written]) });
+            }
+        }
+
+        return new SyncStep(state) { Ddls = [.. creations, .. first.Ddls] };
+    }
 
     private static ImmutableArray<DdlChange> Changes(
-        IEnumerable<DdlStatement> statements, TableName target, LogEvent ddl, bool isSkipped = false) =>
-        [.. statements.Select(each => new DdlChange(target, each.ToSql(target), ddl.End, ddl.Time, isSkipped))];
+        IEnumerable<DdlStatement> statements, TableName target, LogEvent ddl, bool isSkipped = false,
+        DdlOrigin? origin = null) =>
+    [
+        .. statements.Select(each =>
+            new DdlChange(target, each.ToSql(target), ddl.End, ddl.Time, isSkipped) { Origin = origin }),
+    ];
 
-    private static EventKinds KindOf(DdlKind kind) => kind switch
-    {
-        DdlKind.CreateSchema => EventKinds.CreateDatabase,
-        DdlKind.AlterSchema => EventKinds.AlterDatabase,
-        DdlKind.DropSchema => EventKinds.DropDatabase,
-        DdlKind.CreateTable => EventKinds.CreateTable,
-        DdlKind.DropTable => EventKinds.DropTable,
-        DdlKind.TruncateTable => EventKinds.TruncateTable,
-        DdlKind.RenameTable => EventKinds.RenameTable,
-        _ => EventKinds.AlterTable,
-    };
+    /// <summary>Downstream a table is created, or made to hold the rows of this one, too.</summary>
+    private static DdlChange Creation(SyncTable table, LogPosition at, long time, DdlSession? session = null) =>
+        new(table.Target, new CreateTable(table.Target, table.Schema).ToSql(table.Target), at, time)
+        {
+            Origin = new([new WrittenDdl(TableText.Create($"{table.Target}", table.Schema), Session: session)]),
+        };
 
     private SyncStep OnDdl(SyncState state, SyncState after, LogEvent.Ddl ddl)
     {
         string position = $"{ddl.End}";
-        string sql = replaced.GetValueOrDefault(position) ?? ddl.Sql;
-        if (sql is "" || _filter.IsLeftOutUnread(ddl.Schema, sql)
-            || !IsMoved(StatementHead.Read(sql, ddl.Schema), sql))
+        Sifted sifted = Sieve.Sift(after, ddl, replaced.GetValueOrDefault(position));
+        if (sifted.Online is var (real, written))
         {
-            return new SyncStep(after);
+            return Alter(state, sifted.State, ddl, real, new DdlOrigin(written, IsSpread: true));
         }
-
-        ImmutableArray<DdlStatement> statements = Parse(sql, ddl.Schema, position);
 
         // What a source has created was not there: its name may differ from another one by its capitals alone.
-        bool isNew = statements is [CreateTable { IfMissing: false } or CreateTableLike { IfMissing: false }];
-        var step = new SyncStep(after);
+        bool isNew = sifted.Parts is [CreateTable { IfMissing: false } or CreateTableLike { IfMissing: false }];
         IGrouping<TableName, DdlStatement>[] tables =
         [
-            .. statements
-                .Where(statement => _filter.Passes(statement.Table, KindOf(statement.Kind), sql)
-                    && Route(statement.Table) is not null)
-                .GroupBy(statement => isNew ? statement.Table : Known(state, statement, position)),
+            .. sifted.Parts.Where(part => part is not RenameTable)
+                .GroupBy(part => isNew ? (TableName)part.Table : Known(state, part, position)),
         ];
-        if (IsSharded && tables.Length > 1)
+        if (IsSharded && tables.Length > 1 && !sifted.Ddl.IsFromServer)
         {
-            throw Refused(
-                "AO-DDL-5011", $"\"{sql}\" affects several tables, which sharding does not allow.", position);
+            throw sifted.Ddl.Refused(
+                "AO-DDL-5011", $"\"{sifted.Ddl.Written.Sql}\" affects several tables, which sharding does not allow.");
         }
 
-        foreach (IGrouping<TableName, DdlStatement> table in tables)
+        ImmutableArray<(TableName From, TableName To)> moves = Renames(sifted);
+        var step = new SyncStep(sifted.State);
+        void Take(SyncStep next) => step = next with { Ddls = [.. step.Ddls, .. next.Ddls] };
+        foreach (IGrouping<TableName, DdlStatement> table in tables.Where(t => !Tracking.IsPast(after, t.Key, ddl.End)))
         {
-            SyncStep next = table.Key.Table is ""
-                ? OnSchema(step.State, ddl, table.Single())
-                : OnTable(state, step.State, ddl, table.Key, [.. table]);
-            step = next with { Ddls = [.. step.Ddls, .. next.Ddls] };
+            // The parts of an ALTER TABLE are taken as one.
+            foreach (DdlStatement part in table.DistinctBy(part => part.Kind))
+            {
+                Take(OnPart(state, step.State, ddl, table.Key, part, new DdlOrigin([sifted.Ddl.Written], IsSharded)));
+            }
         }
 
-        return step;
+        Take(new Renaming(Route).Rename(step.State, ddl, moves));
+        return ReferenceEquals(step.State.Tables, after.Tables) ? step : step with { State = Settle(step.State) };
     }
 
-    private SyncStep OnSchema(SyncState after, LogEvent.Ddl ddl, DdlStatement statement)
+    /// <summary>The tables that get other names.</summary>
+    /// <exception cref="RunnerException">The target cannot follow.</exception>
+    private ImmutableArray<(TableName From, TableName To)> Renames(Sifted sifted)
     {
-        TableName target = Route(statement.Table)!.Value;
-        if (statement.Kind is DdlKind.DropSchema)
-        {
-            TableName[] gone =
-            [
-                .. from table in after.Tables
-                   where table.Key.Schema.Is(statement.Table.Schema) && IsNext(table.Value, ddl)
-                   select table.Key,
-            ];
-            SyncState dropped = gone.Aggregate(after, (state, table) => Drop(state, table, ddl.End));
-            return new SyncStep(Settle(dropped)) { Ddls = Changes([statement], target, ddl, IsSharded) };
-        }
-
-        // A table that is further than the statement has seen it before, and with it the statement was executed.
-        bool isReadAgain = after.Tables.Values.Any(table => table.Park is null && table.Applied >= ddl.End);
-        return new SyncStep(after) { Ddls = isReadAgain ? [] : Changes([statement], target, ddl) };
+        (SyncState state, LoggedDdl ddl, ImmutableArray<DdlStatement> parts) = sifted;
+        var renaming = new Renaming(Route);
+        ImmutableArray<(TableName From, TableName To)> moves = ddl.IsFromServer || IsMirrored
+            ? renaming.Moves(state, parts.OfType<RenameTable>())
+            : [.. parts.OfType<RenameTable>().Select(rename => ((TableName)rename.Table, (TableName)rename.To))];
+        moves = moves.RemoveAll(move => Tracking.IsPast(state, move.From, ddl.Position));
+        string? reason = moves.Select(move => IsMirrored
+                ? renaming.WhyNot(state, move.From, move.To)
+                : $"A table that is being migrated cannot be renamed: {move.From}.")
+            .FirstOrDefault(why => why is not null);
+        return reason is null ? moves
+            : sifted.Unheeded is not { } cutOver ? throw ddl.Refused(IsSharded ? "AO-DDL-5011" : "AO-WRK-4217", reason)
+            : throw new RunnerException(
+                "AO-DDL-5150",
+                $"gh-ost or pt-online-schema-change replaces {cutOver.Real} at {ddl.Position}. Set online-ddl: true in "
+                + "the task's file, and type ao dm task update <file>, then ao dm task resume <task>.")
+            {
+                Statement = $"{ddl.Position}",
+            };
     }
 
-    private SyncStep OnTable(
-        SyncState state, SyncState after, LogEvent.Ddl ddl, TableName name, ImmutableArray<DdlStatement> statements)
+    private SyncStep OnPart(
+        SyncState state, SyncState after, LogEvent.Ddl ddl, TableName name, DdlStatement part, DdlOrigin origin)
     {
         TableName target = Route(name)!.Value;
-        SyncTable? table = after.Tables.GetValueOrDefault(name);
-        if (table is not null && !IsNext(table, ddl))
-        {
-            return new SyncStep(after);
-        }
-
-        table = table is { IsDropped: true } ? null : table;
-        if (statements.Any(statement => statement.Kind is DdlKind.RenameTable))
-        {
-            throw Refused(
-                IsSharded ? "AO-DDL-5011" : "AO-WRK-4217",
-                $"A table that is being migrated cannot be renamed: {name}.",
-                $"{ddl.End}");
-        }
-
-        switch (statements[0].Kind)
+        switch (part.Kind)
         {
             case DdlKind.CreateTable:
-                return Create(after, ddl, name, statements[0], table);
-            case DdlKind.DropTable when statements is [var drop, var create]:
-                SyncStep dropped = OnTable(state, after, ddl, name, [drop]);
-                SyncStep created = Create(dropped.State, ddl, name, create, null);
-                return created with { Ddls = [.. dropped.Ddls, .. created.Ddls] };
-            case DdlKind.DropTable when table is not null:
-                return new SyncStep(Settle(Drop(after, name, ddl.End)))
-                {
-                    Ddls = Changes(statements, target, ddl, IsSharded),
-                };
-            case DdlKind.DropTable:
+                return Create(after, ddl, name, part);
+            case DdlKind.AlterTable:
+                return Alter(state, after, ddl, name, origin);
+            case DdlKind.DropTable when after.Tables.GetValueOrDefault(name) is not { IsDropped: false }:
                 return new SyncStep(after);
+            case DdlKind.DropTable or DdlKind.DropSchema:
+                return new(Tracking.Drop(after, name, ddl.End)) { Ddls = Changes([part], target, ddl, IsSharded) };
             case DdlKind.TruncateTable:
-                return new SyncStep(after) { Ddls = Changes(statements, target, ddl, IsSharded) };
+                return new SyncStep(after) { Ddls = Changes([part], target, ddl, IsSharded) };
             default:
-                return Alter(state, after, ddl, name, statements, table ?? throw Unknown(name, ddl.End));
+                // A table that is further than the statement has seen it before, and with it it was executed.
+                bool isReadAgain = state.Tables.Values.Any(table => table.Park is null && table.Applied >= ddl.End);
+                return new SyncStep(after) { Ddls = isReadAgain ? [] : Changes([part], target, ddl, origin: origin) };
         }
     }
 
-    private SyncStep Alter(
-        SyncState state, SyncState after, LogEvent.Ddl ddl, TableName name, ImmutableArray<DdlStatement> statements,
-        SyncTable table)
+    private SyncStep Alter(SyncState state, SyncState after, LogEvent.Ddl ddl, TableName name, DdlOrigin origin)
     {
-        TableSchema schema = Apply(table.Schema, statements, $"{ddl.End}");
-        ImmutableArray<string> texts = [.. statements.Select(statement => statement.ToSql(table.Target))];
-        return config.ShardMode switch
+        SyncTable table = after.Tables.GetValueOrDefault(name) is { IsDropped: false } known
+            ? known
+            : throw Unknown(name, ddl.End);
+        Alteration change = LoggedDdl.At(ddl.End, () => Alteration.Of(origin.Statements, table.Schema));
+        ImmutableArray<DdlStatement> parts = IsMirrored
+            ? change.Parts
+            : LoggedDdl.At(ddl.End, () => DdlStatement.WithoutDetails(change.Parts).ToImmutableArray());
+        ImmutableArray<string> texts = [.. parts.Select(part => part.ToSql(table.Target))];
+        return (parts.IsEmpty ? ShardMode.None : config.ShardMode) switch
         {
-            ShardMode.Pessimistic => new SyncStep(Settle(Reach(after, name, table, ddl, texts))),
-            ShardMode.Optimistic => new SyncStep(state with
+            ShardMode.Pessimistic => new SyncStep(Settle(Reach(after, name, table, ddl, texts, origin))),
+
+            // The event stays ahead of the cursor: what is answered decides whether the table passes it.
+            ShardMode.Optimistic => new(state with { Wait = Ask(name, table, ddl.End, texts), Asked = origin }),
+            _ => new SyncStep(after with { Tables = after.Tables.SetItem(name, table with { Schema = change.After }) })
             {
-                // The event stays ahead of the cursor: what is answered decides whether the table passes it.
-                Wait = Ask(name, table, ddl.End, texts),
-            }),
-            _ => new SyncStep(after with { Tables = after.Tables.SetItem(name, table with { Schema = schema }) })
-            {
-                Ddls = Changes(statements, table.Target, ddl),
+                Ddls = Changes(parts, table.Target, ddl, origin: origin),
             },
         };
     }
 
-    private SyncStep Create(SyncState after, LogEvent.Ddl ddl, TableName name, DdlStatement statement, SyncTable? table)
+    private SyncStep Create(SyncState after, LogEvent.Ddl ddl, TableName name, DdlStatement statement)
     {
         CreateTable create = statement switch
         {
@@ -188,48 +168,49 @@ internal sealed partial class SyncCore
             CreateTableLike like when after.Tables.TryGetValue(
                 KnownTables.Find(after.Tables, like.Like), out SyncTable? model) =>
                 like.With(model.Schema),
+            CreateTableLike like when ddl.Session is not null && Route(like.Like) is null => throw LoggedDdl.Refused(
+                "AO-WRK-4215",
+                $"{name} is created like {like.Like}, which is not migrated: the statement needs the columns.",
+                $"{ddl.End}"),
             CreateTableLike like => throw Unknown(like.Like, ddl.End),
             _ => throw new InvalidOperationException($"{statement.GetType()} creates no table."),
         };
-        if (table is not null)
+
+        // A server has not had the table, whatever was tracked: the task may have begun with its later form.
+        if (after.Tables.GetValueOrDefault(name) is { IsDropped: false } table
+            && (create.IfMissing || ddl.Session is null))
         {
-            _ = Apply(table.Schema, [create], $"{ddl.End}");
+            _ = LoggedDdl.At(ddl.End, () => create.Apply(table.Schema));
             return new SyncStep(after);
         }
 
         TableName target = Route(name)!.Value;
         if (Group(after, target).Any(member => member.Value.Park is { Ddls.IsEmpty: false }))
         {
-            throw Refused(
+            throw LoggedDdl.Refused(
                 "AO-DDL-5009",
                 $"{name} is created while other tables of {target} wait for a DDL: it is unclear whether the table "
                 + "already includes that DDL.",
                 $"{ddl.End}");
         }
 
-        return Add(after, name, target, create.Schema, ddl.End, ddl.Time);
+        return Add(after, name, target, create.Schema, ddl.End, ddl.Time, ddl.Session);
     }
 
-    private static bool IsNext(SyncTable table, LogEvent next) => table.Park is null && next.End > table.Applied;
-
-    /// <summary>A new table. Downstream it is created, or made to hold the rows of this one, too.</summary>
-    private static SyncStep Add(
-        SyncState state, TableName name, TableName target, TableSchema schema, LogPosition at, long time) =>
-        new(state with { Tables = state.Tables.SetItem(name, new SyncTable(target, schema) { IsComplete = true }) })
-        {
-            Ddls = [new DdlChange(target, new CreateTable(target, schema).ToSql(target), at, time)],
-        };
-
-    private static SyncState Drop(SyncState state, TableName name, LogPosition at)
+    private SyncStep Add(
+        SyncState state, TableName name, TableName target, TableSchema schema, LogPosition at, long time,
+        DdlSession? session = null)
     {
-        SyncTable gone = state.Tables[name] with { IsDropped = true, Applied = at };
-        var tables = state.Tables.SetItem(name, gone);
-
-        // Only a table that is left behind can make the log be read again.
-        bool mayGoBack = tables.Values.Any(table => table.Park is not null || table.Applied > at);
-        return state with
+        var table = new SyncTable(target, Mergeable(schema)) { IsComplete = true };
+        return new(state with { Tables = state.Tables.SetItem(name, table) })
         {
-            Tables = mayGoBack ? tables : tables.RemoveRange(tables.Where(t => t.Value.IsDropped).Select(t => t.Key)),
+            // The text is printed again, in the default mode.
+            Ddls = [Creation(table, at, time, session is null ? null : session with { SqlMode = 0 })],
         };
     }
+
+    /// <summary>The partitions of one shard may have no place for the rows of another.</summary>
+    private TableSchema Mergeable(TableSchema schema) => IsSharded && schema.Details.Partitions is not null
+        ? schema.With(schema.Details with { Partitions = null })
+        : schema;
 }

@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
 /// <content>Schemas that an operator has set, since those that the log has led to are wrong.</content>

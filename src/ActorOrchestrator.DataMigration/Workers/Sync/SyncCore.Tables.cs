@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
+using ActorOrchestrator.DataMigration.Workers.Changes;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -8,23 +8,12 @@ internal sealed partial class SyncCore
 {
     private readonly Dictionary<TableName, TableName> _known = [];
 
-    /// <summary>Whether a statement can be about something that is moved. Only then it has to be one that can be read.
-    /// </summary>
-    private bool IsMoved(StatementHead head, string sql)
-    {
-        // An ALTER TABLE may also rename, which filters tell apart when it has been read.
-        bool IsMoved(TableName table) => Route(table) is not null
-            && (head.Kind is null or DdlKind.AlterTable || _filter.Passes(table, KindOf(head.Kind.Value), sql));
-
-        return !head.MovesNothing && (head.Tables.IsEmpty || head.Tables.Any(IsMoved));
-    }
-
     /// <summary>The table of a statement, which may name it in other capitals. Nothing is deleted on a guess.</summary>
     private static TableName Known(SyncState state, DdlStatement statement, string position)
     {
         TableName known = KnownTables.Find(state.Tables, statement.Table);
         bool deletes = statement.Kind is DdlKind.DropTable or DdlKind.TruncateTable or DdlKind.DropSchema;
-        return known == statement.Table || !deletes ? known : throw Refused(
+        return known.Equals(statement.Table) || !deletes ? known : throw LoggedDdl.Refused(
             "AO-WRK-4217",
             $"{statement.ToSql(statement.Table)} would delete {known} if the source is case-insensitive. Write the "
             + "name as it is here, or skip the statement if they are two tables.",

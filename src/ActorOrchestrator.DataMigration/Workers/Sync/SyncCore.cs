@@ -45,10 +45,28 @@ internal sealed partial class SyncCore(
         };
     }
 
+    /// <summary>See <see cref="ISourceTracker.IsMoved"/>.</summary>
+    public bool Moves(TableName table) => Route(table) is not null;
+
+    /// <summary>See <see cref="ISourceTracker.Find"/>.</summary>
+    public TableSchema? SchemaOfRow(SyncState state, TableName name, LogPosition end)
+    {
+        if (TryFind(state, name, out SyncTable? table) && !(table.IsDropped && end > table.Applied))
+        {
+            return table.Park is null && end > table.Applied ? table.Schema : null;
+        }
+
+        return Moves(name) && (_filter.PassesRow(name, EventKinds.Insert) || _filter.PassesRow(name, EventKinds.Update)
+            || _filter.PassesRow(name, EventKinds.Delete)) ? throw Unknown(name, end) : null;
+    }
+
     private static RunnerException Unknown(TableName table, LogPosition position) => new(
         "AO-WRK-4215",
-        $"The schema of {table} is not known at {position}. Put its CREATE TABLE statement into the folder schema/ of "
-        + "the source and type ao dm task resume <task>, or exclude the table with a block-allow-list.")
+        $"The schema of {table} is not known at {position}. "
+        + (position.Transaction > 0
+            ? "Pause the task, give its CREATE TABLE statement to ao dm schema set,"
+            : "Put its CREATE TABLE statement into the folder schema/ of the source")
+        + " and type ao dm task resume <task>, or exclude the table with a block-allow-list.")
     {
         Unknown = table,
     };
@@ -90,7 +108,10 @@ internal sealed partial class SyncCore(
     {
         try
         {
-            return _router.Route(table);
+            // The upstream may be a target itself, even this one: its checkpoints must not overwrite ours.
+            bool isMeta = config.To.Kind is not ("files" or "memory")
+                && table.Schema.Equals(config.MetaSchema, StringComparison.OrdinalIgnoreCase);
+            return isMeta ? null : _router.Route(table);
         }
         catch (RouteException twice)
         {

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using ActorOrchestrator.DataMigration.Schemas;
+using ActorOrchestrator.DataMigration.Workers.Changes;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -21,6 +21,7 @@ internal static class SyncNotes
 
         return JsonSerializer.Deserialize(whole, SyncJson.Default.SyncState)! with
         {
+            Memory = DdlMemory.Read(notes),
             Tables = notes.Where(note => note.Key.StartsWith(Table, StringComparison.Ordinal))
                 .ToImmutableSortedDictionary(
                 note => TableName.Parse(note.Key[Table.Length..]),
@@ -49,6 +50,7 @@ internal static class SyncNotes
                 .Select(name => KeyValuePair.Create($"{Table}{name}", (string?)null)) ?? []);
         }
 
+        notes.AddRange(now.Memory.ChangesSince(stored?.Memory ?? DdlMemory.Empty));
         return notes.DrainToImmutable();
     }
 }
@@ -61,6 +63,7 @@ internal static class SyncNotes
     Converters = [typeof(TableSchemaJson), typeof(LogPositionJson)])]
 [JsonSerializable(typeof(SyncState))]
 [JsonSerializable(typeof(SyncTable))]
+[JsonSerializable(typeof(GhostRun))]
 internal sealed partial class SyncJson : JsonSerializerContext;
 
 /// <summary>A schema in JSON is its CREATE TABLE statement.</summary>
@@ -70,7 +73,7 @@ internal sealed class TableSchemaJson : JsonConverter<TableSchema>
         TableSchema.Parse(reader.GetString()!);
 
     public override void Write(Utf8JsonWriter writer, TableSchema value, JsonSerializerOptions options) =>
-        writer.WriteStringValue(value.ToSql("t"));
+        writer.WriteStringValue(TableText.Create("`t`", value));
 }
 
 /// <summary>A position in JSON is its text.</summary>

@@ -1,26 +1,60 @@
+using System.Text.Json.Serialization;
 using ActorOrchestrator.DataMigration.Schemas;
+using ActorOrchestrator.DataMigration.Workers.Changes;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
 /// <summary>How far a subtask is: all that its checkpoint says. Immutable.</summary>
 /// <param name="Unit">Its phase.</param>
 /// <param name="Cursor">Up to where the log is read.</param>
-internal sealed record SyncState(SyncUnit Unit, LogPosition Cursor)
+internal sealed record SyncState(
+    SyncUnit Unit, [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] LogPosition Cursor)
 {
+    private static readonly ImmutableSortedDictionary<TableName, SyncTable> NoTables =
+        ImmutableSortedDictionary.Create<TableName, SyncTable>(null, ReferenceEqualityComparer.Instance);
+
     /// <summary>All upstream tables that are moved. They have notes of their own.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
-    public ImmutableSortedDictionary<TableName, SyncTable> Tables { get; init; } =
-        ImmutableSortedDictionary<TableName, SyncTable>.Empty;
+    [JsonIgnore]
+    public ImmutableSortedDictionary<TableName, SyncTable> Tables
+    {
+        get;
+
+        // A dictionary keeps its value in place of an equal one, and schemas are equal in any order of their columns.
+        init => field = value?.WithComparers(value.KeyComparer, ReferenceEqualityComparer.Instance) ?? NoTables;
+    } = NoTables;
 
     /// <summary>The DDL that holds everything; null for none. Only one that was carried out is part of a checkpoint:
     /// any other is found again.</summary>
     public DdlWait? Wait { get; init; }
+
+    /// <summary>Optimistic: what the DDL of <see cref="Wait"/> was made of, until it is answered.</summary>
+    [JsonIgnore]
+    public DdlOrigin? Asked { get; init; }
+
+    /// <summary>Databases and online schema changes. They have notes of their own.</summary>
+    [JsonIgnore]
+    public DdlMemory Memory { get => field ?? DdlMemory.Empty; init; }
 
     /// <summary>Forced schemas that it has taken, by their revisions.</summary>
     public ImmutableArray<long> Forced { get => field.IsDefault ? [] : field; init; }
 
     /// <summary>Which life of the task this is.</summary>
     public long Life { get; init; }
+
+    /// <summary>The epoch under which the copy that is being made began; 0 for none.</summary>
+    public long CopyEpoch { get; init; }
+
+    /// <summary>The only copy that the load can continue with; null for any.</summary>
+    public string? CopyId { get; init; }
+
+    /// <summary>See <see cref="FullCopy.Note"/>; null for none.</summary>
+    public string? CopyNote { get; init; }
+
+    /// <summary>Whether it is of <c>task-mode: dump</c>: its tables were not created downstream.</summary>
+    public bool IsDumpOnly { get; init; }
+
+    /// <summary>Rows of this phase up to here may be downstream already.</summary>
+    public LogPosition SafeUntil { get; init; }
 
     /// <summary>Events read.</summary>
     public long Events { get; init; }
@@ -49,6 +83,7 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
 {
     /// <summary>Up to where its events are downstream, if that is further than the cursor, or if it is parked.
     /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public LogPosition Applied { get; init; } = LogPosition.Start;
 
     /// <summary>Why it is left behind; null if it is not.</summary>
@@ -67,10 +102,14 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
 internal sealed record SyncPark(string Reason)
 {
     /// <summary>Pessimistic: behind the DDL that it has reached.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.Never)]
     public LogPosition Reached { get; init; } = LogPosition.Start;
 
     /// <summary>Pessimistic: that DDL, for the downstream table.</summary>
     public ImmutableArray<string> Ddls { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>Pessimistic: what it was made of; null in notes of earlier versions.</summary>
+    public DdlOrigin? Origin { get; init; }
 }
 
 /// <summary>The phases of a subtask.</summary>

@@ -1,5 +1,4 @@
 using ActorOrchestrator.DataMigration.Configuration;
-using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Values.Expressions;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 

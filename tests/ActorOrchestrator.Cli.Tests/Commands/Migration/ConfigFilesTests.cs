@@ -81,6 +81,37 @@ public sealed class ConfigFilesTests : IDisposable
         Assert.Empty(_asked);
     }
 
+    [Theory]
+    [InlineData("secret.key", true)]
+    [InlineData("", false)]
+    public void A_password_is_encrypted_before_it_is_sent_or_there_is_a_warning(string key, bool isEncrypted)
+    {
+        Write("secret.key", new string('a', 64));
+        Write("db.yaml", "source-id: db\nfrom: { host: db, user: u, password-env: PW }\n");
+        (_ao["PW"], _ao["AO_SECRET_KEY_FILE"]) = ("hunter2", key);
+
+        string output = $"{_ao.Run("source", "add", "db.yaml", "-o", "json")}";
+
+        Secret sent = Assert.IsType<MigrationCommand.AddSource>(Assert.Single(_asked)).Config.From.Server!.Password!;
+        Assert.Equal(isEncrypted, sent.Text is not "hunter2");
+        Assert.Equal(isEncrypted, !output.Contains("AO-CFG-4134", StringComparison.Ordinal));
+        Assert.DoesNotContain("hunter2", output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("missing.key")]
+    [InlineData("db.yaml")]
+    [InlineData("")]
+    public void Nothing_is_sent_if_the_key_file_is_unusable(string key)
+    {
+        Write("db.yaml", "source-id: db\nfrom: { host: db, user: u, password: p }\n");
+
+        AoOnModel.Result result = _ao.Run("source", "add", "db.yaml", "--secret-key-file", key);
+
+        Assert.Contains("AO-CFG-4132", result.Error, StringComparison.Ordinal);
+        Assert.Empty(_asked);
+    }
+
     public void Dispose() => _folder.Delete(recursive: true);
 
     private static string Task(string source) => $$"""

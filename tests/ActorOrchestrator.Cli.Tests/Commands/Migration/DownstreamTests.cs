@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.Sync;
@@ -47,9 +49,37 @@ public sealed class DownstreamTests : IDisposable
             _ao.Run("dm", "downstream", "history", "orders", "-o", "plain").Out, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(2 * Limits.PageRows)]
+    [InlineData(Limits.PageRows + 1)]
+    public async Task Many_rows_are_one_list_in_each_format(int count)
+    {
+        await WriteAsync(count);
+        string Rows(string format) =>
+            _ao.Run("dm", "downstream", "rows", "orders", "shop.orders", "--limit", "4294967296", "-o", format).Out;
+
+        Assert.Equal(
+            Enumerable.Range(1, count),
+            JsonNode.Parse(Rows("json"))!.AsArray().Select(row => (int)row!["values"]!["id"]!));
+        Assert.Equal(count, new YamlDotNet.Serialization.Deserializer().Deserialize<object[]>(Rows("yaml")).Length);
+        Assert.Equal(count, Rows("plain").Trim().Split('\n').Length);
+    }
+
+    [Theory]
+    [InlineData("1e300")]
+    [InlineData("1e-300")]
+    public async Task YAML_shows_numbers_of_any_size(string number)
+    {
+        await WriteAsync(type: "DOUBLE", note: number);
+
+        Assert.Contains(
+            number, _ao.Run("dm", "downstream", "rows", "orders", "shop.orders", "-o", "yaml").Out,
+            StringComparison.Ordinal);
+    }
+
     public void Dispose() => _folder.Delete(recursive: true);
 
-    private async Task WriteAsync()
+    private async Task WriteAsync(int rows = 2, string type = "TEXT", string note = "\"it's 1\"")
     {
         var target = new TargetDatabase("files", _folder.FullName);
         var leader = new PlayedLeader(_ao.Etcd, _ => new AnswerRecord());
@@ -59,11 +89,12 @@ public sealed class DownstreamTests : IDisposable
         await new Downstreams(_ao.Etcd.Time).At(target).CommitAsync(
             new DownstreamBatch("orders", "east", Epoch: 1, Follows: 0)
             {
-                Ddls = [new(Orders, "CREATE TABLE `shop`.`orders` (`id` INT PRIMARY KEY, `note` TEXT)", position)],
+                Ddls = [new(Orders, $"CREATE TABLE `shop`.`orders` (`id` INT PRIMARY KEY, `note` {type})", position)],
                 Rows =
                 [
-                    new(kind, [], ["1", "\"it's 1\""], position, Time: 0),
-                    new(kind, [], ["2", "null"], position, Time: 0),
+                    new(kind, [], ["1", note], position, Time: 0),
+                    .. Enumerable.Range(2, rows - 1)
+                        .Select(id => new RowChange(kind, [], [$"{id}", "null"], position, Time: 0)),
                 ],
             },
             CancellationToken.None);

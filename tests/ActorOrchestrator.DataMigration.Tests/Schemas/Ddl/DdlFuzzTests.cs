@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
 using FsCheck;
 using FsCheck.Fluent;
 

@@ -1,6 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
-
 namespace ActorOrchestrator.DataMigration.Tests.Schemas.Ddl;
 
 /// <summary>
@@ -77,7 +74,8 @@ public sealed class DdlStatementTests
     [Fact]
     public void A_table_has_no_more_columns_than_a_server_allows()
     {
-        string columns = string.Join(", ", Enumerable.Range(0, Limits.TableColumns).Select(number => $"c{number} INT"));
+        string columns = string.Join(
+            ", ", Enumerable.Range(0, TableSchema.ColumnsMax).Select(number => $"c{number} INT"));
         DdlStatement add = Assert.Single(DdlStatement.Parse("ALTER TABLE t ADD one_more INT"));
 
         Assert.Equal("a table has at most 4096 columns and 64 indexes.", add.Try(Table(columns)).Reason);
@@ -102,7 +100,7 @@ public sealed class DdlStatementTests
     {
         var like = (CreateTableLike)Assert.Single(DdlStatement.Parse("CREATE TABLE t LIKE u", "db"));
 
-        Assert.Equal(new TableName("db", "u"), like.Like);
+        Assert.Equal(new QualifiedName("db", "u"), like.Like);
         Assert.Equal(DdlEffect.Conflict, like.Try(null).Effect);
         Assert.Equal(Table("a INT"), like.With(Table("a INT")).Apply(null));
     }

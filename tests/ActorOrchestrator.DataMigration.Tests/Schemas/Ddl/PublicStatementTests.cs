@@ -1,6 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
-
 namespace ActorOrchestrator.DataMigration.Tests.Schemas.Ddl;
 
 /// <summary>
@@ -9,7 +6,7 @@ namespace ActorOrchestrator.DataMigration.Tests.Schemas.Ddl;
 /// </summary>
 public sealed class PublicStatementTests
 {
-    /// <summary>Partitions are not migrated, and these change rows that no event names.</summary>
+    /// <summary>These change rows that no event names: only a table with the same partitions can follow.</summary>
     private static readonly string[] Unlogged = [" drop partition ", " truncate partition ", " exchange partition "];
 
     private static readonly string[] Statements =
@@ -40,7 +37,7 @@ public sealed class PublicStatementTests
     public void The_first_words_name_the_tables_that_the_parser_finds() => Assert.All(
         Statements.Where(sql => Refusal(sql) is null && !StatementHead.Read(sql, "db").MovesNothing), sql =>
         {
-            TableName[] found = [.. DdlStatement.Parse(sql, "db").Select(statement => statement.Table).Distinct()];
+            QualifiedName[] found = [.. DdlStatement.Parse(sql, "db").Select(statement => statement.Table).Distinct()];
             Assert.Subset(StatementHead.Read(sql, "db").Tables.ToHashSet(), found.ToHashSet());
         });
 
@@ -52,6 +49,18 @@ public sealed class PublicStatementTests
         {
             DdlStatement again = Assert.Single(DdlStatement.Parse(normal));
             Assert.Equal(normal, again.ToSql(again.Table));
+        });
+
+    [Fact]
+    public void Tables_are_stored_with_their_details_and_keep_their_normal_forms() => Assert.All(
+        Statements.Where(sql => Refusal(sql) is null && !StatementHead.Read(sql, "db").MovesNothing)
+            .SelectMany(sql => DdlStatement.Parse(sql, "db")).OfType<CreateTable>().Select(create => create.Schema),
+        schema =>
+        {
+            var stored = TableSchema.Parse(TableText.Create("t", schema));
+            Assert.Equal(schema.ToSql("t"), stored.ToSql("t"));
+            Assert.Equal(TableSchema.Parse(schema.ToSql("t")), stored);
+            Assert.Equal(TableText.Create("t", schema), TableText.Create("t", stored));
         });
 
     private static string? Refusal(string sql)

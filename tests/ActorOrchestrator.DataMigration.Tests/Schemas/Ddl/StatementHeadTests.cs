@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
-
 namespace ActorOrchestrator.DataMigration.Tests.Schemas.Ddl;
 
 /// <summary>

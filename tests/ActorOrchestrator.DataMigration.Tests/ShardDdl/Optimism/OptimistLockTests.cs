@@ -1,5 +1,4 @@
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.ShardDdl;
 using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 

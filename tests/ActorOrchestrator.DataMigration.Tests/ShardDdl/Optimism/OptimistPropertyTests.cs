@@ -1,6 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Lattice;
-
 namespace ActorOrchestrator.DataMigration.Tests.ShardDdl.Optimism;
 
 /// <summary>

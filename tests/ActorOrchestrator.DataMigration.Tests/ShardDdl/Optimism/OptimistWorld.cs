@@ -1,7 +1,5 @@
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
 using ActorOrchestrator.DataMigration.ShardDdl;
 using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
 using ActorOrchestrator.DataMigration.Workers;

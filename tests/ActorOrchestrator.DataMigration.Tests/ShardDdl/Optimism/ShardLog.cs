@@ -1,6 +1,4 @@
 using System.Globalization;
-using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Schemas.Ddl;
 using ActorOrchestrator.DataMigration.Workers;
 
 namespace ActorOrchestrator.DataMigration.Tests.ShardDdl.Optimism;

@@ -1,4 +1,3 @@
-using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Values.Expressions;
 
 namespace ActorOrchestrator.DataMigration.Tests.Values.Expressions;

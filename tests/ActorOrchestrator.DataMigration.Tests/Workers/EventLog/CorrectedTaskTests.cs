@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using static ActorOrchestrator.DataMigration.Tests.Workers.EventLog.RunnerRig;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
@@ -68,7 +69,7 @@ public sealed class CorrectedTaskTests
         rig.Log(
             "{'op':'begin'}", Insert("shard_1.t_1", 7, "x"),
             "{'op':'insert','table':'shard_1.other','row':{'id':2,'d':1.2345}}", "{'op':'commit'}");
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         Assert.IsType<StepOutcome.Idle>(await WorkAsync(runner));
 
         Assert.Equal(["2,1.2345"], await rig.RowsAsync("shard_1.other"));
@@ -96,7 +97,7 @@ public sealed class CorrectedTaskTests
     {
         var rig = new RunnerRig();
         rig.Log("{'op':'insert','table':'shard_1.n','row':{'id':1}}");
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         Assert.Equal("AO-WRK-4215", Assert.IsType<StepOutcome.Failed>(await WorkAsync(runner)).Code);
 
         rig.Schema("shard_1.n", "(id INT PRIMARY KEY)");
@@ -112,7 +113,7 @@ public sealed class CorrectedTaskTests
     {
         var rig = new RunnerRig();
         rig.Schema("shard_1.n", columns);
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
 
         var failed = Assert.IsType<StepOutcome.Failed>(await WorkAsync(runner));
         Assert.Equal((code, ""), (failed.Code, failed.Statement));
@@ -127,7 +128,7 @@ public sealed class CorrectedTaskTests
     {
         var rig = new RunnerRig(task: TaskMode.Full) { Folder = "own" };
         rig.Files.Append("s1/dump/1.jsonl", "{\"table\":\"shard_1.t_1\",\"row\":{\"id\":1}}\n{\"table\":\n");
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
 
         var failed = Assert.IsType<StepOutcome.Failed>(await WorkAsync(runner));
         Assert.StartsWith("s1/dump/1.jsonl, line 2,", failed.Message, StringComparison.Ordinal);
@@ -156,9 +157,8 @@ public sealed class CorrectedTaskTests
     public void Routes_of_shards_change_only_when_their_locks_are_gone(ShardMode mode, bool isUpdatable)
     {
         var rig = new RunnerRig(mode);
-        var factory = new EventLogRunnerFactory(new(rig.Time), rig.Files);
 
-        string? why = factory.WhyNotUpdatable(rig.Config, rig.Config with { Routes = [] });
+        string? why = UpdateRules.WhyNot(rig.Config, rig.Config with { Routes = [] });
 
         Assert.Equal(isUpdatable, why is null);
         Assert.DoesNotContain("--remove-meta", why ?? "", StringComparison.Ordinal);

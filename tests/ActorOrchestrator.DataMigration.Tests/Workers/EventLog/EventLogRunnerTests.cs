@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using static ActorOrchestrator.DataMigration.Tests.Workers.EventLog.RunnerRig;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
@@ -135,7 +136,7 @@ public sealed class EventLogRunnerTests
     {
         var rig = new RunnerRig();
         rig.Config = rig.Config with { From = new Upstream("s2") };
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         var failed = Assert.IsType<StepOutcome.Failed>(await runner.OpenAsync(default));
         Assert.Equal(("AO-WRK-4211", true), (failed.Code, failed.IsPassing));
 
@@ -152,9 +153,9 @@ public sealed class EventLogRunnerTests
         await WorkAsync(rig.Runner());
 
         rig.Config = rig.Config with { Life = 2 };
-        EventLogRunner second = rig.Runner();
+        SubtaskRunner second = rig.Runner();
         await WorkAsync(second);
-        EventLogRunner third = rig.Runner();
+        SubtaskRunner third = rig.Runner();
         await WorkAsync(third);
 
         Assert.Equal((1, 1), (second.Status.Events, third.Status.Events));

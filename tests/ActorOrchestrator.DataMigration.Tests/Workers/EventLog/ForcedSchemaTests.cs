@@ -1,5 +1,6 @@
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using static ActorOrchestrator.DataMigration.Tests.Workers.EventLog.RunnerRig;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
@@ -20,7 +21,7 @@ public sealed class ForcedSchemaTests
         string before = await rig.PictureAsync();
 
         rig.Forced = [Forced("(id INT PRIMARY KEY, a VARCHAR(20), b INT)", 5)];
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         await runner.OpenAsync(default);
 
         Assert.Equal(before, await rig.PictureAsync());
@@ -70,7 +71,7 @@ public sealed class ForcedSchemaTests
         rig.Log(
             Ddl("ALTER TABLE t_1 RENAME COLUMN a TO n"), "{'op':'insert','table':'shard_1.t_1','row':{'id':1,'n':'x'}}",
             Insert("shard_1.t_2", 2, "y"));
-        EventLogRunner first = rig.Runner();
+        SubtaskRunner first = rig.Runner();
         await WorkAsync(first);
         string position = first.Status.Ddl!.Position;
         await first.AnswerAsync(new DdlAnswer.Park(position, 7), default);
@@ -78,7 +79,7 @@ public sealed class ForcedSchemaTests
         Assert.IsType<StepOutcome.Idle>(await WorkAsync(first));
 
         rig.Forced = [Forced("(id INT PRIMARY KEY, a VARCHAR(7))", 5)];
-        EventLogRunner second = rig.Runner();
+        SubtaskRunner second = rig.Runner();
         Assert.IsType<StepOutcome.Waiting>(await WorkAsync(second));
         DdlWait again = second.Status.Ddl!;
         Assert.IsType<StepOutcome.Idle>(await rig.WorkAndAnswerAsync(second));
@@ -103,7 +104,7 @@ public sealed class ForcedSchemaTests
         rig.Downstream = downstream;
 
         long epoch = 1;
-        EventLogRunner runner = rig.Runner(epoch);
+        SubtaskRunner runner = rig.Runner(epoch);
         StepOutcome outcome;
         while ((outcome = await WorkAsync(runner)) is StepOutcome.Failed { IsPassing: true })
         {

@@ -2,6 +2,7 @@ using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
 using ActorOrchestrator.DataMigration.Workers.Relaying;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 using ActorOrchestrator.Testing;
 
@@ -102,7 +103,7 @@ public sealed class LogRelayTests
         rig.LogCopy = "copy";
         rig.Log(RunnerRig.Insert("shard_1.t_1", 2, "b"));
 
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         Assert.IsType<StepOutcome.Idle>(await RunnerRig.WorkAsync(runner));
         Assert.Equal(["1,a"], await rig.RowsAsync());
 
@@ -166,7 +167,7 @@ public sealed class LogRelayTests
         await RunnerRig.WorkAsync(new LogRelay(rig.Files, Order, "s1/log", "copy", _time));
         rig.Files.Delete("copy/000001.jsonl");
 
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         await RunnerRig.WorkAsync(runner);
         Assert.Equal(["1,a", "2,b"], await rig.RowsAsync());
 

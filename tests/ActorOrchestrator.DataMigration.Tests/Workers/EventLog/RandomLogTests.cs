@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using static ActorOrchestrator.DataMigration.Tests.Workers.EventLog.RunnerRig;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
@@ -41,7 +42,7 @@ public sealed class RandomLogTests
             rig.Downstream = new FaultyDownstream(
                 rig.Memory, _ => random.Next(5) is 0 ? (Fault)random.Next(3) : Fault.None);
             long epoch = 1;
-            EventLogRunner runner = rig.Runner(epoch);
+            SubtaskRunner runner = rig.Runner(epoch);
             while (await rig.WorkAndAnswerAsync(runner, Answer) is StepOutcome.Failed { IsPassing: true }
                 || !runner.Status.Parked.IsEmpty)
             {

@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
 
@@ -18,7 +19,7 @@ public sealed class RestartPositionTests
     {
         var rig = new RunnerRig();
         rig.Log(RunnerRig.Insert("shard_1.t_1", 1, "a"));
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         Assert.Equal("", runner.Status.NeededFrom);
 
         await RunnerRig.WorkAsync(runner);
@@ -35,7 +36,7 @@ public sealed class RestartPositionTests
         var rig = new RunnerRig();
         rig.Log("{'op':'begin'}", RunnerRig.Insert("shard_1.t_1", 1, "a"));
         LogMore(rig, RunnerRig.Insert("shard_1.t_1", 2, "b"));
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
 
         await RunnerRig.WorkAsync(runner);
         Assert.StartsWith(Second, runner.Status.Position, StringComparison.Ordinal);
@@ -52,7 +53,7 @@ public sealed class RestartPositionTests
         var rig = new RunnerRig(ShardMode.Optimistic);
         rig.Log(RunnerRig.Insert("shard_1.t_1", 1, "a"), RunnerRig.Ddl("ALTER TABLE t_1 ADD COLUMN b INT"));
         LogMore(rig, RunnerRig.Insert("shard_1.t_2", 2, "b"));
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
 
         await rig.WorkAndAnswerAsync(runner, wait => wait.Operation > 0
             ? new DdlAnswer.Proceed(wait.Position)
@@ -67,7 +68,7 @@ public sealed class RestartPositionTests
     {
         var rig = new RunnerRig(task: TaskMode.Full);
         rig.Files.Append("s1/dump/1.jsonl", $"{RunnerRig.Insert("shard_1.t_1", 1, "a").Replace('\'', '"')}\n");
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
 
         await runner.OpenAsync(default);
         Assert.Equal("", runner.Status.NeededFrom);

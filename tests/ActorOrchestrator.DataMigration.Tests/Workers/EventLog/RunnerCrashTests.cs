@@ -1,5 +1,6 @@
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using static ActorOrchestrator.DataMigration.Tests.Workers.EventLog.RunnerRig;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
@@ -74,9 +75,9 @@ public sealed class RunnerCrashTests
     {
         var rig = new RunnerRig();
         rig.Log(Insert("shard_1.t_1", 1, "x"));
-        EventLogRunner frozen = rig.Runner(epoch: 1);
+        SubtaskRunner frozen = rig.Runner(epoch: 1);
         await WorkAsync(frozen);
-        EventLogRunner next = rig.Runner(epoch: 2);
+        SubtaskRunner next = rig.Runner(epoch: 2);
         await next.OpenAsync(default);
         await rig.Runner(epoch: 3).FlushAsync(default);
 
@@ -103,7 +104,7 @@ public sealed class RunnerCrashTests
     private static async Task RunToEndAsync(RunnerRig rig, bool isNewRunner)
     {
         long epoch = 1;
-        EventLogRunner runner = rig.Runner(epoch);
+        SubtaskRunner runner = rig.Runner(epoch);
         StepOutcome outcome;
         while ((outcome = await rig.WorkAndAnswerAsync(runner)) is StepOutcome.Failed { IsPassing: true })
         {

@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using static ActorOrchestrator.DataMigration.Tests.Workers.EventLog.RunnerRig;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
@@ -29,7 +30,7 @@ public sealed class RunnerPaceTests
     {
         (RunnerRig rig, List<DownstreamBatch> batches) = Recorded();
         rig.Log([.. Enumerable.Repeat("{'op':'heartbeat','ts':1}", 25_000)]);
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         await runner.OpenAsync(default);
 
         for (int step = 0; step < 12; step++)
@@ -50,7 +51,7 @@ public sealed class RunnerPaceTests
         (RunnerRig rig, List<DownstreamBatch> batches) = Recorded();
         rig.Log(Insert("shard_1.t_1", 1, "before"), "{'op':'begin'}");
         rig.Log([.. Enumerable.Range(10, 1500).Select(i => Insert("shard_1.t_1", i, "x"))]);
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         await WorkAsync(runner);
         await runner.FlushAsync(default);
         string[] open = await rig.RowsAsync();
@@ -72,7 +73,7 @@ public sealed class RunnerPaceTests
         rig.Log(Insert("shard_1.t_1", 1, "in the dump"), Insert("shard_1.t_1", 2, "behind"));
         rig.Files.Append("s1/dump/t_1.jsonl", "{\"table\":\"shard_1.t_1\",\"row\":{\"id\":1,\"a\":\"dumped\"}}\n");
         rig.Files.Append("s1/dump/position", "000001.jsonl:71\n");
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         var seen = new List<string>();
         for (StepOutcome outcome = await runner.OpenAsync(default); outcome is StepOutcome.Advanced;)
         {

@@ -1,9 +1,9 @@
 using System.Globalization;
 using ActorOrchestrator.DataMigration.Configuration;
-using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using ActorOrchestrator.Testing;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
@@ -68,10 +68,15 @@ internal sealed class RunnerRig
 
     public static string Ddl(string sql) => $"{{'op':'ddl','schema':'shard_1','sql':'{sql}'}}";
 
-    public EventLogRunner Runner(long epoch = 1) =>
-        new(
-            new RunnerSetting(Config, epoch, Folder, Time) { Replaced = Replaced, Forced = Forced, LogCopy = LogCopy },
-            Downstream, Reading ?? Files);
+    public SubtaskRunner Runner(long epoch = 1)
+    {
+        var setting =
+            new RunnerSetting(Config, epoch, Folder, Time) { Replaced = Replaced, Forced = Forced, LogCopy = LogCopy };
+        return new SubtaskRunner(
+            setting,
+            _ => new EventLogSource(setting, Reading ?? Files),
+            () => new DownstreamTarget(Downstream, setting.Config.Task, setting.Config.Source));
+    }
 
     /// <summary>Goes on until nothing is left to do, a DDL waits, or it fails.</summary>
     public static async Task<StepOutcome> WorkAsync(ISubtaskRunner runner)

@@ -1,5 +1,6 @@
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
 using static ActorOrchestrator.DataMigration.Tests.Workers.EventLog.RunnerRig;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
@@ -21,7 +22,7 @@ public sealed class ShardedRunnerTests
             "{'op':'insert','table':'shard_1.t_1','row':{'id':2,'a':'new','b':2}}", Insert("shard_1.t_2", 3, "old"),
             Insert("shard_1.other", 1, "o"), Ddl("ALTER TABLE t_2 ADD COLUMN b INT DEFAULT 0"),
             "{'op':'insert','table':'shard_1.t_2','row':{'id':4,'b':4}}");
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
 
         Assert.IsType<StepOutcome.Waiting>(await WorkAsync(runner));
         DdlWait wait = runner.Status.Ddl!;
@@ -51,7 +52,7 @@ public sealed class ShardedRunnerTests
     {
         var rig = new RunnerRig(mode);
         rig.Log(Ddl("ALTER TABLE other ADD COLUMN b INT"), Insert("shard_1.t_1", 1, "behind"));
-        EventLogRunner first = rig.Runner();
+        SubtaskRunner first = rig.Runner();
         await WorkAsync(first);
         DdlWait wait = first.Status.Ddl!;
         DdlAnswer answer = isParked
@@ -59,7 +60,7 @@ public sealed class ShardedRunnerTests
             : new DdlAnswer.Execute(wait.Position, wait.Ddls, 7);
         await first.AnswerAsync(answer, default);
 
-        EventLogRunner second = rig.Runner(epoch: 2);
+        SubtaskRunner second = rig.Runner(epoch: 2);
         Assert.IsType<StepOutcome.Waiting>(await second.OpenAsync(default));
         DdlWait again = second.Status.Ddl!;
         Assert.IsType<StepOutcome.Waiting>(await second.StepAsync(default));
@@ -93,7 +94,7 @@ public sealed class ShardedRunnerTests
     {
         var rig = new RunnerRig(ShardMode.Pessimistic);
         rig.Log(Ddl("ALTER TABLE t_1 ADD COLUMN b INT DEFAULT 0"), Ddl("ALTER TABLE t_2 ADD COLUMN b INT DEFAULT 0"));
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         await WorkAsync(runner);
         string position = runner.Status.Ddl!.Position;
 
@@ -143,7 +144,7 @@ public sealed class ShardedRunnerTests
             Ddl("ALTER TABLE t_1 RENAME COLUMN a TO n"), "{'op':'insert','table':'shard_1.t_1','row':{'id':1,'n':'x'}}",
             Insert("shard_1.t_2", 2, "y"), Ddl("ALTER TABLE t_2 RENAME COLUMN a TO n"),
             "{'op':'insert','table':'shard_1.t_2','row':{'id':3,'n':'z'}}");
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
 
         await WorkAsync(runner);
         DdlWait first = runner.Status.Ddl!;
@@ -175,7 +176,7 @@ public sealed class ShardedRunnerTests
             Ddl("ALTER TABLE t_1 ADD COLUMN c INT DEFAULT 5"), Insert("shard_1.t_1", 1, "x"),
             Insert("shard_1.t_2", 2, "y"), Ddl("ALTER TABLE t_2 ADD COLUMN c INT"), Insert("shard_1.t_2", 3, "z"),
             Ddl("ALTER TABLE t_1 DROP COLUMN c"), Insert("shard_1.t_1", 4, "w"));
-        EventLogRunner runner = rig.Runner();
+        SubtaskRunner runner = rig.Runner();
         await WorkAsync(runner);
         foreach (int executed in (int[])[1, 0, 0])
         {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 using ActorOrchestrator.EtcdServer.Storage;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream.Files;
@@ -6,9 +7,9 @@ namespace ActorOrchestrator.DataMigration.Workers.Downstream.Files;
 /// <summary>A downstream in a folder, which several processes may share.</summary>
 /// <remarks>
 /// <para>
-/// <b>Files.</b> Batches are appended to the newest <c>NNNNNNNN.log</c> under an exclusive lock. Each process has all
-/// tables in memory, and reads only what others have appended since it looked last. So no write becomes slower because
-/// there is more data.
+/// <b>Files.</b> Batches are appended to the newest <c>NNNNNNNN.log</c> under an exclusive lock. Each process keeps its
+/// own sorted copy of the tables (<see cref="RowSet"/>), mostly in scratch files, and reads only what others have
+/// appended since it looked last.
 /// </para>
 /// <para>
 /// <b>Compaction.</b> Who fills a log begins the next one, and writes what the full one has led to as
@@ -20,13 +21,16 @@ namespace ActorOrchestrator.DataMigration.Workers.Downstream.Files;
 /// <param name="folder">Created by the first batch.</param>
 /// <param name="time">The clock, for waiting until another process has written.</param>
 /// <param name="logBytes">When a log is full at the earliest.</param>
-internal sealed class FileDownstream(string folder, TimeProvider time, long logBytes = Limits.DownstreamLog)
+/// <param name="memoryBytes">How many bytes of rows stay in memory.</param>
+internal sealed class FileDownstream(
+    string folder, TimeProvider time, long logBytes = Limits.DownstreamLog, long memoryBytes = Limits.DownstreamMemory)
     : IDownstream
 {
     private const string Log = ".log";
     private const string Snapshot = ".snapshot";
 
     // These change only under the lock of the folder, which holds between threads, too.
+    private readonly ScratchSpace _scratch = new(folder, memoryBytes);
     private DownstreamState _state = DownstreamState.Empty;
     private long _log;
     private long _offset;
@@ -59,7 +63,7 @@ internal sealed class FileDownstream(string folder, TimeProvider time, long logB
             after = Try(() =>
             {
                 CatchUp();
-                DownstreamState next = _state.Apply(batch);
+                DownstreamState next = _state.Apply(batch, _scratch);
                 Append(batch);
                 _state = next;
                 full = BeginNextLog();
@@ -79,7 +83,8 @@ internal sealed class FileDownstream(string folder, TimeProvider time, long logB
         return after;
     }
 
-    private static T Try<T>(Func<T> work)
+    /// <summary>Turns a failure of the disk into AO-WRK-4230.</summary>
+    public static T Try<T>(Func<T> work)
     {
         try
         {
@@ -110,7 +115,7 @@ internal sealed class FileDownstream(string folder, TimeProvider time, long logB
         {
             // Compacted by another process, or nothing is known yet.
             (long number, _) = NewestSnapshot();
-            _state = number is 0 ? DownstreamState.Empty : SnapshotCodec.Read(Records(PathOf(number, Snapshot)));
+            _state = number is 0 ? DownstreamState.Empty : ReadSnapshot(number);
             (_log, _offset) = (number + 1, 0);
         }
 
@@ -119,7 +124,7 @@ internal sealed class FileDownstream(string folder, TimeProvider time, long logB
             using var log = new RecordFile(PathOf(_log, Log)) { Offset = _offset };
             while (log.Read() is { } record)
             {
-                _state = _state.Apply(BatchCodec.Read(record));
+                _state = _state.Apply(BatchCodec.Read(record), _scratch);
                 _offset = log.Offset;
             }
 
@@ -197,13 +202,10 @@ internal sealed class FileDownstream(string folder, TimeProvider time, long logB
         ? number
         : 0;
 
-    private static IEnumerable<byte[]> Records(string path)
+    private DownstreamState ReadSnapshot(long number)
     {
-        using var file = new RecordFile(path);
-        while (file.Read() is { } record)
-        {
-            yield return record;
-        }
+        using var file = new RecordFile(PathOf(number, Snapshot));
+        return SnapshotCodec.Read(file, _scratch);
     }
 
     private (long Number, long Bytes) NewestSnapshot() => Directory.GetFiles(folder, $"*{Snapshot}")

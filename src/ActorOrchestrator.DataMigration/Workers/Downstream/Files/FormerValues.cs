@@ -1,4 +1,4 @@
-using ActorOrchestrator.DataMigration.Values;
+using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream.Files;
 
@@ -6,26 +6,26 @@ namespace ActorOrchestrator.DataMigration.Workers.Downstream.Files;
 /// apart, so changes would not find their rows.</summary>
 internal static class FormerValues
 {
-    public static DownstreamTable Renew(TableName name, DownstreamTable table)
+    public static DownstreamTable Renew(TableName name, DownstreamTable table, ScratchSpace scratch)
     {
         ImmutableArray<int> key = RowKey.Columns(name, table.Schema);
-        var rows = table.Rows.Clear().ToBuilder();
+        var rows = new RowSet.Builder(RowSet.Empty, scratch);
         long collisions = table.Collisions;
         foreach (DownstreamRow old in table.Rows.Values)
         {
             DownstreamRow row = Renew(table, old);
             string itsKey = RowKey.Of(row.Values, key);
-            bool isTaken = rows.TryGetValue(itsKey, out DownstreamRow? other);
-            collisions += isTaken && other!.Origin != row.Origin ? 1 : 0;
+            DownstreamRow? other = rows.Find(itsKey);
+            collisions += other is not null && other.Origin != row.Origin ? 1 : 0;
 
             // Of two rows of one table with one key, the source has deleted the older one.
-            if (!isTaken || other!.Position < row.Position)
+            if (other is null || other.Position < row.Position)
             {
-                rows[itsKey] = row;
+                rows.Replace(itsKey, other, row);
             }
         }
 
-        return table with { Rows = rows.ToImmutable(), Collisions = collisions };
+        return table with { Rows = rows.ToImmutable().Spill(scratch), Collisions = collisions };
     }
 
     private static DownstreamRow Renew(DownstreamTable table, DownstreamRow row)

@@ -7,7 +7,7 @@ internal sealed class PackReader(byte[] from) : BinaryReader(new MemoryStream(fr
 {
     private readonly List<RowKind> _kinds = [];
     private readonly List<RowOrigin> _origins = [];
-    private string _file = "";
+    private LogPosition _last = LogPosition.Start;
 
     public ImmutableArray<string> ReadTexts()
     {
@@ -26,8 +26,13 @@ internal sealed class PackReader(byte[] from) : BinaryReader(new MemoryStream(fr
     public LogPosition ReadPosition()
     {
         long packed = Read7BitEncodedInt64();
-        _file = (packed & 1) is 1 ? _file : ReadString();
-        return new LogPosition(_file, packed >> 1);
+        if ((packed & 1) is 0)
+        {
+            string file = ReadString();
+            _last = file is [PackWriter.Counted, .. var text] ? LogPosition.Parse(text) : new LogPosition(file, 0);
+        }
+
+        return _last.Transaction > 0 ? _last with { Step = packed >> 1 } : _last with { Offset = packed >> 1 };
     }
 
     public RowOrigin ReadOrigin() => ReadShared(_origins, () => new RowOrigin(ReadString(), ReadTable()));

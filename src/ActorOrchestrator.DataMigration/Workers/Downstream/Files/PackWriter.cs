@@ -6,9 +6,12 @@ namespace ActorOrchestrator.DataMigration.Workers.Downstream.Files;
 /// <summary>Writes rows as bytes. What many of them share is written once and counted from then on.</summary>
 internal sealed class PackWriter(Stream to) : BinaryWriter(to, Encoding.UTF8, leaveOpen: true)
 {
+    /// <summary>Begins a file name that is the text of a counted position; the offset is then its step.</summary>
+    public const char Counted = '\0';
+
     private readonly Dictionary<RowKind, int> _kinds = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<RowOrigin, int> _origins = [];
-    private string _file = "";
+    private LogPosition _last = LogPosition.Start;
 
     public void Write(ImmutableArray<string> texts)
     {
@@ -25,14 +28,16 @@ internal sealed class PackWriter(Stream to) : BinaryWriter(to, Encoding.UTF8, le
         Write(name.Table);
     }
 
-    /// <summary>The file is written only when it is another one than before.</summary>
+    /// <summary>The file, or the transaction, is written only when it is another one than before.</summary>
     public void Write(LogPosition position)
     {
-        bool isSame = string.Equals(position.File, _file, StringComparison.Ordinal);
-        Write7BitEncodedInt64((position.Offset << 1) | (isSame ? 1L : 0L));
+        bool isCounted = position.Transaction > 0;
+        bool isSame = Shared(position) == Shared(_last);
+        _last = position;
+        Write7BitEncodedInt64(((isCounted ? position.Step : position.Offset) << 1) | (isSame ? 1L : 0L));
         if (!isSame)
         {
-            Write(_file = position.File);
+            Write(isCounted ? $"{Counted}{position}" : position.File);
         }
     }
 
@@ -55,6 +60,9 @@ internal sealed class PackWriter(Stream to) : BinaryWriter(to, Encoding.UTF8, le
             Write(kind.Names);
         }
     }
+
+    private static (string, long, long, string, string) Shared(LogPosition at) =>
+        (at.File, at.Transaction > 0 ? at.Offset : 0, at.Transaction, at.Gtid, at.Note);
 
     private bool IsNew<T>(Dictionary<T, int> known, T value)
         where T : notnull

@@ -75,7 +75,7 @@ internal sealed class RecordFile : IDisposable
 
     public void Dispose() => _file.Dispose();
 
-    private static uint Checksum(ReadOnlySpan<byte> bytes)
+    public static uint Checksum(ReadOnlySpan<byte> bytes)
     {
         uint sum = uint.MaxValue;
         ReadOnlySpan<ulong> words = MemoryMarshal.Cast<byte, ulong>(bytes);

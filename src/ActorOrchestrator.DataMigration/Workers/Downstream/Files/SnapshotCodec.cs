@@ -1,12 +1,10 @@
-using ActorOrchestrator.DataMigration.Schemas;
+using ActorOrchestrator.DataMigration.Workers.Downstream.Rows;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream.Files;
 
 /// <summary>States as records: first all but the rows, then the rows of each table in pieces.</summary>
 internal static class SnapshotCodec
 {
-    private const int RowsPerRecord = 10_000;
-
     /// <summary>Stands at the end of the head, where earlier versions have nothing and read nothing.</summary>
     private const byte OneFormForEqualValues = 1;
 
@@ -15,50 +13,75 @@ internal static class SnapshotCodec
         yield return WriteHead(state);
         foreach ((TableName name, DownstreamTable table) in state.Tables)
         {
-            foreach (KeyValuePair<string, DownstreamRow>[] rows in table.Rows.Chunk(RowsPerRecord))
+            foreach (List<KeyValuePair<string, DownstreamRow>> rows in Pieces(table.Rows))
             {
                 yield return WriteRows(name, rows);
             }
         }
     }
 
-    public static DownstreamState Read(IEnumerable<byte[]> records)
+    /// <exception cref="InvalidDataException">Rows are missing.</exception>
+    public static DownstreamState Read(RecordFile file, ScratchSpace scratch)
     {
-        DownstreamState? state = null;
-        long rows = 0;
-        bool isFormer = false;
-        foreach (byte[] record in records)
+        using var head = new PackReader(file.Read() ?? throw Incomplete());
+        long expected = head.ReadInt64();
+        DownstreamState state = ReadHead(head);
+        bool isFormer = head.BaseStream.Position == head.BaseStream.Length;
+        byte[]? record = file.Read();
+        while (record is not null)
         {
-            using var from = new PackReader(record);
-            if (state is null)
+            TableName name = TableOf(record);
+            DownstreamTable table = state.Tables[name] with
             {
-                rows = from.ReadInt64();
-                state = ReadHead(from);
-                isFormer = from.BaseStream.Position == record.Length;
+                Rows = RowSet.Of(RowsOf(name), scratch, state.Tables.Count),
+            };
+            expected -= table.Rows.Count;
+            table = isFormer ? FormerValues.Renew(name, table, scratch) : table;
+            state = state with { Tables = state.Tables.SetItem(name, table) };
+        }
+
+        return expected is 0 ? state : throw Incomplete();
+
+        IEnumerable<PackedRow> RowsOf(TableName name)
+        {
+            for (; record is not null && TableOf(record) == name; record = file.Read())
+            {
+                foreach (PackedRow row in ReadRows(record))
+                {
+                    yield return row;
+                }
             }
-            else
+        }
+    }
+
+    private static InvalidDataException Incomplete() => new("The end of the newest snapshot is missing.");
+
+    private static IEnumerable<List<KeyValuePair<string, DownstreamRow>>> Pieces(RowSet rows)
+    {
+        List<KeyValuePair<string, DownstreamRow>> piece = [];
+        long size = 0;
+        foreach (KeyValuePair<string, DownstreamRow> row in rows)
+        {
+            piece.Add(row);
+            size += row.Key.Length + row.Value.Values.Sum(value => value.Length);
+            if (size >= Limits.DownstreamBlock)
             {
-                state = ReadRows(state, from);
+                yield return piece;
+                (piece, size) = ([], 0);
             }
         }
 
-        if (state is null || state.Tables.Values.Sum(table => (long)table.Rows.Count) != rows)
+        if (piece.Count > 0)
         {
-            throw new InvalidDataException("The end of the newest snapshot is missing.");
+            yield return piece;
         }
-
-        return !isFormer ? state : state with
-        {
-            Tables = state.Tables.SetItems(state.Tables
-                .Select(table => KeyValuePair.Create(table.Key, FormerValues.Renew(table.Key, table.Value)))),
-        };
     }
 
     private static MemoryStream WriteHead(DownstreamState state)
     {
         var bytes = new MemoryStream();
         using var to = new PackWriter(bytes);
-        to.Write(state.Tables.Values.Sum(table => (long)table.Rows.Count));
+        to.Write(state.Tables.Values.Sum(table => table.Rows.Count));
         to.Write7BitEncodedInt(state.Tables.Count);
         foreach ((TableName name, DownstreamTable table) in state.Tables)
         {
@@ -125,12 +148,12 @@ internal static class SnapshotCodec
         return state;
     }
 
-    private static MemoryStream WriteRows(TableName name, KeyValuePair<string, DownstreamRow>[] rows)
+    private static MemoryStream WriteRows(TableName name, List<KeyValuePair<string, DownstreamRow>> rows)
     {
         var bytes = new MemoryStream();
         using var to = new PackWriter(bytes);
         to.Write(name);
-        to.Write7BitEncodedInt(rows.Length);
+        to.Write7BitEncodedInt(rows.Count);
         foreach ((string key, DownstreamRow row) in rows)
         {
             to.Write(key);
@@ -142,16 +165,20 @@ internal static class SnapshotCodec
         return bytes;
     }
 
-    private static DownstreamState ReadRows(DownstreamState state, PackReader from)
+    private static TableName TableOf(byte[] record)
     {
-        TableName name = from.ReadTable();
-        DownstreamTable table = state.Tables[name];
-        var rows = table.Rows.ToBuilder();
+        using var from = new PackReader(record);
+        return from.ReadTable();
+    }
+
+    private static IEnumerable<PackedRow> ReadRows(byte[] record)
+    {
+        using var from = new PackReader(record);
+        _ = from.ReadTable();
         for (int left = from.Read7BitEncodedInt(); left > 0; left--)
         {
-            rows.Add(from.ReadString(), new DownstreamRow(from.ReadTexts(), from.ReadOrigin(), from.ReadPosition()));
+            yield return PackedRow.Of(
+                from.ReadString(), new DownstreamRow(from.ReadTexts(), from.ReadOrigin(), from.ReadPosition()));
         }
-
-        return state with { Tables = state.Tables.SetItem(name, table with { Rows = rows.ToImmutable() }) };
     }
 }

@@ -1,0 +1,18 @@
+#!/bin/sh
+# Installs the Debian packages that build.cs names. Tests start their own servers, so no service is started.
+set -eu
+[ "$(id -u)" = 0 ] || exec sudo -n sh "$0" "$@" # -n: asks for no password.
+
+# A policy that the machine has already is kept.
+policy=/usr/sbin/policy-rc.d
+if [ ! -e $policy ] && [ ! -L $policy ]; then
+    trap 'rm -f $policy' EXIT
+    trap 'exit 1' HUP INT TERM
+    printf '#!/bin/sh\nexit 101\n' > $policy
+    chmod +x $policy
+fi
+
+export DEBIAN_FRONTEND=noninteractive
+apt-get -q -y update
+apt-get -q -y --no-remove install "$@" # MariaDB must not replace a MySQL that is installed.
+case "$*" in *mariadb-server*) [ ! -d /run/systemd/system ] || systemctl disable mariadb ;; esac

@@ -1,0 +1,120 @@
+using System.Diagnostics;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace ActorOrchestrator.Cli.LocalServers;
+
+/// <summary>Which database server.</summary>
+internal enum ServerKind
+{
+    MariaDb,
+    MySql,
+}
+
+/// <summary>A database server that is installed on this machine.</summary>
+internal sealed record ServerProgram(ServerKind Kind, string Executable)
+{
+    private static readonly string Cache = Path.Combine(
+        Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache", "actororchestrator");
+
+    /// <summary>Small and quick: commits survive a kill of the process, but not a power cut.</summary>
+    public ImmutableArray<string> Flags =>
+    [
+        "--no-defaults", "--skip-name-resolve", "--innodb-buffer-pool-size=64M", "--innodb-use-native-aio=0",
+        "--innodb-flush-log-at-trx-commit=2", "--innodb-flush-method=nosync", "--innodb-doublewrite=0",
+        "--sync-binlog=0", "--performance-schema=OFF", "--max-allowed-packet=64M", "--character-set-server=utf8mb4",
+        .. Environment.IsPrivilegedProcess ? ["--user=root"] : Array.Empty<string>(),
+        .. Kind is ServerKind.MariaDb
+            ? ["--innodb-log-file-size=32M", "--debug-no-sync", "--key-buffer-size=1M"]
+            : new[] { "--innodb-redo-log-capacity=32M", "--mysqlx=OFF", "--innodb-log-writer-threads=OFF" },
+    ];
+
+    /// <summary>The installed program, or null. Servers are started by <c>sh</c>, so Windows has none.</summary>
+    public static ServerProgram? Find(ServerKind kind)
+    {
+        // Not mysqld of the PATH: that is often MariaDB under its former name.
+        string? path = kind is ServerKind.MariaDb ? OnPath("mariadbd") : Path.Combine(Cache, "mysql", "bin", "mysqld");
+        return File.Exists(path) && !OperatingSystem.IsWindows() ? new ServerProgram(kind, path) : null;
+    }
+
+    /// <summary>Fills a data folder from a template, which is initialized once for each version.</summary>
+    public async Task CreateDataAsync(string data, IEnumerable<string> flags, CancellationToken cancellation)
+    {
+        // These two cannot be changed after the initialization.
+        string[] all = [.. Flags, .. flags.Where(flag =>
+            flag.Split('=')[0].Replace('_', '-') is "--lower-case-table-names" or "--innodb-page-size")];
+        string version = string.Join(' ', [Executable, File.GetLastWriteTimeUtc(Executable).ToString("O"), .. all]);
+        string template = Path.Combine(
+            Cache, "templates", Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(version)))[..16]);
+        if (!Directory.Exists(template))
+        {
+            await CreateTemplateAsync(template, all, cancellation);
+        }
+
+        Copy(new DirectoryInfo(template), data);
+    }
+
+    private async Task CreateTemplateAsync(string template, string[] flags, CancellationToken cancellation)
+    {
+        string work = Directory.CreateDirectory($"{template}.{Path.GetRandomFileName()}").FullName;
+        string data = Path.Combine(work, "data");
+        try
+        {
+            await InitializeAsync([.. flags, $"--datadir={data}", $"--tmpdir={work}"], cancellation);
+            File.Delete(Path.Combine(data, "auto.cnf")); // Each copy gets a server_uuid of its own.
+            Directory.Move(data, template);
+        }
+        catch (IOException) when (Directory.Exists(template))
+        {
+            // Another process made the same template first.
+        }
+        finally
+        {
+            Directory.Delete(work, recursive: true);
+        }
+    }
+
+    private async Task InitializeAsync(string[] flags, CancellationToken cancellation)
+    {
+        ProcessStartInfo start = Kind is ServerKind.MariaDb
+            ? new(
+                OnPath("mariadb-install-db") ?? throw new InvalidOperationException(
+                    "mariadb-install-db is not installed: type sudo apt-get install mariadb-server."),
+                [
+                    // Given a user, the script would change the owner of the installed PAM plug-in.
+                    .. flags.Where(flag => flag is not "--user=root"),
+                    "--auth-root-authentication-method=normal", "--skip-test-db",
+                ])
+            : new(Executable, [.. flags, "--initialize-insecure"]);
+        start.RedirectStandardOutput = start.RedirectStandardError = true;
+        using Process process = Process.Start(start) ?? throw new UnreachableException();
+        using CancellationTokenRegistration kill = cancellation.Register(() => process.Kill(entireProcessTree: true));
+        string[] output = await Task.WhenAll(
+            process.StandardError.ReadToEndAsync(CancellationToken.None),
+            process.StandardOutput.ReadToEndAsync(CancellationToken.None));
+        await process.WaitForExitAsync(CancellationToken.None);
+        cancellation.ThrowIfCancellationRequested();
+        if (process.ExitCode != 0)
+        {
+            throw new InvalidOperationException($"{start.FileName} failed:\n{string.Concat(output)}");
+        }
+    }
+
+    private static string? OnPath(string name) => (Environment.GetEnvironmentVariable("PATH") ?? "")
+        .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries).Append("/usr/sbin")
+        .Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
+
+    private static void Copy(DirectoryInfo source, string target)
+    {
+        Directory.CreateDirectory(target);
+        foreach (FileInfo file in source.EnumerateFiles())
+        {
+            file.CopyTo(Path.Combine(target, file.Name));
+        }
+
+        foreach (DirectoryInfo folder in source.EnumerateDirectories())
+        {
+            Copy(folder, Path.Combine(target, folder.Name));
+        }
+    }
+}

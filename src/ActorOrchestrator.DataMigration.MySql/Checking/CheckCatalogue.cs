@@ -1,0 +1,114 @@
+namespace ActorOrchestrator.DataMigration.MySql.Checking;
+
+/// <summary>What the check of a task's servers can find.</summary>
+internal static class CheckCatalogue
+{
+    public static ImmutableArray<AoError> All { get; } =
+    [
+        new(
+            "AO-CHK-4800",
+            "The servers of a task are not ready for it.",
+            "The check has found errors; the task was not started or changed.",
+            "Do what each line says. To skip a check, list its [name] under ignore-checking-items."),
+        new(
+            "AO-CHK-4801",
+            "A server cannot be reached or queried.",
+            "Address, login or TLS settings are wrong, or the server is down.",
+            "Correct the file. If only workers can reach the server, start the task with --no-check."),
+        new(
+            "AO-CHK-4802",
+            "A server is older than the tested versions.",
+            "Before MySQL 5.6 and MariaDB 10.1 this is an error, otherwise a warning.",
+            "Upgrade it, or try the task on a copy first."),
+        new(
+            "AO-CHK-4803",
+            "A source does not write the binlog that a task needs.",
+            "The binlog, GTIDs or the logging of replicated changes are off.",
+            "Restart the server with the option that the message names."),
+        new(
+            "AO-CHK-4804",
+            "A source logs statements in place of rows.",
+            "Its binlog_format is STATEMENT or MIXED.",
+            "Set binlog_format to ROW, and let its clients reconnect."),
+        new(
+            "AO-CHK-4805",
+            "A source logs only parts of rows.",
+            "Safe mode, and expression filters on other columns than the key, need whole rows.",
+            "Set binlog_row_image to FULL, and let its clients reconnect."),
+        new(
+            "AO-CHK-4806",
+            "A server id is unusable.",
+            "The server's is 0, or server-id in the source's file is the same as the server's.",
+            "Give the server an id, and leave server-id out of the file."),
+        new(
+            "AO-CHK-4807",
+            "An account may not read the binlog.",
+            "It lacks REPLICATION SLAVE or REPLICATION CLIENT.",
+            "Run the GRANT statement in the message."),
+        new(
+            "AO-CHK-4808",
+            "A source does not log a schema that is moved.",
+            "binlog-do-db or binlog-ignore-db leaves it out.",
+            "Change that option, and restart the server."),
+        new(
+            "AO-CHK-4809",
+            "An incremental task has no usable start.",
+            "Its meta is missing, malformed, purged or of another server.",
+            "Correct meta, or write task-mode: all."),
+        new(
+            "AO-CHK-4810",
+            "An account may not make the full copy.",
+            "It lacks SELECT, or a privilege to lock tables.",
+            "Run the GRANT statement in the message."),
+        new(
+            "AO-CHK-4811",
+            "A table does not suit the task.",
+            "It has no key, uses an unsupported feature or lacks a filter's column; or no table matches.",
+            "Alter the table, or correct block-allow-list."),
+        new(
+            "AO-CHK-4812",
+            "A table has a foreign key.",
+            "Targets are created without them, and the binlog lacks what CASCADE and SET NULL change.",
+            "Replace cascades by explicit statements, and add foreign keys after the migration."),
+        new(
+            "AO-CHK-4813",
+            "Tables that are merged do not fit together.",
+            "Their columns or keys differ, or the task has no shard-mode.",
+            "Make them equal, choose a shard-mode, or route them apart."),
+        new(
+            "AO-CHK-4814",
+            "Keys of merged tables can collide.",
+            "Each shard counts its AUTO_INCREMENT key by itself.",
+            "Give each shard its own range, or a key that includes the shard."),
+        new(
+            "AO-CHK-4815",
+            "An online schema change is under way.",
+            "The task would not see the ALTER of the ghost table.",
+            "Start the task when gh-ost or pt-online-schema-change has ended."),
+        new(
+            "AO-CHK-4816",
+            "A server has few free connections.",
+            "It is close to max_connections.",
+            "Raise that limit, or use fewer threads."),
+        new(
+            "AO-CHK-4817",
+            "An account may not write to the target.",
+            "It lacks privileges on a target schema or the meta schema, or the server is read-only.",
+            "Run the statement in the message."),
+        new(
+            "AO-CHK-4818",
+            "A target table has rows before the full copy.",
+            "They are of another task or an earlier run.",
+            "Empty the table unless its rows are meant to stay."),
+        new(
+            "AO-CHK-4819",
+            "The target has a checkpoint of DM.",
+            "DM has run a task of this name; its position is not taken over automatically.",
+            "Continue with task-mode: incremental and meta, as docs/guides/from-dm.md shows."),
+        new(
+            "AO-CHK-4820",
+            "A task would read its own writes.",
+            "Source and target are one server, and a target table is among those that are moved.",
+            "Correct target-database, routes or block-allow-list."),
+    ];
+}

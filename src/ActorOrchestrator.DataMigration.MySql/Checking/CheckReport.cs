@@ -1,0 +1,34 @@
+namespace ActorOrchestrator.DataMigration.MySql.Checking;
+
+/// <summary>Collects findings, but for those that the task ignores.</summary>
+internal sealed class CheckReport(ImmutableHashSet<string> ignored)
+{
+    /// <summary>A thousand shards mostly have the same fault.</summary>
+    private const int ShownPerKind = 10;
+
+    private readonly List<CheckFinding> _shown = [];
+    private readonly Dictionary<CheckFinding, int> _counts = [];
+
+    /// <summary>Errors first.</summary>
+    public ImmutableArray<CheckFinding> Findings =>
+    [
+        .. _shown
+            .Concat(_counts.Where(kind => kind.Value > ShownPerKind)
+                .Select(kind => kind.Key with { Message = $"And {kind.Value - ShownPerKind} more of this kind." }))
+            .OrderBy(one => !one.IsError).ThenBy(one => one.Code, StringComparer.Ordinal),
+    ];
+
+    public void Error(string code, string item, string message) => Add(code, isError: true, item, message);
+
+    public void Warn(string code, string item, string message) => Add(code, isError: false, item, message);
+
+    public void Add(string code, bool isError, string item, string message)
+    {
+        var kind = new CheckFinding(code, isError, item, "");
+        if ((item is "" || !ignored.Contains(item))
+            && (_counts[kind] = _counts.GetValueOrDefault(kind) + 1) <= ShownPerKind)
+        {
+            _shown.Add(kind with { Message = message });
+        }
+    }
+}

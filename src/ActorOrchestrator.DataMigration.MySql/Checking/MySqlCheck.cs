@@ -1,0 +1,146 @@
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
+using ActorOrchestrator.DataMigration.Connectors;
+
+namespace ActorOrchestrator.DataMigration.MySql.Checking;
+
+/// <summary>Connects to the servers of a task and checks them, as <c>ao task check</c> does. It writes nothing.
+/// </summary>
+public sealed class MySqlCheck
+{
+    /// <summary>Decrypts the passwords of sources that were read from the store.</summary>
+    /// <value>The default is null.</value>
+    public SecretKey? SecretKey { get; init; }
+
+    /// <summary>Whether the task will discard its checkpoints. Otherwise <c>meta</c>, the full copy and the fit of
+    /// shards are checked only where the target has none.</summary>
+    /// <value>The default is false.</value>
+    public bool RemoveMeta { get; init; }
+
+    /// <summary>Only these sources are visited; none means all.</summary>
+    internal ImmutableArray<string> Only { get; init; } = [];
+
+    /// <summary>The sources that have the task already.</summary>
+    internal ImmutableArray<string> Running { get; init; } = [];
+
+    /// <summary>Checks one server after the other. A login may take 15 seconds, and each query a minute.</summary>
+    /// <param name="task">The task.</param>
+    /// <param name="sources">At least those that it names.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <returns>Errors, then warnings; ten of a kind at most. An unreachable server is a finding, too.</returns>
+    public async Task<ImmutableArray<CheckFinding>> RunAsync(
+        TaskConfig task, IEnumerable<SourceConfig> sources, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(task);
+        ArgumentNullException.ThrowIfNull(sources);
+        ILookup<string, SourceConfig> known = sources.ToLookup(source => source.SourceId, StringComparer.Ordinal);
+        ImmutableHashSet<string> ignored = CheckItems.Ignored(task);
+        var report = new CheckReport(ignored);
+        foreach (ConfigError error in TaskCheck.Run(task, id => known[id].FirstOrDefault()))
+        {
+            report.Error(error.Code, "", $"{error.Message} {error.Fix}");
+        }
+
+        try
+        {
+            if (report.Findings.IsEmpty && !ignored.Contains(CheckItems.Everything))
+            {
+                SubtaskConfig[] subtasks =
+                [
+                    .. TaskSplitter.Split(task, id => known[id].First())
+                        .Select(subtask => StoredSecrets.Decrypted(subtask, SecretKey)),
+                ];
+                await CheckAsync(task, subtasks, report, cancellationToken).ConfigureAwait(false);
+            }
+        }
+        catch (RunnerException failure)
+        {
+            report.Error(failure.Code, "", failure.Reason);
+        }
+        catch (RouteException conflict)
+        {
+            report.Error(RouteException.Code, "", conflict.Reason);
+        }
+
+        return report.Findings;
+    }
+
+    private static async Task<List<MovedTable>> CheckSourceAsync(
+        CheckedServer server, SubtaskConfig subtask, bool isNew, CheckReport report, CancellationToken stop)
+    {
+        List<MovedTable> tables =
+            await new TableCheck(server, subtask, isNew, report).RunAsync(stop).ConfigureAwait(false);
+        if (subtask.Mode is TaskMode.All or TaskMode.Incremental)
+        {
+            await new BinlogCheck(server, subtask, report).RunAsync(tables, isNew, stop).ConfigureAwait(false);
+        }
+
+        var router = TableRouter.Of(subtask);
+        if (subtask.Mode is not TaskMode.Dump
+            && string.Equals(subtask.From.Server?.Address, subtask.To.Server?.Address, StringComparison.Ordinal)
+            && tables.Find(table => router.Route(table.Target) is not null) is { } loop)
+        {
+            report.Error(
+                "AO-CHK-4820", "",
+                $"{server.Name} is also the target, and the task would read its own writes to {loop.Target}. Correct "
+                + "target-database, or route to a schema that block-allow-list leaves out.");
+        }
+
+        return tables;
+    }
+
+    private async Task CheckAsync(TaskConfig task, SubtaskConfig[] subtasks, CheckReport report, CancellationToken stop)
+    {
+        List<MovedTable>? tables = null;
+        if (subtasks[0].To.Server is { } login)
+        {
+            await CheckedServer.VisitAsync("The target", login, report, WithTargetAsync, stop).ConfigureAwait(false);
+        }
+
+        if (tables is null)
+        {
+            await SourcesAsync(RemoveMeta ? [] : [.. Running]).ConfigureAwait(false);
+        }
+
+        async Task WithTargetAsync(CheckedServer server)
+        {
+            var target = new TargetCheck(server, task, report);
+            HashSet<string> started = RemoveMeta ? [] : [.. await target.StartedAsync(stop).ConfigureAwait(false)];
+            foreach (string source in Running.Where(source => !RemoveMeta && !started.Contains(source)))
+            {
+                report.Warn(
+                    "AO-CHK-4809", CheckItems.MetaPosition,
+                    $"The target has no checkpoint for {source}, so the task starts over there. If it is another "
+                    + $"server than before, copy the tables and {Quoted.Write(task.MetaSchema)} to it first.");
+            }
+
+            tables = await SourcesAsync(started).ConfigureAwait(false);
+            target.CheckAccess(task.TaskMode is TaskMode.Dump ? [] : tables);
+            if (started.Count is 0 && task.TaskMode is not TaskMode.Dump)
+            {
+                await target.CheckContentsAsync(tables, stop).ConfigureAwait(false);
+            }
+        }
+
+        async Task<List<MovedTable>> SourcesAsync(HashSet<string> started)
+        {
+            var all = new List<MovedTable>();
+            foreach (SubtaskConfig one in subtasks.Where(one => Only.IsEmpty || Only.Any(one.Source.Is)))
+            {
+                if (one.From.Server is { } source)
+                {
+                    bool isNew = !started.Contains(one.Source);
+                    await CheckedServer.VisitAsync(
+                        $"Source {one.Source}", source, report,
+                        async server => all.AddRange(
+                            await CheckSourceAsync(server, one, isNew, report, stop).ConfigureAwait(false)),
+                        stop).ConfigureAwait(false);
+                }
+            }
+
+            // Shards of a running task differ for as long as a DDL waits.
+            ShardCheck.Run(task, all.Where(table => !started.Contains(table.Source)), report);
+            return all;
+        }
+    }
+}

@@ -1,0 +1,68 @@
+using ActorOrchestrator.DataMigration.Configuration;
+
+namespace ActorOrchestrator.DataMigration.MySql.Checking;
+
+/// <summary>Whether the tables that a new task merges fit together.</summary>
+internal static class ShardCheck
+{
+    public static void Run(TaskConfig task, IEnumerable<MovedTable> tables, CheckReport report)
+    {
+        foreach (MovedTable[] shards in
+            tables.GroupBy(table => table.Target, (_, all) => all.ToArray()).Where(all => all.Length > 1))
+        {
+            CheckSchemas(task.ShardMode, shards, report);
+            CheckNumbers(shards, report);
+            if (task is { ShardMode: ShardMode.None, TaskMode: TaskMode.All or TaskMode.Incremental })
+            {
+                report.Warn(
+                    "AO-CHK-4813", CheckItems.Shards,
+                    $"{shards.Length} tables go to {shards[0].Target}, and a DDL of one, even DROP TABLE, hits the "
+                    + "rows of all. Write shard-mode: pessimistic, or optimistic.");
+            }
+        }
+    }
+
+    private static void CheckSchemas(ShardMode mode, MovedTable[] shards, CheckReport report)
+    {
+        MovedTable first = shards[0];
+        TableSchema merged = first.Schema;
+        foreach (MovedTable shard in shards.Skip(1))
+        {
+            SchemaJoin join = SchemaLattice.Join(merged, shard.Schema);
+            merged = join.Schema ?? merged;
+            string? reason = join.Schema is null ? join.Reason
+                : mode is ShardMode.Pessimistic && (Lacking(first, shard) ?? Lacking(shard, first)) is { } column
+                    ? $"Only one of them has column {Quoted.Write(column)}, which needs shard-mode: optimistic."
+                : null;
+            if (reason is not null)
+            {
+                report.Error(
+                    "AO-CHK-4813", CheckItems.Shards,
+                    $"{shard} cannot be merged with {first} into {first.Target}. {reason} Make them equal with ALTER "
+                    + "TABLE, or route them apart.");
+            }
+        }
+    }
+
+    private static string? Lacking(MovedTable one, MovedTable other) =>
+        one.Schema.Columns.FirstOrDefault(column => other.Schema.Column(column.Name) is null)?.Name;
+
+    private static void CheckNumbers(MovedTable[] shards, CheckReport report)
+    {
+        MovedTable[] counting =
+        [
+            .. shards.Where(shard => shard.Schema.Indexes.Any(index => index is { IsUnique: true, Columns: [var part] }
+                && shard.Schema.Column(part.Name) is { IsAutoIncrement: true })),
+        ];
+        if (counting is [var first, _, ..]
+            && (counting.Any(shard => shard.Numbering.Step is "1" || !shard.Numbering.Step.Is(first.Numbering.Step))
+                || counting.DistinctBy(shard => shard.Numbering).Count() < counting.Length))
+        {
+            report.Warn(
+                "AO-CHK-4814", CheckItems.AutoIncrement,
+                $"{counting.Length} tables with an AUTO_INCREMENT key go to {first.Target}, where their numbers can "
+                + "collide. Give each its own range (auto_increment_increment and auto_increment_offset), or a key "
+                + "that includes the shard.");
+        }
+    }
+}

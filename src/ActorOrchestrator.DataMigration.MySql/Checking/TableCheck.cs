@@ -1,0 +1,186 @@
+using System.Text.RegularExpressions;
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Values.Expressions;
+
+namespace ActorOrchestrator.DataMigration.MySql.Checking;
+
+/// <summary>Whether the tables of a source can be read and moved.</summary>
+/// <param name="server">The source.</param>
+/// <param name="config">Its subtask.</param>
+/// <param name="isNew">Whether that has no checkpoint.</param>
+/// <param name="report">Takes the findings.</param>
+internal sealed partial class TableCheck(CheckedServer server, SubtaskConfig config, bool isNew, CheckReport report)
+{
+    private readonly TableRouter _router = TableRouter.Of(config);
+    private readonly SortedSet<string> _unreadable = new(StringComparer.Ordinal);
+
+    private bool Copies => isNew && config.Mode is not TaskMode.Incremental;
+
+    private bool Follows => config.Mode is TaskMode.All or TaskMode.Incremental;
+
+    [GeneratedRegex(
+        @"^  CONSTRAINT (?<name>`([^`]|``)+`) FOREIGN KEY .*\)(?<actions>[A-Z ]*),?$",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture, 10_000)]
+    private static partial Regex ForeignKey { get; }
+
+    /// <exception cref="RouteException">A table would go to two places.</exception>
+    public async Task<List<MovedTable>> RunAsync(CancellationToken stop)
+    {
+        List<string[]> all = await server.QueryAsync(
+            "SELECT table_schema, table_name, engine FROM information_schema.tables "
+            + "WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED') ORDER BY 1, 2", stop).ConfigureAwait(false);
+        TableName[] names = [.. all.Select(row => new TableName(row[0], row[1]))];
+        var tables = new List<MovedTable>();
+        foreach ((TableName name, string[] row) in names.Zip(all))
+        {
+            if (_router.Route(name) is { } target && await ReadAsync(name, stop).ConfigureAwait(false) is { } schema)
+            {
+                tables.Add(new MovedTable(config.Source, name, target, schema)
+                {
+                    Numbering = (server["auto_increment_increment"], server["auto_increment_offset"]),
+                });
+                CheckTable(tables[^1], row[2]);
+            }
+        }
+
+        CheckVisibility([.. names.Where(name => _router.Route(name) is not null)]);
+        CheckLock(tables);
+        CheckGhosts([.. names]);
+        return tables;
+    }
+
+    private async Task<TableSchema?> ReadAsync(TableName name, CancellationToken stop)
+    {
+        List<string[]>? shown = await server.TryQueryAsync($"SHOW CREATE TABLE {name}", stop).ConfigureAwait(false);
+        if ((Copies || shown is null) && !server.Grants.Has("SELECT", name.Schema, name.Table))
+        {
+            _unreadable.Add(name.Schema);
+        }
+
+        if (shown is not [[_, var sql, ..]])
+        {
+            return null;
+        }
+
+        CheckForeignKeys(name, sql);
+        try
+        {
+            return TableSchema.Parse(sql);
+        }
+        catch (DdlException wrong)
+        {
+            report.Error(
+                "AO-CHK-4811", CheckItems.Tables,
+                $"{server.Name}: {name} cannot be moved: {wrong.Reason} Alter it, or list it under ignore-tables.");
+            return null;
+        }
+    }
+
+    private void CheckForeignKeys(TableName name, string sql)
+    {
+        foreach (GroupCollection key in ForeignKey.Matches(sql).Select(match => match.Groups))
+        {
+            bool loses = Follows && !config.Settings.AllowCascades
+                && key["actions"].Value.Split(' ').Any(word => word is "CASCADE" or "SET");
+            report.Add("AO-CHK-4812", loses, loses ? CheckItems.Cascades : CheckItems.Tables, loses
+                ? $"{server.Name}: {name} has a foreign key with{key["actions"]}, whose changes the binlog lacks. "
+                    + $"Type: ALTER TABLE {name} DROP FOREIGN KEY {key["name"]}; or accept the loss with "
+                    + $"{CheckItems.Field}: [{CheckItems.Cascades}]."
+                : $"{server.Name}: foreign key {key["name"]} of {name} is not created in the target. Add it there "
+                    + "after the migration.");
+        }
+    }
+
+    private void CheckTable(MovedTable table, string engine)
+    {
+        if (table.Schema.Key is null && (Follows || config.To.Server is null))
+        {
+            bool isNeeded = config.To.Server is null || config.Settings.SafeMode;
+            report.Add(
+                "AO-CHK-4811", isNeeded, CheckItems.Tables,
+                $"{server.Name}: {table.Name} has no primary key and no unique key on NOT NULL columns, "
+                + (isNeeded ? "which this target or safe mode needs" : "so each change scans the target's table")
+                + $". Type: ALTER TABLE {table.Name} ADD PRIMARY KEY (...);");
+        }
+
+        if (Copies && engine is not "InnoDB" && (Follows || config.Settings.Consistency is not DumpConsistency.None)
+            && !server.Grants.Has("LOCK TABLES", table.Name.Schema))
+        {
+            report.Error(
+                "AO-CHK-4810", CheckItems.DumpPrivilege,
+                $"{server.Name}: {table.Name} uses {engine}, and has to be locked while it is copied. Type: "
+                + server.Grant("LOCK TABLES", table.Name.Schema));
+        }
+
+        IEnumerable<string> unknown = table.FiltersOf(config)
+            .SelectMany(one =>
+                new[] { one.InsertValueExpr, one.UpdateOldValueExpr, one.UpdateNewValueExpr, one.DeleteValueExpr })
+            .Where(text => text is not "").SelectMany(text => SqlExpression.Parse(text).Columns)
+            .Select(column => column.Name).Where(column => table.Schema.Column(column) is null);
+        foreach (string column in unknown.Distinct(StringComparer.Ordinal))
+        {
+            report.Warn(
+                "AO-CHK-4811", CheckItems.Tables,
+                $"{server.Name}: {table.Name} has no column {Quoted.Write(column)}. Correct its expression-filter.");
+        }
+    }
+
+    /// <summary>A server hides what an account may not read, and a full copy would lack it in silence.</summary>
+    private void CheckVisibility(TableName[] moved)
+    {
+        HashSet<string> seen = new(moved.Select(name => name.Schema), StringComparer.OrdinalIgnoreCase);
+        _unreadable.UnionWith(config.Filter.DoDbs.Where(schema => new NamePattern(schema, config.Matching).IsName
+            && _router.Route(new TableName(schema, "")) is not null
+            && !seen.Contains(schema) && !server.Grants.Has("SELECT", schema)));
+        foreach (string schema in _unreadable.Union(
+            seen.Where(schema => !server.Grants.Has("SELECT", schema)), StringComparer.Ordinal))
+        {
+            // Shards often share one list of schemas, of which each has only some.
+            bool isCertain = _unreadable.Contains(schema) && (seen.Contains(schema) || moved is []);
+            report.Add(
+                "AO-CHK-4810", isCertain, CheckItems.DumpPrivilege,
+                $"{server.Name}: the account may not read all of {Quoted.Write(schema)}, and tables that it cannot "
+                + $"see are not copied. Type: {server.Grant("SELECT", schema)}");
+        }
+
+        if (moved is [] && _unreadable.Count is 0)
+        {
+            report.Warn(
+                "AO-CHK-4811", CheckItems.Tables,
+                $"{server.Name} shows no table that the task moves. Check block-allow-list and SHOW GRANTS.");
+        }
+    }
+
+    private void CheckLock(List<MovedTable> tables)
+    {
+        DumpConsistency how = config.Settings.Consistency;
+        if (Copies && !server.IsMariaDb && how is not DumpConsistency.None
+            && !server.Grants.Has("RELOAD") && !server.Grants.Has("FLUSH_TABLES")
+            && (how is DumpConsistency.Flush || tables.Any(one => !server.Grants.Has("LOCK TABLES", one.Name.Schema))))
+        {
+            bool canReplay = server["gtid_mode"] is "ON" && server["binlog_row_image"] is "FULL"
+                && tables.All(table => table.Schema.Key is not null);
+            report.Add(
+                "AO-CHK-4810", how is DumpConsistency.Flush || (Follows && !canReplay), CheckItems.DumpPrivilege,
+                $"{server.Name}: the account may not take the short lock that gives the full copy an exact position. "
+                + $"Type: {server.Grant("RELOAD")}");
+        }
+    }
+
+    private void CheckGhosts(HashSet<TableName> names)
+    {
+        IEnumerable<TableName> ghosts =
+            from rule in config.Settings.ShadowTableRules.Select(LogFilter.Expression)
+            from name in names
+            let real = name with { Table = rule.Match(name.Table).Groups[1].Value }
+            where names.Contains(real) && _router.Route(real) is not null
+            select name;
+        foreach (TableName ghost in isNew && Follows ? ghosts : [])
+        {
+            report.Add(
+                "AO-CHK-4815", config.Settings.OnlineDdl, CheckItems.OnlineDdl,
+                $"{server.Name}: {ghost} belongs to an online schema change that began before the task. Wait for its "
+                + $"end; if it was given up, type: DROP TABLE {ghost};");
+        }
+    }
+}

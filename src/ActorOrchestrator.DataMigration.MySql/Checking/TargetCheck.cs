@@ -1,0 +1,77 @@
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.MySql.Target.Meta;
+
+namespace ActorOrchestrator.DataMigration.MySql.Checking;
+
+/// <summary>Whether a target can take the rows of a task, and what it has of earlier runs.</summary>
+internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckReport report)
+{
+    private static readonly ImmutableArray<string> Privileges =
+        ["SELECT", "INSERT", "UPDATE", "DELETE", "CREATE", "ALTER", "DROP", "INDEX"];
+
+    /// <summary>The sources whose subtasks have a checkpoint there.</summary>
+    public async Task<IEnumerable<string>> StartedAsync(CancellationToken stop)
+    {
+        var meta = new MetaTables(task.MetaSchema);
+        List<string[]>? rows = await server.TryQueryAsync(
+            $"SELECT task, source FROM {meta.Owner} WHERE subtask IN (SELECT subtask FROM {meta.Note})", stop)
+            .ConfigureAwait(false);
+        return (rows ?? []).Where(row => row[0].Is(task.Name)).Select(row => row[1]);
+    }
+
+    public void CheckAccess(IEnumerable<MovedTable> tables)
+    {
+        IEnumerable<TableName> written = tables.Select(table => table.Target).Append(new(task.MetaSchema, ""));
+        foreach (IGrouping<string, TableName> schema in written.GroupBy(name => name.Schema, StringComparer.Ordinal))
+        {
+            string missing = string.Join(", ", Privileges.Where(privilege =>
+                !schema.All(name => server.Grants.Has(privilege, Stored(name.Schema), Stored(name.Table)))));
+            if (missing is not "")
+            {
+                report.Error(
+                    "AO-CHK-4817", CheckItems.TargetPrivilege,
+                    $"{server.Name}: the account lacks privileges. Type: {server.Grant(missing, schema.Key)}");
+            }
+        }
+
+        if (server["read_only"] is "ON")
+        {
+            report.Error(
+                "AO-CHK-4817", CheckItems.TargetPrivilege,
+                $"{server.Name} is read-only. Name its primary, or type: SET GLOBAL read_only = OFF;");
+        }
+    }
+
+    /// <summary>For a task that has no checkpoint.</summary>
+    public async Task CheckContentsAsync(IEnumerable<MovedTable> tables, CancellationToken stop)
+    {
+        bool copies = task.TaskMode is not TaskMode.Incremental;
+        foreach (TableName table in copies ? tables.Select(table => table.Target).Distinct() : [])
+        {
+            if (await HasRowsAsync(table, stop).ConfigureAwait(false))
+            {
+                report.Warn(
+                    "AO-CHK-4818", CheckItems.Tables,
+                    $"{server.Name}: {table} has rows already. They stay, and a duplicate key stops the task. If they "
+                    + $"are not needed, type there: TRUNCATE TABLE {table};");
+            }
+        }
+
+        var ofDm = new TableName(task.MetaSchema, $"{task.Name}_syncer_checkpoint");
+
+        // Table names cannot have characters beyond the basic plane, though task names can.
+        if (!task.Name.Any(char.IsSurrogate) && await HasRowsAsync(ofDm, stop).ConfigureAwait(false))
+        {
+            report.Add(
+                "AO-CHK-4819", copies || task.Instances.Any(one => one.Settings?.Meta is null), CheckItems.MetaPosition,
+                $"{server.Name} has a checkpoint of DM for this task, which is not read. Stop the task in DM, and "
+                + "write task-mode: incremental with meta as this shows: SELECT id, binlog_name, binlog_pos, "
+                + $"binlog_gtid FROM {ofDm} WHERE is_global;");
+        }
+    }
+
+    private string Stored(string name) => server["lower_case_table_names"] is "1" ? name.ToLowerInvariant() : name;
+
+    private async Task<bool> HasRowsAsync(TableName table, CancellationToken stop) =>
+        await server.TryQueryAsync($"SELECT 1 FROM {table} LIMIT 1", stop).ConfigureAwait(false) is [_];
+}

@@ -1,0 +1,116 @@
+using System.Globalization;
+using System.Security.Authentication;
+using System.Text;
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Configuration.Secrets;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Connecting;
+
+/// <summary>Opens SQL connections: unpooled, in utf8mb4 and UTC, without a time limit for commands.</summary>
+internal static class Connections
+{
+    private const uint ConnectSeconds = 15;
+
+    // Commands may take hours, so only TCP can notice a server that has vanished.
+    private const uint KeepaliveSeconds = 15;
+
+    private const MySqlErrorCode SecureTransportRequired = (MySqlErrorCode)3159;
+    private const MySqlErrorCode AccessDeniedWithoutPassword = (MySqlErrorCode)1698;
+
+    /// <exception cref="MySqlException">See <see cref="Explain"/>.</exception>
+    public static Task<MySqlConnection> OpenAsync(DatabaseServer server, CancellationToken stop) =>
+        OpenAsync(server, null, stop);
+
+    /// <param name="server">With decrypted secrets.</param>
+    /// <param name="adjust">Changes options of the driver.</param>
+    /// <param name="stop">Gives up.</param>
+    /// <exception cref="MySqlException">See <see cref="Explain"/>.</exception>
+    public static async Task<MySqlConnection> OpenAsync(
+        DatabaseServer server, Action<MySqlConnectionStringBuilder>? adjust, CancellationToken stop)
+    {
+        MySqlConnectionStringBuilder options = OptionsOf(server);
+        adjust?.Invoke(options);
+        var connection = new MySqlConnection(options.ConnectionString)
+        {
+            // A connection string can end up in a trace.
+            ProvidePasswordCallback = _ => server.Password?.Reveal() ?? "",
+        };
+        try
+        {
+            if (server.Security is { } tls)
+            {
+                Certificates.Use(connection, tls);
+            }
+
+            await connection.OpenAsync(stop).ConfigureAwait(false);
+            using var command = new MySqlCommand(SessionOf(server, connection.ServerVersion), connection);
+            command.CommandTimeout = (int)ConnectSeconds;
+            await command.ExecuteNonQueryAsync(stop).ConfigureAwait(false);
+            return connection;
+        }
+        catch
+        {
+            await connection.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    /// <summary>Why a connection could not be opened, and what to do.</summary>
+    public static string Explain(DatabaseServer server, MySqlException failure)
+    {
+        string advice = failure.ErrorCode switch
+        {
+            MySqlErrorCode.AccessDenied or AccessDeniedWithoutPassword => DmctlPassword.Resembles(server.Password)
+                ? $"The password {DmctlPassword.Advice}"
+                : "Check user and password in the file, and whether the account requires TLS.",
+            MySqlErrorCode.HostNotPrivileged => "Create the account for this client's address.",
+            SecureTransportRequired => "Write security: { ssl-ca: ca.pem } beside host.",
+            MySqlErrorCode.UnknownSystemVariable or MySqlErrorCode.WrongValueForVariable
+                or MySqlErrorCode.WrongTypeForVariable =>
+                "Correct session: in the file.",
+            _ when failure.InnerException is AuthenticationException =>
+                "Check that ssl-ca has signed the server's certificate and, with verify-host, that it names the host.",
+            _ => $"Check host{(server.Security is null ? " and port" : ", port and security")} in the file, and that "
+                + "the server is running.",
+        };
+        return $"Cannot connect to {server.Address} as '{server.User}': {failure.Message.TrimEnd('.')}. {advice}";
+    }
+
+    private static MySqlConnectionStringBuilder OptionsOf(DatabaseServer server) => new()
+    {
+        Server = server.Host,
+        Port = (uint)server.Port,
+        UserID = server.User,
+        SslMode = server.Security is null ? MySqlSslMode.None : MySqlSslMode.Required,
+        AllowPublicKeyRetrieval = server.Security is null,
+        Pooling = false,
+        AutoEnlist = false,
+        AllowUserVariables = true,
+        UseAffectedRows = false,
+        TreatTinyAsBoolean = false,
+        GuidFormat = MySqlGuidFormat.None,
+        DefaultCommandTimeout = 0,
+        ConnectionTimeout = ConnectSeconds,
+        Keepalive = KeepaliveSeconds,
+        ApplicationName = "ActorOrchestrator",
+    };
+
+    private static string SessionOf(DatabaseServer server, string version)
+    {
+        bool isTiDb = version.Contains("TiDB", StringComparison.Ordinal);
+        IEnumerable<string> own =
+            from variable in server.Session
+            where !SessionVariables.IsReserved(variable.Key) && (isTiDb || !SessionVariables.IsTiDbs(variable.Key))
+            select $"SESSION `{variable.Key.Replace("`", "``", StringComparison.Ordinal)}` = {Literal(variable.Value)}";
+        return $"SET {string.Join(", ", own.Append("SESSION time_zone = '+00:00'"))}";
+    }
+
+    // Hexadecimal text means the same in every sql_mode.
+    private static string Literal(string value) =>
+        bool.TryParse(value, out bool flag) ? (flag ? "1" : "0")
+        : decimal.TryParse(
+            value, NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture,
+            out decimal number) ? number.ToString(CultureInfo.InvariantCulture)
+        : $"_utf8mb4 X'{Convert.ToHexString(Encoding.UTF8.GetBytes(value))}'";
+}

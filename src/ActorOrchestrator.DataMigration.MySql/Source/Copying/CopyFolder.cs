@@ -1,0 +1,108 @@
+using System.Globalization;
+using System.IO.Hashing;
+using System.Text;
+using System.Text.Json;
+using ActorOrchestrator.DataMigration.Connectors;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
+
+/// <summary>The files of a copy on the worker. The manifest is written last, so a copy that has one is complete.
+/// </summary>
+internal sealed class CopyFolder(SourceScope scope, string path, Func<Stream, Stream>? wrap)
+{
+    private const string Format = "ao-mysql-copy 1 ";
+
+    private string ManifestPath => Path.Combine(path, "manifest");
+
+    public static bool IsDiskFailure(Exception failure) => failure is IOException or UnauthorizedAccessException;
+
+    /// <summary>Runs a call on the files, so that its failure is not taken for one of the network.</summary>
+    /// <exception cref="RunnerException">AO-SRC-4632.</exception>
+    public T OnDisk<T>(Func<T> call)
+    {
+        try
+        {
+            return call();
+        }
+        catch (Exception failure) when (IsDiskFailure(failure))
+        {
+            throw new RunnerException(
+                "AO-SRC-4632",
+                $"The worker cannot keep the full copy in {path}: {failure.Message.TrimEnd('.')}. Free space on that "
+                + $"disk or fix the folder's permissions, and {scope.Resume}",
+                cause: failure);
+        }
+    }
+
+    public void OnDisk(Action call) => OnDisk(() =>
+    {
+        call();
+        return true;
+    });
+
+    public RunnerException Damaged(string problem) => new(
+        "AO-SRC-4633", $"The full copy in {path} cannot be read: {problem}. Check the disk, and {scope.StartOver}");
+
+    /// <summary>Only the worker's account may read the rows.</summary>
+    public void Create() => OnDisk(() => OperatingSystem.IsWindows()
+        ? Directory.CreateDirectory(path)
+        : Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute));
+
+    public BlockWriter Write(int number) => OnDisk(() =>
+    {
+        FileStream file = CreateFile(RowsPath(number));
+        return new BlockWriter(this, number, file, wrap?.Invoke(file) ?? file);
+    });
+
+    public FileStream Read(int number) =>
+        File.Exists(RowsPath(number)) ? File.OpenRead(RowsPath(number)) : throw Damaged("a file is missing");
+
+    public void WriteManifest(CopyManifest manifest) => OnDisk(() =>
+    {
+        string json = JsonSerializer.Serialize(manifest, CopyJson.Default.CopyManifest);
+        using (FileStream file = CreateFile($"{ManifestPath}.new"))
+        {
+            file.Write(Encoding.UTF8.GetBytes($"{Head(json)}\n{json}"));
+            file.Flush(flushToDisk: true);
+        }
+
+        File.Move($"{ManifestPath}.new", ManifestPath);
+
+        // Journaling file systems make the new name durable together with the file.
+        using FileStream named = File.OpenWrite(ManifestPath);
+        named.Flush(flushToDisk: true);
+    });
+
+    public CopyManifest? ReadManifest()
+    {
+        if (!File.Exists(ManifestPath))
+        {
+            return null;
+        }
+
+        string[] parts = OnDisk(() => File.ReadAllText(ManifestPath)).Split('\n', 2);
+        return !parts[0].StartsWith(Format, StringComparison.Ordinal)
+            ? throw Damaged("it is not in format 1, so a newer version may have written it")
+            : parts is [var head, var json] && head.Equals(Head(json), StringComparison.Ordinal)
+                ? JsonSerializer.Deserialize(json, CopyJson.Default.CopyManifest)
+                : throw Damaged("the manifest has a wrong checksum");
+    }
+
+    public void Delete() => OnDisk(() =>
+    {
+        if (Directory.Exists(path))
+        {
+            File.Delete(ManifestPath);
+            Directory.Delete(path, recursive: true);
+        }
+    });
+
+    private static FileStream CreateFile(string name) =>
+        new(name, FileMode.Create, FileAccess.Write, FileShare.Read, bufferSize: 0);
+
+    private static string Head(string json) =>
+        Format + Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(json)));
+
+    private string RowsPath(int number) =>
+        Path.Combine(path, string.Create(CultureInfo.InvariantCulture, $"{number}.rows"));
+}

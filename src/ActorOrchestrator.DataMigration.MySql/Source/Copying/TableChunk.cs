@@ -1,0 +1,93 @@
+using System.Globalization;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Positions;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
+
+/// <summary>The rows of a table that one SELECT reads.</summary>
+internal sealed class TableChunk(UpstreamTable table, ColumnCodec[] columns, string condition)
+{
+    public UpstreamTable Table => table;
+
+    /// <summary>Null until it is read.</summary>
+    public CopiedChunk? Written { get; private set; }
+
+    /// <summary>Where the log ended after it was read; later DDLs cannot have affected it.</summary>
+    public BinlogPosition ReadBefore { get; set; }
+
+    /// <summary>Splits a large table by the first column of its primary key, if that is an integer. The first and the
+    /// last range are open, so the bounds need not come from the snapshot.</summary>
+    public static async Task<IEnumerable<TableChunk>> SplitAsync(
+        MySqlConnection control, UpstreamTable table, TableSchema schema, CancellationToken stop)
+    {
+        ColumnCodec[] columns = [.. schema.Columns.Select(column => new ColumnCodec(column))];
+        string? first = schema.Index(IndexSchema.Primary)?.Columns[0].Name;
+        int count = (int)Math.Min(1 + (table.Rows / SourceLimits.ChunkRows), SourceLimits.ChunksMax);
+        if (count is 1 || !table.HasSnapshots || first is null
+            || !columns.Any(column => column.IsInteger && column.Name.Equals(first, StringComparison.Ordinal)))
+        {
+            return [new TableChunk(table, columns, "")];
+        }
+
+        string key = Quoted.Write(first);
+        List<string[]> found = await control.RunAsync($"SELECT MIN({key}), MAX({key}) FROM {table.Name}", stop)
+            .ConfigureAwait(false);
+        Int128[] ends = [.. found[0].Select(end => end is "" ? 0 : Int128.Parse(end, CultureInfo.InvariantCulture))];
+        string Bound(int at) => (ends[0] + ((ends[1] - ends[0]) * at / count)).ToString(CultureInfo.InvariantCulture);
+        return Enumerable.Range(0, count).Select(at => new TableChunk(
+            table,
+            columns,
+            at is 0 ? $" WHERE {key} < {Bound(1)}"
+            : $" WHERE {key} >= {Bound(at)}{(at + 1 < count ? $" AND {key} < {Bound(at + 1)}" : "")}"));
+    }
+
+    public async Task CopyAsync(
+        SourceScope scope, MySqlConnection connection, BlockWriter writer, CancellationToken stop)
+    {
+        string list = string.Join(", ", columns.Select(column => column.Expression));
+        using var command = new MySqlCommand($"SELECT {list} FROM {table.Name}{condition}", connection);
+        using MySqlDataReader rows = await command.ExecuteReaderAsync(stop).ConfigureAwait(false);
+        using CancellationTokenRegistration once = stop.Register(command.Cancel);
+        try
+        {
+            while (await rows.ReadAsync(CancellationToken.None).ConfigureAwait(false))
+            {
+                stop.ThrowIfCancellationRequested();
+                CopyRow(scope, rows, writer);
+            }
+        }
+        catch (Exception failure) when (failure is RunnerException or OperationCanceledException)
+        {
+            // Closing the reader would otherwise fetch the rest of the table.
+            command.Cancel();
+            throw;
+        }
+
+        stop.ThrowIfCancellationRequested();
+        Written = writer.EndChunk();
+    }
+
+    private void CopyRow(SourceScope scope, MySqlDataReader row, BlockWriter writer)
+    {
+        int at = 0;
+        try
+        {
+            for (; at < columns.Length; at++)
+            {
+                writer.Add(columns[at].FromCopy(row, at));
+            }
+        }
+        catch (Exception wrong) when (wrong is FormatException or InvalidCastException or BinlogException)
+        {
+            throw new RunnerException(
+                "AO-SRC-4614",
+                $"A value of {table.Name}.{Quoted.Write(columns[at].Name)} cannot be copied exactly. {wrong.Message} "
+                + $"Fix the column upstream, and {scope.Resume}",
+                cause: wrong);
+        }
+
+        writer.EndRow();
+    }
+}

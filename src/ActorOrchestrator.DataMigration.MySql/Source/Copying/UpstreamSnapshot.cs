@@ -1,0 +1,183 @@
+using System.Globalization;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Positions;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
+
+/// <summary>Connections that all see the moved tables as they were at one place of the log.</summary>
+internal sealed class UpstreamSnapshot(SourceScope scope, ServerFacts facts) : IDisposable
+{
+    private const string Start = "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ; "
+        + "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY; SAVEPOINT chunk";
+
+    /// <summary>In a transaction each, with the savepoint <c>chunk</c>.</summary>
+    public List<MySqlConnection> Readers { get; } = [];
+
+    /// <summary>Holds read locks on the tables without snapshots, if there are any. It has to read them itself:
+    /// another connection would queue behind a waiting writer.</summary>
+    public MySqlConnection? Locker { get; private set; }
+
+    /// <summary>Null if the task does not need the log, and cannot read it.</summary>
+    public BinlogCheckpoint? Place { get; private set; }
+
+    /// <summary>False if the readers may also see transactions from behind <see cref="Place"/>.</summary>
+    public bool IsExact { get; private set; } = true;
+
+    /// <summary>Whether a table stays locked against DDLs after it was read.</summary>
+    public bool BlocksDdls { get; private set; }
+
+    private DumpConsistency Consistency => scope.Config.Settings.Consistency;
+
+    public async Task TakeAsync(MySqlConnection control, ImmutableArray<UpstreamTable> tables, CancellationToken stop)
+    {
+        long chunks = tables.Where(table => table.HasSnapshots).Sum(table => 1 + (table.Rows / SourceLimits.ChunkRows));
+        long wanted = Math.Min(chunks, scope.Config.Settings.DumpThreads ?? SourceLimits.CopyConnections);
+        while (Readers.Count < Math.Clamp(wanted, 1, SourceLimits.CopyConnectionsMax))
+        {
+            Readers.Add(await scope.OpenAsync(stop).ConfigureAwait(false));
+        }
+
+        UpstreamTable[] unsteady = [.. tables.Where(table => !table.HasSnapshots)];
+        Locker = unsteady is [] ? null : await scope.OpenAsync(stop).ConfigureAwait(false);
+        bool hasPlace =
+            scope.FollowsLog || (facts.HasLog && await MayReadLogAsync(control, stop).ConfigureAwait(false));
+        bool isLocked = !facts.IsMariaDb && await StopWritersAsync(control, tables, stop).ConfigureAwait(false);
+        if (Locker is not null && !await TryLockAsync(Locker, LockSql(unsteady), stop).ConfigureAwait(false))
+        {
+            hasPlace = !scope.FollowsLog && Consistency is DumpConsistency.None
+                ? false
+                : throw NeedsLock(scope, $"{unsteady[0].Name} is not an InnoDB table");
+        }
+
+        if (facts.IsMariaDb && facts.HasLog)
+        {
+            BinlogPosition shared = await StartAtOnePlaceAsync(stop).ConfigureAwait(false);
+            Place = hasPlace ? await facts.AtAsync(control, shared, stop).ConfigureAwait(false) : null;
+            return;
+        }
+
+        // MySQL counts a GTID as executed after its commit, so later snapshots have all that is before this place.
+        Place = hasPlace ? await facts.EndAsync(control, stop).ConfigureAwait(false) : null;
+        IsExact = isLocked;
+        KeepReaders(at => isLocked || at is 0);
+        await Task.WhenAll(Readers.Select(reader => reader.RunAsync(Start, stop))).ConfigureAwait(false);
+        await control.RunAsync("UNLOCK TABLES", stop).ConfigureAwait(false);
+    }
+
+    public static RunnerException NeedsLock(SourceScope scope, string why) => new(
+        "AO-SRC-4630",
+        $"The full copy needs a lock on {scope.Server.Address}, because {why}. "
+        + (scope.Config.Settings.Consistency is DumpConsistency.None
+            ? "Remove --consistency none from the task's file, and start the task again."
+            : $"Run GRANT RELOAD, LOCK TABLES ON *.* TO {Queries.Literal(scope.Server.User)}@'<host>' there, and "
+                + scope.Resume));
+
+    public void Dispose()
+    {
+        Locker?.Dispose();
+        Readers.ForEach(reader => reader.Dispose());
+    }
+
+    private static string LockSql(IEnumerable<UpstreamTable> tables) =>
+        $"LOCK TABLES {string.Join(", ", tables.Select(table => $"{table.Name} READ"))}";
+
+    /// <summary>The server keeps these two values in memory that all sessions share, so one reading can show the
+    /// position of another session that asks for its status at that moment.</summary>
+    private static async Task<BinlogPosition> PlaceOfAsync(MySqlConnection reader, CancellationToken stop)
+    {
+        List<BinlogPosition> seen = [];
+        while (seen.Count < SourceLimits.StatusReadingsMax)
+        {
+            List<string[]> status = await reader.RunAsync("SHOW STATUS LIKE 'binlog_snapshot_%'", stop)
+                .ConfigureAwait(false);
+            seen.Add(new BinlogPosition(status[0][1], Queries.Number(status[1][1])));
+            if (seen is [.., var first, var second, var third] && first == second && second == third)
+            {
+                return third;
+            }
+        }
+
+        throw CopyJob.Restart("the server reported changing positions for one snapshot");
+    }
+
+    /// <summary>MariaDB tells each snapshot its place. Those that a commit has come between are given up.</summary>
+    private async Task<BinlogPosition> StartAtOnePlaceAsync(CancellationToken stop)
+    {
+        foreach (MySqlConnection reader in Readers)
+        {
+            // In a session that may write to the binlog, rolling back to a savepoint keeps the locks on definitions.
+            BlocksDdls |= await reader.RunIfAllowedAsync("SET sql_log_bin = 0", stop).ConfigureAwait(false) is null;
+        }
+
+        await Task.WhenAll(Readers.Select(reader => reader.RunAsync(Start, stop))).ConfigureAwait(false);
+        List<BinlogPosition> places = [];
+        foreach (MySqlConnection reader in Readers)
+        {
+            places.Add(await PlaceOfAsync(reader, stop).ConfigureAwait(false));
+        }
+
+        BinlogPosition shared = places.CountBy(place => place).MaxBy(count => count.Value).Key;
+        KeepReaders(at => places[at] == shared);
+        return shared;
+    }
+
+    private async Task<bool> MayReadLogAsync(MySqlConnection control, CancellationToken stop)
+    {
+        try
+        {
+            BinlogCheckpoint end = await facts.EndAsync(control, stop).ConfigureAwait(false);
+            await scope.ScanAsync(end, stop).AnyAsync(stop).ConfigureAwait(false);
+            return facts.LogsRows;
+        }
+        catch (Exception refusal) when ((refusal is MySqlException sql && SourceFailures.IsDenied(sql))
+            || refusal is BinlogException { IsTransient: false })
+        {
+            return false;
+        }
+    }
+
+    private async Task<bool> StopWritersAsync(
+        MySqlConnection control, ImmutableArray<UpstreamTable> tables, CancellationToken stop)
+    {
+        if (await TryLockAsync(control, "FLUSH TABLES WITH READ LOCK", stop).ConfigureAwait(false))
+        {
+            return true;
+        }
+
+        return Consistency is DumpConsistency.Flush
+            ? throw NeedsLock(scope, "the task says --consistency flush")
+            : tables.IsEmpty || await TryLockAsync(control, LockSql(tables.Where(table => table.HasSnapshots)
+                .DefaultIfEmpty(tables[0])), stop).ConfigureAwait(false);
+    }
+
+    private async Task<bool> TryLockAsync(MySqlConnection connection, string sql, CancellationToken stop)
+    {
+        string seconds = SourceLimits.LockWaitSeconds.ToString(CultureInfo.InvariantCulture);
+        string limited = $"SET lock_wait_timeout = CAST(LEAST(@@lock_wait_timeout, {seconds}) AS SIGNED); {sql}";
+        try
+        {
+            return Consistency is not DumpConsistency.None
+                && await connection.RunIfAllowedAsync(limited, stop).ConfigureAwait(false) is not null;
+        }
+        catch (MySqlException late) when (late.ErrorCode is MySqlErrorCode.LockWaitTimeout)
+        {
+            // Each attempt stalls the server's writers, so a person decides on the next one.
+            throw new RunnerException(
+                "AO-SRC-4630",
+                $"The full copy timed out waiting for a lock on {scope.Server.Address}. Find the long statement or "
+                + $"transaction with SHOW PROCESSLIST, let it end, and {scope.Resume}",
+                cause: late);
+        }
+    }
+
+    private void KeepReaders(Func<int, bool> keeps)
+    {
+        foreach (int at in Enumerable.Range(0, Readers.Count).Reverse().Where(at => !keeps(at)))
+        {
+            Readers[at].Dispose();
+            Readers.RemoveAt(at);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Rows;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
+
+/// <summary>Turns a binlog into the events of a subtask, from any position on.</summary>
+internal sealed class LogFollower : IAsyncDisposable
+{
+    private readonly SourceScope _scope;
+    private readonly SettledLog _log;
+    private readonly LogCursor _cursor;
+    private readonly RowDecoders _decoders;
+    private readonly StatementGate _statements;
+    private readonly long _safeTransactions;
+    private (RowReader Reader, RowDecoder Decoder)? _rows;
+    private LogPosition _given;
+    private long _time;
+    private string? _xid;
+    private bool _hasBegun;
+    private bool _hasMoved;
+
+    private LogFollower(SourceScope scope, ServerFacts facts, LogPosition start, BinlogCheckpoint place)
+    {
+        (_scope, _given, _safeTransactions) = (scope, start, Queries.Number(scope.Tracker.CopyNote));
+        _cursor = new LogCursor(scope, start, facts.Id);
+        _decoders = new RowDecoders(scope, facts.IsMariaDb);
+        _statements = new StatementGate(scope);
+        _log = new SettledLog(scope, place, facts.Id);
+    }
+
+    public string Hindrance => _log.Hindrance;
+
+    public static async Task<LogFollower> OpenAsync(
+        SourceScope scope, MySqlConnection connection, ServerFacts facts, LogPosition start, CancellationToken stop)
+    {
+        BinlogCheckpoint place = await new LogEntry(scope, facts, connection).FindAsync(start, stop)
+            .ConfigureAwait(false);
+        var follower = new LogFollower(scope, facts, start, place);
+        await follower._log.ConnectAsync(stop).ConfigureAwait(false);
+        return follower;
+    }
+
+    public async ValueTask<LogEvent?> ReadAsync(CancellationToken stop)
+    {
+        for (int steps = 0; steps < SourceLimits.SkippedEventsMax; steps++)
+        {
+            LogEvent? next = NextRow();
+            if (next is null && await _log.StepAsync(stop).ConfigureAwait(false) is { } logged)
+            {
+                next = await TranslateAsync(logged, stop).ConfigureAwait(false);
+            }
+
+            if (next is not null && next.End > _given)
+            {
+                (_given, _hasMoved) = (next.End, false);
+                return next;
+            }
+
+            if (_log.IsIdle)
+            {
+                return _hasMoved || _log.ExpectsMore || _cursor.Position.Step > 0 ? Heartbeat() : null;
+            }
+        }
+
+        return Heartbeat();
+    }
+
+    public ValueTask DisposeAsync() => _log.DisposeAsync();
+
+    private LogEvent.Heartbeat Heartbeat()
+    {
+        LogPosition before = _given;
+        (_given, _hasMoved) = (_cursor.Boundary >= _given ? _cursor.Boundary : _given, false);
+        return new LogEvent.Heartbeat(before, _given, _time);
+    }
+
+    private LogEvent.Row? NextRow()
+    {
+        while (_rows is ({ } reader, { } decoder) && reader.MoveNext())
+        {
+            (LogPosition begin, LogPosition end) = (_cursor.Position, _cursor.Advance());
+            if (end > _given && decoder.Decode(reader, begin, end, _time) is { } row)
+            {
+                return end.Transaction <= _safeTransactions ? row with { NeedsSafeMode = true } : row;
+            }
+        }
+
+        _rows = null;
+        return null;
+    }
+
+    private async ValueTask<LogEvent?> TranslateAsync(BinlogEvent logged, CancellationToken stop)
+    {
+        switch (logged)
+        {
+            case BeginEvent begin:
+                _cursor.Begin(begin);
+                (_xid, _hasBegun) = (null, false);
+                _time = begin.Timestamp.ToUnixTimeMilliseconds();
+                return null;
+            case RowsEvent rows:
+                return await OnRowsAsync(rows, stop).ConfigureAwait(false);
+            case QueryEvent query:
+                _cursor.Enter(null);
+                (LogPosition before, LogPosition end) = (_cursor.Position, _cursor.Advance());
+                return end > _given
+                    ? await _statements.PassAsync(query, before, end, stop).ConfigureAwait(false)
+                    : null;
+            case XaEvent xa:
+                OnXa(xa);
+                return null;
+            case IncidentEvent incident:
+                _statements.StopUnlessSkipped(
+                    _cursor.Position with { File = incident.Position.File, Offset = incident.Position.Offset },
+                    $"The server reports that changes are missing from its log ({incident.Message}).");
+                return null;
+            case CommitEvent commit:
+                return OnCommit(commit);
+            case RotateEvent rotate:
+                _cursor.Pass(rotate.Checkpoint);
+                _hasMoved = true;
+                return null;
+            default:
+                return null;
+        }
+    }
+
+    private async ValueTask<LogEvent?> OnRowsAsync(RowsEvent rows, CancellationToken stop)
+    {
+        var table = new TableName(rows.Table.Schema, rows.Table.Name);
+        _cursor.Enter(table);
+        if (_cursor.RunEnd <= _given || _scope.IsInternal(table.Schema)
+            || await _decoders.FindAsync(table, rows.Table, _cursor, stop).ConfigureAwait(false) is not { } decoder)
+        {
+            return null;
+        }
+
+        (_rows, _time) = ((rows.Read(decoder.Hints), decoder), rows.Timestamp.ToUnixTimeMilliseconds());
+        return Interlocked.Exchange(ref _hasBegun, true)
+            ? null
+            : new LogEvent.TransactionBegin(_cursor.Boundary, _cursor.Position with { Step = 1 }, _time);
+    }
+
+    private void OnXa(XaEvent xa)
+    {
+        _xid = xa.Step is XaStep.Start ? xa.Xid : _xid;
+        if (_xid is null && !_cursor.Decide(xa.Xid) && xa.Step is XaStep.Commit)
+        {
+            _statements.StopUnlessSkipped(
+                _cursor.Position,
+                $"The XA transaction {xa.Xid} was prepared before the task's first position, so its rows are unknown.");
+        }
+    }
+
+    private LogEvent.TransactionEnd? OnCommit(CommitEvent commit)
+    {
+        if (commit.Outcome is TransactionOutcome.Prepared && _xid is not null)
+        {
+            _cursor.Prepare(_xid);
+        }
+
+        LogPosition before = _cursor.Position;
+        _cursor.Commit(commit);
+        _hasMoved = true;
+        _time = commit.Timestamp.ToUnixTimeMilliseconds();
+        return _given.Step > 0
+            ? new LogEvent.TransactionEnd(before > _given ? before : _given, _cursor.Position, _time)
+            : null;
+    }
+}

@@ -1,0 +1,128 @@
+using System.Globalization;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.MySql.Rows;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
+
+/// <summary>Finds the decoder for logged rows, after checking that they have the columns that the subtask tracks.
+/// </summary>
+internal sealed class RowDecoders(SourceScope scope, bool isMariaDb)
+{
+    private const int SequenceColumns = 8;
+    private const int KeyBytesMax = 3072;
+
+    private readonly Dictionary<TableName, RowDecoder> _decoders = [];
+    private readonly HashSet<TableName> _sequences = [];
+
+    /// <returns>Null if the rows can be skipped.</returns>
+    /// <exception cref="RunnerException">AO-SRC-4613, or the table is not tracked.</exception>
+    public async ValueTask<RowDecoder?> FindAsync(
+        TableName table, TableMap map, LogCursor cursor, CancellationToken stop)
+    {
+        if (_decoders.Count + _sequences.Count >= SourceLimits.CachedMax)
+        {
+            _decoders.Clear();
+            _sequences.Clear();
+        }
+
+        TableDefinition? definition;
+        try
+        {
+            definition = scope.Tracker.Find(table, cursor.RunEnd);
+        }
+        catch (RunnerException untracked) when (untracked.Unknown is not null && LooksLikeSequence(map))
+        {
+            // MariaDB logs the state of a sequence as a row.
+            if (!_sequences.Contains(table)
+                && await CountAsync("TABLES", "TABLE_TYPE <> 'SEQUENCE'", table, stop).ConfigureAwait(false) > 0)
+            {
+                throw;
+            }
+
+            _sequences.Add(table);
+            return null;
+        }
+
+        if (definition is null)
+        {
+            return null;
+        }
+
+        if (_decoders.TryGetValue(table, out RowDecoder? known) && ReferenceEquals(known.Definition, definition)
+            && ReferenceEquals(known.Map, map))
+        {
+            return known;
+        }
+
+        return await DifferenceAsync(table, definition.Schema, map, stop).ConfigureAwait(false) is { } difference
+            ? throw new RunnerException(
+                "AO-SRC-4613",
+                $"The rows of {table} at {cursor.Position} {difference}. A DDL was skipped or not logged. Alter the "
+                + $"target's table, give the upstream definition with ao dm schema set, and {scope.Resume}")
+            : _decoders[table] = new RowDecoder(scope, definition, map);
+    }
+
+    private static bool Fits(ColumnSchema column, TableColumn logged) =>
+        logged.Name?.ToLowerInvariant().Equals(column.Name, StringComparison.Ordinal) is not false
+        && column.Type.Name is var name && logged.Type switch
+        {
+            BinlogType.OldTimestamp => name is "TIMESTAMP",
+            BinlogType.OldDateTime => name is "DATETIME",
+            BinlogType.OldTime => name is "TIME",
+            BinlogType.Char => name is "CHAR" or "BINARY" or "UUID" or "INET4" or "INET6",
+            BinlogType.VarChar or BinlogType.CompressedVarChar => name is "VARCHAR" or "VARBINARY" or "VECTOR",
+            BinlogType.Blob or BinlogType.CompressedBlob => IsLong(column.Type),
+            BinlogType.Geometry => column.Type.Length is uint.MaxValue && !IsLong(column.Type),
+            BinlogType.Decimal or BinlogType.Time or BinlogType.DateTime or BinlogType.Timestamp
+                when logged.Scale != column.Type.Decimals => false,
+            _ => name.Equals(logged.Type.ToString(), StringComparison.OrdinalIgnoreCase),
+        };
+
+    private static bool IsLong(ColumnType type) => type.Name is "JSON"
+        || type.Name.EndsWith("TEXT", StringComparison.Ordinal) || type.Name.EndsWith("BLOB", StringComparison.Ordinal);
+
+    private static bool NeedsHash(TableSchema schema, IndexSchema index) => index.Columns.Sum(part =>
+        schema.Column(part.Name)?.Type is { } type && part.Length is 0
+            ? Math.Max(type.Length * type.Charset.BytesMost, IsLong(type) ? KeyBytesMax + 1 : 0)
+            : 0) > KeyBytesMax;
+
+    private bool LooksLikeSequence(TableMap map) => isMariaDb && map.Columns.Length is SequenceColumns
+        && map.Columns[^2].Type is BinlogType.TinyInt
+        && map.Columns.Count(column => column is { Type: BinlogType.BigInt, IsNullable: false }) is SequenceColumns - 1;
+
+    private async Task<string?> DifferenceAsync(
+        TableName table, TableSchema schema, TableMap map, CancellationToken stop)
+    {
+        int extra = map.Columns.Length - schema.Columns.Length;
+        if (extra < 0
+            || (extra > 0 && !await AreHiddenAsync(table, schema, map.Columns[^extra..], stop).ConfigureAwait(false)))
+        {
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"have {map.Columns.Length} columns, but the task knows {schema.Columns.Length}");
+        }
+
+        return schema.Columns.Where((column, at) => !Fits(column, map.Columns[at]))
+            .Select(column => $"have another column where the task expects {Quoted.Write(column.Name)} {column.Type}")
+            .FirstOrDefault();
+    }
+
+    /// <summary>MySQL logs a column for each expression in an index, MariaDB one for each unique hash.</summary>
+    private async Task<bool> AreHiddenAsync(
+        TableName table, TableSchema schema, ImmutableArray<TableColumn> extra, CancellationToken stop)
+    {
+        const string Hashes = "INDEX_TYPE = 'HASH' AND NON_UNIQUE = 0 AND SEQ_IN_INDEX = 1 AND INDEX_NAME <> 'PRIMARY'";
+        return isMariaDb
+            ? extra.All(column => column.Type is BinlogType.BigInt)
+                && (extra.Length <= schema.Indexes.Count(index => index is { IsUnique: true, IsPrimary: false }
+                        && (index.Details.Method is "HASH" || NeedsHash(schema, index)))
+                    || extra.Length == await CountAsync("STATISTICS", Hashes, table, stop).ConfigureAwait(false))
+            : extra.Length == schema.Indexes.Sum(index => index.Columns.Count(part => part.Expression is not null));
+    }
+
+    private async Task<long> CountAsync(string view, string condition, TableName table, CancellationToken stop)
+    {
+        string sql = $"SELECT COUNT(*) FROM information_schema.{view} WHERE {Queries.About(table)} AND {condition}";
+        return Queries.Number((await scope.AskAsync(sql, stop).ConfigureAwait(false))[0][0]);
+    }
+}

@@ -1,0 +1,144 @@
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Positions;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
+
+/// <summary>The events of a log without the rows that were rolled back.</summary>
+/// <remarks>Events wait in memory until their outcome is known. If they are too many, it forgets them, reads on to the
+/// outcome, and then reads them again. Rows of an XA transaction come where it was prepared: it has kept their locks,
+/// so nothing between there and its commit has touched them.</remarks>
+internal sealed class SettledLog(SourceScope scope, BinlogCheckpoint start, long serverId) : IAsyncDisposable
+{
+    private const int EventOverheadBytes = 200;
+
+    private readonly Outcomes _outcomes = new(scope);
+    private readonly Queue<BinlogEvent> _held = new();
+    private readonly long _openedAt = scope.Time.GetTimestamp();
+    private (BinlogCheckpoint Place, long Number) _reentry = (start, 0);
+    private CancellationTokenSource _closing = new();
+    private BinlogClient? _client;
+    private Task<BinlogEvent?>? _pending;
+    private long _heldBytes;
+    private long _received;
+    private long _released;
+    private bool _isScouting;
+
+    public string Hindrance => _outcomes.Awaited is { } xid
+        ? $"The prepared XA transaction {xid} has to be committed or rolled back upstream first."
+        : "";
+
+    /// <summary>Whether the last read gave nothing because the server sent nothing.</summary>
+    public bool IsIdle { get; private set; }
+
+    /// <summary>Whether silence does not mean the end: events wait, or the server is still finding its place.</summary>
+    public bool ExpectsMore =>
+        _received != _released || (_received is 0 && scope.Time.GetElapsedTime(_openedAt) < SourceLimits.FirstWait);
+
+    public async Task ConnectAsync(CancellationToken stop)
+    {
+        await DisposeAsync().ConfigureAwait(false);
+        (_closing, _received, _isScouting) = (new CancellationTokenSource(), _reentry.Number, false);
+        _client = await scope.OpenLogAsync(_reentry.Place, isScan: false, stop).ConfigureAwait(false);
+        if (_client.Server.ServerId != serverId)
+        {
+            await DisposeAsync().ConfigureAwait(false);
+            throw new RunnerException(
+                "AO-SRC-4600", $"Another server now answers at {scope.Server.Address}.", isPassing: true);
+        }
+    }
+
+    /// <summary>Does one step: gives an event, or receives one and gives null.</summary>
+    public async ValueTask<BinlogEvent?> StepAsync(CancellationToken stop)
+    {
+        IsIdle = false;
+        bool isFull = _heldBytes > SourceLimits.HeldBytes;
+        if (_held.Count > 0 && _released < (isFull ? _outcomes.Likely : _outcomes.Settled))
+        {
+            return Release();
+        }
+
+        if (isFull)
+        {
+            _held.Clear();
+            (_heldBytes, _isScouting) = (0, true);
+        }
+
+        if (_isScouting && _released < _outcomes.Likely)
+        {
+            await ConnectAsync(stop).ConfigureAwait(false);
+        }
+
+        BinlogEvent? next = await ReceiveAsync(stop).ConfigureAwait(false);
+        if (next is null or HeartbeatEvent or RotateEvent)
+        {
+            // These carry a place, which must not overtake events that wait.
+            IsIdle = next is null;
+            return _received == _released ? next : null;
+        }
+
+        Hold(next);
+        return null;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (Interlocked.Exchange(ref _client, null) is { } client)
+        {
+            await _closing.CancelAsync().ConfigureAwait(false);
+            Task unwanted = Interlocked.Exchange(ref _pending, null) ?? Task.CompletedTask;
+            await unwanted.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await client.DisposeAsync().ConfigureAwait(false);
+        }
+
+        _closing.Dispose();
+    }
+
+    private static long SizeOf(BinlogEvent next) => EventOverheadBytes + next switch
+    {
+        RowsEvent rows => rows.SizeBytes,
+        QueryEvent query => query.SqlBytes.Length * 3L,
+        _ => 0,
+    };
+
+    private void Hold(BinlogEvent next)
+    {
+        long number = _received++;
+        if (number == _outcomes.Seen)
+        {
+            _outcomes.See(next);
+        }
+
+        if (!_isScouting && number >= _released)
+        {
+            _held.Enqueue(next);
+            _heldBytes += SizeOf(next);
+        }
+    }
+
+    private BinlogEvent? Release()
+    {
+        BinlogEvent next = _held.Dequeue();
+        _heldBytes -= SizeOf(next);
+        _reentry = next is BeginEvent begin ? (begin.Checkpoint, _released) : _reentry;
+        return _outcomes.Release(_released++, next) ? next : null;
+    }
+
+    /// <summary>A read that takes longer than a call is kept for the next one.</summary>
+    private async ValueTask<BinlogEvent?> ReceiveAsync(CancellationToken stop)
+    {
+        ObjectDisposedException.ThrowIf(_client is null, this);
+        Task<BinlogEvent?> read = _pending ??= _client.ReadAsync(_closing.Token).AsTask();
+        await ((Task)read).WaitAsync(SourceLimits.CallWait, scope.Time, stop)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        stop.ThrowIfCancellationRequested();
+        if (!read.IsCompleted)
+        {
+            return null;
+        }
+
+        _pending = null;
+        return await read.ConfigureAwait(false);
+    }
+}

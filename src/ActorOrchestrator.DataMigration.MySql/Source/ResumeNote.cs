@@ -1,0 +1,52 @@
+using System.Globalization;
+using System.IO.Hashing;
+using System.Text;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.MySql.Positions;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source;
+
+/// <summary>What a position notes besides file, offset and GTIDs. As text <c>g7-1a2b3c4d</c>: <c>g</c> or <c>f</c> and
+/// the server, then the digest of the open transaction, then those of prepared ones, each behind a hyphen.</summary>
+/// <param name="ByGtid">Whether reading resumes by the GTID set, which may be empty.</param>
+/// <param name="ServerId">The server that file and offset belong to.</param>
+internal sealed record ResumeNote(bool ByGtid, long ServerId)
+{
+    /// <summary>The digest of the GTID that the position lies in; empty between transactions.</summary>
+    public string Open { get; init; } = "";
+
+    /// <summary>Digests of the XA transactions that were seen prepared, and not yet decided.</summary>
+    public ImmutableArray<string> Prepared { get; init; } = [];
+
+    /// <exception cref="RunnerException">AO-SRC-4611.</exception>
+    public static ResumeNote Of(LogPosition position, SourceScope scope)
+    {
+        string[] parts = position.Note.Split('-');
+        return parts[0] is ['g' or 'f', .. var id] && long.TryParse(id, CultureInfo.InvariantCulture, out long server)
+            ? new ResumeNote(parts[0][0] is 'g', server)
+            {
+                Open = parts.ElementAtOrDefault(1) ?? "",
+                Prepared = [.. parts.Skip(2)],
+            }
+            : throw new RunnerException(
+                "AO-SRC-4611", $"The checkpoint \"{position}\" is not a position in a binlog, so {scope.StartOver}");
+    }
+
+    public static string Digest(string text) =>
+        XxHash32.HashToUInt32(Encoding.UTF8.GetBytes(text)).ToString("x8", CultureInfo.InvariantCulture);
+
+    /// <summary>The position at which a task begins.</summary>
+    public static LogPosition First(BinlogCheckpoint place, long serverId) =>
+        new ResumeNote(place.Gtids is not null, serverId).At(place, 1);
+
+    /// <summary>The position before a transaction.</summary>
+    public LogPosition At(BinlogCheckpoint place, long transaction) =>
+        new(place.Position?.File ?? "", place.Position?.Offset ?? 0)
+        {
+            Transaction = transaction,
+            Gtid = place.Gtids?.ToString() ?? "",
+            Note = string.Create(
+                CultureInfo.InvariantCulture,
+                $"{(ByGtid ? 'g' : 'f')}{ServerId}-{Open}-{string.Join('-', Prepared)}").TrimEnd('-'),
+        };
+}

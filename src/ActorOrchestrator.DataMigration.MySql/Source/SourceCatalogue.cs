@@ -1,0 +1,104 @@
+namespace ActorOrchestrator.DataMigration.MySql.Source;
+
+/// <summary>Errors of MySQL and MariaDB sources.</summary>
+internal static class SourceCatalogue
+{
+    public static ImmutableArray<AoError> All { get; } =
+    [
+        new(
+            "AO-SRC-4600",
+            "The upstream server cannot be reached.",
+            "It is down or restarting, the network failed, or the source's file names a wrong address.",
+            "The subtask retries by itself. If that lasts, check the server and `from` in the source's file."),
+        new(
+            "AO-SRC-4601",
+            "The upstream server refused the login.",
+            "The user or the password in the source's file is wrong.",
+            "Correct the file. Type `ao source update <file>`, then `ao task resume <task>`."),
+        new(
+            "AO-SRC-4602",
+            "The upstream account lacks a privilege.",
+            "It needs SELECT on the moved tables, REPLICATION SLAVE and REPLICATION CLIENT.",
+            "Run the GRANT of the message upstream, and type `ao task resume <task>`."),
+        new(
+            "AO-SRC-4603",
+            "The upstream server does not log what the task needs.",
+            "Its binlog is off, its binlog_format is not ROW, or it lacks the GTIDs that the source demands.",
+            "Change the setting that the message names, and type `ao task resume <task>`."),
+        new(
+            "AO-SRC-4604",
+            "The binlog that the task needs was purged.",
+            "The task was paused or behind for longer than the server keeps its binlog.",
+            "Raise binlog_expire_logs_seconds. Drop the target's tables, and start the task with --remove-meta."),
+        new(
+            "AO-SRC-4605",
+            "The upstream server refused a query.",
+            "The message has the server's own reason.",
+            "Fix the cause upstream, and type `ao task resume <task>`."),
+        new(
+            "AO-SRC-4610",
+            "The meta of a task does not name a place in the binlog.",
+            "binlog-gtid is missing or malformed, or it is of the other flavor.",
+            "Correct meta in the task's file. Stop the task, and start it again."),
+        new(
+            "AO-SRC-4611",
+            "The upstream server cannot continue at the task's position.",
+            "It is another server, and has no GTIDs or has its transactions in another order.",
+            "Go back to the former server, or drop the target's tables and start the task with --remove-meta."),
+        new(
+            "AO-SRC-4612",
+            "The upstream server lacks transactions that the target has.",
+            "After a failover the new server is behind the former one.",
+            "The subtask retries by itself. If the transactions are lost, make a new full copy."),
+        new(
+            "AO-SRC-4613",
+            "Logged rows have other columns than their table.",
+            "A DDL was skipped, filtered out, or run without the binlog.",
+            "Alter the target's table. Type `ao dm schema set`, then `ao task resume <task>`."),
+        new(
+            "AO-SRC-4614",
+            "A value cannot be moved exactly.",
+            "It is not valid in its character set, not an element of its ENUM, or only a part of a JSON document.",
+            "Fix the cause upstream and make a new full copy, or exclude the table."),
+        new(
+            "AO-SRC-4615",
+            "A transaction in the binlog cannot be followed.",
+            "It was rolled back after a part was applied, or it passes a limit.",
+            "Drop the target's tables, and start the task with --remove-meta."),
+        new(
+            "AO-SRC-4616",
+            "Changes are missing from the binlog.",
+            "The server logged an incident, or an XA transaction was prepared before the task's first position.",
+            "If no moved table is affected, type `ao dm statement skip`. Otherwise make a new full copy."),
+        new(
+            "AO-SRC-4617",
+            "A moved table has a foreign key with CASCADE or SET NULL.",
+            "The binlog lacks the rows that such a key changes, so the target would keep their old state.",
+            "Exclude the table, or accept this with `ignore-checking-items: [foreign_key_cascade]`."),
+        new(
+            "AO-SRC-4618",
+            "A logged statement cannot be repeated as it is.",
+            "It failed halfway upstream, or has bytes that are not text.",
+            "Type `ao dm statement replace` with what it did, or `ao dm statement skip`."),
+        new(
+            "AO-SRC-4630",
+            "The full copy did not get the lock that it needs.",
+            "The account may not lock, or a long statement or transaction is in the way.",
+            "Grant RELOAD or LOCK TABLES, or wait for the statement. Then type `ao task resume <task>`."),
+        new(
+            "AO-SRC-4631",
+            "The full copy starts over.",
+            "A DDL changed a moved table before it was read, or an XA transaction was prepared as the copy began.",
+            "The subtask retries by itself. If it repeats, postpone DDLs and TRUNCATE until the copy is made."),
+        new(
+            "AO-SRC-4632",
+            "The worker cannot keep the full copy.",
+            "Its disk is full or failing, or its folder is not writable.",
+            "Free space or fix the permissions, and type `ao task resume <task>`."),
+        new(
+            "AO-SRC-4633",
+            "The full copy on the worker cannot be read.",
+            "Its files are damaged, or a newer version wrote them.",
+            "Check the disk. Drop the target's tables, and start the task with --remove-meta."),
+    ];
+}

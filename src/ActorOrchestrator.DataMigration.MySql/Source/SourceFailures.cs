@@ -1,0 +1,64 @@
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Connecting;
+using ActorOrchestrator.MySql;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source;
+
+/// <summary>Turns failures of the driver and the replication client into one message each.</summary>
+internal static class SourceFailures
+{
+    private const int DeniedWithoutPassword = 1698;
+    private const int ConnectionKilled = 1927;
+
+    public static bool IsDenied(MySqlException failure) => failure.ErrorCode is MySqlErrorCode.AccessDenied
+        or MySqlErrorCode.DatabaseAccessDenied or MySqlErrorCode.TableAccessDenied or MySqlErrorCode.ColumnAccessDenied
+        or MySqlErrorCode.SpecifiedAccessDeniedError or MySqlErrorCode.XAERRemoveError;
+
+    public static bool IsKnown(Exception failure) =>
+        failure is MySqlException or BinlogException or IOException or System.Net.Sockets.SocketException;
+
+    public static RunnerException OfLogin(SourceScope scope, MySqlException failure) =>
+        IsDenied(failure) || failure.Number is DeniedWithoutPassword
+            ? Login(scope, Connections.Explain(scope.Server, failure), failure)
+            : new RunnerException("AO-SRC-4600", Connections.Explain(scope.Server, failure), isPassing: true, failure);
+
+    public static RunnerException Of(SourceScope scope, Exception failure)
+    {
+        string server = scope.Server.Address;
+        string said = failure.Message.TrimEnd('.');
+        return failure switch
+        {
+            BinlogException { Kind: BinlogErrorKind.AccessDenied } log => Login(scope, log.Detail, log),
+            BinlogException { Kind: BinlogErrorKind.MissingPrivilege } =>
+                Denied(scope, "may not read the binlog", "REPLICATION SLAVE, REPLICATION CLIENT", failure),
+            BinlogException { Kind: BinlogErrorKind.LogPurged } => new RunnerException(
+                "AO-SRC-4604",
+                $"{server} no longer has the binlog that the task needs: it was purged. Raise "
+                + $"binlog_expire_logs_seconds, and {scope.StartOver}",
+                cause: failure),
+            BinlogException log => new RunnerException(log.Code, log.Detail, log.IsTransient, log),
+            MySqlException sql when IsDenied(sql) =>
+                Denied(scope, $"lacks a privilege ({said})", "SELECT, REPLICATION SLAVE, REPLICATION CLIENT", sql),
+            MySqlException sql when !IsPassing(sql) => new RunnerException(
+                "AO-SRC-4605", $"{server} refused a query: {said}. Fix the cause, and {scope.Resume}", cause: sql),
+            _ => new RunnerException(
+                "AO-SRC-4600", $"Reading from {server} was interrupted: {said}.", isPassing: true, failure),
+        };
+    }
+
+    public static RunnerException Denied(SourceScope scope, string what, string privileges, Exception? cause = null) =>
+        new(
+            "AO-SRC-4602",
+            $"The account on {scope.Server.Address} {what}. Run GRANT {privileges} ON *.* TO "
+            + $"{Queries.Literal(scope.Server.User)}@'<host>' there, and {scope.Resume}",
+            cause: cause);
+
+    private static RunnerException Login(SourceScope scope, string sentence, Exception cause) =>
+        new("AO-SRC-4601", $"{sentence} Type ao source update <file>, then {scope.Resume}", cause: cause);
+
+    private static bool IsPassing(MySqlException failure) => failure.IsTransient
+        || failure.Number is <= 0 or ConnectionKilled
+        || failure.SqlState is ['0', '8', ..]
+        || failure.ErrorCode is MySqlErrorCode.QueryInterrupted;
+}

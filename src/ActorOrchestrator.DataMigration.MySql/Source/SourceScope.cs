@@ -1,0 +1,121 @@
+using System.IO.Hashing;
+using System.Runtime.CompilerServices;
+using System.Text;
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Connecting;
+using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Positions;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source;
+
+/// <summary>What all parts of one subtask's source share: what it moves, its connections, and its warnings.</summary>
+internal sealed class SourceScope(ConnectorContext context, ISourceTracker tracker)
+{
+    // A server's own defaults could cut a result short, or change how it shows definitions.
+    private const string Session = "SET SESSION sql_mode = '', sql_quote_show_create = 1, sql_big_selects = 1, "
+        + "sql_select_limit = 18446744073709551615, autocommit = 1, net_write_timeout = 3600, wait_timeout = 604800";
+
+    private ImmutableArray<string> _warnings = [];
+
+    public SubtaskConfig Config => context.Config;
+
+    public ISourceTracker Tracker => tracker;
+
+    public TimeProvider Time => context.Time;
+
+    public ImmutableArray<string> Warnings => _warnings;
+
+    /// <summary>The CREATE DATABASE statements of the last listing of tables.</summary>
+    public ImmutableArray<string> Databases { get; set; } = [];
+
+    public bool FollowsLog => Config.Mode is TaskMode.All or TaskMode.Incremental;
+
+    public DatabaseServer Server => Config.From.Server ?? throw new RunnerException(
+        "AO-SRC-4600", $"Source {Config.Source} names no server. Write from.host, and type ao source update <file>.");
+
+    /// <summary>The last words of an error that a repair heals.</summary>
+    public string Resume => $"type ao task resume {ShellWord.Of(Config.Task)}.";
+
+    /// <summary>The last words of an error that only a new copy heals.</summary>
+    public string StartOver => $"make a new full copy: type ao task stop {ShellWord.Of(Config.Task)}, drop the task's "
+        + "tables in the target, and type ao task start <file> --remove-meta.";
+
+    /// <summary>The task and the source as arguments of a command.</summary>
+    public string Arguments => $"{ShellWord.Of(Config.Task)} -s {ShellWord.Of(Config.Source)}";
+
+    public bool IsInternal(string schema) => schema.Equals(Config.MetaSchema, StringComparison.OrdinalIgnoreCase)
+        || TableFilter.SystemSchemas.Contains(schema);
+
+    public bool Moves(TableName table) => !IsInternal(table.Schema) && tracker.IsMoved(table);
+
+    public void Warn(string sentence) => ImmutableInterlocked.Update(
+        ref _warnings,
+        all => all.Length >= SourceLimits.WarningsMax || all.Contains(sentence, StringComparer.Ordinal)
+            ? all
+            : all.Add(sentence));
+
+    public async Task<MySqlConnection> OpenAsync(CancellationToken stop)
+    {
+        MySqlConnection? connection = null;
+        try
+        {
+            connection = await Connections.OpenAsync(Server, stop).ConfigureAwait(false);
+            string own = ServerFacts.FlavorOf(connection) is ServerFlavor.MariaDb
+                ? "max_statement_time = 0"
+                : "max_execution_time = 0 /*!80030 , show_gipk_in_create_table_and_information_schema = 1 */";
+            await connection.RunAsync($"{Session}, {own}", stop).ConfigureAwait(false);
+            return Interlocked.Exchange(ref connection, null);
+        }
+        catch (MySqlException failure) when (connection is null)
+        {
+            throw SourceFailures.OfLogin(this, failure);
+        }
+        finally
+        {
+            connection?.Dispose();
+        }
+    }
+
+    /// <summary>Runs one query on a connection of its own.</summary>
+    public async Task<List<string[]>> AskAsync(string sql, CancellationToken stop)
+    {
+        using MySqlConnection connection = await OpenAsync(stop).ConfigureAwait(false);
+        return await connection.RunAsync(sql, stop).ConfigureAwait(false);
+    }
+
+    public Task<BinlogClient> OpenLogAsync(BinlogCheckpoint start, bool isScan, CancellationToken stop)
+    {
+        BinlogOptions options = ReplicationOptions.Of(Server, ReplicaId(isScan)) with
+        {
+            // The subtask reconnects, so that each new connection is checked against its position.
+            ReconnectsMax = 0,
+            AllowStatements = true,
+            StopAtEnd = isScan,
+            Clock = Time,
+        };
+        return BinlogClient.ConnectAsync(options, start, stop);
+    }
+
+    /// <summary>The events from a place to the present end of the log.</summary>
+    public async IAsyncEnumerable<BinlogEvent> ScanAsync(
+        BinlogCheckpoint start, [EnumeratorCancellation] CancellationToken stop)
+    {
+        BinlogClient client = await OpenLogAsync(start, isScan: true, stop).ConfigureAwait(false);
+        await using (client.ConfigureAwait(false))
+        {
+            while (await client.ReadAsync(stop).ConfigureAwait(false) is { } next)
+            {
+                yield return next;
+            }
+        }
+    }
+
+    /// <summary>Two readers with one id disconnect each other, so it depends on all that tells readers apart. Its
+    /// highest bit keeps it away from the ids that people choose.</summary>
+    private uint ReplicaId(bool isScan) => 0x8000_0000 | XxHash32.HashToUInt32(Encoding.UTF8.GetBytes(string.Join(
+        '\0', Config.From.ServerId, Config.Task, Config.Source, context.Epoch, Environment.MachineName, context.Folder,
+        isScan)));
+}

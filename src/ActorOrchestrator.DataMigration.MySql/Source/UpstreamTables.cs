@@ -1,0 +1,144 @@
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Positions;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source;
+
+/// <summary>A table that the task moves.</summary>
+/// <param name="Name">Upstream.</param>
+/// <param name="HasSnapshots">Whether a transaction sees its rows as they were when it began.</param>
+/// <param name="Rows">The server's estimate.</param>
+internal sealed record UpstreamTable(TableName Name, bool HasSnapshots, long Rows);
+
+/// <summary>Reads which tables a server has, and their definitions.</summary>
+internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connection)
+{
+    /// <summary>Whether the task may follow the log of all tables that were described.</summary>
+    public bool CanBeFollowed { get; private set; } = true;
+
+    /// <summary>InnoDB changes the rows of child tables without logging them.</summary>
+    /// <exception cref="RunnerException">AO-SRC-4617.</exception>
+    public static void CheckCascade(SourceScope scope, TableName table)
+    {
+        string problem = $"{table} has a foreign key with CASCADE or SET NULL. The binlog lacks the rows that it "
+            + "changes, so the target keeps their old state.";
+        if (!scope.Config.Settings.AllowCascades)
+        {
+            throw new RunnerException(
+                "AO-SRC-4617",
+                $"{problem} Exclude the table, or accept this with ignore-checking-items: [foreign_key_cascade] in "
+                + $"the task's file. Type ao task update <file>, then {scope.Resume}");
+        }
+
+        scope.Warn(problem);
+    }
+
+    public async Task<ImmutableArray<UpstreamTable>> ListAsync(CancellationToken stop)
+    {
+        List<UpstreamTable> tables = [];
+        IEnumerable<TableName> schemas = await SchemasAsync(stop).ConfigureAwait(false);
+        foreach (TableName schema in schemas.Where(scope.Moves))
+        {
+            string sql = "SELECT TABLE_NAME, ENGINE, TABLE_ROWS FROM information_schema.TABLES WHERE TABLE_SCHEMA = "
+                + $"{Queries.Literal(schema.Schema)} AND TABLE_TYPE IN ('BASE TABLE', 'SYSTEM VERSIONED')";
+            tables.AddRange(
+                from row in await connection.RunAsync(sql, stop).ConfigureAwait(false)
+                let name = schema with { Table = row[0] }
+                where scope.Moves(name)
+                select new UpstreamTable(name, row[1] is "InnoDB", Queries.Number(row[2])));
+        }
+
+        return [.. tables.OrderBy(table => table.Name)];
+    }
+
+    /// <summary>The present definitions of tables.</summary>
+    public async Task<Dictionary<TableName, TableDefinition>> DescribeAsync(
+        ImmutableArray<UpstreamTable> tables, CancellationToken stop)
+    {
+        Dictionary<TableName, TableDefinition> definitions = [];
+        foreach (UpstreamTable table in tables)
+        {
+            List<string[]> shown = await connection.RunAsync($"SHOW CREATE TABLE {table.Name}", stop)
+                .ConfigureAwait(false);
+            definitions[table.Name] = Parse(table.Name, shown[0][1]);
+        }
+
+        if (tables.IsEmpty)
+        {
+            scope.Warn("The task found no table at its start. Check block-allow-list and the account's privileges.");
+        }
+
+        return definitions;
+    }
+
+    /// <summary>The definitions at an earlier place: the present ones that no statement has changed since.</summary>
+    public async Task<Dictionary<TableName, TableDefinition>> AtAsync(BinlogCheckpoint place, CancellationToken stop)
+    {
+        ImmutableArray<UpstreamTable> tables = await ListAsync(stop).ConfigureAwait(false);
+        Dictionary<TableName, TableDefinition> definitions = await DescribeAsync(tables, stop).ConfigureAwait(false);
+        await foreach (BinlogEvent next in scope.ScanAsync(place, stop).ConfigureAwait(false))
+        {
+            if (next is QueryEvent query
+                && new LoggedStatement(query) is { ChangesTables: true, Kind: not DdlKind.TruncateTable } statement)
+            {
+                Forget(definitions, statement);
+            }
+        }
+
+        return definitions;
+    }
+
+    private void Forget(Dictionary<TableName, TableDefinition> definitions, LoggedStatement statement)
+    {
+        foreach (TableName table in definitions.Keys.Where(statement.Touches).ToArray())
+        {
+            definitions.Remove(table);
+            if (statement.Kind is DdlKind.AlterTable)
+            {
+                scope.Warn($"{table} was altered after the task's position. If the task stops for its schema, give "
+                    + "the former definition with ao dm schema set.");
+            }
+        }
+    }
+
+    private async Task<IEnumerable<TableName>> SchemasAsync(CancellationToken stop)
+    {
+        const string Sql = "SELECT SCHEMA_NAME, DEFAULT_CHARACTER_SET_NAME, DEFAULT_COLLATION_NAME "
+            + "FROM information_schema.SCHEMATA";
+        List<string[]> rows = await connection.RunAsync(Sql, stop).ConfigureAwait(false);
+        rows.RemoveAll(row => scope.IsInternal(row[0]));
+        scope.Databases =
+            [.. rows.Select(row => $"CREATE DATABASE {Quoted.Write(row[0])} CHARACTER SET {row[1]} COLLATE {row[2]}")];
+        return rows.Select(row => new TableName(row[0], ""));
+    }
+
+    private TableDefinition Parse(TableName table, string sql)
+    {
+        bool hasCascade = new LoggedStatement(sql, table.Schema).HasCascade;
+        CanBeFollowed &= !hasCascade || scope.Config.Settings.AllowCascades;
+        if (scope.FollowsLog && hasCascade)
+        {
+            CheckCascade(scope, table);
+        }
+
+        try
+        {
+            var definition = TableDefinition.Parse(sql);
+            foreach (ColumnSchema column in definition.Schema.Columns.Where(ColumnCodec.MayHideElements))
+            {
+                scope.Warn($"An element of {table}.{Quoted.Write(column.Name)} has a question mark. Servers also show "
+                    + "one in place of an emoji; if so, change the column to VARCHAR.");
+            }
+
+            return definition;
+        }
+        catch (RunnerException wrong)
+        {
+            throw new RunnerException(
+                wrong.Code,
+                $"{table}: {wrong.Reason} Change the table or exclude it with block-allow-list, and {scope.Resume}",
+                cause: wrong);
+        }
+    }
+}

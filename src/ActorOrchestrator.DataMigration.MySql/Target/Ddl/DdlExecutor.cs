@@ -1,0 +1,192 @@
+using System.Globalization;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Target.Meta;
+using ActorOrchestrator.DataMigration.Schemas;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Target.Ddl;
+
+/// <summary>Executes each DDL once, although a DDL commits by itself (decision 0013).</summary>
+/// <remarks>After a failure the session has to be closed: it may hold a table's lock and a DDL's settings.</remarks>
+internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore store)
+{
+    /// <summary>STRICT_TRANS_TABLES and STRICT_ALL_TABLES in the sql_mode of a binlog.</summary>
+    private const ulong StrictBits = 3UL << 21;
+
+    private readonly IntentLog _log = new(store);
+    private Collations? _collations;
+
+    /// <returns>Null if there is no such table.</returns>
+    public static async Task<string?> ShowCreateAsync(TargetSession session, TableName table, CancellationToken stop)
+    {
+        try
+        {
+            return table.Table is "" ? null
+                : (await session.QueryAsync($"SHOW CREATE TABLE {table}", stop).ConfigureAwait(false))[0][1];
+        }
+        catch (MySqlException failure) when (ServerErrors.Classify(failure) is Trouble.NoTable)
+        {
+            return null;
+        }
+    }
+
+    /// <returns>Statements for the transaction of the batch's checkpoint.</returns>
+    public async Task<List<string>> ExecuteAsync(TargetSession session, DownstreamBatch batch, CancellationToken stop)
+    {
+        List<string> closing =
+        [
+            .. from ddl in batch.Ddls
+               where ddl.IsSkipped
+               select _log.AddSql("", ddl.Target, $"{ddl.Position}", ddl.Sql, IntentLog.Skipped),
+        ];
+        var ids = new HashSet<string>(StringComparer.Ordinal);
+        foreach (DdlStep step in DdlStep.Of(batch.Ddls))
+        {
+            string id = IdOf(step);
+            while (!ids.Add(id))
+            {
+                id = SqlText.Digest(id);
+            }
+
+            ProtectMeta(step);
+            string name = $"'ao:{SqlText.Digest($"{step.Target}".ToUpperInvariant())}'";
+            await LockAsync(session, step.Target, name, stop).ConfigureAwait(false);
+            await ExecuteAsync(session, step, id, batch.Follows, stop).ConfigureAwait(false);
+            await session.ExecuteAsync($"DO RELEASE_LOCK({name})", stop).ConfigureAwait(false);
+            closing.Add(_log.CloseSql(id));
+        }
+
+        await _log.PruneAsync(session, stop).ConfigureAwait(false);
+        return closing;
+    }
+
+    private static async Task LockAsync(TargetSession session, TableName table, string name, CancellationToken stop)
+    {
+        // A DDL of TiDB outlives its session, and with it the lock.
+        string jobs = $"SELECT COUNT(*) FROM information_schema.DDL_JOBS WHERE DB_NAME={Quoted.Text(table.Schema)} "
+            + $"AND TABLE_NAME={Quoted.Text(table.Table)} AND STATE NOT IN ('synced','cancelled','rollback done')";
+        string take = $"SELECT GET_LOCK({name},{TargetLimits.LockSeconds})";
+        if (await session.NumberAsync(take, stop).ConfigureAwait(false) is not 1
+            || (session.Server.IsTiDb && await session.NumberAsync(jobs, stop).ConfigureAwait(false) > 0))
+        {
+            throw new RunnerException(
+                "AO-TGT-4706",
+                $"Waiting for another worker's DDL on {table}. SHOW PROCESSLIST on the target shows its progress; the "
+                + "task then continues by itself.",
+                isPassing: true);
+        }
+    }
+
+    /// <summary>The session that the statement had upstream, so that rows get the same values here.</summary>
+    private static string SettingsOf(DdlStep step)
+    {
+        long micros = step.Session is { UnixMicroseconds: > 0 } exact ? exact.UnixMicroseconds : step.Time * 1000;
+        string zone = step.Session is { TimeZone.Length: > 0 } local ? local.TimeZone : "+00:00";
+        bool isLenient = step.Kind is DdlKind.AlterTable && (step.Session?.SqlMode & StrictBits) is 0;
+
+        // Servers read the time as a DOUBLE and may cut it off, so it gets a little more than its microseconds.
+        string time = micros < 1_000_000 ? "DEFAULT" : ((micros + 0.3m) / 1e6m).ToString(CultureInfo.InvariantCulture);
+        return $"SET timestamp={time},time_zone={Quoted.Text(zone)},lock_wait_timeout={TargetLimits.DdlLockSeconds},"
+            + $"sql_mode={(isLenient ? ServerTraits.LenientMode : ServerTraits.StrictMode)}";
+    }
+
+    private static RunnerException Refused(string code, DdlStep step, string sql, string why, Exception? cause) => new(
+        code,
+        $"The target cannot execute {ServerErrors.Quote(sql)} at {step.Position}: {ServerErrors.Quote(why)}. Replace "
+        + "the statement with ao dm statement replace <task> -s <source>, or make the change on the target by hand, "
+        + ServerErrors.Resume,
+        cause: cause)
+    {
+        Statement = step.Position,
+    };
+
+    /// <summary>The same whenever the statement is read, also from another server after a failover.</summary>
+    private string IdOf(DdlStep step)
+    {
+        var at = LogPosition.Parse(step.Position);
+        string place = at.Transaction > 0 ? $"{at.Transaction}.{at.Step}" : step.Position;
+        return SqlText.Digest([store.Id, $"{store.Life}", place, $"{step.Target}", .. step.Sql]);
+    }
+
+    private void ProtectMeta(DdlStep step)
+    {
+        bool isOurs = step.Target.Table.StartsWith("ao_", StringComparison.OrdinalIgnoreCase);
+        if (step.Target.Schema.Equals(context.MetaSchema, StringComparison.OrdinalIgnoreCase)
+            && (step.Kind is DdlKind.DropSchema || isOurs))
+        {
+            throw new RunnerException(
+                "AO-TGT-4720",
+                $"The statement at {step.Position} would change the checkpoints in {Quoted.Write(context.MetaSchema)}. "
+                + "Leave that schema out with a block-allow-list, or give the task another meta-schema.")
+            {
+                Statement = step.Position,
+            };
+        }
+    }
+
+    private async Task ExecuteAsync(
+        TargetSession session, DdlStep step, string id, long follows, CancellationToken stop)
+    {
+        string? table = await ShowCreateAsync(session, step.Target, stop).ConfigureAwait(false);
+        await _log.SettleAsync(session, step.Target, table, stop).ConfigureAwait(false);
+
+        // After a failed start an operator may well drop the tables that it has left.
+        if (await _log.IsDoneAsync(session, id, stop).ConfigureAwait(false)
+            && (table is not null || step.Kind is not DdlKind.CreateTable))
+        {
+            return;
+        }
+
+        bool hasRows = table is not null
+            && await session.NumberAsync($"SELECT 1 FROM {step.Target} LIMIT 1", stop).ConfigureAwait(false) is 1;
+        string? sql = step.Plan(table, session.Server.IsMariaDb, hasRows);
+        if (sql is not null)
+        {
+            _collations ??= await Collations.ReadAsync(session, stop).ConfigureAwait(false);
+            sql = _collations.Translate(sql, out string? missing);
+            if (missing is not null)
+            {
+                throw Refused("AO-TGT-4721", step, sql, $"it lacks the collation {missing}", null);
+            }
+        }
+
+        string add = sql is null
+            ? _log.AddSql(id, step.Target, step.Position, string.Join("; ", step.Sql), IntentLog.AlreadyApplied)
+            : _log.AddSql(id, step.Target, step.Position, sql, IntentLog.Intended, TableFingerprint.Of(table, sql));
+        await store.HoldAsync(session, follows, stop).ConfigureAwait(false);
+        long intent = await session.NumberAsync($"{add};COMMIT;SELECT LAST_INSERT_ID()", stop).ConfigureAwait(false);
+        if (sql is not null)
+        {
+            await RunAsync(session, step, sql, intent, stop).ConfigureAwait(false);
+        }
+    }
+
+    private async Task RunAsync(TargetSession session, DdlStep step, string sql, long intent, CancellationToken stop)
+    {
+        try
+        {
+            // CREATE DATABASE waits for every running DDL in it, even if it has nothing to do.
+            if (step.Database is { } database && await session.NumberAsync(
+                $"SELECT COUNT(*) FROM information_schema.SCHEMATA WHERE SCHEMA_NAME={Quoted.Text(database)}", stop)
+                .ConfigureAwait(false) is 0)
+            {
+                await session.ExecuteAsync($"CREATE DATABASE IF NOT EXISTS {Quoted.Write(database)}", stop)
+                    .ConfigureAwait(false);
+            }
+
+            await session.ExecuteAsync(SettingsOf(step), stop).ConfigureAwait(false);
+            using MySqlCommand ddl = session.Command(sql);
+            ddl.CommandTimeout = 0;
+            await ddl.ExecuteNonQueryAsync(stop).ConfigureAwait(false);
+        }
+        catch (MySqlException failure) when (session.IsOpen && ServerErrors.IsRefusal(failure))
+        {
+            // What the operator does to the table next must not be taken for the effect of this statement.
+            await session.ExecuteAsync(_log.ForgetSql(intent), stop).ConfigureAwait(false);
+            throw Refused("AO-TGT-4720", step, sql, failure.Message, failure);
+        }
+
+        await session.ExecuteAsync($"SET timestamp=DEFAULT,time_zone='+00:00';{_log.DoneSql(intent)}", stop)
+            .ConfigureAwait(false);
+    }
+}

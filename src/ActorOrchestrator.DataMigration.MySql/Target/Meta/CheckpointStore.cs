@@ -1,0 +1,97 @@
+using ActorOrchestrator.DataMigration.Connectors;
+
+namespace ActorOrchestrator.DataMigration.MySql.Target.Meta;
+
+/// <summary>The checkpoint of one subtask, and its fence.</summary>
+/// <remarks>Each lane, which is a connection, has a row with an epoch and the number of its last batch. That of lane 0
+/// is the checkpoint. Every transaction begins by updating its lane's row, and a takeover updates all of them: so it
+/// waits for what is under way, and nothing of an older epoch can begin after it.</remarks>
+internal sealed class CheckpointStore(ConnectorContext context)
+{
+    public MetaTables Tables { get; } = new(context.MetaSchema);
+
+    /// <summary>The subtask's key in the meta tables, as SQL.</summary>
+    public string Id { get; } = $"'{SqlText.Digest(context.Task, context.Source)}'";
+
+    /// <summary>Grows whenever the task starts afresh. Known after the claim.</summary>
+    public long Life { get; private set; }
+
+    /// <summary>Announces this epoch in a row that no transaction holds, so that a frozen worker cannot delay it.
+    /// </summary>
+    public async Task ClaimAsync(TargetSession session, CancellationToken stop) => Life = await session.NumberAsync(
+        $"INSERT INTO {Tables.Owner} VALUES ({Id},{Quoted.Text(context.Task)},{Quoted.Text(context.Source)},"
+        + $"{context.Epoch},{context.Config.Life}) ON DUPLICATE KEY UPDATE epoch=GREATEST(epoch,{context.Epoch}),"
+        + $"life=GREATEST(life,{context.Config.Life});SELECT life FROM {Tables.Owner} WHERE subtask={Id}",
+        stop).ConfigureAwait(false);
+
+    /// <exception cref="RunnerException">AO-WRK-4231: a higher epoch has announced itself.</exception>
+    public async Task CheckClaimAsync(TargetSession session, CancellationToken stop)
+    {
+        long epoch = await session.NumberAsync($"SELECT epoch FROM {Tables.Owner} WHERE subtask={Id}", stop)
+            .ConfigureAwait(false);
+        new Checkpoint(epoch, 0).Admit(new DownstreamBatch(context.Task, context.Source, context.Epoch, 0));
+    }
+
+    /// <summary>Gives all lanes this epoch.</summary>
+    public async Task FenceAsync(TargetSession session, CancellationToken stop)
+    {
+        IEnumerable<string> lanes =
+            Enumerable.Range(0, TargetLimits.ConnectionsMost).Select(lane => $"({Id},{lane},{context.Epoch},0)");
+        await session.ExecuteAsync(
+            $"BEGIN;INSERT INTO {Tables.Checkpoint} VALUES {string.Join(',', lanes)} "
+            + $"ON DUPLICATE KEY UPDATE epoch={context.Epoch}",
+            stop).ConfigureAwait(false);
+        await CheckClaimAsync(session, stop).ConfigureAwait(false);
+        await session.ExecuteAsync("COMMIT", stop).ConfigureAwait(false);
+    }
+
+    public async Task<Checkpoint> ReadAsync(TargetSession session, CancellationToken stop)
+    {
+        List<string[]> rows = await session.QueryAsync(
+            $"SELECT c.epoch,c.number,n.id,n.name,n.value FROM {Tables.Checkpoint} c LEFT JOIN {Tables.Note} n "
+            + $"ON n.subtask=c.subtask WHERE c.subtask={Id} AND c.lane=0 AND c.number>0",
+            stop).ConfigureAwait(false);
+        return rows is not [var first, ..] ? Checkpoint.None
+            : new Checkpoint(TargetSession.Number(first[0]), TargetSession.Number(first[1]))
+            {
+                Notes = rows.Where(row => row[2] is not "")
+                    .ToImmutableSortedDictionary(row => row[3], row => row[4], StringComparer.Ordinal),
+            };
+    }
+
+    /// <summary>Begins the transaction in which a lane writes its part of the batch after a checkpoint.</summary>
+    /// <exception cref="RunnerException">AO-WRK-4231 or 4232.</exception>
+    public Task BeginAsync(TargetSession session, int lane, long follows, int lockSeconds, CancellationToken stop) =>
+        BeginAsync(session, lane, follows, follows + 1, lockSeconds, stop);
+
+    /// <summary>Begins a fenced transaction that leaves the checkpoint where it is.</summary>
+    public Task HoldAsync(TargetSession session, long follows, CancellationToken stop) =>
+        BeginAsync(session, 0, follows, follows, TargetLimits.LockSeconds, stop);
+
+    public IEnumerable<string> NoteStatements(DownstreamBatch batch) =>
+        from note in batch.Notes
+        let id = SqlText.Digest(note.Key)
+        select note.Value is null
+            ? $"DELETE FROM {Tables.Note} WHERE subtask={Id} AND id='{id}'"
+            : $"REPLACE INTO {Tables.Note} VALUES ({Id},'{id}',{Quoted.Text(note.Key)},{Quoted.Text(note.Value)})";
+
+    private async Task BeginAsync(
+        TargetSession session, int lane, long follows, long next, int lockSeconds, CancellationToken stop)
+    {
+        // A failed statement may have left the session lenient, and the last batch may have checked foreign keys.
+        int found = await session.ExecuteAsync(
+            $"SET sql_mode={ServerTraits.StrictMode},foreign_key_checks=0,{ServerTraits.LockWaits(lockSeconds)};BEGIN;"
+            + $"UPDATE {Tables.Checkpoint} SET number={next} WHERE subtask={Id} AND lane={lane} "
+            + $"AND epoch={context.Epoch} AND number{(lane is 0 ? "=" : "<=")}{follows}",
+            stop).ConfigureAwait(false);
+        if (found is not 1)
+        {
+            await CheckClaimAsync(session, stop).ConfigureAwait(false);
+            throw new RunnerException(
+                "AO-WRK-4232",
+                $"The batch follows checkpoint {follows} of task {context.Task} on source {context.Source}, which is "
+                + "not the latest. Nothing was written; rereading the checkpoint and retrying.",
+                isPassing: true);
+        }
+    }
+}

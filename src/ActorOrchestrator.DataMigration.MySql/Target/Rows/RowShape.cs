@@ -1,0 +1,156 @@
+using ActorOrchestrator.DataMigration.Connectors;
+
+namespace ActorOrchestrator.DataMigration.MySql.Target.Rows;
+
+/// <summary>How the changes of one kind map to a table of the target. Worked out once for many rows.</summary>
+internal sealed class RowShape
+{
+    private readonly Dictionary<TargetColumn, Cell> _cells = new(ReferenceEqualityComparer.Instance);
+    private readonly ImmutableArray<Cell> _enums;
+    private readonly bool _canUpsert;
+
+    /// <exception cref="RunnerException">The table lacks a column.</exception>
+    public RowShape(RowKind kind, TargetTable table, bool isSafe)
+    {
+        (Kind, Table, IsSafe) = (kind, table, isSafe);
+        StringComparer names = StringComparer.OrdinalIgnoreCase;
+        if (kind.Names.Except(table.Columns.Select(column => column.Name), names).FirstOrDefault() is { } unknown)
+        {
+            throw RowErrors.NoColumn(kind, unknown);
+        }
+
+        Cell[] all =
+        [
+            .. table.Columns.Select(column => _cells[column] = new Cell(
+                column, kind.KeyNames.IndexOf(column.Name, 0, names), kind.Names.IndexOf(column.Name, 0, names))),
+        ];
+        Written = [.. all.Where(cell => cell.New >= 0 && !cell.Column.IsGenerated)];
+        Key = table.Keys.FirstOrDefault(key => key.IsIdentity && key.Parts.All(part => CellOf(part.Column!).Old >= 0));
+        Compared = Key is not null
+            ? [.. Key.Parts.Select(part => CellOf(part.Column!))]
+            : [.. all.Where(cell => cell.Old >= 0 && !cell.Column.IsGenerated)];
+        if (Compared.IsEmpty && !kind.KeyNames.IsEmpty)
+        {
+            throw RowErrors.NoColumn(kind, kind.KeyNames[0]);
+        }
+
+        // Logs may leave generated columns out of an image that is whole otherwise.
+        bool IsWhole(ImmutableArray<string> image) => kind.Definition is { } upstream
+            && !upstream.Names.Except([.. image, .. upstream.GeneratedNames], names).Any();
+        HasWholeKey = IsWhole(kind.KeyNames);
+        _canUpsert = Key is not null && IsWhole(kind.Names) && Compared.All(cell => cell.New >= 0)
+            && !all.Any(cell => cell is { New: < 0, Column.IsRequired: true });
+        _enums = [.. Written.Where(cell => cell.Column.HasErrorValue)];
+        Into = $" INTO {table.Sql} ({string.Join(',', Written.Select(cell => cell.Column.Sql))}) VALUES ";
+
+        // A scan, which servers prefer in small tables, would wait for the rows of other connections.
+        Searched = Key is { CanBeForced: true } ? $"{table.Sql} FORCE INDEX ({Quoted.Write(Key.Name)})" : table.Sql;
+    }
+
+    public RowKind Kind { get; }
+
+    public TargetTable Table { get; }
+
+    /// <summary>See <see cref="DownstreamBatch.IsSafeMode"/>.</summary>
+    public bool IsSafe { get; }
+
+    /// <summary>The key that finds the old row; null if the changes bring none of the table's keys.</summary>
+    public UniqueKey? Key { get; }
+
+    /// <summary>The columns that find the old row.</summary>
+    public ImmutableArray<Cell> Compared { get; }
+
+    /// <summary>The columns that get a value.</summary>
+    public ImmutableArray<Cell> Written { get; }
+
+    /// <summary>Whether changes bring all old values, so that any row that matches is as good as another.</summary>
+    public bool HasWholeKey { get; }
+
+    /// <summary>The SQL between INSERT and the first row.</summary>
+    public string Into { get; }
+
+    /// <summary>The table as SQL, in a statement that looks for rows.</summary>
+    public string Searched { get; }
+
+    public Cell CellOf(TargetColumn column) => _cells[column];
+
+    /// <summary>How a change is written.</summary>
+    /// <param name="row">The change.</param>
+    /// <param name="isAlone">Whether an update gets a statement of its own.</param>
+    public RowVerb VerbOf(RowChange row, bool isAlone) => Kind switch
+    {
+        { KeyNames.IsEmpty: true } when IsSafe =>
+            Table.HasSideEffects && Table.Keys.Length is 1 ? RowVerb.Upsert : RowVerb.Replace,
+        { KeyNames.IsEmpty: true } => RowVerb.Insert,
+        { Names.IsEmpty: true } => Key is null || Table.HasSideEffects ? RowVerb.DeleteOne : RowVerb.Delete,
+        _ when !_canUpsert => RowVerb.UpdateOne,
+        _ when IsSafe => Table.Keys.Length > 1 || MovesKey(row) ? RowVerb.Displace : RowVerb.Upsert,
+        _ => isAlone || Table.HasSideEffects || MovesKey(row) ? RowVerb.UpdateOne : RowVerb.Update,
+    };
+
+    /// <summary>How many ENUM columns get their error value.</summary>
+    public int ErrorValues(RowChange row)
+    {
+        int count = 0;
+        foreach (Cell cell in _enums)
+        {
+            count += row.Values[cell.New] is "\"\"" ? 1 : 0;
+        }
+
+        return count;
+    }
+
+    public bool MovesKey(RowChange row)
+    {
+        foreach (Cell cell in Compared)
+        {
+            if (cell.IsChangedBy(row))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}
+
+/// <summary>Where changes have the values of a column.</summary>
+/// <param name="Column">Which.</param>
+/// <param name="Old">The place among the old values; -1 for none.</param>
+/// <param name="New">The place among the new values; -1 for none.</param>
+internal readonly record struct Cell(TargetColumn Column, int Old, int New)
+{
+    public bool IsChangedBy(RowChange row) =>
+        New >= 0 && (Old < 0 || !string.Equals(row.Key[Old], row.Values[New], StringComparison.Ordinal));
+}
+
+/// <summary>A change with its shape.</summary>
+internal readonly record struct ShapedRow(RowShape Shape, RowChange Row);
+
+/// <summary>The statements that changes become.</summary>
+internal enum RowVerb
+{
+    /// <summary>Many new rows; a key that is taken is an error.</summary>
+    Insert,
+
+    /// <summary>Many rows that exist and keep their key.</summary>
+    Update,
+
+    /// <summary>Many rows by their key.</summary>
+    Delete,
+
+    /// <summary>Safe mode: many new rows, in the place of those that have one of their keys.</summary>
+    Replace,
+
+    /// <summary>Safe mode: many rows that may exist.</summary>
+    Upsert,
+
+    /// <summary>An UPDATE for each row.</summary>
+    UpdateOne,
+
+    /// <summary>A DELETE for each row.</summary>
+    DeleteOne,
+
+    /// <summary>Safe mode, for each row: deletes the rows that have one of its new keys, then writes it.</summary>
+    Displace,
+}

@@ -1,0 +1,42 @@
+namespace ActorOrchestrator.DataMigration.MySql.Target;
+
+/// <summary>What differs between target servers.</summary>
+/// <param name="VersionText">What VERSION() answers.</param>
+/// <param name="PacketBytes">The largest packet that may be sent.</param>
+internal sealed record ServerTraits(string VersionText, long PacketBytes)
+{
+    /// <summary>Takes what an upstream table can hold: zero dates, 30 February, 0 in an AUTO_INCREMENT column.
+    /// </summary>
+    public const string LenientMode = "'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES,NO_ENGINE_SUBSTITUTION'";
+
+    /// <summary>The same, and refuses what does not fit.</summary>
+    public const string StrictMode =
+        "'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES,NO_ENGINE_SUBSTITUTION'";
+
+    public bool IsMariaDb => VersionText.Contains("MariaDB", StringComparison.Ordinal);
+
+    public bool IsTiDb => VersionText.Contains("TiDB", StringComparison.Ordinal);
+
+    /// <summary>Whether it knows <c>VALUES (…) AS n</c>. Such a server warns about VALUES(column).</summary>
+    public bool HasRowAlias => !IsMariaDb && !IsTiDb && IsAtLeast(new Version(8, 0, 19));
+
+    /// <summary>Leaves room for characters of three bytes that are written as hexadecimal digits.</summary>
+    public int StatementCharacters => (int)Math.Min(TargetLimits.StatementCharacters, PacketBytes / 8);
+
+    /// <summary>Sets what the statements of the target rely on, whatever the defaults of the server are.</summary>
+    public string SessionSql =>
+        $"SET NAMES utf8mb4;SET sql_mode={StrictMode},time_zone='+00:00',autocommit=1,unique_checks=1,"
+        + $"sql_safe_updates=0,sql_auto_is_null=0,sql_select_limit={long.MaxValue},sql_quote_show_create=1,"
+        + $"foreign_key_checks=0,wait_timeout={TargetLimits.IdleSeconds},{LockWaits(TargetLimits.LockSeconds)}"
+        + (IsTiDb ? ",tidb_txn_mode='pessimistic',allow_auto_random_explicit_insert=1"
+            : ",sql_notes=1,completion_type=0")
+        + (!IsTiDb && IsAtLeast(IsMariaDb ? new Version(10, 10) : new Version(8, 0))
+            ? ",explicit_defaults_for_timestamp=1"
+            : "")
+        + ";SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
+
+    public static string LockWaits(int seconds) => $"innodb_lock_wait_timeout={seconds},lock_wait_timeout={seconds}";
+
+    private bool IsAtLeast(Version least) =>
+        Version.TryParse(VersionText.Split('-')[0], out Version? version) && version >= least;
+}

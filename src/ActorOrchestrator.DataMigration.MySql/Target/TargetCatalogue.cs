@@ -1,0 +1,84 @@
+namespace ActorOrchestrator.DataMigration.MySql.Target;
+
+/// <summary>Errors of a MySQL, MariaDB or TiDB target.</summary>
+internal static class TargetCatalogue
+{
+    public static ImmutableArray<AoError> All { get; } =
+    [
+        new(
+            "AO-TGT-4701",
+            "The target cannot be reached.",
+            "The server is down, has too many connections, or has not answered for five minutes.",
+            "Check the server, its disk and the network. The task retries from its checkpoint."),
+        new(
+            "AO-TGT-4702",
+            "The target refuses the login.",
+            "The user, the password or a session variable in target-database is wrong.",
+            "Correct the account, or the file with ao task update, then type ao task resume <task>."),
+        new(
+            "AO-TGT-4703",
+            "The target denies a privilege.",
+            "The account may not change a migrated schema or the meta schema.",
+            "Type the GRANT statement of the message on the target, then ao task resume <task>."),
+        new(
+            "AO-TGT-4704",
+            "The target is out of disk space.",
+            "Its disk or a tablespace is full. The batch was rolled back.",
+            "Free or add space. The task continues by itself."),
+        new(
+            "AO-TGT-4705",
+            "The target is read-only.",
+            "It is a replica, or a failover is under way.",
+            "Type SET GLOBAL read_only = 0 there if it is the right server. The task continues by itself."),
+        new(
+            "AO-TGT-4706",
+            "The task waits for a lock on the target.",
+            "Another session holds rows or a table, or the DDL of another worker is still running.",
+            "Wait, or find the session with SHOW PROCESSLIST. The task continues by itself."),
+        new(
+            "AO-TGT-4707",
+            "The target answered with an unexpected error.",
+            "The message quotes the server.",
+            "Remove the cause, then type ao task resume <task>."),
+        new(
+            "AO-TGT-4708",
+            "The meta tables on the target cannot be used.",
+            "A newer version has written them, or a redo record is damaged.",
+            "Upgrade this worker, or start the task again with --remove-meta and another meta-schema."),
+        new(
+            "AO-TGT-4710",
+            "A row has the key of another row on the target.",
+            "Shards use the same keys, the table had rows before, or its collation takes two keys for equal.",
+            "Change the key or delete the row on the target, or set safe-mode: true to replace such rows."),
+        new(
+            "AO-TGT-4711",
+            "A row does not fit its table on the target.",
+            "A column is missing or too narrow, or a constraint or trigger refuses the row.",
+            "Alter the table on the target, then type ao task resume <task>."),
+        new(
+            "AO-TGT-4712",
+            "A statement is larger than the target allows.",
+            "One row needs more than max_allowed_packet.",
+            "Raise max_allowed_packet on the target, then type ao task resume <task>."),
+        new(
+            "AO-TGT-4713",
+            "A table on the target is missing, or has no transactions.",
+            "It was dropped there, or is a view, or uses an engine such as MyISAM.",
+            "Create it, or type ALTER TABLE <table> ENGINE=InnoDB, then ao task resume <task>."),
+        new(
+            "AO-TGT-4714",
+            "A change matches several rows on the target.",
+            "The table there lacks the upstream key, and the log has only a part of the old row.",
+            "Give the table a unique key on those columns, and set binlog_row_image = FULL upstream."),
+        new(
+            "AO-TGT-4720",
+            "The target refuses a DDL.",
+            "Its rows do not fit the change, or the server lacks a feature of the source.",
+            "Make the change by hand and resume, or type ao dm statement replace <task> -s <source>."),
+        new(
+            "AO-TGT-4721",
+            "The target lacks a collation.",
+            "It is another flavor or version than the source, and has no counterpart of the collation.",
+            "Create or alter the table by hand with another collation, or replace the statement."),
+    ];
+}

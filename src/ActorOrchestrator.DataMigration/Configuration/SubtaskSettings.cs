@@ -1,0 +1,76 @@
+using System.Text.Json.Serialization;
+using ActorOrchestrator.DataMigration.Keys;
+
+namespace ActorOrchestrator.DataMigration;
+
+/// <summary>How a task reads one source and writes its rows.</summary>
+public sealed record SubtaskSettings : Stored
+{
+    private static readonly ImmutableArray<string> ShadowTables = ["^_(.+)_(?:new|gho)$"];
+    private static readonly ImmutableArray<string> TrashTables = ["^_(.+)_(?:ghc|del|old)$"];
+
+    /// <summary>Where an incremental task without a checkpoint starts in the binlog.</summary>
+    /// <value>The default is null: at the server's current position.</value>
+    public BinlogMeta? Meta { get; init; }
+
+    /// <summary>Whether inserts always replace existing rows, and changes of missing rows are tolerated.</summary>
+    /// <value>The default is false.</value>
+    public bool SafeMode { get; init; }
+
+    /// <summary>How long safe mode lasts after a start.</summary>
+    /// <value>The default is null: not at all.</value>
+    public TimeSpan? SafeModeDuration { get; init; }
+
+    /// <summary>The most connections that read the full copy.</summary>
+    /// <value>The default is null: the connector decides. 1 to 1,024.</value>
+    public int? DumpThreads { get; init; }
+
+    /// <summary>The most connections that write the full copy.</summary>
+    /// <value>The default is null: the connector decides. 1 to 1,024.</value>
+    public int? LoadThreads { get; init; }
+
+    /// <summary>The most connections that write changes.</summary>
+    /// <value>The default is null: the connector decides. 1 to 1,024.</value>
+    public int? SyncThreads { get; init; }
+
+    /// <summary>How the full copy is matched with a position in the binlog.</summary>
+    /// <value>The default is <see cref="DumpConsistency.Auto"/>.</value>
+    public DumpConsistency Consistency { get; init; }
+
+    /// <summary>Whether tables are moved although foreign keys change their rows (<c>CASCADE</c>, <c>SET NULL</c>).
+    /// The binlog lacks those changes.</summary>
+    /// <value>The default is false. In a file: <c>ignore-checking-items: [foreign_key_cascade]</c>.</value>
+    public bool AllowCascades { get; init; }
+
+    /// <summary>Whether a run of gh-ost or pt-online-schema-change becomes an ALTER of the real table.</summary>
+    /// <value>The default is false.</value>
+    public bool OnlineDdl { get; init; }
+
+    /// <summary>Regular expressions for the tables that such a tool fills; their one group is the real table.</summary>
+    /// <value>The default is <c>^_(.+)_(?:new|gho)$</c>.</value>
+    public ImmutableArray<string> ShadowTableRules { get => field.IsDefaultOrEmpty ? ShadowTables : field; init; }
+
+    /// <summary>The same for the tables that such a tool discards.</summary>
+    /// <value>The default is <c>^_(.+)_(?:ghc|del|old)$</c>.</value>
+    public ImmutableArray<string> TrashTableRules { get => field.IsDefaultOrEmpty ? TrashTables : field; init; }
+}
+
+/// <summary>A place in a binlog, between two transactions.</summary>
+/// <param name="BinlogName">The file, such as <c>mysql-bin.000007</c>; empty if the GTID set says it all.</param>
+/// <param name="BinlogPos">The offset in the file, in bytes; 4 at least.</param>
+/// <param name="BinlogGtid">The transactions before that place; empty if they are not known.</param>
+public sealed record BinlogMeta(string BinlogName = "", long BinlogPos = 4, string BinlogGtid = "") : Stored;
+
+/// <summary>How a full copy is matched with a position in the binlog.</summary>
+[JsonConverter(typeof(KebabEnum<DumpConsistency>))]
+public enum DumpConsistency
+{
+    /// <summary>In the best way that the server and the account allow.</summary>
+    Auto,
+
+    /// <summary>Exactly, by a short global read lock where the server needs one.</summary>
+    Flush,
+
+    /// <summary>Without any lock.</summary>
+    None,
+}

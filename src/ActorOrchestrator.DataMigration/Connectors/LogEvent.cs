@@ -1,0 +1,53 @@
+namespace ActorOrchestrator.DataMigration.Connectors;
+
+/// <summary>One event of a source's log, or one row of a full copy.</summary>
+/// <param name="Begin">Before the event: reading from here gives it again.</param>
+/// <param name="End">Behind it: the position that people, checkpoints and locks know the event by. It is greater than
+/// <paramref name="Begin"/>, except for a <see cref="Heartbeat"/>.</param>
+/// <param name="Time">When it happened, Unix milliseconds; 0 if the log does not say.</param>
+public abstract record LogEvent(LogPosition Begin, LogPosition End, long Time)
+{
+    /// <summary>A row of an upstream table was written. A new one has no key, a deleted one no values.</summary>
+    public sealed record Row(LogPosition Begin, LogPosition End, long Time, TableName Table)
+        : LogEvent(Begin, End, Time)
+    {
+        /// <summary>What the row was: all columns that the log has, at least those of the table's key.</summary>
+        public RowFields? Key { get; init; }
+
+        /// <summary>All columns of a new row; of a changed one, at least those that have changed.</summary>
+        public RowFields? Values { get; init; }
+
+        /// <summary>Whether a database has stored these values. They are then passed on as they are, unchecked, so
+        /// equal values must have equal texts.</summary>
+        public bool IsVerified { get; init; }
+
+        /// <summary>Whether the change may be in the full copy already. It is then written in safe mode.</summary>
+        public bool NeedsSafeMode { get; init; }
+    }
+
+    /// <summary>A statement was executed. It ends an open transaction.</summary>
+    public sealed record Ddl(LogPosition Begin, LogPosition End, long Time, string Sql) : LogEvent(Begin, End, Time)
+    {
+        /// <summary>The schema of names that have none.</summary>
+        public string Schema { get; init; } = "";
+
+        /// <summary>The settings under which a server executed it; null for any other source. With them, a table that
+        /// names no character set needs its database in <see cref="ISource.Databases"/> or earlier in the log.
+        /// </summary>
+        public DdlSession? Session { get; init; }
+    }
+
+    /// <summary>Rows from here on become visible together.</summary>
+    public sealed record TransactionBegin(LogPosition Begin, LogPosition End, long Time) : LogEvent(Begin, End, Time);
+
+    /// <summary>Rows up to here become visible.</summary>
+    public sealed record TransactionEnd(LogPosition Begin, LogPosition End, long Time) : LogEvent(Begin, End, Time);
+
+    /// <summary>Time has passed, the next file follows, or rows were skipped.</summary>
+    public sealed record Heartbeat(LogPosition Begin, LogPosition End, long Time) : LogEvent(Begin, End, Time);
+}
+
+/// <summary>Columns and their values.</summary>
+/// <param name="Names">In lower case. Rows with the same columns should share one array: it is a key of caches.</param>
+/// <param name="Values">One JSON text each: a number, a string, <c>null</c> or <c>{"$b64":"AAEC"}</c>.</param>
+public readonly record struct RowFields(ImmutableArray<string> Names, ImmutableArray<string> Values);

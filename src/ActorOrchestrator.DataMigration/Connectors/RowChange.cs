@@ -1,0 +1,35 @@
+namespace ActorOrchestrator.DataMigration.Connectors;
+
+/// <summary>A change of one row: a new one has no key, a deleted one no values.</summary>
+/// <param name="Kind">What it has in common with others; compare it by reference.</param>
+/// <param name="Key">Old values of <see cref="RowKind.KeyNames"/>, as in <see cref="RowFields"/>.</param>
+/// <param name="Values">New values of <see cref="RowKind.Names"/>.</param>
+/// <param name="Position">Of the event in the log of its source, or in the full copy.</param>
+/// <param name="Time">Of the event, Unix milliseconds: what CURRENT_TIMESTAMP is.</param>
+public sealed record RowChange(
+    RowKind Kind, ImmutableArray<string> Key, ImmutableArray<string> Values, LogPosition Position, long Time);
+
+/// <summary>What changes of rows have in common, so that it is worked out once.</summary>
+/// <remarks>Generated columns may be among the names. A target that computes them itself ignores them.</remarks>
+/// <param name="Target">The downstream table.</param>
+/// <param name="Origin">Where they come from.</param>
+/// <param name="KeyNames">All columns of the old row that the log has, in lower case; empty for new rows.</param>
+/// <param name="Names">Columns of the new row, in lower case; empty for deleted rows.</param>
+public sealed record RowKind(
+    TableName Target, RowOrigin Origin, ImmutableArray<string> KeyNames, ImmutableArray<string> Names)
+{
+    /// <summary>Whether a change that finds no row is an error outside safe mode. False if rows were filtered out or
+    /// never copied.</summary>
+    public bool MustExist { get; init; }
+
+    /// <summary>See <see cref="LogEvent.Row.IsVerified"/>.</summary>
+    public bool IsVerified { get; init; }
+
+    /// <summary>The upstream table when the rows were written. A subtask always sets it.</summary>
+    public TableDefinition? Definition { get; init; }
+}
+
+/// <summary>An upstream table of a source.</summary>
+/// <param name="Source">The source's id.</param>
+/// <param name="Table">The table's name there.</param>
+public sealed record RowOrigin(string Source, TableName Table);

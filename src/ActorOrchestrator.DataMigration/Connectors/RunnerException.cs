@@ -1,0 +1,26 @@
+namespace ActorOrchestrator.DataMigration.Connectors;
+
+/// <summary>Why a subtask cannot continue. Sources and targets throw it; <c>ao dm status</c> shows it.</summary>
+/// <param name="code">Such as AO-WRK-4212.</param>
+/// <param name="message">What is wrong, and what to type. It is stored in etcd, so it must not contain secrets.</param>
+/// <param name="isPassing">Whether it may heal by itself.</param>
+/// <param name="cause">What is behind it.</param>
+public sealed class RunnerException(string code, string message, bool isPassing = false, Exception? cause = null)
+    : Exception($"{code}  {message}", cause)
+{
+    /// <summary>Identifies the kind of failure.</summary>
+    public string Code => code;
+
+    /// <summary>The message without the code.</summary>
+    public string Reason => message;
+
+    /// <summary>Whether the subtask retries, after 200 ms at first and 30 s at most. Otherwise it pauses.</summary>
+    public bool IsPassing => isPassing;
+
+    /// <summary>The position of the statement that an operator can skip or replace; empty if that would not help.
+    /// </summary>
+    public string Statement { get; init; } = "";
+
+    /// <summary>The table whose schema it lacks; null if that is not the problem.</summary>
+    internal TableName? Unknown { get; init; }
+}

@@ -1,0 +1,23 @@
+namespace ActorOrchestrator.DataMigration.Connectors;
+
+/// <summary>How far a source is with making the copy, reading the copy, or reading the log.</summary>
+public sealed record SourceProgress
+{
+    /// <summary>Bytes that are done.</summary>
+    public long BytesDone { get; init; }
+
+    /// <summary>Bytes in all, or an estimate; 0 if unknown.</summary>
+    public long BytesKnown { get; init; }
+
+    /// <summary>Rows in the copy so far, while it is being made. The subtask counts loaded rows itself.</summary>
+    public long RowsDone { get; init; }
+
+    /// <summary>Rows of the whole copy, or an estimate; 0 if unknown.</summary>
+    public long RowsKnown { get; init; }
+
+    /// <summary>Why it does not read what is there, as a sentence; empty if it does.</summary>
+    public string Hindrance { get; init; } = "";
+
+    /// <summary>Sentences that an operator should read. The status shows the first 10.</summary>
+    public ImmutableArray<string> Warnings { get; init; } = [];
+}

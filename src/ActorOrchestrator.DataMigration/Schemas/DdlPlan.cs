@@ -1,0 +1,107 @@
+namespace ActorOrchestrator.DataMigration.Schemas;
+
+/// <summary>Works out the statement of a step; see <see cref="DdlStep.Plan"/>.</summary>
+internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
+{
+    /// <summary>Functions whose results another server cannot repeat.</summary>
+    private static readonly ImmutableArray<string> Unrepeatable =
+    [
+        "uuid", "uuid_short", "uuid_v4", "uuid_v7", "sys_guid", "rand", "random_bytes", "sysdate", "nextval", "user",
+        "current_user", "session_user", "system_user", "connection_id", "database", "schema", "version",
+    ];
+
+    /// <summary>Functions that give the time of the statement.</summary>
+    private static readonly ImmutableArray<string> Clocks =
+    [
+        "current_timestamp", "current_date", "current_time", "now", "curdate", "curtime", "utc_timestamp", "utc_date",
+        "utc_time", "unix_timestamp", "localtime", "localtimestamp",
+    ];
+
+    /// <exception cref="DdlException">The step does not fit the table.</exception>
+    public string? For(string? shown)
+    {
+        DdlStatement[] parts = [.. Parts()];
+        return (parts[0], shown) switch
+        {
+            (SchemaStatement { Kind: DdlKind.AlterSchema, Charset.IsNone: true }, _) or (DropTable, null) => null,
+            (SchemaStatement database, _) => ($"{(database with { Charset = Charset.None }).ToSql(step.Target)} "
+                + TableText.Of(dialect.Of(database.Charset))).TrimEnd(),
+            (CreateTable create, null) => TableText.Create($"{step.Target}", dialect.Of(create.Schema)),
+            (_, null) => throw new DdlException("AO-DDL-5205", "there is no such table."),
+            (CreateTable or AlterTable, { } table) => Alter(new TableDraft(TableSchema.Parse(table), dialect), parts),
+            _ => step.Sql[0],
+        };
+    }
+
+    /// <summary>Whether an expression uses one of some functions. A column may have the name of one.</summary>
+    private static bool Calls(string expression, ImmutableArray<string> functions, TableSchema table)
+    {
+        for (var reader = new DdlReader(expression); !reader.IsAtEnd; _ = reader.Any())
+        {
+            if (functions.Any(name => reader.Is(name) && (reader.Is("(", 1) || table.Column(name) is null)))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>The written parts that the normal forms stand for: a lock may have left out others.</summary>
+    private IEnumerable<DdlStatement> Parts()
+    {
+        List<string> wanted = [.. step.Sql];
+        foreach (DdlStatement part in step.Origin?.Statements.SelectMany(written => written.Read()) ?? [])
+        {
+            if (part is MoveColumn || wanted.Remove(part.ToSql(step.Target)))
+            {
+                yield return part;
+            }
+        }
+
+        foreach (DdlStatement part in wanted.SelectMany(sql => new WrittenDdl(sql).Read()))
+        {
+            yield return part;
+        }
+    }
+
+    private string? Alter(TableDraft draft, DdlStatement[] parts)
+    {
+        foreach (DdlStatement part in parts)
+        {
+            if (part is CreateTable create)
+            {
+                draft.Hold(create.Schema);
+            }
+            else
+            {
+                draft.Apply(part);
+            }
+        }
+
+        // As it was added, and as later parts have left it: the first may have a default that the server lacks.
+        IEnumerable<ColumnSchema> added = parts.OfType<AddColumn>().Select(add => add.Definition.Column)
+            .Concat(draft.After.Columns)
+            .Where(column => draft.After.Column(column.Name) is not null && draft.OriginOf(column.Name) is null);
+        string? sql = AlterText.Of(step.Target, draft);
+        return hasRows && step.Kind is DdlKind.AlterTable
+            && added.FirstOrDefault(column => IsUnlogged(column, draft.After)) is { } unlogged
+                ? throw Unlogged(unlogged)
+                : sql;
+    }
+
+    private bool IsUnlogged(ColumnSchema column, TableSchema table) => column.IsAutoIncrement
+        || (column.Default is { IsExpression: true, Text: var text }
+            && (Calls(text, Unrepeatable, table) || (step.Origin is { IsSpread: true } && Calls(text, Clocks, table))));
+
+    private RunnerException Unlogged(ColumnSchema column) => new(
+        "AO-DDL-5154",
+        $"The statement at {step.Position} adds the column {Quoted.Write(column.Spelled)}. The values that the source "
+        + "gave its rows there are not in the log, and the target would compute others. To accept that, type at the "
+        + $"target: ALTER TABLE {step.Target} ADD COLUMN {TableText.Of(dialect.Of(column), Charset.None)}"
+        + $"{(column.IsAutoIncrement ? " UNIQUE" : "")}; then type ao dm task resume <task>. For the source's values, "
+        + "drop the target's tables and start the task again with --remove-meta.")
+    {
+        Statement = step.Position,
+    };
+}

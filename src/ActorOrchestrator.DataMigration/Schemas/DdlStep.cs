@@ -1,0 +1,84 @@
+namespace ActorOrchestrator.DataMigration.Schemas;
+
+/// <summary>Changes that a server makes by one statement.</summary>
+/// <param name="Target">The table; its name is empty for a database.</param>
+/// <param name="Kind">What happens to it.</param>
+/// <param name="Position">Of the statement in the log of its source.</param>
+/// <param name="Time">What CURRENT_TIMESTAMP is, Unix milliseconds.</param>
+/// <param name="Sql">The changes in normal form.</param>
+/// <param name="Origin">What they were made of; null if the normal form says it all.</param>
+internal sealed record DdlStep(
+    TableName Target, DdlKind Kind, string Position, long Time, ImmutableArray<string> Sql, DdlOrigin? Origin)
+{
+    /// <summary>Of the source; null if it is not a server.</summary>
+    public DdlSession? Session => Origin?.Statements[0].Session;
+
+    /// <summary>The database that has to exist before; null for none.</summary>
+    public string? Database => Kind switch
+    {
+        DdlKind.CreateTable or DdlKind.AlterSchema => Target.Schema,
+        DdlKind.RenameTable => ((RenameTable)First(Sql[0])).To.Schema,
+        _ => null,
+    };
+
+    /// <summary>Whether SHOW CREATE TABLE does not tell if it was executed, and twice does no more than once.</summary>
+    public bool IsRepeatable =>
+        First(Sql[0]) is SchemaStatement or TruncateTable or ChangePartitions { What: PartitionChange.Truncate };
+
+    /// <summary>What is to be executed of a batch. The parts of one ALTER TABLE come together again.</summary>
+    public static ImmutableArray<DdlStep> Of(IEnumerable<DdlChange> changes)
+    {
+        List<DdlStep> steps = [];
+        bool isOpen = false;
+        foreach (DdlChange change in changes.Where(change => !change.IsSkipped))
+        {
+            DdlStatement statement = First(change.Sql);
+            bool isPart = statement is AlterTable and not ChangePartitions { StandsAlone: true };
+            string position = $"{change.Position}";
+            if (isOpen && isPart && steps[^1] is var last && last.Target == change.Target && last.Position.Is(position))
+            {
+                steps[^1] = last with { Sql = last.Sql.Add(change.Sql) };
+            }
+            else
+            {
+                steps.Add(new(change.Target, statement.Kind, position, change.Time, [change.Sql], change.Origin));
+            }
+
+            isOpen = isPart;
+        }
+
+        return [.. steps];
+    }
+
+    /// <summary>The statement to execute; null if the target is so already.</summary>
+    /// <param name="shown">SHOW CREATE TABLE of the target; null if it does not exist, and for a database.</param>
+    /// <param name="isMariaDb">Whether the target is MariaDB.</param>
+    /// <param name="hasRows">Whether the table has any.</param>
+    /// <exception cref="RunnerException">AO-WRK-4234 or AO-DDL-5154: it cannot be done to this table.</exception>
+    public string? Plan(string? shown, bool isMariaDb, bool hasRows)
+    {
+        try
+        {
+            return new DdlPlan(this, new ServerDialect(isMariaDb), hasRows).For(shown);
+        }
+        catch (DdlException wrong)
+        {
+            throw new RunnerException(
+                "AO-WRK-4234",
+                $"{string.Join("; ", Sql)} at {Position} cannot be executed: {wrong.Reason} Change the downstream "
+                + "table and type ao dm task resume <task>, or replace or skip the statement: "
+                + "ao dm statement replace|skip <task> -s <source>.",
+                cause: wrong)
+            {
+                Statement = Position,
+            };
+        }
+    }
+
+    private static DdlStatement First(string sql) => new WrittenDdl(sql).Read()[0];
+}
+
+/// <summary>The statements that changes in normal form were made of.</summary>
+/// <param name="Statements">At least one. They may name another table, and have parts that are not executed.</param>
+/// <param name="IsSpread">Whether the source's rows were changed at different times: by shards, or by a copy.</param>
+internal sealed record DdlOrigin(ImmutableArray<WrittenDdl> Statements, bool IsSpread = false);

@@ -1,0 +1,101 @@
+using ActorOrchestrator.DataMigration.Workers.Sync;
+
+namespace ActorOrchestrator.DataMigration.Workers.Running;
+
+/// <summary>Writes a subtask's changes and its state, always together (W8), one commit after the other.</summary>
+/// <remarks>Once a commit has failed, all later calls fail alike: no checkpoint can pass rows that were lost.</remarks>
+internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : IAsyncDisposable
+{
+    private Task _commit = Task.CompletedTask;
+    private SyncState? _durable;
+    private long _number;
+
+    public BatchOptions Batching { get; private set; } = new();
+
+    /// <summary>The state of the newest commit, which may be under way.</summary>
+    public SyncState? Sent { get; private set; }
+
+    /// <summary>When that commit began, as a timestamp.</summary>
+    public long SentAt { get; private set; }
+
+    /// <summary>Where a new runner would begin, which knows only what is committed.</summary>
+    public string? NeededFrom { get; private set; } = "";
+
+    /// <summary>See <see cref="ITarget.UnmatchedRows"/>.</summary>
+    public long UnmatchedRows { get; private set; }
+
+    /// <summary>What was written last; null for nothing.</summary>
+    public async ValueTask<SyncState?> ReadAsync(CancellationToken stop)
+    {
+        Checkpoint last = await target.ReadCheckpointAsync(stop).ConfigureAwait(false);
+        (Sent, _number, Batching) = (SyncNotes.Read(last.Notes), last.Number, target.Batching);
+        return Sent is not null && last.SafeModeUntil is { } until && until > Sent.SafeUntil
+            ? Sent with { SafeUntil = until }
+            : Sent;
+    }
+
+    /// <summary>Commits even if nothing is new: from then on no worker of a lower epoch can (W6).</summary>
+    public async ValueTask WriteAsync(SyncStep step, CancellationToken stop)
+    {
+        await SettleAsync().ConfigureAwait(false);
+        _commit = CommitAsync(NextBatch(step.State) with { Ddls = step.Ddls }, stop);
+        await SettleAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>Commits rows, unless nothing is new. If the target allows it, the commit is still under way afterwards.
+    /// </summary>
+    public async ValueTask SendAsync(
+        SyncState state, ImmutableArray<RowChange> rows, bool isSafeMode, CancellationToken stop)
+    {
+        await SettleAsync().ConfigureAwait(false);
+        if (ReferenceEquals(state, Sent) && rows.IsEmpty)
+        {
+            return;
+        }
+
+        DownstreamBatch batch = NextBatch(state) with
+        {
+            Rows = rows,
+            IsLoad = state.Unit is SyncUnit.Load,
+            IsSafeMode = isSafeMode,
+        };
+        if (Batching.ReadsAhead && !rows.IsEmpty)
+        {
+            _commit = Task.Run(() => CommitAsync(batch, stop), stop);
+            return;
+        }
+
+        _commit = CommitAsync(batch, stop);
+        await SettleAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>Waits for the newest commit, and throws what it has thrown.</summary>
+    public async ValueTask SettleAsync()
+    {
+        await _commit.ConfigureAwait(false);
+        if (Sent is not null && !ReferenceEquals(Sent, _durable))
+        {
+            (_durable, NeededFrom, UnmatchedRows) = (Sent, Sent.NeededFrom(), target.UnmatchedRows);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        // If it fails, the next writer finds the older checkpoint, and meets the same failure.
+        await _commit.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await target.DisposeAsync().ConfigureAwait(false);
+    }
+
+    private async Task CommitAsync(DownstreamBatch batch, CancellationToken stop) =>
+        await target.CommitAsync(batch, stop).ConfigureAwait(false);
+
+    private DownstreamBatch NextBatch(SyncState state)
+    {
+        var batch = new DownstreamBatch(setting.Config.Task, setting.Config.Source, setting.Epoch, _number++)
+        {
+            Notes = SyncNotes.Changes(Sent, state),
+        };
+        (Sent, SentAt) = (state, setting.Time.GetTimestamp());
+        return batch;
+    }
+}

@@ -1,0 +1,201 @@
+using ActorOrchestrator.DataMigration.Workers.Sync;
+
+namespace ActorOrchestrator.DataMigration.Workers.Running;
+
+/// <summary>Moves events from a source to a target in batches. It must not be used after it has thrown.</summary>
+internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, ISource source, CheckpointWriter writer)
+{
+    // A transaction of one row has a beginning and an end, too.
+    private const int EventsPerRow = 3;
+
+    private readonly RowBatch _rows = new(writer.Batching);
+    private readonly TimeProvider _time = setting.Time;
+    private readonly long _startedAt = setting.Time.GetTimestamp();
+    private readonly SubtaskSettings _settings = setting.Config.Settings;
+    private IReadOnlyDictionary<TableName, TableDefinition>? _tables;
+    private LogEvent? _next;
+    private bool _isPositioned;
+
+    /// <summary>Whether the last read has found no event.</summary>
+    public bool IsAtEnd { get; private set; }
+
+    /// <summary>The copy that is being loaded; null for none.</summary>
+    public FullCopy? Copy { get; set; }
+
+    private SyncState State => tracker.State;
+
+    private bool IsSafeModeRequested => _settings.SafeMode
+        || (_settings.SafeModeDuration is { } duration && _time.GetElapsedTime(_startedAt) < duration);
+
+    /// <summary>Moves events for one step.</summary>
+    /// <returns>How many.</returns>
+    public async ValueTask<int> MoveAsync(CancellationToken stop)
+    {
+        long began = _time.GetTimestamp();
+        int events = 0;
+        for (; events < Limits.StepEvents && _time.GetElapsedTime(began) < Limits.StepTime; events++)
+        {
+            bool wasAtEnd = IsAtEnd;
+            SyncStep? step = await NextStepAsync(stop).ConfigureAwait(false);
+            if (IsAtEnd)
+            {
+                break;
+            }
+
+            if (wasAtEnd && !setting.IsEventLog)
+            {
+                // The status must stop saying "no delay" before a commit that may block for hours.
+                return 0;
+            }
+
+            if (step is { } taken)
+            {
+                await TakeAsync(taken, stop).ConfigureAwait(false);
+            }
+
+            if (State.Wait is not null)
+            {
+                await FlushAsync(stop).ConfigureAwait(false);
+                return events;
+            }
+        }
+
+        if (IsCheckpointDue())
+        {
+            await SendAsync(stop).ConfigureAwait(false);
+        }
+
+        if (IsAtEnd)
+        {
+            await writer.SettleAsync().ConfigureAwait(false);
+        }
+
+        return events;
+    }
+
+    /// <summary>Commits what is read, up to the last transaction that has ended.</summary>
+    public async ValueTask FlushAsync(CancellationToken stop)
+    {
+        await SendAsync(stop).ConfigureAwait(false);
+        await writer.SettleAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>Commits a state that no event has led to, and reads on from its cursor.</summary>
+    public async ValueTask JumpAsync(SyncStep step, CancellationToken stop)
+    {
+        await FlushAsync(stop).ConfigureAwait(false);
+        await AdoptAsync(step, stop).ConfigureAwait(false);
+        await FlushAsync(stop).ConfigureAwait(false);
+        (_next, _isPositioned, IsAtEnd) = (null, false, false);
+    }
+
+    private bool IsCheckpointDue()
+    {
+        // Where source and target are one server, each checkpoint is an event: it must not cause the next one.
+        SyncState sent = writer.Sent!;
+        bool hasNews = setting.IsEventLog || !_rows.IsEmpty || !ReferenceEquals(sent.Tables, State.Tables);
+        TimeSpan age = _time.GetElapsedTime(writer.SentAt);
+        return (hasNews ? IsAtEnd || age >= Limits.CheckpointInterval : age >= Limits.QuietCheckpointInterval)
+            || State.Events - sent.Events >= Math.Max(Limits.CheckpointEvents, EventsPerRow * _rows.Size);
+    }
+
+    /// <summary>Reads an event unless one is held, and finds out what it leads to.</summary>
+    /// <returns>Null if there is nothing to take now.</returns>
+    private async ValueTask<SyncStep?> NextStepAsync(CancellationToken stop)
+    {
+        try
+        {
+            if (!_isPositioned)
+            {
+                SourcePart part = State.Unit is SyncUnit.Load ? SourcePart.Copy : SourcePart.Log;
+                await source.SeekAsync(part, State.Cursor, stop).ConfigureAwait(false);
+                _isPositioned = true;
+            }
+
+            IsAtEnd = false;
+            _next ??= await source.ReadAsync(stop).ConfigureAwait(false);
+            IsAtEnd = _next is null;
+            _next = _next is LogEvent.Heartbeat { End: var end } && end == State.Cursor
+                && $"{end}".Equals($"{State.Cursor}", StringComparison.Ordinal) ? null : _next;
+            return _next is null ? null : tracker.Core.Next(State, _next);
+        }
+        catch (RunnerException problem)
+        {
+            // What is before the event that cannot be read or applied is as good as ever.
+            await FlushAsync(stop).ConfigureAwait(false);
+            if (problem.Unknown is not { } table || !await TryIncludeAsync(table, stop).ConfigureAwait(false))
+            {
+                throw;
+            }
+
+            return null;
+        }
+    }
+
+    /// <summary>Begins to move a table that was left out until now.</summary>
+    private async ValueTask<bool> TryIncludeAsync(TableName table, CancellationToken stop)
+    {
+        if (State.Tables.GetValueOrDefault(table) is { IsDropped: false })
+        {
+            return false;
+        }
+
+        // Those that are not tracked yet have not changed since the last look: else they would be.
+        if (_tables?.ContainsKey(table) is not true)
+        {
+            _tables = await source.GetTablesAsync(Copy?.Position ?? State.Cursor, stop).ConfigureAwait(false);
+        }
+
+        if (!_tables.TryGetValue(table, out TableDefinition? definition))
+        {
+            return false;
+        }
+
+        await JumpAsync(tracker.Core.Include(State, table, definition.Schema), stop).ConfigureAwait(false);
+        return true;
+    }
+
+    private async ValueTask TakeAsync(SyncStep step, CancellationToken stop)
+    {
+        switch (_next)
+        {
+            case LogEvent.TransactionBegin:
+                _rows.Open(State);
+                break;
+            case LogEvent.TransactionEnd or LogEvent.Ddl:
+                _rows.Close();
+                break;
+            case LogEvent.Row read when step.Row is { } row:
+                _rows.Add(row, read.NeedsSafeMode || read.End <= State.SafeUntil || IsSafeModeRequested);
+                break;
+            default:
+                break;
+        }
+
+        _next = null;
+        await AdoptAsync(step, stop).ConfigureAwait(false);
+        if (_rows.IsFull)
+        {
+            await SendAsync(stop).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Takes a next state. DDLs are written with it, as one (W9), after all rows before them.</summary>
+    private async ValueTask AdoptAsync(SyncStep step, CancellationToken stop)
+    {
+        if (!step.Ddls.IsEmpty)
+        {
+            _rows.Close();
+            await SendAsync(stop).ConfigureAwait(false);
+            await writer.WriteAsync(step, stop).ConfigureAwait(false);
+        }
+
+        tracker.State = step.State;
+    }
+
+    private ValueTask SendAsync(CancellationToken stop)
+    {
+        (SyncState state, ImmutableArray<RowChange> rows, bool isSafeMode) = _rows.Take(State);
+        return writer.SendAsync(state, rows, isSafeMode, stop);
+    }
+}

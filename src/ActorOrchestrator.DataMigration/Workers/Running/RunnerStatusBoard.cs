@@ -1,0 +1,140 @@
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Workers.Sync;
+
+namespace ActorOrchestrator.DataMigration.Workers.Running;
+
+/// <summary>Shows a state as a status. What has not changed keeps its objects, so it is cheap, and equal at once.
+/// </summary>
+internal sealed class RunnerStatusBoard(RunnerSetting setting)
+{
+    private readonly RateWindow _rows = new();
+    private readonly RateWindow _bytes = new();
+    private ImmutableSortedDictionary<TableName, SyncTable> _shown =
+        ImmutableSortedDictionary<TableName, SyncTable>.Empty;
+    private SyncUnit _unit;
+    private long _measuredAt;
+    private long _currentAt;
+    private volatile RunnerStatus _status = new();
+
+    public RunnerStatus Status => _status;
+
+    /// <summary>It has failed or is paused: nothing moves, and the delay grows.</summary>
+    public void Halt()
+    {
+        ClearRates();
+        _status = _status with
+        {
+            LastEventAt = setting.IsEventLog ? _status.LastEventAt : _currentAt,
+            Figures = _status.Figures with
+            {
+                RowsPerSecond = 0,
+                MeasuredAt = 0,
+                SecondsLeft = null,
+                IsCaughtUp = setting.IsEventLog ? null : false,
+            },
+        };
+    }
+
+    public void Show(SyncState state, SourceProgress progress, EventPump pump, string? neededFrom, long unmatched)
+    {
+        bool keepsBytes = progress.BytesKnown is 0 && state.Unit is SyncUnit.Finished;
+        (long done, long known) =
+            keepsBytes ? (_status.BytesDone, _status.BytesKnown) : (progress.BytesDone, progress.BytesKnown);
+        bool isParked = ReferenceEquals(_shown, state.Tables)
+            ? !_status.Parked.IsEmpty
+            : state.Tables.Values.Any(table => table.Park is not null);
+        bool isCaughtUp = !setting.IsEventLog && state.Unit is SyncUnit.Sync && pump.IsAtEnd && !isParked;
+
+        // The target is as old as its oldest table, so time stands still while one waits for a DDL.
+        _currentAt = isCaughtUp ? setting.Time.GetUtcNow().ToUnixTimeMilliseconds()
+            : isParked && _currentAt > 0 ? _currentAt
+            : Math.Max(_currentAt, state.LastEventAt);
+        ImmutableArray<string> warnings = [.. progress.Warnings.Take(Limits.SourceWarnings)];
+        RunnerStatus next = _status with
+        {
+            Unit = state.Unit is SyncUnit.Dump || state.IsDumpOnly ? "dump"
+                : state.Unit is SyncUnit.Load ? "load" : "sync",
+            Position = $"{state.Cursor}",
+            NeededFrom = neededFrom,
+            Events = state.Events,
+            Rows = state.Rows,
+            BytesDone = done,
+            BytesKnown = known,
+            LastEventAt = isCaughtUp || setting.IsEventLog ? state.LastEventAt : _currentAt,
+            Hindrance = progress.Hindrance,
+            Warnings = warnings.SequenceEqual(_status.Warnings) ? _status.Warnings : warnings,
+            Figures = Measure(state, progress) with
+            {
+                IsCaughtUp = setting.IsEventLog ? null : isCaughtUp,
+                Unmatched = unmatched,
+            },
+
+            // A copy that cannot be made twice ties the source to this worker before its first row is loaded.
+            HasDump = state.Unit is SyncUnit.Dump
+                ? !setting.IsEventLog
+                : state.Unit is SyncUnit.Load && pump.Copy is { IsOnWorker: true },
+            Ddl = state.Wait,
+            Forced = state.Forced,
+        };
+        if (!ReferenceEquals(_shown, state.Tables))
+        {
+            next = next with
+            {
+                Tables = Tables(state),
+                Parked = state.Tables.Where(table => table.Value.Park is not null)
+                    .ToImmutableSortedDictionary(table => table.Key, table => table.Value.Park!.Reason),
+            };
+            _shown = state.Tables;
+        }
+
+        _status = next;
+    }
+
+    private void ClearRates()
+    {
+        _rows.Clear();
+        _bytes.Clear();
+    }
+
+    private Throughput Measure(SyncState state, SourceProgress progress)
+    {
+        if (state.Unit != _unit || state.Wait is not null)
+        {
+            _unit = state.Unit;
+            ClearRates();
+        }
+
+        TimeSpan now = setting.Time.GetElapsedTime(0);
+        long rows = state.Unit is SyncUnit.Dump ? progress.RowsDone : state.Rows;
+        _bytes.Add(now, progress.BytesDone);
+        _measuredAt = _rows.Add(now, rows) ? setting.Time.GetUtcNow().ToUnixTimeMilliseconds() : _measuredAt;
+        bool isCopy = state.Unit is SyncUnit.Dump or SyncUnit.Load;
+        (long left, double rate) = progress.RowsKnown > 0
+            ? (progress.RowsKnown - rows, _rows.PerSecond)
+            : (progress.BytesKnown - progress.BytesDone, _bytes.PerSecond);
+        return new Throughput
+        {
+            RowsPerSecond = _rows.PerSecond,
+            MeasuredAt = _rows.PerSecond > 0 ? _measuredAt : 0,
+            CopyRows = isCopy ? rows : null,
+            CopyTotal = isCopy && progress.RowsKnown > 0 ? Math.Max(rows, progress.RowsKnown) : null,
+            SecondsLeft = isCopy && left >= 0 && rate > 0 ? (long)Math.Ceiling(left / rate) : null,
+        };
+    }
+
+    private ImmutableSortedDictionary<TableName, TrackedTable> Tables(SyncState state)
+    {
+        var tables = _status.Tables.ToBuilder();
+        tables.RemoveRange(
+            _shown.Keys.Where(name => state.Tables.GetValueOrDefault(name) is null or { IsDropped: true }));
+        foreach ((TableName name, SyncTable table) in state.Tables)
+        {
+            if (!table.IsDropped && !ReferenceEquals(_shown.GetValueOrDefault(name)?.Schema, table.Schema))
+            {
+                tables[name] = new TrackedTable(table.Target, table.Schema.ToSql(table.Target.Table));
+            }
+        }
+
+        return tables.ToImmutable();
+    }
+}

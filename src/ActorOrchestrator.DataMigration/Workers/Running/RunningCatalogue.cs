@@ -1,0 +1,36 @@
+namespace ActorOrchestrator.DataMigration.Workers.Running;
+
+/// <summary>Errors of a subtask that are neither its source's nor its target's.</summary>
+internal static class RunningCatalogue
+{
+    public static ImmutableArray<AoError> Lines { get; } =
+    [
+        new(
+            "AO-WRK-4240",
+            "A partly loaded full copy is not on this worker.",
+            "The worker that made it is down, or its folder was deleted. A new copy would leave rows in the target "
+            + "that were deleted upstream since.",
+            "Start that worker. If its folder is lost, empty the task's tables in the target, and start the task again "
+            + "with --remove-meta."),
+        new(
+            "AO-WRK-4241",
+            "A sharded table was altered while its full copy was interrupted.",
+            "The target has the table as it was when the first copy began.",
+            "Drop the task's tables in the target, and start the task again with --remove-meta."),
+        new(
+            "AO-WRK-4242",
+            "The worker has no connector for a source or target.",
+            "The flavor or kind is misspelled, or the worker's program has not registered it.",
+            "Correct the file, or add the connector to MigrationWorkerOptions.Connectors on all workers."),
+        new(
+            "AO-WRK-4243",
+            "A dump has the name of a task that has moved data.",
+            "With task-mode: dump it would overwrite that task's checkpoint.",
+            "Give the dump another task name."),
+        new(
+            "AO-WRK-4244",
+            "A subtask cannot read or write.",
+            "A connection broke, or the worker's folder is full or not writable.",
+            "Fix what the message names. It will be retried."),
+    ];
+}

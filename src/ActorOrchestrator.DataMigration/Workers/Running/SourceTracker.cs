@@ -1,0 +1,30 @@
+using System.Runtime.CompilerServices;
+using ActorOrchestrator.DataMigration.Workers.Sync;
+
+namespace ActorOrchestrator.DataMigration.Workers.Running;
+
+/// <summary>Holds the state of a subtask behind the last event, and answers its source from it.</summary>
+internal sealed class SourceTracker(RunnerSetting setting) : ISourceTracker
+{
+    private readonly ConditionalWeakTable<TableSchema, TableDefinition> _definitions = [];
+
+    public SyncCore Core { get; } = new(setting.Config, setting.Replaced, setting.Forced);
+
+    public SyncState State { get; set; } = new(SyncUnit.Dump, LogPosition.Start);
+
+    public string CopyNote => State.CopyNote ?? "";
+
+    public IEnumerable<LogPosition> Marks => State.Tables.Values
+        .SelectMany(table => new[] { table.Applied, table.Park?.Reached ?? LogPosition.Start })
+        .Where(position => position > LogPosition.Start)
+        .Distinct();
+
+    public bool IsReplaced(LogPosition position) => setting.Replaced.ContainsKey($"{position}");
+
+    public bool IsMoved(TableName table) => Core.Moves(table);
+
+    public TableDefinition? Find(TableName table, LogPosition position) =>
+        Core.SchemaOfRow(State, table, position) is { } schema
+            ? _definitions.GetValue(schema, static known => new TableDefinition(known))
+            : null;
+}

@@ -1,0 +1,201 @@
+using System.Net.Sockets;
+using ActorOrchestrator.DataMigration.Workers.Sync;
+
+namespace ActorOrchestrator.DataMigration.Workers.Running;
+
+/// <summary>Moves the data of any source to any target: dump, load, sync.</summary>
+/// <remarks>
+/// After any failure it drops its source, its target and all that it has read, and the next call begins at the
+/// checkpoint, as another runner would: there is one way to recover, and it is used often.
+/// </remarks>
+internal sealed class SubtaskRunner(
+    RunnerSetting setting, Func<ISourceTracker, ISource> newSource, Func<ITarget> newTarget) : ISubtaskRunner
+{
+    private readonly SourceTracker _tracker = new(setting);
+    private readonly RunnerStatusBoard _board = new(setting);
+    private ISource? _source;
+    private CheckpointWriter? _writer;
+    private EventPump? _pump;
+    private long _unmatchedBefore;
+
+    public RunnerStatus Status => _board.Status;
+
+    private SyncState State => _tracker.State;
+
+    public async ValueTask<StepOutcome> OpenAsync(CancellationToken stop)
+    {
+        await DisposeAsync().ConfigureAwait(false);
+        return await GuardAsync(_ => ValueTask.FromResult(Outcome(0)), stop).ConfigureAwait(false);
+    }
+
+    public ValueTask<StepOutcome> StepAsync(CancellationToken stop) => GuardAsync(
+        pump => State switch
+        {
+            { Wait: not null } => ValueTask.FromResult(Outcome(0)),
+            { Unit: SyncUnit.Dump } => DumpAsync(pump, stop),
+            { Unit: SyncUnit.Finished } => ValueTask.FromResult<StepOutcome>(new StepOutcome.Finished()),
+            _ => MoveAsync(pump, stop),
+        },
+        stop);
+
+    public ValueTask<StepOutcome> AnswerAsync(DdlAnswer answer, CancellationToken stop) => GuardAsync(
+        async pump =>
+        {
+            await pump.JumpAsync(_tracker.Core.Answer(State, answer), stop).ConfigureAwait(false);
+            return Outcome(0);
+        },
+        stop);
+
+    public async ValueTask<StepOutcome> FlushAsync(CancellationToken stop)
+    {
+        if (_pump is null)
+        {
+            // With nothing to write it takes nothing over: the source may be another worker's already.
+            return new StepOutcome.Advanced(0);
+        }
+
+        StepOutcome outcome = await GuardAsync(
+            async pump =>
+            {
+                await pump.FlushAsync(stop).ConfigureAwait(false);
+                return Outcome(0);
+            },
+            stop).ConfigureAwait(false);
+        _board.Halt();
+        if (!setting.IsEventLog)
+        {
+            // A paused or finished subtask holds no connection and no snapshot.
+            await DisposeAsync().ConfigureAwait(false);
+        }
+
+        return outcome;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        (ISource? source, CheckpointWriter? writer) = (_source, _writer);
+        (_source, _writer, _pump) = (null, null, null);
+        _unmatchedBefore += writer?.UnmatchedRows ?? 0;
+        try
+        {
+            if (source is not null)
+            {
+                await source.DisposeAsync().ConfigureAwait(false);
+            }
+        }
+        finally
+        {
+            if (writer is not null)
+            {
+                await writer.DisposeAsync().ConfigureAwait(false);
+            }
+        }
+    }
+
+    /// <summary>Makes a call, and first connects if there is no connection.</summary>
+    private async ValueTask<StepOutcome> GuardAsync(
+        Func<EventPump, ValueTask<StepOutcome>> call, CancellationToken stop)
+    {
+        bool isDone = false;
+        try
+        {
+            _pump ??= await ConnectAsync(stop).ConfigureAwait(false);
+            StepOutcome outcome = await call(_pump).ConfigureAwait(false);
+            _board.Show(
+                State, _source!.GetProgress(), _pump, _writer!.NeededFrom, _unmatchedBefore + _writer.UnmatchedRows);
+            isDone = true;
+            return outcome;
+        }
+        catch (RunnerException problem)
+        {
+            if (!problem.IsPassing && _pump?.Copy is { Id: "", IsOnWorker: true })
+            {
+                // The operator repairs such a dump at the source: the next attempt copies it again.
+                await _source!.DeleteCopyAsync(stop).ConfigureAwait(false);
+            }
+
+            return new StepOutcome.Failed(problem.Code, problem.Reason, problem.IsPassing)
+            {
+                Statement = problem.Statement,
+            };
+        }
+        catch (Exception problem) when (problem is IOException or SocketException or UnauthorizedAccessException)
+        {
+            return Unreadable(problem);
+        }
+        finally
+        {
+            if (!isDone)
+            {
+                _board.Halt();
+                await DisposeAsync().ConfigureAwait(false);
+            }
+        }
+    }
+
+    private StepOutcome.Failed Unreadable(Exception problem) => setting.IsEventLog
+        ? new(
+            "AO-WRK-4211",
+            $"The files of {setting.Config.Source} in {setting.Config.From.Directory} cannot be read: "
+            + problem.Message,
+            IsPassing: true)
+        : new(
+            "AO-WRK-4244",
+            $"Reading or writing failed: {problem.Message.TrimEnd('.')}. Retrying; check the network, and the space "
+            + $"and permissions of {setting.Folder} on the worker.",
+            IsPassing: true);
+
+    private StepOutcome Outcome(int events) =>
+        State.Wait is null ? new StepOutcome.Advanced(events) : new StepOutcome.Waiting();
+
+    private async ValueTask<EventPump> ConnectAsync(CancellationToken stop)
+    {
+        _source = newSource(_tracker);
+        _writer = new CheckpointWriter(newTarget(), setting);
+        SyncState? stored = await _writer.ReadAsync(stop).ConfigureAwait(false);
+        var start = new SubtaskStart(setting, _tracker.Core, _source);
+        SyncStep step = await start.FindAsync(stored, stop).ConfigureAwait(false);
+        await _writer.WriteAsync(step, stop).ConfigureAwait(false);
+        _tracker.State = step.State;
+        return new EventPump(setting, _tracker, _source, _writer) { Copy = start.Copy };
+    }
+
+    private async ValueTask<StepOutcome> DumpAsync(EventPump pump, CancellationToken stop)
+    {
+        if (await _source!.ContinueCopyAsync(stop).ConfigureAwait(false))
+        {
+            pump.Copy = await _source.FindCopyAsync(stop).ConfigureAwait(false)
+                ?? throw new InvalidOperationException("The source cannot find the copy that it has completed.");
+            SyncStep copied = new SubtaskStart(setting, _tracker.Core, _source).Copied(new SyncStep(State), pump.Copy);
+            await pump.JumpAsync(copied, stop).ConfigureAwait(false);
+        }
+
+        return Outcome(0);
+    }
+
+    private async ValueTask<StepOutcome> MoveAsync(EventPump pump, CancellationToken stop)
+    {
+        int events = await pump.MoveAsync(stop).ConfigureAwait(false);
+        if (events > 0 || !pump.IsAtEnd)
+        {
+            return Outcome(events);
+        }
+
+        if (pump.Copy is not { } copy)
+        {
+            return new StepOutcome.Idle(Limits.LogPause);
+        }
+
+        SyncState loaded = State with
+        {
+            Unit = setting.Config.Mode is TaskMode.Full ? SyncUnit.Finished : SyncUnit.Sync,
+            Cursor = copy.Position,
+            CopyId = null,
+            SafeUntil = default,
+        };
+        await pump.JumpAsync(new SyncStep(loaded), stop).ConfigureAwait(false);
+        pump.Copy = null;
+        await _source!.DeleteCopyAsync(stop).ConfigureAwait(false);
+        return Outcome(0);
+    }
+}

@@ -1,0 +1,154 @@
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Workers.Sync;
+
+namespace ActorOrchestrator.DataMigration.Workers.Running;
+
+/// <summary>Finds the state that a runner begins with, from the checkpoint and the full copy on this worker.</summary>
+internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource source)
+{
+    private const string StartOver = "ao dm task stop <task>, then ao dm task start <file> --remove-meta.";
+
+    private readonly SubtaskConfig _config = setting.Config;
+
+    /// <summary>The complete copy that is to be loaded; null for none.</summary>
+    public FullCopy? Copy { get; private set; }
+
+    private bool IsDumpOnly => _config.Mode is TaskMode.Dump;
+
+    /// <summary>A DDL upstream can force another copy with other tables, so they are created once one is complete.
+    /// Shards create theirs at once: the others may alter the merged table in the meantime.</summary>
+    private bool CreatesLate => !setting.IsEventLog && _config.ShardMode is ShardMode.None && !IsDumpOnly;
+
+    /// <summary>What a step becomes once the copy is complete.</summary>
+    public SyncStep Copied(SyncStep step, FullCopy copy)
+    {
+        SyncState state = step.State with
+        {
+            Unit = IsDumpOnly ? SyncUnit.Finished : SyncUnit.Load,
+            Cursor = IsDumpOnly ? copy.Position : step.State.Cursor,
+            CopyId = copy.Id is "" ? null : copy.Id,
+            CopyNote = copy.Note is "" ? null : copy.Note,
+            CopyEpoch = 0,
+        };
+        bool creates = CreatesLate && step.State.Unit is SyncUnit.Dump;
+        return new SyncStep(state) { Ddls = creates ? [.. step.Ddls, .. SyncCore.CreationsOf(state)] : step.Ddls };
+    }
+
+    /// <exception cref="RunnerException">AO-WRK-4240, 4241, 4243, or what the source throws.</exception>
+    public async ValueTask<SyncStep> FindAsync(SyncState? stored, CancellationToken stop)
+    {
+        SyncStep step = stored is null || stored.Life < _config.Life || (stored.IsDumpOnly && !IsDumpOnly)
+            ? await BeginAsync(stop).ConfigureAwait(false)
+            : await ResumeAsync(stored, stop).ConfigureAwait(false);
+        bool isEarly = CreatesLate && step.State.Unit is SyncUnit.Dump;
+        step = new SyncStep(step.State with { IsDumpOnly = IsDumpOnly })
+        {
+            Ddls = step.Ddls.RemoveAll(ddl => IsDumpOnly || (isEarly && ddl.Target.Table is not "")),
+        };
+        return Copy is null ? step : Copied(step, Copy);
+    }
+
+    private async ValueTask<SyncStep> BeginAsync(CancellationToken stop)
+    {
+        if (_config.Mode is not TaskMode.Incremental)
+        {
+            return await BeginCopyAsync(stop).ConfigureAwait(false);
+        }
+
+        await source.DeleteCopyAsync(stop).ConfigureAwait(false);
+        LogPosition place = await source.FindStartAsync(stop).ConfigureAwait(false);
+        return First(SyncUnit.Sync, place, await source.GetTablesAsync(place, stop).ConfigureAwait(false));
+    }
+
+    private async ValueTask<SyncStep> BeginCopyAsync(CancellationToken stop)
+    {
+        await source.DeleteCopyAsync(stop).ConfigureAwait(false);
+        SyncStep step =
+            First(SyncUnit.Dump, LogPosition.Start, await source.BeginCopyAsync(stop).ConfigureAwait(false));
+        Copy = await source.FindCopyAsync(stop).ConfigureAwait(false);
+        return step with { State = step.State with { CopyEpoch = setting.Epoch } };
+    }
+
+    private SyncStep First(SyncUnit unit, LogPosition place, IReadOnlyDictionary<TableName, TableDefinition> tables) =>
+        core.WithDatabases(
+            core.Begin(unit, place, tables.Select(table => KeyValuePair.Create(table.Key, table.Value.Schema))),
+            source.Databases);
+
+    private async ValueTask<SyncStep> ResumeAsync(SyncState stored, CancellationToken stop)
+    {
+        if (IsDumpOnly && !stored.IsDumpOnly)
+        {
+            throw new RunnerException(
+                "AO-WRK-4243",
+                $"Task {_config.Task} has moved data before, and task-mode: dump would overwrite its checkpoint. Give "
+                + "the dump another task name.");
+        }
+
+        if (stored.Unit is SyncUnit.Dump or SyncUnit.Load)
+        {
+            return await ResumeCopyAsync(stored, stop).ConfigureAwait(false);
+        }
+
+        if (!IsDumpOnly)
+        {
+            // A worker may have died between the last row of the load and this.
+            await source.DeleteCopyAsync(stop).ConfigureAwait(false);
+        }
+
+        // A full task that is started again in a mode with the log follows it from the position of its copy.
+        return core.GoOn(
+            _config.Mode is TaskMode.All or TaskMode.Incremental ? stored with { Unit = SyncUnit.Sync } : stored);
+    }
+
+    private async ValueTask<SyncStep> ResumeCopyAsync(SyncState stored, CancellationToken stop)
+    {
+        // Under another epoch, a copy that lies here may be older than the tables of the checkpoint.
+        bool mayBeHere = stored.Unit is SyncUnit.Load || stored.CopyEpoch == setting.Epoch;
+        Copy = mayBeHere ? await source.FindCopyAsync(stop).ConfigureAwait(false) : null;
+        if (stored.CopyId is { } id && !id.Equals(Copy?.Id, StringComparison.Ordinal))
+        {
+            throw new RunnerException(
+                "AO-WRK-4240",
+                $"The full copy of {_config.Source} is partly loaded, and its files are not in {setting.Folder} on "
+                + "this worker. A new copy would leave rows in the target that were deleted since. Start the worker "
+                + "that has the files: the load continues there. If they are lost, empty the task's tables in the "
+                + $"target and type {StartOver}");
+        }
+
+        SyncStep resumed = core.GoOn(stored);
+        if (Copy is not null)
+        {
+            return resumed;
+        }
+
+        SyncStep fresh = await BeginCopyAsync(stop).ConfigureAwait(false);
+        if (setting.IsEventLog || stored.Cursor > LogPosition.Start)
+        {
+            // All its copies are the same, so the load continues where it was.
+            return resumed with { State = resumed.State with { Unit = SyncUnit.Dump, CopyEpoch = setting.Epoch } };
+        }
+
+        if (!CreatesLate && !IsDumpOnly)
+        {
+            CheckUnchanged(resumed.State, fresh.State);
+        }
+
+        return fresh with { State = fresh.State with { Life = stored.Life } };
+    }
+
+    /// <summary>The target has the tables of the interrupted copy, and no log will bring the DDLs since then.</summary>
+    private void CheckUnchanged(SyncState before, SyncState now)
+    {
+        foreach ((TableName name, SyncTable table) in before.Tables)
+        {
+            if (now.Tables.TryGetValue(name, out SyncTable? other) && !other.Schema.Equals(table.Schema))
+            {
+                throw new RunnerException(
+                    "AO-WRK-4241",
+                    $"The full copy of {_config.Source} was interrupted, and {name} was altered since it began, so "
+                    + $"{table.Target} in the target is out of date. Drop the task's tables there and type "
+                    + StartOver);
+            }
+        }
+    }
+}

@@ -1,0 +1,57 @@
+namespace ActorOrchestrator.MySql;
+
+/// <summary>What is checked of the server's certificate.</summary>
+public enum TlsVerification
+{
+    /// <summary>A trusted authority signed it, and it names the server.</summary>
+    Identity,
+
+    /// <summary>A trusted authority signed it; any name is accepted.</summary>
+    Authority,
+
+    /// <summary>Nothing. The connection is encrypted, but an impostor is not detected.</summary>
+    None,
+}
+
+/// <summary>Certificates for TLS, each as a PEM file or PEM text. Files are read for each connection.</summary>
+public sealed record BinlogTlsOptions
+{
+    /// <summary>What is checked. The default is <see cref="TlsVerification.Identity"/>.</summary>
+    public TlsVerification Verification { get; set; }
+
+    /// <summary>The name that the certificate must have. The default is the host.</summary>
+    public string? ServerName { get; set; }
+
+    /// <summary>The file of the trusted authorities. The default is the system's.</summary>
+    public string? CaFile { get; set; }
+
+    /// <summary>The trusted authorities as text.</summary>
+    public string? CaPem { get; set; }
+
+    /// <summary>The file of the client's certificate, followed by its intermediate certificates.</summary>
+    public string? CertificateFile { get; set; }
+
+    /// <summary>The client's certificate as text.</summary>
+    public string? CertificatePem { get; set; }
+
+    /// <summary>The file of the client's private key.</summary>
+    public string? KeyFile { get; set; }
+
+    /// <summary>The client's private key as text.</summary>
+    public string? KeyPem { get; set; }
+
+    /// <summary>Names the verification, without secrets.</summary>
+    public override string ToString() => $"TLS, verification: {Verification}";
+
+    internal (bool IsWrong, string Text)[] Checks() =>
+    [
+        (!Enum.IsDefined(Verification), "Tls.Verification must be Identity, Authority or None."),
+        (Has(CaFile) && Has(CaPem), "Set only one of Tls.CaFile and Tls.CaPem."),
+        (Has(CertificateFile) && Has(CertificatePem), "Set only one of Tls.CertificateFile and Tls.CertificatePem."),
+        (Has(KeyFile) && Has(KeyPem), "Set only one of Tls.KeyFile and Tls.KeyPem."),
+        ((Has(CertificateFile) || Has(CertificatePem)) != (Has(KeyFile) || Has(KeyPem)),
+            "Tls needs the client's certificate and key together."),
+    ];
+
+    private static bool Has(string? text) => !string.IsNullOrEmpty(text);
+}

@@ -1,0 +1,159 @@
+using System.Net.Sockets;
+using System.Text;
+using ActorOrchestrator.MySql.Decoding;
+using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Wire;
+
+namespace ActorOrchestrator.MySql.Connecting;
+
+/// <summary>One connection on which a server sends its log.</summary>
+internal sealed class DumpConnection(
+    PacketChannel channel, BinlogOptions options, ServerFacts server, BinlogCheckpoint start, BinlogCheckpoint? end)
+    : IDisposable
+{
+    private const byte SemiSyncMark = 0xef;
+
+    private readonly EventDecoder _decoder = new(server, options, start);
+    private bool _owesAcknowledgement;
+    private bool _hasEnded;
+
+    public ServerFacts Server => server;
+
+    /// <summary>The place after the transactions that were decoded.</summary>
+    public BinlogCheckpoint Checkpoint => _decoder.Transactions.Checkpoint;
+
+    public static async Task<DumpConnection> OpenAsync(
+        BinlogOptions options, BinlogCheckpoint? start, ServerFacts? previous, CancellationToken cancellation)
+    {
+        TimeProvider clock = BinlogDefaults.ClockOf(options);
+        using var timeout = new CancellationTokenSource(options.ConnectTimeout, clock);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        IDisposable? unfinished = socket;
+        try
+        {
+            await socket.ConnectAsync(options.Host, options.Port, either.Token).ConfigureAwait(false);
+            var channel = new PacketChannel(new NetworkStream(socket, ownsSocket: true), clock);
+            unfinished = channel;
+            DumpConnection connection =
+                await StartAsync(channel, options, start, previous, either.Token).ConfigureAwait(false);
+            unfinished = null;
+            return connection;
+        }
+        catch (Exception error) when (error is SocketException or IOException or OperationCanceledException)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            string why = error is OperationCanceledException ? $"no answer in {options.ConnectTimeout}" : error.Message;
+            throw new BinlogException(
+                BinlogErrorKind.ConnectionLost,
+                $"Cannot connect to {options.Host}:{options.Port}: {why}. Check the address, and that the server runs.",
+                error);
+        }
+        finally
+        {
+            unfinished?.Dispose();
+        }
+    }
+
+    public async ValueTask<BinlogEvent?> ReadAsync(CancellationToken cancellation)
+    {
+        BinlogEvent? next;
+        while ((next = _decoder.Next()) is null && !_hasEnded)
+        {
+            await ReceiveAsync(cancellation).ConfigureAwait(false);
+        }
+
+        return next;
+    }
+
+    public void Dispose()
+    {
+        channel.Dispose();
+        _decoder.Dispose();
+    }
+
+    private static async Task<DumpConnection> StartAsync(
+        PacketChannel channel,
+        BinlogOptions options,
+        BinlogCheckpoint? start,
+        ServerFacts? previous,
+        CancellationToken cancellation)
+    {
+        await new Login(channel, options).RunAsync(cancellation).ConfigureAwait(false);
+        ServerFacts server = await ServerFacts.ReadAsync(channel, options, cancellation).ConfigureAwait(false);
+        if (previous is not null && start?.Gtids is null
+            && (previous.Info.ServerId, previous.Uuid) != (server.Info.ServerId, server.Uuid))
+        {
+            throw new BinlogException(
+                BinlogErrorKind.ServerChanged,
+                $"Another server (id {server.Info.ServerId}, before {previous.Info.ServerId}) answers at this address, "
+                    + $"where {start} has no meaning. Connect to the first server, or start by GTID.");
+        }
+
+        BinlogCheckpoint? end =
+            options.StopAtEnd ? await server.EndAsync(channel, cancellation).ConfigureAwait(false) : null;
+        start ??= end ?? await server.EndAsync(channel, cancellation).ConfigureAwait(false);
+        await channel.QueryAsync(DumpRequest.Settings(options, server, start), cancellation).ConfigureAwait(false);
+        await RegisterAsync(channel, options, cancellation).ConfigureAwait(false);
+        await channel.CommandAsync(DumpRequest.Dump(options, server.Info, start), cancellation).ConfigureAwait(false);
+        channel.ChecksSequence = !options.SemiSync;
+
+        // A server that accepts the start sends the file's name and its format.
+        var connection = new DumpConnection(channel, options, server, start, end);
+        await connection.ReceiveAsync(cancellation).ConfigureAwait(false);
+        await connection.ReceiveAsync(cancellation).ConfigureAwait(false);
+        return connection;
+    }
+
+    private static async Task RegisterAsync(
+        PacketChannel channel, BinlogOptions options, CancellationToken cancellation)
+    {
+        try
+        {
+            await channel.CommandAsync(DumpRequest.Register(options), cancellation).ConfigureAwait(false);
+            await channel.ReadAsync(Limits.LoginBytesMax, cancellation).ConfigureAwait(false);
+        }
+        catch (BinlogException error) when (error.Kind == BinlogErrorKind.AccessDenied)
+        {
+            // Here the servers report a missing privilege with the number of a wrong password.
+            const BinlogErrorKind Kind = BinlogErrorKind.MissingPrivilege;
+            throw new BinlogException(Kind, ServerErrors.Advice(Kind), error) { ServerError = error.ServerError };
+        }
+    }
+
+    private async ValueTask ReceiveAsync(CancellationToken cancellation)
+    {
+        if (_owesAcknowledgement)
+        {
+            (string file, long offset) = _decoder.Position;
+            byte[] reply = [SemiSyncMark, .. Little.Bytes((ulong)offset, 8), .. Encoding.UTF8.GetBytes(file)];
+            await channel.CommandAsync(reply, cancellation).ConfigureAwait(false);
+        }
+
+        // MariaDB sends no heartbeats while it searches a file for a GTID.
+        channel.SilenceMax = (options.HeartbeatPeriod * Limits.SilentHeartbeatsMax)
+            + (_decoder.Transactions.HasFoundStart ? TimeSpan.Zero : options.ConnectTimeout);
+        int prefix = options.SemiSync ? 3 : 1;
+        byte[] packet = await channel.ReadAsync(options.EventBytesMax + prefix, cancellation).ConfigureAwait(false);
+        if (TextQuery.IsEnd(packet))
+        {
+            // A server that shuts down ends the dump in the same way as one that has sent everything.
+            _hasEnded = IsAtEnd() ? true : throw new BinlogException(
+                BinlogErrorKind.ConnectionLost, ServerErrors.Advice(BinlogErrorKind.ConnectionLost));
+            _decoder.Transactions.EndSearch();
+            return;
+        }
+
+        if (packet[0] != 0 || (options.SemiSync && packet is not [_, SemiSyncMark, _, ..]))
+        {
+            throw BinlogException.Corrupt("a packet is not an event");
+        }
+
+        _owesAcknowledgement = options.SemiSync && (packet[2] & 1) != 0;
+        _decoder.Accept(packet.AsMemory(prefix));
+    }
+
+    private bool IsAtEnd() => end is not null && !_decoder.Transactions.IsOpen
+        && (_decoder.Position >= end.Position || (end.Gtids is { } all && Checkpoint.Gtids?.Contains(all) == true));
+}

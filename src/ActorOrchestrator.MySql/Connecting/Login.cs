@@ -1,0 +1,169 @@
+using System.Security.Cryptography;
+using System.Text;
+using ActorOrchestrator.MySql.Wire;
+
+namespace ActorOrchestrator.MySql.Connecting;
+
+/// <summary>The handshake: greeting, TLS, and the rounds of the authentication method.</summary>
+internal sealed class Login(PacketChannel channel, BinlogOptions options)
+{
+    private const string Native = "mysql_native_password";
+    private const string CachingSha2 = "caching_sha2_password";
+    private const string Sha256 = "sha256_password";
+    private const uint Tls = 0x800;
+    private const byte Utf8Collation = 45;
+
+    /// <summary>Long passwords and flags, protocol 4.1, transactions, secure connection, plug-ins.</summary>
+    private const uint Capabilities = 0x1 | 0x4 | 0x200 | 0x2000 | 0x8000 | 0x80000;
+
+    private readonly byte[] _password = Encoding.UTF8.GetBytes(options.Password ?? "");
+    private string _method = Native;
+    private byte[] _salt = [];
+    private bool _hasAskedForKey;
+
+    private byte[] Salt => new ByteReader(_salt).Take(20).ToArray();
+
+    public async Task RunAsync(CancellationToken cancellation)
+    {
+        Greet(new(await channel.ReadAsync(Limits.LoginBytesMax, cancellation).ConfigureAwait(false)));
+        byte[] head =
+        [
+            .. Little.Bytes(Capabilities | (options.Tls is null ? 0 : Tls), 4),
+            .. Little.Bytes(Limits.EventBytesMax, 4), Utf8Collation, .. new byte[23],
+        ];
+        if (options.Tls is { } tls)
+        {
+            await channel.WriteAsync(head, cancellation).ConfigureAwait(false);
+            await TlsHandshake.RunAsync(channel, options.Host, tls, cancellation).ConfigureAwait(false);
+        }
+
+        byte[] proof = Proof();
+        byte[]? answer =
+        [
+            .. head, .. Encoding.UTF8.GetBytes(options.User), 0, (byte)proof.Length, .. proof,
+            .. Encoding.UTF8.GetBytes(_method), 0,
+        ];
+        for (int round = 0; round < Limits.LoginRoundsMax; round++)
+        {
+            if (answer is not null)
+            {
+                await channel.WriteAsync(answer, cancellation).ConfigureAwait(false);
+            }
+
+            byte[] packet = await channel.ReadAsync(Limits.LoginBytesMax, cancellation).ConfigureAwait(false);
+            if (packet[0] == 0)
+            {
+                return;
+            }
+
+            answer = Answer(packet);
+        }
+
+        throw BinlogException.Corrupt("the login does not end");
+    }
+
+    private void Greet(ByteReader reader)
+    {
+        if (reader.Byte() != 10)
+        {
+            throw BinlogException.Corrupt("the greeting is not that of MySQL or MariaDB");
+        }
+
+        reader.ZeroText();
+        reader.Take(4);
+        ReadOnlySpan<byte> first = reader.Take(9).Span[..8];
+        if ((reader.Little(2) & Tls) == 0 && options.Tls is not null)
+        {
+            throw new BinlogException(
+                BinlogErrorKind.TlsFailed, "The server does not offer TLS. Start it with --ssl-cert and --ssl-key.");
+        }
+
+        reader.Take(5);
+        int saltBytes = reader.Byte();
+        reader.Take(10);
+        _salt = [.. first, .. reader.Take(Math.Max(13, saltBytes - 8)).Span];
+
+        // The greeting names the server's default; it asks for a switch if the user has another method.
+        _method = reader.RestText().TrimEnd('\0') is CachingSha2 ? CachingSha2 : Native;
+    }
+
+    private byte[]? Answer(byte[] packet)
+    {
+        var reader = new ByteReader(packet.AsMemory(1));
+        switch (packet)
+        {
+            case [0xfe, ..]:
+                _method = reader.IsEmpty ? "mysql_old_password" : reader.ZeroText();
+                _salt = reader.Rest().ToArray();
+                return Proof();
+            case [1, 3] when _method is CachingSha2:
+                return null;
+            case [1, 4] when _method is CachingSha2:
+                return WholePassword(keyRequest: 2);
+            case [1, ..] when _hasAskedForKey:
+                return Encrypt(reader.RestText());
+            default:
+                throw BinlogException.Corrupt("a packet of the login is unknown");
+        }
+    }
+
+    private byte[] Proof() => _method switch
+    {
+        Native or CachingSha2 when _password.Length == 0 => [],
+        Native => Scramble(HashAlgorithmName.SHA1, Salt, []),
+        CachingSha2 => Scramble(HashAlgorithmName.SHA256, [], Salt),
+        Sha256 => _password.Length == 0 ? [0] : WholePassword(keyRequest: 1),
+        "client_ed25519" => Ed25519.Sign(_password, _salt),
+        "mysql_clear_password" when options.Tls is { Verification: TlsVerification.Identity } => [.. _password, 0],
+        _ => throw new BinlogException(
+            BinlogErrorKind.LoginUnsupported,
+            $"The server asks for the login method '{_method}'. Use {CachingSha2}, {Native}, {Sha256} or ed25519; "
+                + "mysql_clear_password needs TLS that verifies the server's identity."),
+    };
+
+    private byte[] WholePassword(byte keyRequest)
+    {
+        if (options.Tls is not null)
+        {
+            return [.. _password, 0];
+        }
+
+        if (options.ServerPublicKeyPem is { Length: > 0 } key)
+        {
+            return Encrypt(key);
+        }
+
+        _hasAskedForKey = options.AllowPublicKeyRetrieval;
+        return _hasAskedForKey ? [keyRequest] : throw new BinlogException(
+            BinlogErrorKind.LoginUnsupported,
+            "The server asks for the password itself: it is wrong, or not in the server's cache. Turn on TLS, set "
+                + "ServerPublicKeyPem, or on a trusted network AllowPublicKeyRetrieval.");
+    }
+
+    private byte[] Encrypt(string key)
+    {
+        using var rsa = RSA.Create();
+        try
+        {
+            rsa.ImportFromPem(key);
+            return rsa.Encrypt(Xor([.. _password, 0], Salt), RSAEncryptionPadding.OaepSHA1);
+        }
+        catch (Exception error) when (error is ArgumentException or CryptographicException)
+        {
+            throw new BinlogException(
+                BinlogErrorKind.LoginUnsupported,
+                "The server's RSA key is invalid, or too short for the password. Check the key, or turn on TLS.",
+                error);
+        }
+    }
+
+    private byte[] Scramble(HashAlgorithmName algorithm, byte[] before, byte[] after)
+    {
+        byte[] Hash(byte[] bytes) => CryptographicOperations.HashData(algorithm, bytes);
+
+        return Xor(Hash(_password), Hash([.. before, .. Hash(Hash(_password)), .. after]));
+    }
+
+    private static byte[] Xor(byte[] bytes, byte[] mask) =>
+        [.. bytes.Select((one, index) => (byte)(one ^ mask[index % mask.Length]))];
+}

@@ -1,0 +1,71 @@
+namespace ActorOrchestrator.MySql.Schemas.Ddl;
+
+/// <content>CREATE TABLE.</content>
+internal sealed partial class DdlParser
+{
+    private DdlStatement CreateTable()
+    {
+        bool ifMissing = _reader.Take("IF", "NOT", "EXISTS");
+        QualifiedName table = Table();
+        if (_reader.Take("LIKE"))
+        {
+            return new CreateTableLike(table, Table(), ifMissing);
+        }
+
+        if (_reader.Take("(", "LIKE"))
+        {
+            QualifiedName like = Table();
+            _reader.Expect(")");
+            return new CreateTableLike(table, like, ifMissing);
+        }
+
+        ImmutableArray<TablePart> parts =
+            _reader.Is("(") ? _reader.Enclosed(Part) : throw NotSupported("CREATE TABLE with");
+        Charset charset = Options() is var named && named.Name is not "" ? named : named.In(Inherited());
+        if (_reader.Is("PARTITION"))
+        {
+            _details = _details with { Partitions = PartitionText.Read(_reader) };
+        }
+
+        return _reader.Is("AS") || _reader.Is("SELECT") || _reader.Is("IGNORE") || _reader.Is("REPLACE")
+            ? throw NotSupported("CREATE TABLE with")
+            : new CreateTable(table, Build(table, parts, charset), ifMissing);
+    }
+
+    private TableSchema Build(QualifiedName table, ImmutableArray<TablePart> parts, Charset charset)
+    {
+        ImmutableArray<ColumnDefinition> columns = [.. parts.Select(part => part.Column).OfType<ColumnDefinition>()];
+        string? twice = columns.CountBy(column => column.Column.Name, StringComparer.Ordinal)
+            .FirstOrDefault(count => count.Value > 1).Key;
+        if (columns.IsEmpty || twice is not null)
+        {
+            string wrong = twice is null ? "has no column" : $"has two columns {Quoted.Write(twice)}";
+            throw new DdlException("AO-DDL-5205", $"The table {Quoted.Write(table.Table)} {wrong}.");
+        }
+
+        var bare = new TableSchema([.. columns.Select(column => column.Column)], [], charset, _details);
+        IEnumerable<IndexSchema> indexes = parts.Select(part => part.Index).OfType<IndexSchema>();
+        DdlResult built = AddIndex.To(bare, columns.SelectMany(column => column.Keys()).Concat(indexes), null);
+        return built.Schema
+            ?? throw new DdlException("AO-DDL-5205", $"The table {Quoted.Write(table.Table)}: {built.Reason}");
+    }
+
+    /// <summary>A column, an index, or neither: a constraint that does not count.</summary>
+    private TablePart Part()
+    {
+        string name = "";
+        if (_reader.Take("CONSTRAINT"))
+        {
+            Condition();
+            name = IsIndex() || IsConstraint() ? "" : _reader.Name("a column");
+            return IsConstraint() ? SkipConstraint() : new TablePart(Index: Index(name));
+        }
+
+        return IsConstraint() ? SkipConstraint()
+            : IsIndex() ? new TablePart(Index: Index(name))
+            : new TablePart(Definition());
+    }
+
+    /// <summary>What stands between the commas of CREATE TABLE, and behind ADD.</summary>
+    private readonly record struct TablePart(ColumnDefinition? Column = null, IndexSchema? Index = null);
+}

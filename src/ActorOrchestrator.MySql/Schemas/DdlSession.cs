@@ -1,0 +1,23 @@
+namespace ActorOrchestrator.MySql.Schemas;
+
+/// <summary>The settings under which a server executed a statement. They decide what its text means.</summary>
+public sealed record DdlSession
+{
+    /// <summary>The bits of <c>sql_mode</c>, as the binlog has them. The default is 0: no mode.</summary>
+    public ulong SqlMode { get; init; }
+
+    /// <summary><c>collation_server</c>, such as <c>latin1_swedish_ci</c>: that of a new database that names none.
+    /// Empty, the default, if it is not known.</summary>
+    public string ServerCollation { get => field ?? ""; init; }
+
+    /// <summary>The collation of <c>utf8mb4</c> where a statement names none; it differs between servers. Empty, the
+    /// default, if it is not known.</summary>
+    public string Utf8Collation { get => field ?? ""; init; }
+
+    /// <summary><c>time_zone</c>, such as <c>+08:00</c>. Empty, the default, if the statement did not use it.</summary>
+    public string TimeZone { get => field ?? ""; init; }
+
+    /// <summary>What CURRENT_TIMESTAMP was, in microseconds since 1970 UTC; 0, the default, if it is not known.
+    /// </summary>
+    public long UnixMicroseconds { get; init; }
+}

@@ -1,0 +1,14 @@
+namespace ActorOrchestrator.MySql.Schemas;
+
+/// <summary>What the normal form of a table leaves out, each as the SQL that sets it; null for none.</summary>
+internal readonly record struct TableDetails(
+    string? Comment = null, string? RowFormat = null, string? Counter = null, string? Partitions = null)
+{
+    /// <summary>All but the partitions.</summary>
+    public IEnumerable<string> Options => new[] { Counter, RowFormat, Comment }.OfType<string>();
+
+    /// <summary>With what a later statement sets.</summary>
+    public TableDetails Then(TableDetails later) => new(
+        later.Comment ?? Comment, later.RowFormat ?? RowFormat, later.Counter ?? Counter,
+        later.Partitions ?? Partitions);
+}

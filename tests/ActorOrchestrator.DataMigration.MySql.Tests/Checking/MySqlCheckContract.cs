@@ -1,0 +1,189 @@
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Checking;
+using ActorOrchestrator.DataMigration.Workers;
+using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
+
+namespace ActorOrchestrator.DataMigration.MySql.Tests.Checking;
+
+/// <summary>
+/// Goal: the check finds what would stop a task or lose its data, nothing else, and its advice helps.
+/// Method: real servers with one fault at a time. Findings are written as E or W and the number of their code.
+/// </summary>
+[Collection(nameof(CheckedServers))]
+public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
+{
+    private const string Table = "CREATE TABLE a_b.";
+    private const string Child = $"{Table}c (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES a_b.t1 (id)";
+    private const string Wider = $"{Table}t2 (id INT PRIMARY KEY, v INT, w INT)";
+    private const string Incremental = "task-mode: incremental";
+
+    private string _from = CheckedServers.Login(servers.Source);
+    private string _to = CheckedServers.Login(servers.Target);
+    private string _sourceFields = "";
+
+    private SourceConfig Source => servers.ReadSource(_from, _sourceFields);
+
+    public async Task InitializeAsync()
+    {
+        await servers.Source.ExecuteAsync(
+            "SET GLOBAL binlog_format = ROW, GLOBAL binlog_row_image = FULL, GLOBAL max_connections = 151; "
+            + "DROP DATABASE IF EXISTS unlogged; DROP DATABASE IF EXISTS a_b; CREATE DATABASE a_b; "
+            + $"{Table}t1 (id INT PRIMARY KEY, v INT)");
+        await servers.Target.ExecuteAsync(
+            "SET GLOBAL read_only = OFF; DROP DATABASE IF EXISTS a_b; DROP DATABASE IF EXISTS dm_meta");
+    }
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    [Theory]
+    [InlineData("CREATE VIEW a_b.v AS SELECT 1", "", "")]
+    [InlineData("SET GLOBAL binlog_format = MIXED", "", "E4804")]
+    [InlineData("SET GLOBAL binlog_format = MIXED", "task-mode: full", "")]
+    [InlineData("SET GLOBAL binlog_format = MIXED", "ignore-checking-items: [binlog_format]", "")]
+    [InlineData("SET GLOBAL binlog_format = MIXED", "ignore-checking-items: [all]", "")]
+    [InlineData("SET GLOBAL max_connections = 12", "", "W4816")]
+    [InlineData("CREATE DATABASE unlogged; CREATE TABLE unlogged.u (id INT PRIMARY KEY)", "", "E4808")]
+    [InlineData("DROP TABLE a_b.t1", "", "W4811")]
+    [InlineData($"{Table}`no``key` (v INT UNIQUE)", "", "W4811")]
+    [InlineData($"{Child})", "", "W4812")]
+    [InlineData($"{Child} ON DELETE CASCADE)", "", "E4812")]
+    [InlineData($"{Child} ON DELETE CASCADE)", "ignore-checking-items: [foreign_key_cascade]", "W4812")]
+    [InlineData($"{Table}t2 LIKE a_b.t1", "", "W4813")]
+    [InlineData(Wider, "shard-mode: pessimistic", "E4813")]
+    [InlineData(Wider, "shard-mode: optimistic", "")]
+    [InlineData($"{Table}t2 (id INT PRIMARY KEY, v DATE)", "shard-mode: optimistic", "E4813")]
+    [InlineData($"ALTER TABLE a_b.t1 MODIFY id INT AUTO_INCREMENT; {Table}t2 LIKE a_b.t1", "is-sharding: on", "W4814")]
+    [InlineData($"{Table}_t1_gho LIKE a_b.t1", "online-ddl: true", "E4815")]
+    [InlineData("DO 0", Incremental, "W4809")]
+    public async Task A_fault_of_the_source_is_found(string sql, string fields, string expected)
+    {
+        await servers.Source.ExecuteAsync(sql);
+
+        await ExpectAsync(expected, fields);
+    }
+
+    [Theory]
+    [InlineData("SET GLOBAL read_only = ON", "E4817")]
+    [InlineData($"CREATE DATABASE a_b; {Table}merged (id INT); INSERT a_b.merged VALUES (1)", "W4818")]
+    [InlineData("CREATE DATABASE dm_meta; CREATE TABLE dm_meta.t_syncer_checkpoint SELECT 1 id", "E4819")]
+    public async Task A_fault_of_the_target_is_found(string sql, string expected)
+    {
+        await servers.Target.ExecuteAsync(sql);
+
+        await ExpectAsync(expected);
+    }
+
+    [Theory]
+    [InlineData("delete-value-expr: v = 1", "E4805")]
+    [InlineData("delete-value-expr: ID = 1, insert-value-expr: v = 1", "")]
+    [InlineData("insert-value-expr: x = 1", "W4811")]
+    public async Task A_filter_needs_its_columns_in_the_row_image(string filter, string expected)
+    {
+        await servers.Source.ExecuteAsync("SET GLOBAL binlog_row_image = MINIMAL");
+
+        await ExpectAsync(
+            expected, $"expression-filter: {{ f: {{ schema: a_b, table: t1, {filter} }} }}", "expression-filters: [f]");
+    }
+
+    [Theory]
+    [InlineData("binlog-name: binlog.000001", "")]
+    [InlineData("binlog-name: binlog.000099", "E4809")]
+    [InlineData("binlog-name: binlog.000001, binlog-pos: 99999999", "E4809")]
+    [InlineData("binlog-name: binlog.000001, binlog-pos: 9", "E4809")]
+    [InlineData("binlog-name: binlog.000001, binlog-gtid: unused without enable-gtid", "")]
+    [InlineData("binlog-gtid: nonsense", "E4809")]
+    public Task The_start_of_an_incremental_task_is_tried(string meta, string expected) =>
+        ExpectAsync(expected, Incremental, $"meta: {{ {meta} }}");
+
+    [Fact]
+    public async Task A_task_that_is_given_a_target_without_its_checkpoint_is_warned()
+    {
+        TaskConfig task = ReadTask("", "") with { Name = "any name: `'😀" };
+
+        CheckFinding finding = Assert.Single(await new MySqlCheck { Running = ["s"] }.RunAsync(task, [Source]));
+
+        Assert.Contains("starts over", finding.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Wrong_servers_and_logins_are_found()
+    {
+        (string source, string target) = (_from, _to);
+        (_from, _to) = (target, source);
+        await ExpectAsync("E4803 W4811");
+        (_from, _sourceFields) = (source, $"server-id: {await servers.Source.ScalarAsync("SELECT @@server_id")}");
+        await ExpectAsync("E4806 E4820");
+
+        _from = _to = source.Replace(servers.Source.Password, "hunter2", StringComparison.Ordinal);
+        string text = string.Join('\n', await ExpectAsync("E4801 E4801"));
+
+        Assert.Contains("Check user and password", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_grants_that_it_names_let_the_task_run_and_a_checkpoint_ends_the_checks_of_a_start()
+    {
+        string user = $"CREATE USER bare IDENTIFIED BY '{servers.Source.Password}'";
+        await servers.Source.ExecuteAsync($"{user}; GRANT INSERT ON a_b.* TO bare; INSERT a_b.t1 VALUES (1, 2)");
+        await servers.Target.ExecuteAsync(user);
+        (_from, _to) = (CheckedServers.Login(servers.Source, "bare"), CheckedServers.Login(servers.Target, "bare"));
+
+        foreach (CheckFinding finding in
+            await ExpectAsync($"E4807 E4810 E4817 E4817{(TestServers.IsMariaDb ? "" : " W4810")}"))
+        {
+            await (finding.Item is "target_privilege" ? servers.Target : servers.Source)
+                .ExecuteAsync(finding.Message.Split("Type: ")[1]);
+        }
+
+        await ExpectAsync("");
+        await RunAsync(ReadTask("task-mode: full", ""));
+        Assert.Equal("2", await servers.Target.ScalarAsync("SELECT v FROM a_b.merged"));
+        await ExpectAsync("", Incremental, "meta: { binlog-name: purged.000001 }");
+    }
+
+    [Fact]
+    public async Task Privileges_of_a_default_role_and_of_patterns_count()
+    {
+        await servers.Source.ExecuteAsync(
+            $"CREATE USER acting IDENTIFIED BY '{servers.Source.Password}'; CREATE ROLE mover; "
+            + @"GRANT RELOAD, REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO mover; GRANT SELECT ON `a\_%`.* TO "
+            + $"acting; GRANT mover TO acting; SET DEFAULT ROLE mover {(TestServers.IsMariaDb ? "FOR" : "TO")} acting");
+        _from = CheckedServers.Login(servers.Source, "acting");
+
+        await ExpectAsync("");
+    }
+
+    private async Task RunAsync(TaskConfig task)
+    {
+        TimeProvider time = TimeProvider.System;
+        ConnectorSet connectors = new MigrationWorkerOptions("w", servers.Folder).WithMySql().Connectors;
+        await using ISubtaskRunner runner = new RunnerFactory(new(time), new FolderFiles(), connectors).Create(
+            new RunnerSetting(TaskSplitter.Split(task, _ => Source)[0], 1, Path.Combine(servers.Folder, "w"), time));
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        StepOutcome outcome = await runner.OpenAsync(patience.Token);
+        while (outcome is not StepOutcome.Finished)
+        {
+            Assert.False(outcome is StepOutcome.Failed || patience.IsCancellationRequested, $"{outcome}");
+            outcome = await runner.StepAsync(patience.Token);
+        }
+    }
+
+    private TaskConfig ReadTask(string fields, string instance) => MigrationFiles.ReadTask(servers.Write("t.yaml", $$"""
+        name: t
+        target-database: { {{_to}} }
+        mysql-instances: [{ source-id: s, route-rules: [r], {{instance}} }]
+        routes: { r: { schema-pattern: a_b, table-pattern: "t?", target-table: merged } }
+        {{fields}}
+        """));
+
+    private async Task<ImmutableArray<CheckFinding>> ExpectAsync(string codes, string fields = "", string instance = "")
+    {
+        ImmutableArray<CheckFinding> findings = await new MySqlCheck().RunAsync(ReadTask(fields, instance), [Source]);
+        string found = string.Join(' ', findings.Select(one => $"{(one.IsError ? 'E' : 'W')}{one.Code[^4..]}"));
+        Assert.True(found.Equals(codes, StringComparison.Ordinal), $"Found:\n{string.Join('\n', findings)}");
+        return findings;
+    }
+}

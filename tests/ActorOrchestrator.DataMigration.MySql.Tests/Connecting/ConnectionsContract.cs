@@ -1,0 +1,55 @@
+using ActorOrchestrator.DataMigration.MySql.Connecting;
+using ActorOrchestrator.DataMigration.MySql.Tests.Checking;
+using ActorOrchestrator.MySql;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Tests.Connecting;
+
+/// <summary>
+/// Goal: SQL and replication connections log in as the file says, and refuse the same servers.
+/// Method: a real server with certificates of the test.
+/// </summary>
+[Collection(nameof(CheckedServers))]
+public sealed class ConnectionsContract(CheckedServers servers)
+{
+    private const string Own = "ssl-cert: own.pem, ssl-key: own.key";
+
+    [Theory]
+    [InlineData("127.0.0.1", $"ssl-ca: ca.pem, verify-host: true, {Own}", true)]
+    [InlineData("localhost", $"ssl-ca: ca.pem, {Own}", true)]
+    [InlineData("localhost", $"ssl-ca: ca.pem, verify-host: true, {Own}", false)]
+    [InlineData("127.0.0.1", $"ssl-ca: other.pem, {Own}", false)]
+    [InlineData("127.0.0.1", Own, false)]
+    [InlineData("127.0.0.1", "ssl-ca: ca.pem", false)]
+    public async Task Both_sides_verify_certificates(string host, string security, bool connects)
+    {
+        await servers.Source.ExecuteAsync(
+            "CREATE USER IF NOT EXISTS tls IDENTIFIED BY 'a;b=\"ü ' REQUIRE X509; GRANT ALL ON *.* TO tls");
+        DatabaseServer server = servers.ReadSource(
+            $"host: {host}, port: {servers.Source.Port}, user: tls, password: 'a;b=\"ü ', security: {{ {security} }}")
+            .From.Server!;
+
+        Exception? sql = await Record.ExceptionAsync(
+            async () => await (await Connections.OpenAsync(server, default)).DisposeAsync());
+        Exception? log = await Record.ExceptionAsync(async () =>
+            await (await BinlogClient.ConnectAsync(ReplicationOptions.Of(server, 7), null, default)).DisposeAsync());
+
+        Assert.True(connects ? sql is null : sql is MySqlException, $"SQL: {sql}");
+        Assert.True(connects ? log is null : log is BinlogException, $"Replication: {log}");
+    }
+
+    [Fact]
+    public async Task Session_variables_are_set_but_for_reserved_ones_and_those_of_TiDB()
+    {
+        DatabaseServer server = servers.ReadSource(CheckedServers.Login(servers.Source)
+            + ", session: { lock_wait_timeout: 7, lc_time_names: de_DE, unique_checks: off, autocommit: 0, "
+            + "time_zone: '+08:00', tidb_txn_mode: optimistic }").From.Server!;
+
+        await using MySqlConnection connection = await Connections.OpenAsync(server, default);
+
+        await using var command = new MySqlCommand(
+            "SELECT CONCAT_WS(' ', @@lock_wait_timeout, @@lc_time_names, @@unique_checks + 0, @@autocommit + 0, "
+            + "@@time_zone)", connection);
+        Assert.Equal("7 de_DE 0 1 +00:00", await command.ExecuteScalarAsync());
+    }
+}

@@ -1,0 +1,26 @@
+namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
+
+/// <summary><b>Goal</b>: what only MariaDB has. <b>Method</b>: real servers, compared by SELECT.</summary>
+[Collection(nameof(SourceServers))]
+public sealed class MariaDbSourceTests(SourceServers servers)
+{
+    [Theory]
+    [InlineData("NO_LOG")]
+    [InlineData("'FULL'")]
+    public async Task Uuids_addresses_compressed_columns_and_numbers_of_sequences_arrive(string metadata)
+    {
+        const string Insert = """
+            INSERT INTO t VALUES (NEXTVAL(s), UUID(), '2001:db8::', '10.0.0.0', REPEAT('ä', 500)),
+                (NEXTVAL(s), '01234567-89ab-7def-8123-456789ab0000', '::ffff:1.2.3.4', '0.0.0.0', ''),
+                (NEXTVAL(s), '01234567-89ab-4def-8123-456789ab2020', '::', '1.2.32.32', NULL)
+            """;
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE SEQUENCE s NOCACHE;"
+            + $"CREATE TABLE t (id INT PRIMARY KEY, u UUID, a INET6, b INET4, c TEXT COMPRESSED); {Insert}");
+        await subtask.SetGlobalAsync("binlog_row_metadata", metadata);
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync(Insert);
+
+        await subtask.AssertEqualAsync("SELECT id, HEX(u), HEX(a), HEX(b), c FROM t ORDER BY id");
+    }
+}

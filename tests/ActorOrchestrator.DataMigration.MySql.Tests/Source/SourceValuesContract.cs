@@ -1,0 +1,100 @@
+using ActorOrchestrator.DataMigration.Connectors;
+
+namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
+
+/// <summary><b>Goal</b>: values arrive bit for bit. <b>Method</b>: the same SELECT upstream and in the target.
+/// </summary>
+[Collection(nameof(SourceServers))]
+public sealed class SourceValuesContract(SourceServers servers)
+{
+    public static TheoryData<string, string> Settings => new()
+    {
+        { "binlog_row_metadata", TestServers.IsMariaDb ? "NO_LOG" : "MINIMAL" },
+        { "binlog_row_metadata", "'FULL'" },
+        { "binlog_row_image", "MINIMAL" },
+        { "binlog_row_image", "NOBLOB" },
+        { TestServers.IsMariaDb ? "log_bin_compress" : "binlog_transaction_compression", "ON" },
+    };
+
+    [Theory]
+    [MemberData(nameof(Settings))]
+    public async Task All_common_types_arrive_as_select_shows_them(string variable, string value)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, CommonTypes.Create);
+        await subtask.SetGlobalAsync(variable, value);
+
+        await CommonTypes.MoveAsync(subtask);
+    }
+
+    [Fact]
+    public async Task A_table_that_the_log_creates_has_the_same_types()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "DO 1");
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync(CommonTypes.Create);
+
+        await CommonTypes.MoveAsync(subtask);
+    }
+
+    [Fact]
+    public async Task The_copy_and_the_log_give_a_value_the_same_canonical_text()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, $"{CommonTypes.Create}; {CommonTypes.Insert(1)}");
+        await using var bare = new BareSource(subtask);
+        FullCopy copy = await bare.CopyAsync();
+
+        await subtask.WriteAsync("DELETE FROM t ORDER BY id");
+
+        List<LogEvent.Row> copied = await bare.RowsAsync(SourcePart.Copy, LogPosition.Start, 3);
+        List<LogEvent.Row> logged = await bare.RowsAsync(SourcePart.Log, copy.Position, 3);
+        string[] values = [.. copied.SelectMany(row => row.Values!.Value.Values)];
+        ImmutableArray<ColumnSchema> columns = bare.Tables.Values.Single().Schema.Columns;
+        Assert.Equal(values, logged.SelectMany(row => row.Key!.Value.Values));
+        Assert.Equal(values, values.Select((value, at) => ValueFit.Fit(columns[at % columns.Length].Type, value)));
+    }
+
+    [Theory]
+    [InlineData("'FULL'")]
+    [InlineData("MINIMAL")]
+    public async Task Invisible_generated_and_hidden_columns_do_not_shift_the_others(string image)
+    {
+        string hidden = TestServers.IsMariaDb ? "UNIQUE (`a``b`), UNIQUE (i) USING HASH" : "KEY ((i * 2))";
+        await using Subtask subtask = await Subtask.OnAsync(servers, $"""
+            CREATE TABLE t (id INT PRIMARY KEY, i INT INVISIBLE, v CHAR(8) AS (HEX(id)) VIRTUAL,
+                s INT AS (ABS(i)) STORED, `a``b` TEXT, at DATETIME(6) DEFAULT NOW(6) ON UPDATE NOW(6), {hidden});
+            INSERT INTO t (id, i, `a``b`) VALUES (1, 10, 'a'), (2, 20, 'b')
+            """);
+        await subtask.SetGlobalAsync("binlog_row_image", image);
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync("INSERT INTO t (id, i) VALUES (3, 30); ALTER TABLE t ADD z INT;"
+            + "UPDATE t SET i = 11, z = 5 WHERE id = 1");
+
+        await subtask.AssertEqualAsync("SELECT id, i, v, s, `a``b`, CONCAT(at), z FROM t ORDER BY id");
+    }
+
+    [Fact]
+    public async Task An_element_that_the_definition_hides_is_never_moved_as_a_question_mark()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers, "CREATE TABLE t (id INT PRIMARY KEY, e ENUM('a', '😀')); INSERT INTO t VALUES (1, '😀')");
+
+        await subtask.FailsAsync("AO-SRC-4614", "`e`");
+    }
+
+    [Theory]
+    [InlineData("ADD w BIGINT", "have 3 columns, but the task knows 2")]
+    [InlineData("DROP v", "have 1 columns, but the task knows 2")]
+    [InlineData("MODIFY v FLOAT", "expects `v` INT")]
+    public async Task Rows_with_other_columns_stop_the_task(string change, string words)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (id INT PRIMARY KEY, v INT)");
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync(
+            $"SET sql_log_bin = 0; ALTER TABLE t {change}; SET sql_log_bin = 1; INSERT INTO t (id) VALUES (1)");
+
+        await subtask.FailsAsync("AO-SRC-4613", words);
+    }
+}

@@ -1,0 +1,46 @@
+using System.Text;
+using ActorOrchestrator.DataMigration.MySql.Target;
+using ActorOrchestrator.DataMigration.MySql.Target.Ddl;
+using ActorOrchestrator.DataMigration.MySql.Target.Rows;
+
+namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
+
+/// <summary>
+/// Goal: names and values stay text, in SQL and in messages.
+/// Method: hostile inputs, and the exact text that they become.
+/// </summary>
+public sealed class TargetTextTests
+{
+    [Theory]
+    [InlineData("int", "\"1);DROP TABLE t\"", null)]
+    [InlineData("int", "\"\"", null)]
+    [InlineData("decimal(9,2)", "\"1.--\"", null)]
+    [InlineData("decimal(9,2)", "1.505", null)]
+    [InlineData("decimal(9,2)", "1.500", "1.500")]
+    [InlineData("double", "\"NaN\"", null)]
+    [InlineData("float", "1e39", null)]
+    [InlineData("date", "\"' OR ''='\"", "''' OR ''''='''")]
+    [InlineData("text", "\"\\u0027\\\\\"", "'''\\\\'")]
+    [InlineData("text", "{\"$b64\":\"/w==\"}", null)]
+    [InlineData("blob", "{\"$b64\":\"');--\"}", null)]
+    public void A_value_is_one_literal_or_is_refused(string type, string json, string? literal)
+    {
+        var sql = new StringBuilder();
+
+        Assert.Equal(literal, SqlLiteral.TryAppend(sql, new TargetColumn("v", type), json) ? sql.ToString() : null);
+    }
+
+    [Fact]
+    public void Only_collations_are_translated_not_names_and_texts()
+    {
+        const string Quotes = @"`COLLATE a_0900_bin\` DEFAULT 'it\'s'' COLLATE a_0900_bin'";
+        var collations = new Collations(new HashSet<string> { "a_nopad_bin" });
+
+        Assert.Equal(
+            $"{Quotes} collate = a_nopad_bin", collations.Translate($"{Quotes} collate = 'A_0900_bin'", out _));
+    }
+
+    [Fact]
+    public void A_servers_message_cannot_steer_the_terminal() =>
+        Assert.Equal("a [2J b", ServerErrors.Quote("a\e[2J\nb."));
+}

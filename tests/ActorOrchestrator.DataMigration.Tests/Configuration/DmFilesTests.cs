@@ -1,0 +1,93 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.RegularExpressions;
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Configuration.Reading;
+using ActorOrchestrator.DataMigration.Configuration.Rules;
+
+namespace ActorOrchestrator.DataMigration.Tests.Configuration;
+
+/// <summary>
+/// Goal: the files that users of DM have are read unchanged.
+/// Method: all of DM's own tests, with placeholders filled as its scripts do; the refused ones are listed with reasons.
+/// </summary>
+public sealed partial class DmFilesTests : IDisposable
+{
+    private static readonly string[] Refused =
+    [
+        // Its meta names no place; DM refuses it too.
+        "dmctl_basic__conf__dm-task7 AO-CFG-4110",
+
+        // b'1111', -> and NOW() in row filters: without them, rows would be moved that are to be left out.
+        "expression_filter__conf__dm-task AO-CFG-4116",
+        "expression_filter__conf__dm-task2 AO-CFG-4116",
+
+        // extract-table and its like: rows would lack a part of their key.
+        "extend_column__conf__dm-task AO-CFG-4131",
+        "sequence_safe_mode__conf__dm-task AO-CFG-4131",
+
+        // action: Error: DDLs that are to stop the task would drop data.
+        "incompatible_ddl_changes__conf__dm-task AO-CFG-4131",
+        "incompatible_ddl_changes__conf__dm-task1 AO-CFG-4131",
+    ];
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-dm-files-");
+
+    [GeneratedRegex(
+        @"(?<pem>dir-placeholer[\w/.-]+)|(?<mode>task-mode-placeholder)|binlog-pos-placeholder-\d|pos-holder",
+        RegexOptions.ExplicitCapture, 10_000)]
+    private static partial Regex Placeholder { get; }
+
+    [Fact]
+    public void All_files_are_read_and_only_the_listed_ones_are_refused()
+    {
+        using var key = ECDsa.Create();
+        using X509Certificate2 certificate = new CertificateRequest("CN=test", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(100));
+        File.WriteAllLines(
+            Path.Combine(_folder.FullName, "all.pem"),
+            [certificate.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem()]);
+        string[] files = Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "testdata", "dm-files"), "*.yaml");
+        var warnings = new List<string>();
+
+        string[] refused =
+        [
+            .. from file in files
+               from code in Read(file, warnings).Select(error => error.Code).Distinct()
+               select $"{Path.GetFileNameWithoutExtension(file)} {code}",
+        ];
+
+        Assert.Equal(347, files.Length);
+        Assert.Equal(Refused.Order(StringComparer.Ordinal), refused.Order(StringComparer.Ordinal));
+        Assert.Contains(warnings, line => line.Contains("enable-relay has no effect: ", StringComparison.Ordinal));
+        Assert.DoesNotContain(warnings, line => line.Contains("unknown setting", StringComparison.Ordinal));
+    }
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    private static SourceConfig Server(string id) => new(id, "mysql") { From = new() { Server = new("db") } };
+
+    private ImmutableArray<ConfigError> Read(string file, List<string> warnings)
+    {
+        string text = Placeholder.Replace(File.ReadAllText(file), found =>
+            found.Groups["pem"].Success ? "all.pem" : found.Groups["mode"].Success ? "incremental" : "4");
+        var context = new FileContext(_folder.FullName);
+        if (!text.Contains("target-database", StringComparison.Ordinal))
+        {
+            Parsed<SourceConfig> source = SourceFile.Read(text, "source.yaml", context);
+            Assert.DoesNotContain("PRIVATE KEY", $"{source.Value}", StringComparison.Ordinal);
+            warnings.AddRange(source.Value is null ? [] : SourceWarnings.Of(source.Value));
+            return source.Errors;
+        }
+
+        Parsed<TaskConfig> task = TaskFile.Read(text, "task.yaml", context);
+        if (task.Value is null)
+        {
+            return task.Errors;
+        }
+
+        Assert.All(TaskSplitter.Split(task.Value, Server), subtask => Assert.NotNull(subtask.To.Server));
+        warnings.AddRange(TaskWarnings.Of(task.Value, Server));
+        return TaskCheck.Run(task.Value, Server);
+    }
+}

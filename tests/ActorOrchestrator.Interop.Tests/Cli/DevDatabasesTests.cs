@@ -1,0 +1,56 @@
+using ActorOrchestrator.Cli;
+using ActorOrchestrator.Cli.Dev;
+using ActorOrchestrator.Interop.Tests.Servers;
+
+namespace ActorOrchestrator.Interop.Tests.Cli;
+
+/// <summary>
+/// Goal: <c>ao dev --databases mariadb</c> merges real servers, would notice a wrong row, and leaves nothing behind.
+/// Method: the built program, with a folder of its own for temporary files.
+/// </summary>
+public sealed class DevDatabasesTests : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-");
+
+    [Fact]
+    public async Task Two_servers_are_merged_into_a_third_and_compared()
+    {
+        string output = await RunAsync(ExitCodes.Done, "");
+
+        Assert.Contains("All 240 rows match their sources", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Without_a_whole_installation_it_says_what_to_install()
+    {
+        await File.WriteAllTextAsync(Path.Combine(_folder.FullName, "mariadbd"), "");
+
+        string output = await RunAsync(ExitCodes.Failed, "PATH=$PWD HOME=$PWD");
+
+        Assert.Matches(@"(?s)AO-CLI-9105.*apt-get\s+install\s+mariadb-server", output);
+    }
+
+    [Fact]
+    public void Missing_changed_doubled_and_extra_rows_are_differences() => Assert.Equal(
+        [
+            "t: row 2 is absent, but should be ('2').",
+            "t: row 3 is ('3', 'NULL'), but should be ('3', NULL).",
+            "t: row 4 is ('4') and ('4'), but should be ('4').",
+            "t: row 5 is ('5'), but should be absent.",
+        ],
+        DatabaseJob.Differences("t", [["1"], ["2"], ["3", null], ["4"]], [["1"], ["3", "NULL"], ["4"], ["4"], ["5"]]));
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    private async Task<string> RunAsync(int exitCode, string variables)
+    {
+        string script =
+            $"""cd "$1" && TMPDIR=$PWD {variables} exec "$0" dev --databases mariadb --once --nodes 2 --rows 50""";
+        await using var dev = ToolProcess.Start("/bin/sh", ["-c", script, AoNode.Ao, _folder.FullName]);
+        await dev.ExitAsync().WaitAsync(RealTime.Patience * 5, RealTime.Clock);
+
+        Assert.True(dev.ExitCode == exitCode, dev.Output);
+        Assert.Empty(_folder.GetDirectories("ao-*"));
+        return dev.Output;
+    }
+}

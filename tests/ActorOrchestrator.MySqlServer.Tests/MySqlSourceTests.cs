@@ -1,0 +1,76 @@
+using ActorOrchestrator.DataMigration.MySql.Source;
+using MySqlConnector;
+
+namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
+
+/// <summary><b>Goal</b>: what only MySQL has, and the way between the flavors. <b>Method</b>: real servers, compared by
+/// SELECT.</summary>
+[Collection(nameof(SourceServers))]
+public sealed class MySqlSourceTests(SourceServers servers)
+{
+    [Fact]
+    public async Task All_common_types_go_from_mariadb_to_mysql_and_back()
+    {
+        await using LocalServer mariaDb = await LocalServer.StartAsync(ServerKind.MariaDb, TimeProvider.System, []);
+        await using Subtask forth = await Subtask.OnAsync(mariaDb, servers.Target, CommonTypes.Create);
+        await using Subtask back = await Subtask.OnAsync(servers.Upstream, mariaDb, CommonTypes.Create);
+
+        await CommonTypes.MoveAsync(forth);
+        await CommonTypes.MoveAsync(back);
+    }
+
+    [Fact]
+    public async Task A_partial_json_update_needs_the_old_document()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (id INT PRIMARY KEY, j JSON);"
+            + "INSERT t VALUES (1, JSON_OBJECT('a', 1, 'b', REPEAT('x', 200)))");
+        await subtask.SetGlobalAsync("binlog_row_value_options", "PARTIAL_JSON");
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync("UPDATE t SET j = JSON_SET(j, '$.a', 2)");
+        await subtask.AssertEqualAsync();
+        await subtask.WriteAsync("SET binlog_row_image = MINIMAL; UPDATE t SET j = JSON_SET(j, '$.a', 3)");
+
+        await subtask.FailsAsync("AO-SRC-4614", "binlog_row_value_options");
+    }
+
+    [Fact]
+    public async Task A_table_without_a_key_is_not_copied_without_a_lock()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (n INT)");
+
+        await subtask.UseAccountAsync("SELECT, REPLICATION SLAVE, REPLICATION CLIENT");
+
+        await subtask.FailsAsync("AO-SRC-4630", "has no primary key");
+    }
+
+    [Fact]
+    public async Task A_lock_that_does_not_come_pauses_the_task()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (n INT)");
+        await subtask.SetGlobalAsync("lock_wait_timeout", "1");
+        await using MySqlConnection other = await servers.Upstream.OpenAsync();
+
+        await other.RunAsync("LOCK TABLES noise.t WRITE", default);
+
+        await subtask.FailsAsync("AO-SRC-4630", "SHOW PROCESSLIST");
+    }
+
+    [Fact]
+    public async Task A_server_without_gtids_is_followed_by_file()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (id INT PRIMARY KEY)");
+        foreach (string mode in new[] { "ON_PERMISSIVE", "OFF_PERMISSIVE", "OFF" })
+        {
+            await subtask.SetGlobalAsync("gtid_mode", mode);
+        }
+
+        await subtask.CatchUpAsync();
+        await subtask.WriteAsync("INSERT t VALUES (1); FLUSH BINARY LOGS; INSERT t VALUES (2)");
+        await subtask.CatchUpAsync();
+        await subtask.KillAsync();
+        await subtask.WriteAsync("INSERT t VALUES (3)");
+
+        await subtask.AssertEqualAsync();
+    }
+}

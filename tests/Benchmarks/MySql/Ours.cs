@@ -1,0 +1,83 @@
+using ActorOrchestrator.Cli.LocalServers;
+using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Source;
+using ActorOrchestrator.DataMigration.MySql.Target;
+using ActorOrchestrator.DataMigration.Workers;
+using ActorOrchestrator.DataMigration.Workers.Downstream;
+using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.DataMigration.Workers.Running;
+using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Rows;
+
+namespace Benchmarks.MySql;
+
+/// <summary>The work by the replication client, and by the runner that a worker uses.</summary>
+internal static class Ours
+{
+    public static async Task DecodeAsync(ServerPair pair, int rows)
+    {
+        var options = new BinlogOptions
+        {
+            Host = pair.Source.Host,
+            Port = pair.Source.Port,
+            User = pair.Source.User,
+            Password = pair.Source.Password,
+            ServerId = 7,
+            StopAtEnd = true,
+        };
+        ColumnHint[] hints = [.. Enumerable.Repeat(new ColumnHint(false, CharacterSet.Utf8), 6)];
+        await using BinlogClient client = await BinlogClient.ConnectAsync(
+            options, new BinlogCheckpoint(new BinlogPosition(ServerPair.Log, 4), null), CancellationToken.None);
+        long values = 0;
+        while (await client.ReadAsync(CancellationToken.None) is { } next)
+        {
+            for (RowReader? reader = (next as RowsEvent)?.Read(hints); reader?.MoveNext() is true;)
+            {
+                foreach (BinlogValue value in reader.After)
+                {
+                    values += Math.Sign(value.GetString().Length);
+                }
+            }
+        }
+
+        if (values != (long)rows * hints.Length)
+        {
+            throw new InvalidOperationException($"{rows} rows gave {values} values.");
+        }
+    }
+
+    public static async Task MoveAsync(ServerPair pair, TaskMode mode, int rows, int connections)
+    {
+        var config = new SubtaskConfig("task", "source", mode)
+        {
+            Flavor = "mariadb",
+            From = new Upstream { Server = Address(pair.Source) },
+            To = new TargetDatabase("mysql") { Server = Address(pair.Target) },
+            Settings = new() { SyncThreads = connections, LoadThreads = connections, Meta = new(ServerPair.Log) },
+        };
+        ConnectorSet connectors = ConnectorSet.Default.WithTarget("mysql", context => new MySqlTarget(context))
+            .WithSource("mariadb", (context, tracker) => new MySqlSource(context, tracker));
+        string folder = Path.Combine(pair.Target.Folder, Path.GetRandomFileName());
+        var runners = new RunnerFactory(new Downstreams(TimeProvider.System), new FolderFiles(), connectors);
+        await using ISubtaskRunner runner = runners.Create(new RunnerSetting(config, 1, folder, TimeProvider.System));
+
+        StepOutcome outcome = await runner.OpenAsync(CancellationToken.None);
+        while (outcome is StepOutcome.Advanced or StepOutcome.Idle && runner.Status.Rows < rows)
+        {
+            await Task.Delay((outcome as StepOutcome.Idle)?.RetryAfter ?? TimeSpan.Zero);
+            outcome = await runner.StepAsync(CancellationToken.None);
+        }
+
+        if ((outcome as StepOutcome.Failed ?? await runner.FlushAsync(CancellationToken.None)) is StepOutcome.Failed no)
+        {
+            throw new InvalidOperationException($"{no.Code} {no.Message}");
+        }
+    }
+
+    private static DatabaseServer Address(LocalServer server) =>
+        new(server.Host, server.Port, server.User) { Password = new Secret(server.Password) };
+}

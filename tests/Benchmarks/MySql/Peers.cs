@@ -1,0 +1,39 @@
+using System.Diagnostics;
+using ActorOrchestrator.Cli.LocalServers;
+
+namespace Benchmarks.MySql;
+
+/// <summary>The same work by MariaDB's own programs.</summary>
+internal static class Peers
+{
+    public static Task DecodeAsync(ServerPair pair) => ShellAsync(
+        pair, $"mariadb-binlog {Login(pair.Source)} -R -v --base64-output=decode-rows {ServerPair.Log} >/dev/null");
+
+    public static Task CopyAsync(ServerPair pair) => ShellAsync(
+        pair, $"mariadb-dump {Login(pair.Source)} --single-transaction -B shop | mariadb {Login(pair.Target)}");
+
+    public static async Task ReplicateAsync(ServerPair pair)
+    {
+        LocalServer source = pair.Source;
+        string?[] end = (await source.QueryAsync("SHOW MASTER STATUS"))[0];
+        await pair.Target.ExecuteAsync(
+            $"CHANGE MASTER TO MASTER_HOST='{source.Host}',MASTER_PORT={source.Port},MASTER_USER='{source.User}',"
+            + $"MASTER_PASSWORD='{source.Password}',MASTER_LOG_FILE='{ServerPair.Log}',MASTER_LOG_POS=4,"
+            + $"MASTER_USE_GTID=no;START SLAVE;DO MASTER_POS_WAIT('{end[0]}',{end[1]},240)");
+    }
+
+    private static string Login(LocalServer server) =>
+        $"--no-defaults --protocol=tcp -h {server.Host} -P {server.Port} -u {server.User}";
+
+    private static async Task ShellAsync(ServerPair pair, string command)
+    {
+        var start = new ProcessStartInfo("bash", ["-o", "pipefail", "-c", command]);
+        start.Environment["MYSQL_PWD"] = pair.Source.Password;
+        using Process process = Process.Start(start)!;
+        await process.WaitForExitAsync();
+        if (process.ExitCode is not 0)
+        {
+            throw new InvalidOperationException($"{command} ended with exit code {process.ExitCode}.");
+        }
+    }
+}
