@@ -29,6 +29,7 @@ internal static class Connections
     public static async Task<MySqlConnection> OpenAsync(
         DatabaseServer server, Action<MySqlConnectionStringBuilder>? adjust, CancellationToken stop)
     {
+        Ed25519Plugin.Register();
         MySqlConnectionStringBuilder options = OptionsOf(server);
         adjust?.Invoke(options);
         var connection = new MySqlConnection(options.ConnectionString)

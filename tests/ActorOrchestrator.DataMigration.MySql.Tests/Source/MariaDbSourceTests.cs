@@ -23,4 +23,19 @@ public sealed class MariaDbSourceTests(SourceServers servers)
 
         await subtask.AssertEqualAsync("SELECT id, HEX(u), HEX(a), HEX(b), c FROM t ORDER BY id");
     }
+
+    [Fact]
+    public async Task An_account_with_ed25519_serves_the_copy_and_the_log()
+    {
+        await using Subtask subtask =
+            await Subtask.OnAsync(servers, "CREATE TABLE t (id INT PRIMARY KEY); INSERT INTO t VALUES (1)");
+        await subtask.UseAccountAsync("SELECT, REPLICATION SLAVE, REPLICATION CLIENT");
+        await subtask.WriteAsync("INSTALL SONAME 'auth_ed25519';"
+            + $"ALTER USER {subtask.Name} IDENTIFIED VIA ed25519 USING PASSWORD('{servers.Upstream.Password}')");
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync("INSERT INTO t VALUES (2)");
+
+        await subtask.AssertEqualAsync();
+    }
 }
