@@ -4,7 +4,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Target;
 internal static class TargetLimits
 {
     /// <summary>Rows of a batch: enough that commits cost little, also with several connections.</summary>
-    public const int BatchRows = 10_000;
+    public const int BatchRows = 4_000;
 
     /// <summary>Bytes of a batch; two batches are in memory at a time.</summary>
     public const int BatchBytes = 8 << 20;

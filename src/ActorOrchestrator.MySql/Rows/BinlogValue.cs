@@ -94,6 +94,10 @@ public readonly struct BinlogValue
         _ => GetString(),
     };
 
+    /// <summary>Whether another value of the same column is stored alike.</summary>
+    internal bool IsSameAs(in BinlogValue other) => Kind == other.Kind && _number == other._number
+        && ReferenceEquals(_detail, other._detail) && _bytes.Span.SequenceEqual(other._bytes.Span);
+
     internal BinlogValue ChangedBy(ReadOnlyMemory<byte> changes) => Kind == ValueKind.Json
         ? new(ValueKind.Json, bytes: _bytes, detail: changes)
         : new(ValueKind.JsonChanges, bytes: changes);

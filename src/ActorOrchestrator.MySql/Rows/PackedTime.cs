@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace ActorOrchestrator.MySql.Rows;
 
 /// <summary>MySQL's date and time in 64 bits, which also holds dates that the calendar lacks: year * 13 + month, day
@@ -19,7 +17,9 @@ internal static class PackedTime
         if (kind != ValueKind.Time)
         {
             (int year, int month, int day) = DayOf(packed);
-            text.TryWrite(CultureInfo.InvariantCulture, $"{year:d4}-{month:d2}-{day:d2} ", out length);
+            length = Write(text, 0, year, 4, '-');
+            length = Write(text, length, month, 2, '-');
+            length = Write(text, length, day, 2, ' ');
             if (kind == ValueKind.Date)
             {
                 return new(text[..(length - 1)]);
@@ -33,11 +33,11 @@ internal static class PackedTime
             packed = -packed;
         }
 
-        text[length..].TryWrite(
-            CultureInfo.InvariantCulture,
-            $"{packed >> 36:d2}:{(packed >> 30) & 63:d2}:{(packed >> 24) & 63:d2}.{packed & 0xffffff:d6}",
-            out int more);
-        return new(text[..(length + more - (digits == 0 ? 7 : 6 - digits))]);
+        length = Write(text, length, packed >> 36, 2, ':');
+        length = Write(text, length, (packed >> 30) & 63, 2, ':');
+        length = Write(text, length, (packed >> 24) & 63, 2, '.');
+        length = Write(text, length, packed & 0xffffff, 6, ' ') - 1;
+        return new(text[..(length - (digits == 0 ? 7 : 6 - digits))]);
     }
 
     public static DateTime? ToDate(long packed, ValueKind kind)
@@ -52,6 +52,21 @@ internal static class PackedTime
     public static TimeSpan ToSpan(long packed) => packed < 0
         ? -ToSpan(-packed)
         : TimeSpan.FromHours((int)(packed >> 36), (packed >> 30) & 63, (packed >> 24) & 63, 0, packed & 0xffffff);
+
+    /// <summary>Writes a number with at least so many digits, and a separator.</summary>
+    /// <returns>Where the text ends.</returns>
+    private static int Write(Span<char> text, int start, long number, int digits, char separator)
+    {
+        int end = start;
+        for (long rest = number; end < start + digits || rest > 0; rest /= 10)
+        {
+            text[end++] = (char)('0' + (rest % 10));
+        }
+
+        text[start..end].Reverse();
+        text[end] = separator;
+        return end + 1;
+    }
 
     private static (int Year, int Month, int Day) DayOf(long packed) =>
         ((int)(packed >> 46) / 13, (int)(packed >> 46) % 13, (int)(packed >> 41) & 31);

@@ -58,9 +58,9 @@ public sealed class BatchPlannerTests
     [InlineData("8.4.2", " AS n ON DUPLICATE KEY UPDATE `id`=n.`id`,`u`=n.`u`")]
     [InlineData("10.11.6-MariaDB", " ON DUPLICATE KEY UPDATE `id`=VALUES(`id`),`u`=VALUES(`u`)")]
     [InlineData("8.0.30-TiDB-v8.5.0", " ON DUPLICATE KEY UPDATE `id`=VALUES(`id`),`u`=VALUES(`u`)")]
-    public void Updates_are_counted_and_then_written_in_the_servers_dialect(string version, string end)
+    public void Updates_that_may_change_nothing_are_counted_first_in_the_servers_dialect(string version, string end)
     {
-        List<RowGroup> lane = Plan(Table(), 1, _t.Update("1|1", "1|2"), _t.Update("2|1", "2|null"))[0];
+        List<RowGroup> lane = Plan(Table(), 1, _t.Update("1|2", "1|2"), _t.Update("2|1", "2|null"))[0];
 
         Assert.Equal(
             [
@@ -68,6 +68,16 @@ public sealed class BatchPlannerTests
                 $"INSERT INTO `d`.`t` (`id`,`u`) VALUES (1,2),(2,NULL){end}",
             ],
             new RowStatements(new(version, 1 << 20)).Of(lane).Select(statement => statement.Sql));
+    }
+
+    [Fact]
+    public void Updates_that_change_their_rows_need_one_statement()
+    {
+        List<RowGroup> lane = Plan(Table(), 1, _t.Update("1|1", "1|2"), _t.Update("2|1", "2|null"))[0];
+
+        RowStatement only = Assert.Single(new RowStatements(new("8.4.2", 1 << 20)).Of(lane));
+
+        Assert.Equal((RowCheck.Changes, 4), (only.Check, only.Expected));
     }
 
     [Fact]

@@ -122,14 +122,17 @@ public sealed class TargetRowContract(ServerFixture fixture) : TargetScene(fixtu
         await FailsAsync("AO-TGT-4714", "`id`", () => worker.WriteAsync(table.Change("id", "1", "", "")));
     }
 
-    [Fact]
-    public async Task A_missing_row_stops_the_task_unless_rows_were_left_out()
+    [Theory]
+    [InlineData(Pair, "2|6")]
+    [InlineData(Pair, "2|5")] // An upsert would take row 1 for the missing one.
+    [InlineData("id INT PRIMARY KEY, u INT", "2|6")]
+    public async Task A_missing_row_stops_the_task_unless_rows_were_left_out(string columns, string missing)
     {
-        TestTable table = await TableAsync(Pair);
-        var filtered = new TestTable(table.Name, Pair, mustExist: false);
+        TestTable table = await TableAsync(columns);
+        var filtered = new TestTable(table.Name, columns, mustExist: false);
         await SqlAsync("INSERT INTO t VALUES (1,1)");
         TestWorker worker = await WorkerAsync();
-        static RowChange[] Updates(TestTable of) => [of.Update("1|1", "1|5"), of.Update("2|2", "2|6")];
+        RowChange[] Updates(TestTable of) => [of.Update("1|1", "1|5"), of.Update("2|2", missing)];
 
         await FailsAsync("AO-WRK-4237", "log:2", () => worker.WriteAsync(Updates(table)));
         await FailsAsync("AO-WRK-4237", "deleted", () => worker.WriteAsync(table.Delete("1|1"), table.Delete("2|2")));

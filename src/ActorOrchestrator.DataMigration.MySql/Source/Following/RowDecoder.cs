@@ -12,13 +12,14 @@ internal sealed class RowDecoder
     private readonly TableName _table;
     private readonly ColumnCodec[] _columns;
     private readonly char[] _present;
+    private readonly string[] _texts;
     private readonly Dictionary<string, ImmutableArray<string>> _shapes = new(StringComparer.Ordinal);
 
     public RowDecoder(SourceScope scope, TableDefinition definition, TableMap map)
     {
         (_scope, _table, Definition, Map) = (scope, new TableName(map.Schema, map.Name), definition, map);
         _columns = [.. definition.Schema.Columns.Select(column => new ColumnCodec(column))];
-        _present = new char[_columns.Length];
+        (_present, _texts) = (new char[_columns.Length], new string[_columns.Length]);
         Hints =
         [
             .. _columns.Select(column => column.Hint),
@@ -36,13 +37,15 @@ internal sealed class RowDecoder
     /// <returns>Null for an update that sets no visible column.</returns>
     public LogEvent.Row? Decode(RowReader reader, LogPosition begin, LogPosition end, long time)
     {
-        (RowFields? before, RowFields? after) = (Fields(reader.Before, end), Fields(reader.After, end));
+        RowFields? before = Fields(reader.Before, [], end);
+        RowFields? after = Fields(reader.After, reader.Before, end);
         return before is not null && after is { Names.IsEmpty: true }
             ? null
             : new LogEvent.Row(begin, end, time, _table) { Key = before, Values = after, IsVerified = true };
     }
 
-    private RowFields? Fields(ReadOnlySpan<BinlogValue> image, in LogPosition position)
+    /// <summary>Values that are the same in the image decoded just before share its texts.</summary>
+    private RowFields? Fields(ReadOnlySpan<BinlogValue> image, ReadOnlySpan<BinlogValue> last, in LogPosition position)
     {
         if (image.IsEmpty)
         {
@@ -58,7 +61,9 @@ internal sealed class RowDecoder
                 _present[at] = image[at].Kind is ValueKind.Absent ? '-' : '+';
                 if (_present[at] is '+')
                 {
-                    values[count++] = _columns[at].FromLog(image[at]);
+                    values[count++] = !last.IsEmpty && image[at].IsSameAs(last[at])
+                        ? _texts[at]
+                        : _texts[at] = _columns[at].FromLog(image[at]);
                 }
             }
         }

@@ -100,9 +100,26 @@ internal sealed class RowShape
         return count;
     }
 
-    public bool MovesKey(RowChange row)
+    /// <summary>Whether the count that a server gives for an upsert tells if all these rows existed.</summary>
+    /// <remarks>An unchanged row counts like a new one, and a second unique key can lead to another row.</remarks>
+    public bool CanCountChanges(ReadOnlySpan<RowChange> rows)
     {
-        foreach (Cell cell in Compared)
+        foreach (RowChange row in rows)
+        {
+            if (!IsChanged(Written, row))
+            {
+                return false;
+            }
+        }
+
+        return HasWholeKey && Table.Keys.Length is 1;
+    }
+
+    public bool MovesKey(RowChange row) => IsChanged(Compared, row);
+
+    private static bool IsChanged(ImmutableArray<Cell> cells, RowChange row)
+    {
+        foreach (Cell cell in cells)
         {
             if (cell.IsChangedBy(row))
             {

@@ -86,6 +86,8 @@ internal sealed class RowStatements(ServerTraits server)
             RowVerb.Insert => [new(_sql.Insert("INSERT", shape, rows), row, RowCheck.None, 0, errors)],
             RowVerb.Replace => [new(_sql.Insert("REPLACE", shape, rows), row, RowCheck.None, 0, errors)],
             RowVerb.Upsert => [new(_sql.Upsert(shape, rows), row, RowCheck.None, 0, errors)],
+            RowVerb.Update when rows.Length > 1 && shape.CanCountChanges(rows) =>
+                [new(_sql.Upsert(shape, rows), row, RowCheck.Changes, 2 * rows.Length)],
             RowVerb.Update when rows.Length > 1 =>
             [
                 new(_sql.Count(shape, rows), row, RowCheck.Counts, DistinctKeys(shape, rows)),
@@ -138,4 +140,8 @@ internal enum RowCheck
 
     /// <summary>A query. Fewer than expected: the next statement would add rows that should stay missing.</summary>
     Counts,
+
+    /// <summary>An upsert, which counts 2 for a row that it changes. Fewer than expected: it may have added one.
+    /// </summary>
+    Changes,
 }

@@ -29,21 +29,12 @@ internal sealed partial class SyncCore(
 
     /// <summary>Takes the next event.</summary>
     /// <exception cref="RunnerException">The event cannot be applied.</exception>
-    public SyncStep Next(SyncState state, LogEvent next)
+    public SyncStep Next(SyncState state, LogEvent next) => next switch
     {
-        SyncState after = state with
-        {
-            Cursor = next.End,
-            Events = state.Events + 1,
-            LastEventAt = next.Time > 0 ? next.Time : state.LastEventAt,
-        };
-        return next switch
-        {
-            LogEvent.Row row => OnRow(state, after, row),
-            LogEvent.Ddl ddl => OnDdl(state, after, ddl),
-            _ => new SyncStep(after),
-        };
-    }
+        LogEvent.Row row => OnRow(state, row),
+        LogEvent.Ddl ddl => OnDdl(state, Behind(state, next), ddl),
+        _ => new SyncStep(Behind(state, next)),
+    };
 
     /// <summary>See <see cref="ISourceTracker.IsMoved"/>.</summary>
     public bool Moves(TableName table) => Route(table) is not null;
@@ -71,31 +62,39 @@ internal sealed partial class SyncCore(
         Unknown = table,
     };
 
+    private static SyncState Behind(SyncState state, LogEvent next, int rows = 0) => state with
+    {
+        Cursor = next.End,
+        Events = state.Events + 1,
+        Rows = state.Rows + rows,
+        LastEventAt = next.Time > 0 ? next.Time : state.LastEventAt,
+    };
+
     private static EventKinds KindOf(LogEvent.Row row) =>
         row.Key is null ? EventKinds.Insert : row.Values is null ? EventKinds.Delete : EventKinds.Update;
 
-    private SyncStep OnRow(SyncState state, SyncState after, LogEvent.Row row)
+    private SyncStep OnRow(SyncState state, LogEvent.Row row)
     {
         // Filters are about what happens; what was there before is taken whole.
         bool isDumped = state.Unit is SyncUnit.Load;
         if (!isDumped && !_filter.PassesRow(row.Table, KindOf(row)))
         {
-            return new SyncStep(LeaveOut(after, row));
+            return new SyncStep(LeaveOut(Behind(state, row), row));
         }
 
         if (!TryFind(state, row.Table, out SyncTable? table) || (table.IsDropped && row.End > table.Applied))
         {
-            return Route(row.Table) is null ? new SyncStep(after) : throw Unknown(row.Table, row.End);
+            return Route(row.Table) is null ? new SyncStep(Behind(state, row)) : throw Unknown(row.Table, row.End);
         }
 
         if (table.Park is not null || row.End <= table.Applied)
         {
-            return new SyncStep(after);
+            return new SyncStep(Behind(state, row));
         }
 
         return (isDumped ? _dumped : _logged).Fit(table, row) is { } change
-            ? new SyncStep(after with { Rows = state.Rows + 1 }, change)
-            : new SyncStep(LeaveOut(after, row));
+            ? new SyncStep(Behind(state, row, rows: 1), change)
+            : new SyncStep(LeaveOut(Behind(state, row), row));
     }
 
     /// <summary>Remembers that later changes of the table may be about a row that is not downstream.</summary>
