@@ -5,7 +5,7 @@ using MySqlConnector.Authentication;
 namespace ActorOrchestrator.DataMigration.MySql.Connecting;
 
 /// <summary>MariaDB's ed25519 login for the driver, which lacks it. One account then serves SQL and the log.</summary>
-internal sealed class Ed25519Plugin : IAuthenticationPlugin
+internal sealed class Ed25519Plugin : IAuthenticationPlugin3
 {
     private static readonly Lazy<bool> Registered = new(TryRegister);
 
@@ -16,6 +16,14 @@ internal sealed class Ed25519Plugin : IAuthenticationPlugin
 
     public byte[] CreateResponse(string password, ReadOnlySpan<byte> authenticationData) =>
         Ed25519.Sign(Encoding.UTF8.GetBytes(password), authenticationData.ToArray());
+
+    public void CreateResponseAndPasswordHash(
+        string password, ReadOnlySpan<byte> authenticationData, out byte[] authenticationResponse,
+        out byte[] passwordHash)
+    {
+        authenticationResponse = CreateResponse(password, authenticationData);
+        passwordHash = Ed25519.PublicKey(Encoding.UTF8.GetBytes(password));
+    }
 
     private static bool TryRegister()
     {

@@ -23,13 +23,21 @@ internal static class Ed25519
     public static byte[] Sign(byte[] secret, byte[] message)
     {
         byte[] expanded = SHA512.HashData(secret);
-        expanded[0] &= 248;
-        expanded[31] = (byte)((expanded[31] & 63) | 64);
-        var scalar = new BigInteger(expanded.AsSpan(0, 32), isUnsigned: true);
+        BigInteger scalar = ScalarOf(expanded);
         BigInteger nonce = Hash([.. expanded.AsSpan(32), .. message]);
         byte[] commitment = TimesBase(nonce);
         BigInteger challenge = Hash([.. commitment, .. TimesBase(scalar), .. message]);
         return [.. commitment, .. Encode((nonce + (challenge * Blind(scalar))) % Order)];
+    }
+
+    public static byte[] PublicKey(byte[] secret) => TimesBase(ScalarOf(SHA512.HashData(secret)));
+
+    private static BigInteger ScalarOf(byte[] expanded)
+    {
+        byte[] clamped = expanded[..32];
+        clamped[0] &= 248;
+        clamped[31] = (byte)((clamped[31] & 63) | 64);
+        return new BigInteger(clamped, isUnsigned: true);
     }
 
     private static byte[] TimesBase(BigInteger scalar)
