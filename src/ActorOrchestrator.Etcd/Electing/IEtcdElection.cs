@@ -50,6 +50,20 @@ public interface IEtcdLock
     /// <returns>The lock, or who has it: also when that is the same session.</returns>
     /// <exception cref="EtcdException">AO-ETC-0610: the session or the own key was lost.</exception>
     Task<TryLockResult> TryLockAsync(string name, EtcdSession session, CancellationToken cancellationToken = default);
+
+    /// <summary>Waits until the lock is held, and stores a value in its key, such as the holder's name.</summary>
+    /// <remarks>An implementation that does not override this takes the lock without the value.</remarks>
+    /// <inheritdoc cref="LockAsync(string, EtcdSession, CancellationToken)" path="/exception"/>
+    Task<HeldLock> LockAsync(
+        string name, EtcdSession session, ByteString value, CancellationToken cancellationToken) =>
+        LockAsync(name, session, cancellationToken);
+
+    /// <summary>Takes the lock if it is free, and stores a value in its key, such as the holder's name.</summary>
+    /// <remarks>An implementation that does not override this takes the lock without the value.</remarks>
+    /// <inheritdoc cref="TryLockAsync(string, EtcdSession, CancellationToken)" path="/returns|/exception"/>
+    Task<TryLockResult> TryLockAsync(
+        string name, EtcdSession session, ByteString value, CancellationToken cancellationToken) =>
+        TryLockAsync(name, session, cancellationToken);
 }
 
 /// <summary>Whether a lock was taken at once.</summary>

@@ -27,6 +27,21 @@ public abstract class LockContract : EtcdContract
     });
 
     [Fact]
+    public Task A_lock_that_was_taken_with_a_value_shows_it_to_those_who_try() => OnEtcdAsync(async etcd =>
+    {
+        await using EtcdSession one = await OpenAsync(etcd);
+        await using EtcdSession two = await OpenAsync(etcd);
+        IEtcdLock locks = etcd.Client.Lock;
+        var value = Google.Protobuf.ByteString.CopyFromUtf8("db1");
+
+        await locks.LockAsync(etcd.Name("waited"), one, value, default);
+        await locks.TryLockAsync(etcd.Name("tried"), one, value, default);
+
+        Assert.Equal(value, (await locks.TryLockAsync(etcd.Name("waited"), two)).Holder!.Value);
+        Assert.Equal(value, (await locks.TryLockAsync(etcd.Name("tried"), two)).Holder!.Value);
+    });
+
+    [Fact]
     public Task Trying_tells_who_holds_it_and_leaves_no_key_behind() => OnEtcdAsync(async etcd =>
     {
         EtcdSession one = await OpenAsync(etcd);
