@@ -18,6 +18,9 @@ switch (args)
     case ["etcd-client"]:
         await EtcdClientBenchmarks.RunAsync();
         return 0;
+    case ["transports"]:
+        await TransportBenchmarks.RunAsync();
+        return 0;
     case ["etcd-server", .. var rows]:
         return await ServerBenchmarks.RunAsync(rows);
     case ["core", .. var rows]:
@@ -32,7 +35,7 @@ switch (args)
     default:
         Console.Error.WriteLine(
             $"Unknown benchmark '{string.Join(' ', args)}': "
-                + "type etcd-client, store, or etcd-server, core, migration or mysql with the rows that are wanted.");
+                + "type etcd-client, transports, store, or etcd-server, core, migration or mysql with their rows.");
         return 2;
 }
 

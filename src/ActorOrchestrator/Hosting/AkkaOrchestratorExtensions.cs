@@ -28,7 +28,8 @@ public static class AkkaOrchestratorExtensions
     /// <param name="builder">The builder of the actor system.</param>
     /// <param name="name">Letters, digits and hyphens; unique in the actor system.</param>
     /// <param name="prefix">The prefix that the reactor watches and writes under.</param>
-    /// <param name="configure">Chooses etcd.</param>
+    /// <param name="configure">Chooses etcd, unless the actor system has one by <c>WithEtcd</c>, or the container.
+    /// </param>
     /// <param name="reactor">How the reactor runs.</param>
     /// <example><code>
     /// services.AddAkka("app", akka => akka.WithOrchestrator&lt;Restocker&gt;(
@@ -59,6 +60,10 @@ public static class AkkaOrchestratorExtensions
             {
                 var options = new OrchestratorOptions();
                 configure(options);
+                if (options.Etcd is null && system.Settings.Setup.Get<SharedEtcd>() is { HasValue: true } shared)
+                {
+                    options.UseEtcd(shared.Value.ClientOf(system));
+                }
 
                 // The first one's prefix is the root, and views apply to what comes after them.
                 options.AddReactor<TReactor>(prefix, ReactorScope.Owner, reactor);
@@ -80,6 +85,13 @@ public static class AkkaOrchestratorExtensions
             })
             .AddStartup((_, _) => started!.MakeReactors());
     }
+
+    /// <summary>Starts an orchestrator on the etcd of <c>WithEtcd</c>, or else on the container's client.</summary>
+    /// <inheritdoc cref="WithOrchestrator{TReactor}(AkkaConfigurationBuilder, string, KeyPrefix,
+    /// Action{OrchestratorOptions}, Action{ReactorOptions})" path="/remarks|/typeparam"/>
+    public static AkkaConfigurationBuilder WithOrchestrator<TReactor>(
+        this AkkaConfigurationBuilder builder, string name, KeyPrefix prefix)
+        where TReactor : class, IReactor => builder.WithOrchestrator<TReactor>(name, prefix, _ => { });
 
     /// <summary>Makes the orchestrators that the actor system starts by <c>WithOrchestrator</c> available as
     /// <see cref="IOrchestrator"/>: without a name if there is one, else by its name.</summary>

@@ -61,10 +61,12 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
 
     public void Start(ActorSystem system)
     {
-        _setting ??= Make(_options());
+        Address address = ((ExtendedActorSystem)system).Provider.DefaultAddress;
+        _setting = (_setting ?? Make(_options())) with { ActorAddress = address.HasGlobalScope ? $"{address}" : null };
         _root = system.ActorOf(OrchestratorActor.Props(new OrchestratorSpec(_setting)), "ao-" + IdText.Escape(Name));
         _systemEnded = system.WhenTerminated;
         _services?.GetService<OrchestratorDirectory>()?.Started(this);
+        SystemOrchestrators.Of(system).Add(this);
 
         // E16: before anything else of the process stops. Whoever has drained already is answered at once.
         CoordinatedShutdown.Get(system).AddTask(

@@ -1,3 +1,4 @@
+using ActorOrchestrator.DotnetEtcd;
 using ActorOrchestrator.Etcd.Tests.Contract;
 using ActorOrchestrator.Interop.Tests.Chaos;
 using ActorOrchestrator.Interop.Tests.Net;
@@ -7,7 +8,8 @@ namespace ActorOrchestrator.Interop.Tests.Contracts;
 
 /// <summary>A real server as a contract sees it. Clients stand behind a proxy, so that connections can be
 /// cut.</summary>
-internal sealed class RealEtcd(ServerProcess server, Version version, TcpProxy proxy, string prefix) : EtcdUnderTest
+internal sealed class RealEtcd(ServerProcess server, Version version, TcpProxy proxy, string prefix, bool usesGrpc)
+    : EtcdUnderTest
 {
     private readonly List<WatchedClient> _clients = [];
 
@@ -35,6 +37,13 @@ internal sealed class RealEtcd(ServerProcess server, Version version, TcpProxy p
 
     protected override IEtcdClient Connect(Action<EtcdClientOptions> configure)
     {
+        if (usesGrpc)
+        {
+            var options = new EtcdClientOptions { Seed = 1, Endpoints = { proxy.Endpoint } };
+            configure(options);
+            return new EtcdClient(options, new GrpcTransport(options));
+        }
+
         var client = new WatchedClient(proxy.Endpoint, configure);
         _clients.Add(client);
         return client.Client;

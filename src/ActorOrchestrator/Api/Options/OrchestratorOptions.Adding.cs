@@ -168,8 +168,12 @@ public sealed partial class OrchestratorOptions
         return this;
     }
 
-    private OrchestratorOptions UseEtcd(
-        Func<IServiceProvider?, EtcdAddress> find, Action<EtcdClientOptions>? configure)
+    /// <param name="find">Finds the address.</param>
+    /// <param name="configure">Changes the options of the client.</param>
+    /// <param name="transport">Makes the transport; null takes the client's own.</param>
+    internal OrchestratorOptions UseEtcd(
+        Func<IServiceProvider?, EtcdAddress> find, Action<EtcdClientOptions>? configure,
+        Func<EtcdClientOptions, IEtcdTransport>? transport = null)
     {
         OwnsEtcd = true;
         Etcd = services =>
@@ -183,7 +187,7 @@ public sealed partial class OrchestratorOptions
             options.Time = services?.GetService<TimeProvider>() ?? options.Time;
             options.Log = services?.GetService<ILoggerFactory>()?.CreateLogger<EtcdClient>() ?? options.Log;
             configure?.Invoke(options);
-            return new EtcdClient(options);
+            return transport is null ? new EtcdClient(options) : new EtcdClient(options, transport(options));
         };
         return this;
     }

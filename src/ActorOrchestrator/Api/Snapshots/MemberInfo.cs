@@ -13,7 +13,14 @@ public sealed record MemberInfo(
     [property: JsonPropertyName("addr")] string Address,
     [property: JsonPropertyName("version")] string Version,
     [property: JsonPropertyName("incarnation")] string Incarnation,
-    [property: JsonPropertyName("started")] DateTimeOffset StartedAt);
+    [property: JsonPropertyName("started")] DateTimeOffset StartedAt)
+{
+    /// <summary>The address of its actor system, such as <c>akka.tcp://shop@host:4053</c>; null without Akka.Remote.
+    /// </summary>
+    [JsonPropertyName("akka")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ActorAddress { get; init; }
+}
 
 /// <summary>A member that is registered.</summary>
 /// <param name="Info">What it publishes about itself.</param>

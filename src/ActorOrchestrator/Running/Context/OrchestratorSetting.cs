@@ -33,6 +33,9 @@ internal sealed record OrchestratorSetting
     /// <summary>Of the program.</summary>
     public required string Version { get; init; }
 
+    /// <summary>See <see cref="MemberInfo.ActorAddress"/>.</summary>
+    public string? ActorAddress { get; init; }
+
     public required IEtcdClient Etcd { get; init; }
 
     public required TimeProvider Time { get; init; }
@@ -84,23 +87,28 @@ internal sealed record OrchestratorSetting
     {
         var buffer = new System.Buffers.ArrayBufferWriter<byte>();
         Options.MemberCodec.Write(
-            new MemberInfo(MemberId, Options.Address, Version, incarnation, Time.GetUtcNow()), buffer);
+            new MemberInfo(MemberId, Options.Address, Version, incarnation, Time.GetUtcNow())
+            {
+                ActorAddress = ActorAddress,
+            },
+            buffer);
         return ByteString.CopyFrom(buffer.WrittenSpan);
     }
 
-    /// <summary>The leader that a candidate key shows. A stranger is known by its key alone.</summary>
-    public LeaderInfo LeaderOf(KeyValue kv)
+    /// <summary>What a candidate key says of its member. A stranger is known by its key alone.</summary>
+    public static MemberInfo MemberOf(KeyValue kv, ICodec<MemberInfo> codec)
     {
-        MemberInfo info;
         try
         {
-            info = Options.MemberCodec.Read(kv.Value.Span);
+            return codec.Read(kv.Value.Span);
         }
         catch (Exception)
         {
-            info = new MemberInfo(kv.Key.ToStringUtf8(), "", "", "", default);
+            return new MemberInfo(kv.Key.ToStringUtf8(), "", "", "", default);
         }
-
-        return new LeaderInfo(info, new FenceToken(new EtcdKey(kv.Key), kv.CreateRevision, kv.Lease));
     }
+
+    /// <summary>The leader that a candidate key shows.</summary>
+    public LeaderInfo LeaderOf(KeyValue kv) =>
+        new(MemberOf(kv, Options.MemberCodec), new FenceToken(new EtcdKey(kv.Key), kv.CreateRevision, kv.Lease));
 }

@@ -1,0 +1,128 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography.X509Certificates;
+using ActorOrchestrator.DotnetEtcd;
+using ActorOrchestrator.Interop.Tests.Net;
+using ActorOrchestrator.Interop.Tests.Servers;
+using Grpc.Core;
+using Grpc.Core.Interceptors;
+using Grpc.Net.Client;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorOrchestrator.Interop.Tests.OverGrpc;
+
+/// <summary>
+/// Goal: on gRPC for .NET the client is as honest about lost calls as on its own connection, and orchestrators run.
+/// Method: a real etcd behind a proxy that cuts at the worst moment.
+/// </summary>
+public sealed class GrpcTransportTests(OneServer one) : IClassFixture<OneServer>
+{
+    [Fact]
+    public async Task A_write_whose_answer_is_lost_is_ambiguous_and_applied_once()
+    {
+        await using var proxy = new TcpProxy(one.Server.ClientPort);
+        await using EtcdClient client = Connect(proxy.Endpoint);
+        await using var direct = EtcdClient.Connect($"{one.Server.Endpoint}");
+        await client.Kv.GetAsync("/once");
+        await using IEtcdWatcher written = direct.Watch.Open(new WatchSpec(KeyRange.Single("/once")));
+        await written.Created;
+
+        proxy.Down.Pause();
+        Task put = client.Kv.PutAsync("/once", "x", options: new() { Deadline = RealTime.Patience }).AsTask();
+        await written.ReadAllAsync().FirstAsync();
+        proxy.Cut();
+        proxy.Down.Resume();
+
+        EtcdException lost = await Assert.ThrowsAsync<EtcdException>(() => put);
+        Assert.Equal((ErrorClass.Ambiguous, SendState.MaybeSent), (lost.Class, lost.Sent));
+        Assert.Equal(1, (await client.Kv.GetAsync("/once"))!.Version);
+    }
+
+    [Fact]
+    public async Task A_write_that_reached_no_server_is_known_as_not_sent_and_goes_to_the_next_endpoint()
+    {
+        await using var proxy = new TcpProxy(one.Server.ClientPort);
+        proxy.Refuse();
+        await using EtcdClient client = Connect(proxy.Endpoint, one.Server.Endpoint);
+
+        EtcdException refused = await Assert.ThrowsAsync<EtcdException>(() => client.Kv
+            .PutAsync("/next", "x", options: new() { Endpoint = proxy.Endpoint, Repeat = RepeatRule.Never }).AsTask());
+        await client.Kv.PutAsync("/next", "x");
+
+        Assert.Equal((ErrorClass.Transient, SendState.NotSent), (refused.Class, refused.Sent));
+    }
+
+    [Fact]
+    public async Task TLS_is_set_up_as_in_dotnet_etcd_and_the_files_of_the_own_connection_are_refused()
+    {
+        await using ServerProcess server = await ServerProcess.StartAsync(new() { Tls = true });
+        var options = new EtcdClientOptions { Endpoints = { server.Endpoint } };
+        var trust = new X509ChainPolicy
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+        };
+        trust.CustomTrustStore.ImportFromPemFile(server.Tls!.CaFile);
+        await using var trusting = new EtcdClient(
+            options, new GrpcTransport(options, new() { ConfigureSsl = ssl => ssl.CertificateChainPolicy = trust }));
+        await using var wary = new EtcdClient(options, new GrpcTransport(options));
+
+        await trusting.Kv.PutAsync("/tls", "x");
+        EtcdException refused = await Assert.ThrowsAsync<EtcdException>(
+            () => wary.Kv.PutAsync("/tls", "y", options: new() { Repeat = RepeatRule.Never }).AsTask());
+
+        Assert.Equal(SendState.NotSent, refused.Sent);
+        options.Tls.CaFile = server.Tls.CaFile;
+        Assert.Throws<ArgumentException>(() => new GrpcTransport(options));
+    }
+
+    [Theory]
+    [InlineData("/by-address/")]
+    [InlineData("/by-channel/")]
+    public async Task An_orchestrator_leads_and_commits_through_the_interceptors_of_the_application(string prefix)
+    {
+        var seen = new Spy();
+        using var channel = GrpcChannel.ForAddress($"{one.Server.Endpoint}");
+        KeyFamily<string, string> notes =
+            KeySchema.Under(KeyPrefix.Of(prefix)).Table<string, string>("{id}", Codec.Utf8);
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new());
+        builder.Services.AddActorOrchestrator("shop", o => (prefix is "/by-address/"
+                ? o.UseDotnetEtcd($"{one.Server.Endpoint}", channels => channels.Interceptors.Add(seen))
+                : o.UseDotnetEtcd(channel.Intercept(seen)))
+            .AddReactor<Idle>(KeyPrefix.Of(prefix)));
+        using IHost host = builder.Build();
+        await host.StartAsync();
+
+        await host.Services.GetRequiredService<IOrchestrator>().PutAsync(notes, "tea", "green");
+
+        await using var direct = EtcdClient.Connect($"{one.Server.Endpoint}");
+        Assert.Equal("green", (await direct.Kv.GetAsync($"{prefix}tea"))!.Value.ToStringUtf8());
+        Assert.Contains("Txn", seen.Methods);
+        await host.StopAsync();
+    }
+
+    private static EtcdClient Connect(params EtcdEndpoint[] endpoints)
+    {
+        var options = new EtcdClientOptions();
+        Array.ForEach(endpoints, options.Endpoints.Add);
+        return new EtcdClient(options, new GrpcTransport(options));
+    }
+
+    private sealed class Idle : IReactor
+    {
+        public TickResult Tick(Snapshot snapshot, TickContext context) => TickResult.Commit();
+    }
+
+    private sealed class Spy : Interceptor
+    {
+        public ConcurrentBag<string> Methods { get; } = [];
+
+        public override AsyncUnaryCall<TResponse> AsyncUnaryCall<TRequest, TResponse>(
+            TRequest request, ClientInterceptorContext<TRequest, TResponse> context,
+            AsyncUnaryCallContinuation<TRequest, TResponse> continuation)
+        {
+            Methods.Add(context.Method.Name);
+            return continuation(request, context);
+        }
+    }
+}
