@@ -11,7 +11,7 @@ internal static class Catalogue
     public static ImmutableArray<AoError> Errors { get; } =
     [
         .. Assemblies(typeof(Catalogue).Assembly).SelectMany(assembly => assembly.GetTypes())
-            .SelectMany(type => Lines(type))
+            .SelectMany(type => Lines(type)).Concat(Cluster.ClusterCatalogue.Lines)
             .OrderBy(error => error.Code, StringComparer.Ordinal),
     ];
 

@@ -3,6 +3,10 @@ namespace ActorOrchestrator.Cli;
 /// <summary>Everything of the tool that can grow, repeat or wait has its bound here.</summary>
 internal static class Limits
 {
+    /// <summary>Leases, and keys of each, that <c>ao lease list</c> looks at for locks unless it is asked for them.
+    /// </summary>
+    public const int LeasesGlanced = 100;
+
     /// <summary>Columns of a screen whose width is not known.</summary>
     public const int Columns = 80;
 

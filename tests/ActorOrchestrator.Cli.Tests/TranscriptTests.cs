@@ -15,6 +15,7 @@ public sealed class TranscriptTests
     [InlineData("txn.txt")]
     [InlineData("watch.txt")]
     [InlineData("lease.txt")]
+    [InlineData("lease-holders.txt")]
     [InlineData("election.txt")]
     [InlineData("endpoint.txt")]
     [InlineData("grammar.txt")]

@@ -29,9 +29,7 @@ internal static partial class Checkout
     {
         var versions = XDocument.Parse(Read("Directory.Packages.props"));
         versions.Descendants("GlobalPackageReference").Remove();
-        versions.Root!.Add(new XElement("ItemGroup",
-            Packages.Select(id => VersionOf(id, ownVersion)),
-            VersionOf("Akka.Cluster.Hosting", "$(AkkaVersion)")));
+        versions.Root!.Add(new XElement("ItemGroup", Packages.Select(id => VersionOf(id, ownVersion))));
         return versions;
 
         static XElement VersionOf(string id, string version) =>

@@ -19,6 +19,7 @@ internal static partial class ErrorCodes
                 ("CFG", 1, 99), ("ORC", 100, 199), ("CAM", 1000, 1499), ("SES", 1500, 1999), ("WAT", 2000, 2399),
                 ("STA", 2400, 2499), ("REA", 2500, 2699), ("TRE", 2700, 2999), ("TXN", 3000, 3999),
             ],
+            ["ActorOrchestrator.Cluster"] = [("CLU", 200, 299)],
             ["ActorOrchestrator.DataMigration"] =
             [
                 ("SCH", 4000, 4099), ("CFG", 4100, 4199), ("WRK", 4200, 4299), ("MST", 4300, 4499),

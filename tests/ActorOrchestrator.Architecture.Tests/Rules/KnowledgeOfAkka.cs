@@ -47,9 +47,10 @@ internal static partial class KnowledgeOfAkka
     [GeneratedRegex(@"^\s*(global )?using (static )?(\w+ = )?Akka\b", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex UsingAkka { get; }
 
-    // Beside hosting: where the core meets the application's own actors and tasks.
+    // Beside hosting: where the core meets the application's own actors and tasks, and what Akka loads by its name.
     [GeneratedRegex(
-        @"/Hosting/|/Running/Actors/|/(IOrchestrator|OrchestratorOptions\.Adding|EventHub|LeadershipBoard)\.cs$",
+        @"/Hosting/|/Running/Actors/|/(IOrchestrator|OrchestratorOptions\.Adding|EventHub|LeadershipBoard)\.cs$"
+            + @"|\.Cluster/\w+/(Etcd(Lease|Arbiter|Discovery|Formation)|OwnerSerializer)\.cs$",
         RegexOptions.ExplicitCapture,
         1000)]
     private static partial Regex Wires { get; }
@@ -65,9 +66,9 @@ internal static partial class KnowledgeOfAkka
 
     // Of the tool, what is written is decided by pure code; the rest talks to servers and people.
     [GeneratedRegex(
-        @"^(src/ActorOrchestrator\.(Etcd|Testing|Templates|Cli/(?!Output/|Grammar/|Top/)"
+        @"^(src/ActorOrchestrator\.(Etcd|DotnetEtcd|Testing|Templates|Cli/(?!Output/|Grammar/|Top/)"
         + @"|MySql/(?!Schemas/|Patterns/)|DataMigration\.MySql/"
-        + "|DataMigration/(Connectors|Workers/(EventLog|Downstream|Running|Running))/)|samples/)",
+        + "|DataMigration/(Connectors|Workers/(EventLog|Downstream|Running))/)|samples/)",
         RegexOptions.ExplicitCapture,
         1000)]
     private static partial Regex StandsAlone { get; }

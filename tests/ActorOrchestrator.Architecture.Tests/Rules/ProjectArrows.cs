@@ -15,6 +15,7 @@ internal static class ProjectArrows
         // It holds files that use the packages, and no code of its own.
         ["ActorOrchestrator.Templates"] = [],
         ["ActorOrchestrator.Cluster"] = ["ActorOrchestrator"],
+        ["ActorOrchestrator.DotnetEtcd"] = ["ActorOrchestrator"],
         ["ActorOrchestrator.ChangeCapture"] = ["ActorOrchestrator"],
         ["ActorOrchestrator.MySql"] = [],
         ["ActorOrchestrator.DataMigration"] = ["ActorOrchestrator", "ActorOrchestrator.MySql"],

@@ -1,0 +1,91 @@
+namespace ActorOrchestrator.Cluster;
+
+/// <summary>The lines of the catalogue. <c>ao</c> compiles this file too: it explains them without Akka.Cluster.
+/// </summary>
+internal static class ClusterCatalogue
+{
+    public static ImmutableArray<AoError> Lines { get; } =
+    [
+        new(
+            "AO-CLU-0200",
+            "An option of ActorOrchestrator.Cluster is invalid.",
+            "A value is outside its bounds, a key is misspelled, or a part that it needs is not configured.",
+            "Correct what the message names. hocon/cluster.conf lists all keys."),
+        new(
+            "AO-CLU-0201",
+            "etcd does not answer the actor system.",
+            "etcd is down, has no leader, refuses the user, or the network is cut.",
+            "Check etcd with `ao endpoint health`. Leases, formation and discovery continue when it answers."),
+        new(
+            "AO-CLU-0210",
+            "A lease was lost.",
+            "etcd did not answer before the local deadline, the process was paused, or the key was deleted.",
+            "Nothing: Akka stops the singleton or shard, and acquires the lease again. If it repeats, check etcd."),
+        new(
+            "AO-CLU-0211",
+            "A lease could not be acquired or released.",
+            "etcd was silent for too long, or refused the request.",
+            "Check etcd, and that the user may write below the prefix of leases."),
+        new(
+            "AO-CLU-0212",
+            "An actor has no fencing token.",
+            "It is not a cluster singleton or a sharded entity with the etcd lease, nor a child of one.",
+            "Pass EtcdLease.Singleton() to WithSingleton, or set LeaseImplementation = EtcdLease.Option for shards."),
+        new(
+            "AO-CLU-0213",
+            "This side of a split cluster has lost.",
+            "Another side could not reach this node, and told etcd first.",
+            "The node downs itself. Restart the process, and it joins the other side."),
+        new(
+            "AO-CLU-0220",
+            "This node is waiting to join the cluster.",
+            "etcd lists members of which none answers, or lists none and this node may not found a cluster.",
+            "Start the listed nodes at their addresses. If they are all gone for good, delete their keys as the "
+            + "message says. With changing addresses, set akka.etcd.formation.member-ttl."),
+        new(
+            "AO-CLU-0221",
+            "Joining the cluster has timed out.",
+            "The members went away or refused the node after one of them had answered.",
+            "The actor system terminates. Restart the process; if it repeats, read the log of the members."),
+        new(
+            "AO-CLU-0222",
+            "This node belongs to a cluster that etcd has given up.",
+            "Its member-ttl ran out, or its keys were deleted and another cluster was founded.",
+            "The node downs itself. Restart the process, and it joins the present cluster."),
+        new(
+            "AO-CLU-0223",
+            "A node stays listed after it has stopped.",
+            "etcd did not answer during the shutdown.",
+            "Nothing, if a member remains or the node returns at the same address. Otherwise delete the key."),
+        new(
+            "AO-CLU-0224",
+            "Formation has failed unexpectedly.",
+            "The etcd client was disposed while the actor system ran, or this is a bug.",
+            "The actor system terminates. Restart the process, and report the exception if it repeats."),
+        new(
+            "AO-CLU-0230",
+            "A message cannot be sent to the leader.",
+            "It holds functions or a snapshot, concerns one member, is too large, or cannot be serialized.",
+            "Send an input that the reactor acts on, or use the orchestrator of this process."),
+        new(
+            "AO-CLU-0231",
+            "A command did not reach the leader, and was not executed.",
+            "There was no reachable leader in time, or the buffer of the owner proxy is full.",
+            "Repeat it later. Members that can lead need Akka.Remote and WithOrchestratorOwner."),
+        new(
+            "AO-CLU-0232",
+            "The leader has not answered a command.",
+            "It died or was cut off after the command was sent, or its answer cannot be sent.",
+            "The command may have been executed. Look before you repeat it."),
+        new(
+            "AO-CLU-0233",
+            "A command without a sender has failed.",
+            "It was told to an owner proxy, which had no actor to answer.",
+            "The message has the reply. Use Ask, or tell from an actor, to handle failures in code."),
+        new(
+            "AO-CLU-0240",
+            "A key of discovery is ignored.",
+            "Another program has written it below the prefix.",
+            "Delete the key, or choose another akka.discovery.etcd.prefix."),
+    ];
+}
