@@ -31,7 +31,7 @@ internal sealed class LeaseList : Verb
         return call.Print(new Report(["id"], [.. ids.Select(id => new Row(LeaseIds.Text(id)))])
         {
             Document = EtcdJson.Flat(found.Header, ("leases", leases)),
-            Lines = glance.Held.IsEmpty ? [] : ["", .. glance.Held.Select(Line)],
+            Lines = [.. glance.Held.Select(Line)],
             Note = ids is [] ? "There are no leases." : glance.Gap,
         });
     }
