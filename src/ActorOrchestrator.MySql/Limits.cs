@@ -42,6 +42,15 @@ internal static class Limits
     /// <summary>One late heartbeat is load; three are a lost connection.</summary>
     public const int SilentHeartbeatsMax = 3;
 
+    /// <summary>Events kept while their outcome is open; beyond that they are read a second time.</summary>
+    public const int HeldBytes = 8 * 1024 * 1024;
+
+    /// <summary>Savepoints and rollbacks that are remembered at once.</summary>
+    public const int SavepointsMax = 1_000_000;
+
+    /// <summary>How long a new connection may be silent before its reader counts as caught up.</summary>
+    public static readonly TimeSpan FirstWait = TimeSpan.FromSeconds(2);
+
     /// <summary>A server that is back is found within this time.</summary>
     public static readonly TimeSpan ReconnectDelayMax = TimeSpan.FromSeconds(10);
 }

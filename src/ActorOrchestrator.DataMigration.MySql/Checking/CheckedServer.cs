@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
+using ActorOrchestrator.MySql.Connecting;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;

@@ -27,12 +27,6 @@ internal static class SourceLimits
     /// <summary>Readings of MariaDB's snapshot position until three in a row agree.</summary>
     public const int StatusReadingsMax = 30;
 
-    /// <summary>Events kept while their outcome is open; beyond that they are read a second time.</summary>
-    public const int HeldBytes = 8 * 1024 * 1024;
-
-    /// <summary>Savepoints and rollbacks that are remembered at once; beyond that the subtask stops.</summary>
-    public const int SavepointsMax = 1_000_000;
-
     /// <summary>XA transactions that are prepared at once; each is noted in the position.</summary>
     public const int PreparedMax = 1_000;
 
@@ -47,7 +41,4 @@ internal static class SourceLimits
 
     /// <summary>How long a call waits for the server or the copy before it returns with nothing.</summary>
     public static readonly TimeSpan CallWait = TimeSpan.FromMilliseconds(50);
-
-    /// <summary>How long a new connection may be silent before the subtask counts as caught up.</summary>
-    public static readonly TimeSpan FirstWait = TimeSpan.FromSeconds(2);
 }

@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using System.Text;
 using ActorOrchestrator.MySql.Decoding;
 using ActorOrchestrator.MySql.Events;
@@ -23,38 +22,10 @@ internal sealed class DumpConnection(
     /// <summary>The place after the transactions that were decoded.</summary>
     public BinlogCheckpoint Checkpoint => _decoder.Transactions.Checkpoint;
 
-    public static async Task<DumpConnection> OpenAsync(
-        BinlogOptions options, BinlogCheckpoint? start, ServerFacts? previous, CancellationToken cancellation)
-    {
-        TimeProvider clock = BinlogDefaults.ClockOf(options);
-        using var timeout = new CancellationTokenSource(options.ConnectTimeout, clock);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        IDisposable? unfinished = socket;
-        try
-        {
-            await socket.ConnectAsync(options.Host, options.Port, either.Token).ConfigureAwait(false);
-            var channel = new PacketChannel(new NetworkStream(socket, ownsSocket: true), clock);
-            unfinished = channel;
-            DumpConnection connection =
-                await StartAsync(channel, options, start, previous, either.Token).ConfigureAwait(false);
-            unfinished = null;
-            return connection;
-        }
-        catch (Exception error) when (error is SocketException or IOException or OperationCanceledException)
-        {
-            cancellation.ThrowIfCancellationRequested();
-            string why = error is OperationCanceledException ? $"no answer in {options.ConnectTimeout}" : error.Message;
-            throw new BinlogException(
-                BinlogErrorKind.ConnectionLost,
-                $"Cannot connect to {options.Host}:{options.Port}: {why}. Check the address, and that the server runs.",
-                error);
-        }
-        finally
-        {
-            unfinished?.Dispose();
-        }
-    }
+    public static Task<DumpConnection> OpenAsync(
+        BinlogOptions options, BinlogCheckpoint? start, ServerFacts? previous, CancellationToken cancellation) =>
+        Dialer.OpenAsync(
+            options, (channel, limit) => StartAsync(channel, options, start, previous, limit), cancellation);
 
     public async ValueTask<BinlogEvent?> ReadAsync(CancellationToken cancellation)
     {
@@ -80,7 +51,6 @@ internal sealed class DumpConnection(
         ServerFacts? previous,
         CancellationToken cancellation)
     {
-        await new Login(channel, options).RunAsync(cancellation).ConfigureAwait(false);
         ServerFacts server = await ServerFacts.ReadAsync(channel, options, cancellation).ConfigureAwait(false);
         if (previous is not null && start?.Gtids is null
             && (previous.Info.ServerId, previous.Uuid) != (server.Info.ServerId, server.Uuid))

@@ -25,6 +25,9 @@ public readonly struct BinlogValue
     /// <summary>What it holds.</summary>
     public ValueKind Kind { get; }
 
+    internal DateTime? CalendarDate =>
+        Kind is ValueKind.Date or ValueKind.DateTime or ValueKind.Timestamp ? PackedTime.ToDate(_number, Kind) : null;
+
     private bool IsNatural =>
         Kind is ValueKind.Unsigned or ValueKind.Year or ValueKind.Bit or ValueKind.Enum or ValueKind.Set;
 
@@ -50,9 +53,7 @@ public readonly struct BinlogValue
 
     /// <summary>A DATE or DATETIME without a zone, or a TIMESTAMP in UTC. Only <see cref="GetString"/> reads dates
     /// that the calendar lacks, such as 0000-00-00.</summary>
-    public DateTime GetDateTime() =>
-        (Kind is ValueKind.Date or ValueKind.DateTime or ValueKind.Timestamp ? PackedTime.ToDate(_number, Kind) : null)
-        ?? throw NotA("a date of the calendar");
+    public DateTime GetDateTime() => CalendarDate ?? throw NotA("a date of the calendar");
 
     /// <summary>A TIME, which may be negative or longer than a day.</summary>
     public TimeSpan GetTimeSpan() => Kind == ValueKind.Time ? PackedTime.ToSpan(_number) : throw NotA("a time");

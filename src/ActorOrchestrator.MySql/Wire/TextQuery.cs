@@ -2,7 +2,7 @@ using System.Text;
 
 namespace ActorOrchestrator.MySql.Wire;
 
-/// <summary>The few small queries that come before a dump.</summary>
+/// <summary>Queries whose values come as text.</summary>
 internal static class TextQuery
 {
     private const byte Query = 3;
@@ -10,47 +10,62 @@ internal static class TextQuery
 
     public static bool IsEnd(byte[] packet) => packet is [0xfe, ..] and { Length: < 9 };
 
+    /// <summary>Runs a statement with a small result.</summary>
     public static async Task<List<string?[]>> QueryAsync(
         this PacketChannel channel, string sql, CancellationToken cancellation)
     {
-        await channel.CommandAsync([Query, .. Encoding.UTF8.GetBytes(sql)], cancellation).ConfigureAwait(false);
-        int left = Limits.AnswerBytesMax;
-        byte[] packet = await channel.ReadAsync(left, cancellation).ConfigureAwait(false);
-        int columns = new ByteReader(packet).PackedUpTo(Limits.ColumnsMax);
         List<string?[]> rows = [];
+        long total = 0;
+        await channel.ScanAsync(sql, Limits.AnswerBytesMax, Keep, cancellation).ConfigureAwait(false);
+        return rows;
+
+        void Keep(ReadOnlyMemory<byte>?[] row)
+        {
+            total += row.Sum(value => 1L + value.GetValueOrDefault().Length);
+            rows.Add(total <= Limits.AnswerBytesMax
+                ? [.. row.Select(value => value is { } bytes ? Encoding.UTF8.GetString(bytes.Span) : null)]
+                : throw BinlogException.TooLarge("An answer", total, Limits.AnswerBytesMax));
+        }
+    }
+
+    /// <summary>Runs a query, and hands over its rows one by one, in an array that is reused.</summary>
+    public static async Task ScanAsync(
+        this PacketChannel channel, string sql, int rowBytesMax, Action<ReadOnlyMemory<byte>?[]> take,
+        CancellationToken cancellation)
+    {
+        await channel.CommandAsync([Query, .. Encoding.UTF8.GetBytes(sql)], cancellation).ConfigureAwait(false);
+        byte[] packet = await channel.ReadAsync(rowBytesMax, cancellation).ConfigureAwait(false);
+        var row = new ReadOnlyMemory<byte>?[new ByteReader(packet).PackedUpTo(Limits.ColumnsMax)];
 
         // One end packet follows the definitions of the columns, another the rows.
-        for (int ends = 0; columns > 0 && ends < 2; left -= packet.Length)
+        for (int ends = 0; row.Length > 0 && ends < 2;)
         {
-            packet = await channel.ReadAsync(left, cancellation).ConfigureAwait(false);
+            packet = await channel.ReadAsync(rowBytesMax, cancellation).ConfigureAwait(false);
             if (IsEnd(packet))
             {
                 ends++;
             }
             else if (ends == 1)
             {
-                rows.Add(Row(new(packet), columns));
+                Fill(new(packet), row);
+                take(row);
             }
         }
-
-        return rows;
     }
 
-    private static string?[] Row(ByteReader reader, int columns)
+    private static void Fill(ByteReader reader, ReadOnlyMemory<byte>?[] row)
     {
-        string?[] row = new string?[columns];
-        for (int index = 0; index < columns; index++)
+        for (int index = 0; index < row.Length; index++)
         {
             if (reader.Peek() == Null)
             {
                 reader.Byte();
+                row[index] = null;
             }
             else
             {
-                row[index] = reader.Text(reader.Packed());
+                row[index] = reader.PackedBytes();
             }
         }
-
-        return row;
     }
 }

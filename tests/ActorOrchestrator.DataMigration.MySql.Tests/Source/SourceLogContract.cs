@@ -64,7 +64,7 @@ public sealed class SourceLogContract(SourceServers servers)
 
     [Theory]
     [InlineData(1)]
-    [InlineData(SourceLimits.HeldBytes)]
+    [InlineData(ActorOrchestrator.MySql.Limits.HeldBytes)]
     public async Task Rows_that_were_rolled_back_stay_out(int bytes)
     {
         await using Subtask subtask =
@@ -94,7 +94,7 @@ public sealed class SourceLogContract(SourceServers servers)
     [Theory]
     [InlineData("COMMIT", 1)]
     [InlineData("ROLLBACK", 1)]
-    [InlineData("ROLLBACK", SourceLimits.HeldBytes)]
+    [InlineData("ROLLBACK", ActorOrchestrator.MySql.Limits.HeldBytes)]
     public async Task A_prepared_transaction_waits_for_its_decision(string decision, int bytes)
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Table);

@@ -2,6 +2,7 @@ using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Rows;
+using ActorOrchestrator.MySql.Settling;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
@@ -28,7 +29,7 @@ internal sealed class LogFollower : IAsyncDisposable
         _cursor = new LogCursor(scope, start, facts.Id);
         _decoders = new RowDecoders(scope, facts.IsMariaDb);
         _statements = new StatementGate(scope);
-        _log = new SettledLog(scope, place, facts.Id);
+        _log = new SettledLog(new SubtaskLogScope(scope, facts.Id), place);
     }
 
     public string Hindrance => _log.Hindrance;

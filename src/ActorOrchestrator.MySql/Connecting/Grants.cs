@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace ActorOrchestrator.DataMigration.MySql.Checking;
+namespace ActorOrchestrator.MySql.Connecting;
 
 /// <summary>What an account may do, by the lines of SHOW GRANTS, which include its active roles.</summary>
 internal sealed partial class Grants(IEnumerable<string> lines)

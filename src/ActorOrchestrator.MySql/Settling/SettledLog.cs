@@ -1,15 +1,13 @@
-using ActorOrchestrator.DataMigration.Connectors;
-using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
 
-namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
+namespace ActorOrchestrator.MySql.Settling;
 
 /// <summary>The events of a log without the rows that were rolled back.</summary>
 /// <remarks>Events wait in memory until their outcome is known. If they are too many, it forgets them, reads on to the
 /// outcome, and then reads them again. Rows of an XA transaction come where it was prepared: it has kept their locks,
 /// so nothing between there and its commit has touched them.</remarks>
-internal sealed class SettledLog(SourceScope scope, BinlogCheckpoint start, long serverId) : IAsyncDisposable
+internal sealed class SettledLog(ILogScope scope, BinlogCheckpoint start) : IAsyncDisposable
 {
     private const int EventOverheadBytes = 200;
 
@@ -29,31 +27,28 @@ internal sealed class SettledLog(SourceScope scope, BinlogCheckpoint start, long
         ? $"The prepared XA transaction {xid} has to be committed or rolled back upstream first."
         : "";
 
+    /// <summary>The end of the last transaction that was received, released or not; null before the first.</summary>
+    public BinlogCheckpoint? Received { get; private set; }
+
     /// <summary>Whether the last read gave nothing because the server sent nothing.</summary>
     public bool IsIdle { get; private set; }
 
     /// <summary>Whether silence does not mean the end: events wait, or the server is still finding its place.</summary>
     public bool ExpectsMore =>
-        _received != _released || (_received is 0 && scope.Time.GetElapsedTime(_openedAt) < SourceLimits.FirstWait);
+        _received != _released || (_received is 0 && scope.Time.GetElapsedTime(_openedAt) < Limits.FirstWait);
 
     public async Task ConnectAsync(CancellationToken stop)
     {
         await DisposeAsync().ConfigureAwait(false);
         (_closing, _received, _isScouting) = (new CancellationTokenSource(), _reentry.Number, false);
-        _client = await scope.OpenLogAsync(_reentry.Place, isScan: false, stop).ConfigureAwait(false);
-        if (_client.Server.ServerId != serverId)
-        {
-            await DisposeAsync().ConfigureAwait(false);
-            throw new RunnerException(
-                "AO-SRC-4600", $"Another server now answers at {scope.Server.Address}.", isPassing: true);
-        }
+        _client = await scope.OpenAsync(_reentry.Place, stop).ConfigureAwait(false);
     }
 
     /// <summary>Does one step: gives an event, or receives one and gives null.</summary>
     public async ValueTask<BinlogEvent?> StepAsync(CancellationToken stop)
     {
         IsIdle = false;
-        bool isFull = _heldBytes > SourceLimits.HeldBytes;
+        bool isFull = _heldBytes > Limits.HeldBytes;
         if (_held.Count > 0 && _released < (isFull ? _outcomes.Likely : _outcomes.Settled))
         {
             return Release();
@@ -108,6 +103,7 @@ internal sealed class SettledLog(SourceScope scope, BinlogCheckpoint start, long
         if (number == _outcomes.Seen)
         {
             _outcomes.See(next);
+            Received = (next as CommitEvent)?.Checkpoint ?? Received;
         }
 
         if (!_isScouting && number >= _released)
@@ -130,7 +126,7 @@ internal sealed class SettledLog(SourceScope scope, BinlogCheckpoint start, long
     {
         ObjectDisposedException.ThrowIf(_client is null, this);
         Task<BinlogEvent?> read = _pending ??= _client.ReadAsync(_closing.Token).AsTask();
-        await ((Task)read).WaitAsync(SourceLimits.CallWait, scope.Time, stop)
+        await ((Task)read).WaitAsync(scope.StepWait, scope.Time, stop)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         stop.ThrowIfCancellationRequested();
         if (!read.IsCompleted)

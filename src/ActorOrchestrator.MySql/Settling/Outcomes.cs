@@ -1,13 +1,12 @@
-using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Events;
 
-namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
+namespace ActorOrchestrator.MySql.Settling;
 
 /// <summary>Finds out which logged rows were rolled back. It sees each event of a transaction once, numbered from 0.
 /// </summary>
 /// <remarks>Servers log such rows if the transaction also touched a temporary or non-transactional table, and for
 /// every prepared XA transaction.</remarks>
-internal sealed class Outcomes(SourceScope scope)
+internal sealed class Outcomes(ILogScope scope)
 {
     private const long Never = long.MaxValue;
 
@@ -39,7 +38,7 @@ internal sealed class Outcomes(SourceScope scope)
         long number = Seen++;
         switch (next)
         {
-            case RowsEvent rows when scope.Moves(new TableName(rows.Table.Schema, rows.Table.Name)):
+            case RowsEvent rows when scope.Wants(rows.Table):
                 _firstRows = Math.Min(_firstRows, number);
                 _firstDoubt = _xid is null ? _firstDoubt : Math.Min(_firstDoubt, number);
                 break;
@@ -50,7 +49,7 @@ internal sealed class Outcomes(SourceScope scope)
             case SavepointEvent rollback:
                 Undo(_savepoints.TryGetValue(rollback.Name, out long first)
                     ? (first, number)
-                    : throw Refused(next, "rolls back to a savepoint that is not in the log"));
+                    : throw scope.Refused(next, "rolls back to a savepoint that is not in the log"));
                 break;
             case XaEvent { Step: XaStep.Start } start:
                 _xid = start.Xid;
@@ -65,9 +64,9 @@ internal sealed class Outcomes(SourceScope scope)
                 break;
         }
 
-        if (_savepoints.Count + _undone.Count + _prepared.Count > SourceLimits.SavepointsMax)
+        if (_savepoints.Count + _undone.Count + _prepared.Count > Limits.SavepointsMax)
         {
-            throw Refused(next, "has more savepoints and rollbacks than can be tracked");
+            throw scope.Refused(next, "has more savepoints and rollbacks than can be tracked");
         }
     }
 
@@ -99,12 +98,12 @@ internal sealed class Outcomes(SourceScope scope)
         {
             if (_firstRows <= _released)
             {
-                throw Refused(commit, "was not committed, but is so large that a part has reached the target");
+                throw scope.Refused(commit, "was not committed, but is so large that a part has been passed on");
             }
 
             if (commit.Outcome is TransactionOutcome.Prepared)
             {
-                _prepared[_xid ?? throw Refused(commit, "is prepared without an XA id")] = (_firstRows, number);
+                _prepared[_xid ?? throw scope.Refused(commit, "is prepared without an XA id")] = (_firstRows, number);
                 _firstPrepared = Math.Min(_firstPrepared, _firstRows);
             }
             else
@@ -118,7 +117,4 @@ internal sealed class Outcomes(SourceScope scope)
     }
 
     private void Undo((long First, long Last) range) => _undone.Enqueue(range.Last, range.First);
-
-    private RunnerException Refused(BinlogEvent at, string problem) =>
-        new("AO-SRC-4615", $"The transaction at {at.Position} {problem}. To get past it, {scope.StartOver}");
 }
