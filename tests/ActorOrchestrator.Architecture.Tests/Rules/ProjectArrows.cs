@@ -16,7 +16,8 @@ internal static class ProjectArrows
         ["ActorOrchestrator.Templates"] = [],
         ["ActorOrchestrator.Cluster"] = ["ActorOrchestrator"],
         ["ActorOrchestrator.DotnetEtcd"] = ["ActorOrchestrator"],
-        ["ActorOrchestrator.ChangeCapture"] = ["ActorOrchestrator"],
+        ["ActorOrchestrator.ChangeCapture"] = ["ActorOrchestrator", "ActorOrchestrator.MySql"],
+        ["ActorOrchestrator.ChangeCapture.Kafka"] = ["ActorOrchestrator.ChangeCapture"],
         ["ActorOrchestrator.MySql"] = [],
         ["ActorOrchestrator.DataMigration"] = ["ActorOrchestrator", "ActorOrchestrator.MySql"],
         ["ActorOrchestrator.DataMigration.MySql"] = ["ActorOrchestrator.DataMigration", "ActorOrchestrator.MySql"],
@@ -27,7 +28,7 @@ internal static class ProjectArrows
             "ActorOrchestrator", "ActorOrchestrator.ChangeCapture", "ActorOrchestrator.Dashboard",
             "ActorOrchestrator.DataMigration", "ActorOrchestrator.Etcd", "ActorOrchestrator.Etcd.Protocol",
             "ActorOrchestrator.EtcdServer", "ActorOrchestrator.Raft", "ActorOrchestrator.MySql",
-            "ActorOrchestrator.DataMigration.MySql",
+            "ActorOrchestrator.DataMigration.MySql", "ActorOrchestrator.ChangeCapture.Kafka",
         ],
     };
 

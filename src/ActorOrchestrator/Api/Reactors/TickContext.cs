@@ -29,6 +29,10 @@ public sealed record TickContext(long Tick, TickReasons Reasons, DateTimeOffset 
     /// <summary>The trace that the tick belongs to.</summary>
     public ActivityContext Trace { get; init; }
 
+    /// <summary>Whether the tenure or session still holds, computed at each call. For work that a tick starts, never
+    /// for its decisions.</summary>
+    internal Func<bool>? MayAct { get; init; }
+
     /// <summary>The number of the tick, and its reasons.</summary>
     public override string ToString() => $"tick {Tick} ({Reasons})";
 }

@@ -13,5 +13,8 @@ internal sealed class FenceGate(FenceGate? below, Func<bool> holds)
 
     public bool IsOpen => !_isClosed && (below is null || below.IsOpen) && holds();
 
+    /// <summary><see cref="IsOpen"/> as a function that is made once.</summary>
+    public Func<bool> Ask => field ??= () => IsOpen;
+
     public void Close() => _isClosed = true;
 }

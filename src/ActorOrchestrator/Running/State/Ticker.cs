@@ -113,6 +113,7 @@ internal sealed class Ticker(
         var (context, causes) = inbox.Take(new TickContext(Schedule.Ticks, reasons, _tree.Time.GetUtcNow())
         {
             Fence = spec.Permit.Fence,
+            MayAct = spec.Permit.Gate.Ask,
             Draining = Schedule.IsDraining,
         });
         Current = new ReactorProtocol.Tick(feed.State.TakeSnapshot(), context, causes);

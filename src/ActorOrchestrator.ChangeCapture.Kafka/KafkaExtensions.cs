@@ -1,0 +1,16 @@
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Kafka;
+
+namespace ActorOrchestrator.ChangeCapture;
+
+/// <summary>Lets a capture send to Kafka.</summary>
+public static class KafkaExtensions
+{
+    /// <summary>Adds the sink <c>kafka</c>: an idempotent producer that waits for all replicas.</summary>
+    /// <exception cref="ArgumentException">It was added before.</exception>
+    public static ChangeCaptureOptions AddKafka(this ChangeCaptureOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        return options.AddSink(SinkSpec.Kafka, (_, context) => new KafkaSink(context));
+    }
+}

@@ -1,0 +1,67 @@
+namespace ActorOrchestrator.ChangeCapture;
+
+/// <summary>What happened to one row. Immutable; it may be kept.</summary>
+/// <param name="Kind">What happened.</param>
+/// <param name="Table">The table, with the columns that it had at that time.</param>
+/// <param name="Before">The row before an update or delete; otherwise null.</param>
+/// <param name="After">The row after an insert or update, or that of a snapshot; otherwise null.</param>
+/// <param name="Origin">Its transaction.</param>
+public sealed record Change(
+    ChangeKind Kind, ChangeTable Table, ChangeRow? Before, ChangeRow? After, ChangeOrigin Origin)
+{
+    /// <summary>Grows with each transaction, and is the same when a change is repeated. Store it with the row, and
+    /// apply a change unless its ts is smaller.</summary>
+    public long Ts => Origin.Ts;
+
+    /// <summary>Its place in its transaction, or in its chunk of a snapshot, from 0.</summary>
+    public long Number { get; init; }
+
+    /// <summary>The statement of a <see cref="ChangeKind.Ddl"/>; otherwise null.</summary>
+    public string? Sql { get; init; }
+
+    /// <summary>The row that has the key: <see cref="After"/>, or else <see cref="Before"/>.</summary>
+    public ChangeRow? Row => After ?? Before;
+
+    /// <summary>About what it occupies in memory.</summary>
+    internal long SizeBytes => 64L + (Before?.SizeBytes ?? 0) + (After?.SizeBytes ?? 0) + (2L * (Sql?.Length ?? 0));
+}
+
+/// <summary>What happened to a row.</summary>
+public enum ChangeKind
+{
+    /// <summary>It was added, or has got this key.</summary>
+    Insert,
+
+    /// <summary>It was changed, and has kept its key.</summary>
+    Update,
+
+    /// <summary>It was removed, or has got another key.</summary>
+    Delete,
+
+    /// <summary>A snapshot has read it.</summary>
+    Snapshot,
+
+    /// <summary>A statement has changed the table itself. Only with <c>ddl: true</c>.</summary>
+    Ddl,
+}
+
+/// <summary>The transaction of a change; for a row of a snapshot, the place in the log where it stands.</summary>
+/// <param name="Ts">See <see cref="Change.Ts"/>.</param>
+/// <param name="Time">When it was committed, to the second. For etcd and for snapshots, when it was read.</param>
+public sealed record ChangeOrigin(long Ts, DateTimeOffset Time)
+{
+    /// <summary><c>mysql</c>, <c>mariadb</c> or <c>etcd</c>.</summary>
+    public string Connector { get; init; } = "";
+
+    /// <summary>The server on which it first happened; 0 for etcd and for snapshots.</summary>
+    public long ServerId { get; init; }
+
+    /// <summary>Its GTID; null for etcd and for snapshots.</summary>
+    public string? Gtid { get; init; }
+
+    /// <summary>The file of the binary log; empty if there is none.</summary>
+    public string File { get; init; } = "";
+
+    /// <summary>Where it begins in that file, in bytes.</summary>
+    public long Offset { get; init; }
+}

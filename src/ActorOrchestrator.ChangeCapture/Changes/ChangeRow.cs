@@ -1,0 +1,54 @@
+using System.Globalization;
+
+namespace ActorOrchestrator.ChangeCapture;
+
+/// <summary>The values of a row; <see cref="ColumnKind"/> lists their types. Do not change its arrays.</summary>
+public sealed class ChangeRow
+{
+    private readonly object?[] _values;
+
+    /// <summary>Makes a row, as a test of a sink does.</summary>
+    /// <param name="table">Names the values.</param>
+    /// <param name="values">One for each column. The row keeps the array.</param>
+    /// <exception cref="ArgumentException">Their number is not that of the columns.</exception>
+    public ChangeRow(ChangeTable table, params object?[] values)
+    {
+        ArgumentNullException.ThrowIfNull(table);
+        ArgumentNullException.ThrowIfNull(values);
+        ArgumentOutOfRangeException.ThrowIfNotEqual(values.Length, table.Columns.Length, nameof(values));
+        (Table, _values) = (table, values);
+        foreach (object? value in values)
+        {
+            SizeBytes += 32 + (value is string text ? 2L * text.Length : value is byte[] bytes ? bytes.Length : 0);
+        }
+    }
+
+    /// <summary>Its table.</summary>
+    public ChangeTable Table { get; }
+
+    internal long SizeBytes { get; }
+
+    /// <summary>The value at an index of <see cref="ChangeTable.Columns"/>; null for NULL.</summary>
+    public object? this[int column] => _values[column];
+
+    /// <summary>The value of a column, whatever its letter case; null for NULL.</summary>
+    /// <exception cref="KeyNotFoundException">The table has no such column.</exception>
+    public object? this[string column] => Table.IndexOf(column) is >= 0 and var at
+        ? _values[at]
+        : throw new KeyNotFoundException($"{Table} has no column {column}.");
+
+    /// <summary>The value of a column as a type that it converts to, such as <c>int</c>, <c>bool</c> or
+    /// <c>decimal?</c>.</summary>
+    /// <exception cref="KeyNotFoundException">The table has no such column.</exception>
+    /// <exception cref="InvalidCastException">It does not convert, or is NULL and the type has no null.</exception>
+    /// <exception cref="FormatException">It is a text that does not spell that type.</exception>
+    /// <exception cref="OverflowException">It is too large for the type.</exception>
+    public T? Get<T>(string column) => this[column] switch
+    {
+        T same => same,
+        null when default(T) is null => default,
+        null => throw new InvalidCastException($"{Table}.{column} is NULL. Ask for a type that can be null."),
+        var other => (T)Convert.ChangeType(
+            other, Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T), CultureInfo.InvariantCulture),
+    };
+}

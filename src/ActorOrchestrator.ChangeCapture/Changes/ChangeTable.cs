@@ -1,0 +1,96 @@
+using System.Text.Json;
+using ActorOrchestrator.ChangeCapture.Messages;
+
+namespace ActorOrchestrator.ChangeCapture;
+
+/// <summary>A table as it was at the time of a change, after the feed's column rules. Immutable.</summary>
+/// <param name="schema">The database.</param>
+/// <param name="name">The table.</param>
+/// <param name="columns">In their order.</param>
+/// <param name="key">Indexes into the columns.</param>
+public sealed class ChangeTable(
+    string schema, string name, ImmutableArray<ChangeColumn> columns, ImmutableArray<int> key)
+{
+    /// <summary>The database; <c>etcd</c> for that source.</summary>
+    public string Schema => schema;
+
+    /// <summary>The table; <c>kv</c> for etcd, and empty for a statement about a whole database.</summary>
+    public string Name => name;
+
+    /// <summary>The columns, in their order.</summary>
+    public ImmutableArray<ChangeColumn> Columns => columns;
+
+    /// <summary>The indexes of the primary key's columns; empty if there is none.</summary>
+    public ImmutableArray<int> Key => key;
+
+    internal QualifiedName Id => new(schema, name);
+
+    internal ImmutableArray<JsonEncodedText> JsonNames { get; } =
+        [.. columns.Select(column => JsonEncodedText.Encode(column.Name, ValueJson.Options.Encoder))];
+
+    /// <summary>The index of a column, whatever its letter case; -1 if there is none.</summary>
+    public int IndexOf(string column)
+    {
+        for (int at = 0; at < columns.Length; at++)
+        {
+            if (columns[at].Name.Equals(column, StringComparison.OrdinalIgnoreCase))
+            {
+                return at;
+            }
+        }
+
+        return -1;
+    }
+
+    /// <summary>Returns <c>schema.name</c>.</summary>
+    public override string ToString() => $"{schema}.{name}";
+}
+
+/// <summary>A column of a changed table.</summary>
+/// <param name="Name">As the source spells it.</param>
+/// <param name="Kind">Says which type its values have.</param>
+/// <param name="Digits">The digits of a second's fraction, or the bits of a BIT; otherwise 0.</param>
+public sealed record ChangeColumn(string Name, ColumnKind Kind, int Digits = 0);
+
+/// <summary>The kinds of columns, each with the type of its values.</summary>
+public enum ColumnKind
+{
+    /// <summary><see cref="long"/>, and <see cref="ulong"/> above its range. Also YEAR and BOOLEAN.</summary>
+    Integer,
+
+    /// <summary><see cref="ulong"/>.</summary>
+    Bits,
+
+    /// <summary><see cref="float"/>.</summary>
+    Float,
+
+    /// <summary><see cref="double"/>.</summary>
+    Double,
+
+    /// <summary>A <see cref="string"/> with all digits; read it with <c>Get&lt;decimal&gt;</c>.</summary>
+    Decimal,
+
+    /// <summary><see cref="string"/>. Also JSON, ENUM and SET.</summary>
+    Text,
+
+    /// <summary>An array of bytes.</summary>
+    Bytes,
+
+    /// <summary><see cref="DateOnly"/>.</summary>
+    Date,
+
+    /// <summary><see cref="TimeSpan"/>.</summary>
+    Time,
+
+    /// <summary><see cref="System.DateTime"/> without a zone.</summary>
+    DateTime,
+
+    /// <summary><see cref="DateTimeOffset"/> in UTC.</summary>
+    Timestamp,
+
+    /// <summary>An array of bytes: four of the SRID, then WKB.</summary>
+    Geometry,
+
+    /// <summary>A geometry that is always a point.</summary>
+    Point,
+}

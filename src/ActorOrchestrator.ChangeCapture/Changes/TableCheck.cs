@@ -1,0 +1,52 @@
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Messages;
+
+namespace ActorOrchestrator.ChangeCapture.Changes;
+
+/// <summary>Finds where a feed does not fit the tables that its source has now. Pure.</summary>
+internal static class TableCheck
+{
+    public static IEnumerable<Finding> Of(FeedSpec spec, ImmutableArray<ChangeTable> tables)
+    {
+        var rules = new ColumnRules(spec);
+        return
+        [
+            .. tables.Select(table => Misfit(spec, rules, table)).OfType<Finding>().Take(Limits.Notes),
+            .. spec.Columns.SelectMany(rule => tables.IsEmpty ? [] : Misspelled(rule, tables)),
+            .. tables.Where(table => spec.HasSnapshot && table.Key.IsEmpty).Take(Limits.Notes)
+                .Select(table => WithoutKey(table.Id)),
+        ];
+    }
+
+    public static Finding WithoutKey(QualifiedName table) =>
+        new("AO-CAP-8204", $"{table.Schema}.{table.Table} has no primary key: its changes are sent, but not its rows.")
+        {
+            IsWarning = true,
+        };
+
+    private static Finding? Misfit(FeedSpec spec, ColumnRules rules, ChangeTable table)
+    {
+        try
+        {
+            ChangeTable sent = rules.Apply(table);
+            _ = spec.Format is MessageFormat.Outbox ? OutboxColumns.Of(sent) : null;
+            return null;
+        }
+        catch (FeedException misfit)
+        {
+            return misfit.Finding;
+        }
+    }
+
+    /// <summary>A misspelled name would let the real column through.</summary>
+    private static IEnumerable<Finding> Misspelled(ColumnRule rule, ImmutableArray<ChangeTable> tables)
+    {
+        ChangeTable[] ruled = [.. tables.Where(table => rule.Table.Matches(table.Id))];
+        string name = $"{rule.Table.Schema.Text}.{rule.Table.Table.Text}";
+        return ruled is []
+            ? [new Finding("AO-CAP-8205", $"No table of the feed matches the column rule for {name}. Correct it.")]
+            : from column in (string[])[.. rule.Keep, .. rule.Drop, .. rule.Mask, .. rule.Hash]
+              where ruled.All(table => table.IndexOf(column) < 0)
+              select new Finding("AO-CAP-8205", $"{name} has no column {column}. Correct the column rule.");
+    }
+}

@@ -1,0 +1,146 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using ActorOrchestrator.ChangeCapture.Commands;
+using ActorOrchestrator.ChangeCapture.Hosting;
+using ActorOrchestrator.ChangeCapture.Keys;
+
+namespace ActorOrchestrator.ChangeCapture;
+
+/// <summary>Creates, steers and shows the feeds of a cluster. It only writes what is wanted, so it works while no
+/// capture runs; <see cref="GetAsync"/> tells when one has followed.</summary>
+/// <remarks>Thread-safe. Its calls throw <see cref="FeedException"/> if they are refused (AO-CAP-8301, 8302, 8304), and
+/// <see cref="EtcdException"/> if etcd is.</remarks>
+public sealed class FeedClient
+{
+    private readonly IEtcdClient _etcd;
+    private readonly FeedKeys _keys;
+    private readonly TimeProvider _time;
+
+    /// <summary>Makes a client; nothing is sent yet.</summary>
+    /// <param name="etcd">The store. It stays yours to dispose of.</param>
+    /// <param name="cluster">1 to 63 of a-z, 0-9 and <c>-</c>.</param>
+    /// <param name="time">For delays; the default is the system's clock.</param>
+    /// <exception cref="ArgumentException">The name is invalid.</exception>
+    public FeedClient(IEtcdClient etcd, string cluster = "default", TimeProvider? time = null)
+    {
+        ArgumentNullException.ThrowIfNull(etcd);
+        (_etcd, _keys, _time) = (etcd, new FeedKeys(cluster), time ?? CaptureDefaults.Clock);
+    }
+
+    /// <summary>All feeds, in the order of their names.</summary>
+    public async Task<ImmutableArray<FeedView>> ListAsync(CancellationToken cancellationToken = default)
+    {
+        Snapshot all = await Snapshot.ReadAsync(_etcd, _keys.Root, cancellationToken).ConfigureAwait(false);
+        DateTimeOffset now = _time.GetUtcNow();
+        return [.. all.Entries(_keys.Feeds).Select(feed => FeedView.Of(feed.Key, feed.Value, all, _keys, now))];
+    }
+
+    /// <summary>One feed.</summary>
+    public async Task<FeedView> GetAsync(string name, CancellationToken cancellationToken = default) =>
+        (await ListAsync(cancellationToken).ConfigureAwait(false))
+        .FirstOrDefault(feed => feed.Name.Equals(name, StringComparison.Ordinal)) ?? throw Missing(name);
+
+    /// <summary>Creates a feed, or changes it. It keeps its position, and stays paused if it was; tables that are
+    /// added get their snapshot. A cluster has at most 200 feeds.</summary>
+    /// <returns>False if it was so already.</returns>
+    public Task<bool> ApplyAsync(FeedDefinition feed, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(feed);
+        var fresh =
+            new FeedRecord { Id = RandomNumberGenerator.GetHexString(16, true), Spec = JsonElement.Parse(feed.Json) };
+        return ChangeAsync(feed.Name, fresh, (old, _) => FeedEdits.Apply(old, fresh), cancellationToken);
+    }
+
+    /// <summary>Stops a feed at its checkpoint. The source must keep its log until it is resumed.</summary>
+    public Task PauseAsync(string name, CancellationToken cancellationToken = default) =>
+        ChangeAsync(name, null, (old, _) => old.Paused ? null : old with { Paused = true }, cancellationToken);
+
+    /// <summary>Continues a feed that is paused or has failed; one that waits tries again at once.</summary>
+    /// <param name="name">The feed.</param>
+    /// <param name="start">Null continues at its checkpoint.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public Task ResumeAsync(string name, FeedStart? start = null, CancellationToken cancellationToken = default) =>
+        ChangeAsync(name, null, (old, done) => FeedEdits.Resume(old, done, start), cancellationToken);
+
+    /// <summary>Sends the rows of tables again, while changes continue.</summary>
+    /// <param name="name">The feed.</param>
+    /// <param name="tables">Rules such as <c>shop.orders</c>; each must match the feed's own.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public Task SnapshotAsync(string name, IEnumerable<string> tables, CancellationToken cancellationToken = default)
+    {
+        ImmutableArray<string> rules = [.. tables];
+        return ChangeAsync(name, null, (old, done) => FeedEdits.Snapshot(old, done, rules), cancellationToken);
+    }
+
+    /// <summary>Removes a feed with its checkpoint. What it has sent stays.</summary>
+    public async Task RemoveAsync(string name, CancellationToken cancellationToken = default)
+    {
+        DeleteRangeResponse gone = await _etcd.Kv.DeleteAsync(KeyOf(name), cancellationToken: cancellationToken)
+            .ConfigureAwait(false);
+        _ = gone.Deleted > 0 ? gone : throw Missing(name);
+    }
+
+    /// <summary>The stored file of a feed; null if there is none that can be read.</summary>
+    internal async Task<JsonElement?> SpecAsync(string name, CancellationToken stop) =>
+        await _etcd.Kv.GetAsync(KeyOf(name), cancellationToken: stop).ConfigureAwait(false) is { } stored
+            ? StoredJson.Read<FeedRecord>(stored.Value.Span).Value?.Spec
+            : null;
+
+    private static FeedException Missing(string name) => new("AO-CAP-8301", $"There is no feed {name}.");
+
+    private string KeyOf(string name) => string.IsNullOrEmpty(name) ? throw Missing("without a name")
+        : $"{_keys.Feeds.At(name).Key}";
+
+    /// <param name="name">The feed.</param>
+    /// <param name="fresh">What is written if there is none; null refuses that.</param>
+    /// <param name="change">Gets the feed and the number of its last request that is done; null writes nothing.</param>
+    /// <param name="stop">Gives up.</param>
+    private async Task<bool> ChangeAsync(
+        string name, FeedRecord? fresh, Func<FeedRecord, long, FeedRecord?> change, CancellationToken stop)
+    {
+        string key = KeyOf(name);
+        KeyRange feeds = _keys.Work.Below("feed/").Range;
+        var count = new RangeRequest { Key = feeds.Key, RangeEnd = feeds.End, CountOnly = true };
+        for (int attempt = 0; attempt < Limits.CommandAttempts; attempt++)
+        {
+            TxnResponse read = await Txn.Of(Op.Get(key), Op.Get($"{_keys.Statuses.At(name).Key}"), Op.Get(count))
+                .CommitAsync(_etcd.Kv, cancellationToken: stop).ConfigureAwait(false);
+            KeyValue? old = read.Responses[0].ResponseRange.Kvs.FirstOrDefault();
+            FeedRecord? next = old is not null
+                ? FeedEdits.Change(old, read.Responses[1].ResponseRange.Kvs.FirstOrDefault(), change)
+                : FeedEdits.Create(fresh ?? throw Missing(name), read.Responses[2].ResponseRange.Count);
+            if (next is null || (await Txn.When(Guard.ModRevision(key).EqualTo(old?.ModRevision ?? 0))
+                .Then(Op.Put(key, StoredJson.Write(next).ToStringUtf8()))
+                .CommitAsync(_etcd.Kv, cancellationToken: stop).ConfigureAwait(false)).Succeeded)
+            {
+                return next is not null;
+            }
+        }
+
+        throw new FeedException("AO-CAP-8302", $"Others keep changing the feed {name}. Try again.");
+    }
+}
+
+/// <summary>Where a feed continues instead of at its checkpoint.</summary>
+public sealed class FeedStart
+{
+    private FeedStart(string? position, bool hasSnapshot) => (Position, HasSnapshot) = (position, hasSnapshot);
+
+    /// <summary>At the present end of the log. The changes in between are never sent.</summary>
+    public static FeedStart Now { get; } = new(null, false);
+
+    /// <summary>There too, and sends all rows again. Rows that were deleted in between stay at the consumer.</summary>
+    public static FeedStart Snapshot { get; } = new(null, true);
+
+    internal string? Position { get; }
+
+    internal bool HasSnapshot { get; }
+
+    /// <summary>After these transactions.</summary>
+    /// <param name="position">A GTID set, a revision of etcd, or a <see cref="FeedView.Position"/>.</param>
+    public static FeedStart After(string position)
+    {
+        ArgumentNullException.ThrowIfNull(position);
+        return new(position, false);
+    }
+}

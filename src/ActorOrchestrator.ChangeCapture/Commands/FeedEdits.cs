@@ -1,0 +1,92 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Planning;
+using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Positions;
+
+namespace ActorOrchestrator.ChangeCapture.Commands;
+
+/// <summary>What commands make of a stored feed; each throws <see cref="FeedException"/> to refuse. Pure.</summary>
+internal static class FeedEdits
+{
+    public static FeedRecord Create(FeedRecord fresh, long feeds) =>
+        feeds < Limits.Feeds ? fresh : throw Refused($"A cluster has at most {Limits.Feeds} feeds. Use another.");
+
+    public static FeedRecord? Change(KeyValue feed, KeyValue? status, Func<FeedRecord, long, FeedRecord?> change)
+    {
+        Stored<FeedRecord> stored = StoredJson.Read<FeedRecord>(feed.Value.Span);
+        FeedRecord old = stored.Value
+            ?? throw new FeedException("AO-CAP-8304", $"{feed.Key.ToStringUtf8()} cannot be read. {stored.Fault}");
+        StatusRecord? last = status is null ? null : StoredJson.Read<StatusRecord>(status.Value.Span).Value;
+        return change(old, old.Id.Equals(last?.Feed, StringComparison.Ordinal) ? last.RequestDone : 0);
+    }
+
+    public static FeedRecord? Apply(FeedRecord old, FeedRecord fresh) =>
+        JsonElement.DeepEquals(old.Spec, fresh.Spec) ? null
+        : string.Equals(PrefixOf(old), PrefixOf(fresh), StringComparison.Ordinal) ? old with { Spec = fresh.Spec }
+        : throw Refused("Its position would mean nothing in another type of source or prefix. Remove the feed first.");
+
+    public static FeedRecord Resume(FeedRecord old, long done, FeedStart? start) => start is null
+        ? old with { Paused = false }
+        : Ask(old with { Paused = false }, done, new FeedRequest
+        {
+            Restart = true,
+            From = start.Position is { } typed ? PositionOf(typed.Trim(), old) : null,
+            Snapshot = start.HasSnapshot ? SnapshotPlan.Everything : [],
+        });
+
+    public static FeedRecord Snapshot(FeedRecord old, long done, ImmutableArray<string> tables)
+    {
+        try
+        {
+            TableFilter own = FeedReader.Read(JsonObject.Create(old.Spec) ?? [], "The feed", new Reading()).Filter;
+            ImmutableArray<TableRule> rules = new TableFilter(tables).Rules;
+            return rules.All(rule => rule.IsNot) ? throw Refused("Name a table, such as shop.orders.")
+                : rules.FirstOrDefault(rule => rule is { IsNot: false, Schema.Glob: null }
+                    && !own.Passes(new(rule.Schema.Text, rule.Table.Glob is null ? rule.Table.Text : ""))) is { } other
+                    ? throw Refused($"{other.Schema.Text}.{other.Table.Text} is not among the tables of the feed.")
+                : Ask(old, done, new FeedRequest { Snapshot = tables });
+        }
+        catch (FormatException wrong)
+        {
+            throw Refused(wrong.Message);
+        }
+    }
+
+    private static FeedException Refused(string reason) => new("AO-CAP-8302", reason);
+
+    private static string? PrefixOf(FeedRecord feed) => feed.TypeOf("source") is "etcd"
+        && feed.Spec.GetProperty("source").TryGetProperty("prefix", out JsonElement prefix) ? $"{prefix}" : null;
+
+    private static FeedRecord Ask(FeedRecord old, long done, FeedRequest request)
+    {
+        ImmutableArray<FeedRequest> waiting = old.Requests.RemoveAll(one => one.Number <= done);
+        return waiting.Length < Limits.Requests
+            ? old with
+            {
+                Requests =
+                waiting.Add(request with { Number = (waiting.LastOrDefault()?.Number ?? done) + 1 })
+            }
+            : throw Refused($"{Limits.Requests} requests are waiting for the feed. Resume it, or start a capture.");
+    }
+
+    private static string PositionOf(string typed, FeedRecord feed)
+    {
+        if (feed.TypeOf("source") is "etcd")
+        {
+            return long.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out _)
+                ? typed
+                : throw Refused($"'{typed}' is not a revision.");
+        }
+
+        string gtids = typed[(typed.LastIndexOf('=') + 1)..];
+        return gtids is not "" && (GtidSet.TryParse(ServerFlavor.MariaDb, gtids, out GtidSet? set)
+            || GtidSet.TryParse(ServerFlavor.MySql, gtids, out set))
+            ? $"{new BinlogCheckpoint(null, set)}"
+            : throw Refused($"'{typed}' is not a GTID set, such as 0-1-5 or 3e11fa47-71ca-11e1-9e33-c80aa9429562:1-5.");
+    }
+}

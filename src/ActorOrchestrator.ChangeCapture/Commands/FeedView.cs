@@ -1,0 +1,140 @@
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Planning;
+
+namespace ActorOrchestrator.ChangeCapture;
+
+/// <summary>The states of a feed, with TiCDC's words.</summary>
+public enum FeedState
+{
+    /// <summary>It waits for a capture, or is connecting.</summary>
+    Pending,
+
+    /// <summary>It sends changes as they come.</summary>
+    Normal,
+
+    /// <summary>Something holds it up that time may heal. It keeps trying.</summary>
+    Warning,
+
+    /// <summary>It was paused.</summary>
+    Stopped,
+
+    /// <summary>It needs a person, who then resumes it.</summary>
+    Failed,
+}
+
+/// <summary>How a feed is, as its capture has stored it up to a second ago.</summary>
+/// <param name="Name">The feed.</param>
+/// <param name="State">How it is.</param>
+public sealed record FeedView(string Name, FeedState State)
+{
+    /// <summary>The code of <see cref="Reason"/>; null if there is none.</summary>
+    public string? Code { get; init; }
+
+    /// <summary>Why it is not normal.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Since when it has this state; null if no capture has said so.</summary>
+    public DateTimeOffset? Since { get; init; }
+
+    /// <summary>When a failed attempt is repeated.</summary>
+    public DateTimeOffset? NextTry { get; init; }
+
+    /// <summary>The member that runs it; null for none.</summary>
+    public string? Capture { get; init; }
+
+    /// <summary>The age of the oldest change that may be waiting, to the second. It compares two clocks.</summary>
+    public TimeSpan Delay { get; init; }
+
+    /// <summary>How long the source keeps its log; null if for ever, or unknown.</summary>
+    public TimeSpan? KeepsLog { get; init; }
+
+    /// <summary>How many changes the sink has got, repeats included.</summary>
+    public long Changes { get; init; }
+
+    /// <summary>How many of them in the last second.</summary>
+    public long ChangesPerSecond { get; init; }
+
+    /// <summary>Where it continues after a crash; null before its first start.</summary>
+    public string? Position { get; init; }
+
+    /// <summary>All changes up to this <see cref="Change.Ts"/> are durable in the sink.</summary>
+    public long CheckpointTs { get; init; }
+
+    /// <summary>All changes up to this <see cref="Change.Ts"/> have been read.</summary>
+    public long ResolvedTs { get; init; }
+
+    /// <summary>The snapshot under way; null if there is none.</summary>
+    public SnapshotProgress? Snapshot { get; init; }
+
+    /// <summary>What does not stop it but should be known, each with its code.</summary>
+    public ImmutableArray<string> Notes { get; init; } = [];
+
+    internal static FeedView Of(
+        string name, Lookup<Stored<FeedRecord>>.Found stored, Snapshot snapshot, FeedKeys keys, DateTimeOffset now)
+    {
+        Stored<StatusRecord> last = snapshot.Get(keys.Statuses, name).OrElse(new(new StatusRecord()));
+        if (stored.Value.Value is not { } feed || last.Value is null)
+        {
+            return new FeedView(
+                name, FeedState.Failed)
+            { Code = "AO-CAP-8304", Reason = stored.Value.Fault + last.Fault };
+        }
+
+        StatusRecord status = last.Value.Feed.Equals(feed.Id, StringComparison.Ordinal) ? last.Value : new();
+        var assigned = snapshot.Get(keys.Assignments, name) as Lookup<Stored<AssignmentRecord>>.Found;
+        string? capture = assigned?.Value.Value is { } to
+            && snapshot.Find(keys.Captures.At(to.Capture).Key)?.CreateRevision == to.Since ? to.Capture : null;
+        FeedView view = Of(name, status, now) with { Capture = capture };
+        if (capture is not null
+            && (status.Epoch, status.Revision) == (assigned?.State.ModRevision, stored.State.ModRevision))
+        {
+            return view;
+        }
+
+        bool isStopped = feed.Paused && capture is null;
+        return view with
+        {
+            State = isStopped ? FeedState.Stopped : FeedState.Pending,
+            Code = isStopped ? null : "AO-CAP-8303",
+            Reason = isStopped ? null
+                : capture is not null ? $"{capture} has not answered yet."
+                : snapshot.All(keys.Captures).Any() ? $"It waits for a capture with the sink {feed.TypeOf("sink")}."
+                : "No capture is running.",
+            Since = null,
+            NextTry = null,
+            ChangesPerSecond = 0,
+        };
+    }
+
+    internal static FeedView Of(string name, StatusRecord status, DateTimeOffset now)
+    {
+        Finding? expiry = LogExpiry.Of(status, now);
+        bool isLate = expiry is not null && status.State is FeedState.Normal;
+        return new FeedView(name, isLate ? FeedState.Warning : status.State)
+        {
+            Code = isLate ? expiry?.Code : status.Code,
+            Reason = isLate ? expiry?.Reason : status.Reason,
+            Since = isLate ? null : status.Since,
+            NextTry = status.NextTry,
+            Delay = TimeSpan.FromSeconds(Math.Floor(Math.Max(0, (now - status.BehindSince)?.TotalSeconds ?? 0))),
+            KeepsLog = status.KeepsLogSeconds is > 0 and <= uint.MaxValue and long seconds
+                ? TimeSpan.FromSeconds(seconds)
+                : null,
+            Changes = status.Changes,
+            ChangesPerSecond = status.ChangesPerSecond,
+            Position = status.Checkpoint.Position,
+            CheckpointTs = status.Checkpoint.Ts,
+            ResolvedTs = status.ResolvedTs,
+            Snapshot = status.Checkpoint.Snapshots is [var job, ..]
+                ? new SnapshotProgress(job.Table is "" ? null : $"{job.Schema}.{job.Table}", job.Rows, job.Left)
+                : null,
+            Notes = expiry is null || isLate ? status.Notes : [$"{expiry}", .. status.Notes],
+        };
+    }
+}
+
+/// <summary>How far a snapshot has come. Tables are sent in the order of their names.</summary>
+/// <param name="Table">The one that was read last; null before the first.</param>
+/// <param name="Rows">Of all its tables so far.</param>
+/// <param name="TablesLeft">Those that are not done; 0 before the first.</param>
+public sealed record SnapshotProgress(string? Table, long Rows, int TablesLeft);

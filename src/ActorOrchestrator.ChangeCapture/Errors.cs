@@ -1,0 +1,114 @@
+namespace ActorOrchestrator.ChangeCapture;
+
+/// <summary>The errors of this package.</summary>
+internal static class Errors
+{
+    public static ImmutableArray<AoError> All { get; } =
+    [
+        new(
+            "AO-CAP-8100",
+            "The file of a feed is invalid.",
+            "A field is unknown, missing or wrong, or a variable or file that it names is not there.",
+            "Correct what the message lists. Variables and files are read where the capture runs."),
+        new(
+            "AO-CAP-8101",
+            "The source is not set up for a feed.",
+            "Its binary log lacks rows, column names or GTIDs, or the account lacks a privilege.",
+            "Type `ao feed check FILE`: it lists the SQL that repairs it. Then type `ao feed resume NAME`."),
+        new(
+            "AO-CAP-8102",
+            "The log that a feed needs is gone.",
+            "The source has purged or compacted it while the feed was behind.",
+            "Type `ao feed resume NAME --snapshot`, or `--from-now`. Rows deleted in between stay at the consumer."),
+        new(
+            "AO-CAP-8103",
+            "The log that a feed needs will be gone soon.",
+            "The feed is behind by more than half of the time for which the source keeps its log.",
+            "Repair or resume the feed, or raise binlog_expire_logs_seconds."),
+        new(
+            "AO-CAP-8104",
+            "The source cannot be read at present.",
+            "It is down, refuses the login, or does not have the feed's position yet.",
+            "The feed keeps trying. Check the source, and hosts, user, password and tls in the file."),
+        new(
+            "AO-CAP-8105",
+            "The log lacks the names or the values of columns.",
+            "It was written without binlog_row_metadata = FULL, or by a session without binlog_row_image = FULL.",
+            "Set both, reconnect the writers, and type `ao feed resume NAME --snapshot`."),
+        new(
+            "AO-CAP-8106",
+            "Something else reads the log with the feed's server id.",
+            "A replica has the same id, or a capture that has lost the feed has not noticed it yet.",
+            "The feed keeps trying. If it lasts, set another source.server-id."),
+        new(
+            "AO-CAP-8107",
+            "A value cannot be read exactly.",
+            "Its type or character set is not supported, or the log is damaged.",
+            "Change the column or leave the table out, and type `ao feed resume NAME`; with `--snapshot` to skip."),
+        new(
+            "AO-CAP-8108",
+            "The log does not say which rows have changed.",
+            "A change was logged as SQL, the server has lost events, or a rollback came too late.",
+            "Set binlog_format = 'ROW' for all sessions, and type `ao feed resume NAME --snapshot`."),
+        new(
+            "AO-CAP-8109",
+            "A feed waits for something in its source.",
+            "An XA transaction is prepared but not decided, or a table of the snapshot is locked.",
+            "The feed continues by itself. Look at XA RECOVER and SHOW PROCESSLIST."),
+        new(
+            "AO-CAP-8201",
+            "The sink refuses a message for good.",
+            "Repeating it would give the same answer.",
+            "Repair the receiver or the file, and type `ao feed resume NAME`. Nothing was skipped."),
+        new(
+            "AO-CAP-8202",
+            "A message is too large for the sink.",
+            "The row is larger than the receiver or the producer allows.",
+            "Raise the limit that the message names, drop the column, or, for Kafka, set too-large: key-only."),
+        new(
+            "AO-CAP-8203",
+            "The sink does not take changes at present.",
+            "It is down, slow, full, or refuses the login.",
+            "The feed keeps trying, and loses nothing while the source keeps its log. Check the sink."),
+        new(
+            "AO-CAP-8204",
+            "A table is left out of the snapshot.",
+            "It has no primary key, or the account cannot see it. Its changes are still sent.",
+            "Add a key or grant SELECT, and type `ao feed snapshot NAME TABLE`."),
+        new(
+            "AO-CAP-8205",
+            "A table does not fit the feed.",
+            "A column rule names no column or removes a key, an outbox lacks columns, or it is system-versioned.",
+            "Correct the file or the table, as the message says."),
+        new(
+            "AO-CAP-8301",
+            "There is no such feed.",
+            "It was removed, or belongs to another cluster.",
+            "Type `ao feed list`. --root chooses the cluster, such as /cdc/default/."),
+        new(
+            "AO-CAP-8302",
+            "A command for a feed is refused.",
+            "An argument is invalid, a limit is reached, or others keep changing the feed.",
+            "Correct what the message names. Nothing was changed."),
+        new(
+            "AO-CAP-8303",
+            "No capture runs the feed.",
+            "None is running, none has the feed's sink, or the feed is on its way to one.",
+            "Start one with `ao node --with cdc`, or in your application with AddChangeCapture."),
+        new(
+            "AO-CAP-8304",
+            "A stored value of a feed cannot be read.",
+            "A newer version or another program has written it.",
+            "Upgrade this process. Otherwise apply the file again, or remove the feed."),
+        new(
+            "AO-CAP-8305",
+            "A feed has failed unexpectedly.",
+            "This is a bug; the log of its capture has the exception.",
+            "Type `ao feed resume NAME`, and report it if it repeats."),
+        new(
+            "AO-CAP-8306",
+            "etcd does not store a feed or its status.",
+            "etcd is away, full, or refuses the user.",
+            "It is tried again. After a crash, changes since the last stored status are repeated."),
+    ];
+}

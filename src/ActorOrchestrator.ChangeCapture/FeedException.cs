@@ -1,0 +1,40 @@
+namespace ActorOrchestrator.ChangeCapture;
+
+/// <summary>A feed's file is invalid, a command is refused, or a feed cannot continue.</summary>
+public sealed class FeedException : Exception
+{
+    internal FeedException(string code, string reason, bool isFinal = true, Exception? cause = null)
+        : base(null, cause) => (Code, Reason, IsFinal) = (code, reason, isFinal);
+
+    /// <summary>Such as <c>AO-CAP-8100</c>; the list of errors explains it.</summary>
+    public string Code { get; }
+
+    /// <summary>What is wrong, and what to do.</summary>
+    public string Reason { get; }
+
+    /// <summary>Each mistake of a file, with its line; empty for other errors.</summary>
+    public ImmutableArray<string> Details { get; internal init; } = [];
+
+    /// <inheritdoc/>
+    public override string Message => string.Join(Environment.NewLine, [$"{Code}  {Reason}", .. Details]);
+
+    /// <summary>Whether it needs a person; else time may heal it.</summary>
+    internal bool IsFinal { get; }
+
+    /// <summary>How long the sink has asked to be left alone.</summary>
+    internal TimeSpan RetryAfter { get; init; }
+
+    internal Finding Finding => new(Code, string.Join(' ', [Reason, .. Details])) { IsPassing = !IsFinal };
+}
+
+/// <summary>Why a feed does not run, or does not run well.</summary>
+internal sealed record Finding(string Code, string Reason)
+{
+    /// <summary>Whether a check passes despite it.</summary>
+    public bool IsWarning { get; init; }
+
+    /// <summary>Whether time may heal it.</summary>
+    public bool IsPassing { get; init; }
+
+    public override string ToString() => $"{Code}  {Reason}";
+}

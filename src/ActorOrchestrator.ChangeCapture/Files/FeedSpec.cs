@@ -1,0 +1,97 @@
+using ActorOrchestrator.ChangeCapture.Changes;
+
+namespace ActorOrchestrator.ChangeCapture.Files;
+
+/// <summary>What the file of a feed says. A class, so that no secret is ever printed with it.</summary>
+internal sealed class FeedSpec
+{
+    public required string Name { get; init; }
+
+    public required SourceSpec Source { get; init; }
+
+    /// <summary>The rules of <see cref="Filter"/>, as written.</summary>
+    public required ImmutableArray<string> Tables { get; init; }
+
+    public TableFilter Filter => field ??= new TableFilter(Tables);
+
+    public ImmutableArray<ColumnRule> Columns { get; init; } = [];
+
+    public string HashKey { get; init; } = "";
+
+    /// <summary>Whether the rows of a table are sent when it becomes part of the feed.</summary>
+    public bool HasSnapshot { get; init; }
+
+    public bool SendsDdl { get; init; }
+
+    public MessageFormat Format { get; init; }
+
+    public required SinkSpec Sink { get; init; }
+}
+
+internal enum MessageFormat
+{
+    Debezium,
+    Row,
+    Outbox,
+}
+
+internal sealed record ColumnRule(
+    TableRule Table, ImmutableArray<string> Keep, ImmutableArray<string> Drop, ImmutableArray<string> Mask,
+    ImmutableArray<string> Hash);
+
+internal abstract class SourceSpec;
+
+internal sealed class MySqlSpec : SourceSpec
+{
+    public required ImmutableArray<(string Host, int Port)> Hosts { get; init; }
+
+    public required string User { get; init; }
+
+    public required string Password { get; init; }
+
+    /// <summary>Null for none.</summary>
+    public required MySql.BinlogTlsOptions? Tls { get; init; }
+
+    /// <summary>0 derives one.</summary>
+    public required uint ServerId { get; init; }
+}
+
+internal sealed class EtcdSpec : SourceSpec
+{
+    public required string Prefix { get; init; }
+
+    /// <summary>Whether keys and values are bytes; else they must be UTF-8.</summary>
+    public required bool IsBinary { get; init; }
+}
+
+/// <summary>A sink by its type. Its options are text, but for those of a web hook.</summary>
+internal sealed class SinkSpec
+{
+    public const string File = "file";
+    public const string Http = "http";
+    public const string Kafka = "kafka";
+
+    public required string Type { get; init; }
+
+    public ImmutableDictionary<string, string> Options { get; init; } = ImmutableDictionary<string, string>.Empty;
+
+    public HookSpec? Hook { get; init; }
+}
+
+internal sealed class HookSpec
+{
+    public required Uri Url { get; init; }
+
+    /// <summary>Signs requests; null for none.</summary>
+    public required byte[]? Secret { get; init; }
+
+    public required ImmutableDictionary<string, string> Headers { get; init; }
+
+    public required int Connections { get; init; }
+
+    public required int ChangesMax { get; init; }
+
+    public required int BytesMax { get; init; }
+
+    public required TimeSpan Timeout { get; init; }
+}

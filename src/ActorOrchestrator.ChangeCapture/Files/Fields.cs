@@ -1,0 +1,175 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using ActorOrchestrator.Hosting;
+
+namespace ActorOrchestrator.ChangeCapture.Files;
+
+/// <summary>One reading of a feed, which collects all mistakes.</summary>
+internal sealed class Reading
+{
+    public List<string> Mistakes { get; } = [];
+
+    /// <summary>Of a file; null for what is stored.</summary>
+    public YamlTree? Lines { get; init; }
+
+    /// <summary>Paths are rewritten to begin here; null leaves them.</summary>
+    public string? Folder { get; init; }
+
+    /// <summary>Resolves references; null leaves them, and does not check the values that have one.</summary>
+    public Func<string, string?>? Variable { get; init; }
+}
+
+/// <summary>The fields of one mapping. Each getter notes a mistake and returns a fallback, so reading continues.
+/// </summary>
+internal sealed class Fields(JsonObject node, string path, Reading reading)
+{
+    private readonly List<string> _asked = [];
+
+    /// <summary>The names that no getter has asked for.</summary>
+    public string[] Others => [.. node.Select(one => one.Key).Except(_asked, StringComparer.Ordinal)];
+
+    public bool Has(string name) => node[name] is not null;
+
+    public void Wrong(string name, string what)
+    {
+        long line = reading.Lines?.LineOf(node[name] ?? node) ?? 0;
+        reading.Mistakes.Add($"{(line > 0 ? $"line {line}: " : "")}{path}{name}: {what}");
+    }
+
+    /// <summary>Notes a missing field, with an example of its value.</summary>
+    public Fields Require(string name, string example)
+    {
+        if (node[name] is null or JsonArray { Count: 0 } || (node[name] is JsonValue value && $"{value}" is ""))
+        {
+            Wrong(name, $"It is missing. Write {name}: {example}");
+        }
+
+        return this;
+    }
+
+    /// <summary>Notes a value that would be stored in etcd although it is a secret.</summary>
+    public Fields Secret(string name)
+    {
+        if (node[name] is JsonValue value && $"{value}" is not "" and var text && !References.AreIn(text))
+        {
+            Wrong(name, $"Secrets are not stored. Write {name}: ${{env:NAME}} or ${{file:PATH}}.");
+        }
+
+        return this;
+    }
+
+    /// <summary>A value that says what the feed is, and so cannot differ between captures.</summary>
+    public string Word(string name) => Find(name) switch
+    {
+        null => "",
+        JsonValue value => $"{value}",
+        _ => Fail(name, "It must be a single value.", ""),
+    };
+
+    /// <param name="name">Of the field.</param>
+    /// <param name="words">The first is the default.</param>
+    public string Choice(string name, params string[] words) => Word(name) is not "" and var typed
+        ? Array.Find(words, word => word.Equals(typed, StringComparison.OrdinalIgnoreCase))
+            ?? Fail(name, $"'{typed}' is not one of {string.Join(", ", words)}.", words[0])
+        : words[0];
+
+    public bool Flag(string name) => Choice(name, "false", "true", "no", "yes", "off", "on") is "true" or "yes" or "on";
+
+    public long Number(string name, long fallback, long least, long most) => Parsed(name, fallback, text =>
+        long.TryParse(text, CultureInfo.InvariantCulture, out long number) && number >= least && number <= most
+            ? number
+            : throw new FormatException($"It must be a whole number from {least} to {most}."));
+
+    public string Text(string name) => Parsed(name, "", text => text);
+
+    public string? FilePath(string name)
+    {
+        if (reading.Folder is { } folder && node[name] is JsonValue value && $"{value}" is not ("" or ['$', ..]))
+        {
+            node[name] = Path.GetFullPath($"{value}".Replace('\0', '_'), folder);
+        }
+
+        return Text(name) is not "" and var found ? found : null;
+    }
+
+    /// <summary>A value that may hold references. The parser's message must not quote a secret.</summary>
+    public T Parsed<T>(string name, T fallback, Func<string, T> parse) =>
+        Parsed(name, Word(name), fallback, parse);
+
+    /// <summary>The same for a list, or a text with commas.</summary>
+    public T ParsedList<T>(string name, T fallback, Func<string, T> parse) =>
+        Parsed(name, string.Join(',', Words(name)), fallback, parse);
+
+    /// <summary>A list; a single value counts as a list of one.</summary>
+    public ImmutableArray<string> Words(string name) => Find(name) switch
+    {
+        null => [],
+        JsonValue one => $"{one}" is "" ? [] : [$"{one}"],
+        JsonArray items when items.All(item => item is JsonValue) => [.. items.Select(item => $"{item}")],
+        _ => Fail(name, "It must be a list of values, such as [a, b].", ImmutableArray<string>.Empty),
+    };
+
+    public Fields? Child(string name) => Find(name) switch
+    {
+        null => null,
+        JsonObject fields => new Fields(fields, $"{path}{name}.", reading),
+        JsonValue empty when $"{empty}" is "" => null,
+        _ => Fail<Fields?>(name, "It must have fields, on indented lines.", null),
+    };
+
+    public Fields[] Children(string name) => Find(name) switch
+    {
+        null => [],
+        JsonArray items when items.All(item => item is JsonObject) =>
+            [.. items.Select((item, at) => new Fields((JsonObject)item!, $"{path}{name}[{at}].", reading))],
+        _ => Fail<Fields[]>(name, "It must be a list whose items have fields.", []),
+    };
+
+    /// <summary>Notes the fields that no getter has asked for.</summary>
+    public void End()
+    {
+        foreach (string name in Others)
+        {
+            Wrong(name, Spelling.Nearest(name.ToLowerInvariant(), _asked) is { } meant
+                ? $"Unknown field. Did you mean {meant}?"
+                : $"Unknown field. Allowed: {string.Join(", ", _asked.Distinct(StringComparer.Ordinal))}.");
+        }
+    }
+
+    private T Parsed<T>(string name, string text, T fallback, Func<string, T> parse)
+    {
+        try
+        {
+            if (References.AreMisspelledIn(text))
+            {
+                throw new FormatException("Write a reference as ${env:NAME} or ${file:PATH}.");
+            }
+
+            if (reading.Folder is { } folder && References.AreIn(text))
+            {
+                node[name] = text = References.Anchor(text, folder);
+            }
+
+            return text is "" ? fallback
+                : reading.Variable is { } variable ? parse(References.Resolve(text, variable))
+                : References.AreIn(text) ? fallback
+                : parse(text);
+        }
+        catch (Exception wrong) when (wrong is FormatException or ArgumentException)
+        {
+            return Fail(name, wrong.Message, fallback);
+        }
+    }
+
+    private JsonNode? Find(string name)
+    {
+        _asked.Add(name);
+        return node[name];
+    }
+
+    private T Fail<T>(string name, string what, T fallback)
+    {
+        Wrong(name, what);
+        return fallback;
+    }
+}

@@ -1,0 +1,110 @@
+namespace ActorOrchestrator.ChangeCapture.Files;
+
+/// <summary>Reads <c>sink:</c>. Pure.</summary>
+internal static class SinkReader
+{
+    private const string SecretMark = "whsec_";
+
+    private static readonly Uri Unresolved = new("http://unresolved.invalid");
+
+    /// <summary>Parts of the names of options and headers whose values are secrets.</summary>
+    private static readonly ImmutableArray<string> SecretWords =
+        ["password", "secret", "authorization", "cookie", "api-key", "apikey", "-token", "key.pem"];
+
+    /// <summary>Order and durability depend on the first ones; the last ones would run programs on a capture.</summary>
+    private static readonly ImmutableArray<string> FixedForKafka =
+    [
+        "bootstrap.servers", "metadata.broker.list", "acks", "request.required.acks", "enable.idempotence",
+        "enable.gapless.guarantee", "message.timeout.ms", "delivery.timeout.ms", "transactional.id",
+        "delivery.report.only.error", "dotnet.producer.enable.delivery.reports",
+        "dotnet.producer.enable.background.poll", "plugin.library.paths", "sasl.kerberos.kinit.cmd",
+        "ssl.engine.location", "ssl.providers",
+    ];
+
+    public static SinkSpec? Read(Fields? fields, MessageFormat format)
+    {
+        if (fields?.Require("type", "file").Word("type").ToLowerInvariant() is not { Length: > 0 } type)
+        {
+            return null;
+        }
+
+        Dictionary<string, string> options = new(StringComparer.Ordinal);
+        HookSpec? hook = type is SinkSpec.Http ? ReadHook(fields) : null;
+        if (type is SinkSpec.File)
+        {
+            options["folder"] = fields.Require("folder", "out").FilePath("folder") ?? "";
+        }
+        else if (type is SinkSpec.Kafka)
+        {
+            ReadKafka(fields, format, options);
+        }
+
+        ImmutableDictionary<string, string> others = type is SinkSpec.File or SinkSpec.Http ? [] : Others(fields);
+        fields.End();
+        return new SinkSpec { Type = type, Options = others.AddRange(options), Hook = hook };
+    }
+
+    private static ImmutableDictionary<string, string> Others(Fields? fields) => fields?.Others.ToImmutableDictionary(
+        name => name,
+        name => (SecretWords.Any(word => name.Contains(word, StringComparison.OrdinalIgnoreCase))
+            ? fields.Secret(name)
+            : fields).Text(name),
+        StringComparer.Ordinal) ?? [];
+
+    private static void ReadKafka(Fields fields, MessageFormat format, Dictionary<string, string> options)
+    {
+        options["brokers"] = fields.Require("brokers", "k1:9092").ParsedList("brokers", "", text => text);
+        options["too-large"] = fields.Choice("too-large", "fail", "key-only");
+        if (options["too-large"] is "key-only" && format is MessageFormat.Outbox)
+        {
+            fields.Wrong("too-large", "An event of an outbox is nothing without its payload. Remove the field.");
+        }
+
+        foreach (string name in fields.Others.Where(
+            name => FixedForKafka.Any(one => name.Replace("topic.", "", StringComparison.Ordinal).Equals(
+                one, StringComparison.Ordinal))))
+        {
+            fields.Wrong(name, "A feed cannot change this option. Remove it.");
+        }
+    }
+
+    private static HookSpec ReadHook(Fields fields)
+    {
+        ImmutableDictionary<string, string> headers = Others(fields.Child("headers"));
+        using var probe = new HttpRequestMessage();
+        foreach ((string name, string value) in headers)
+        {
+            if (!probe.Headers.TryAddWithoutValidation(name, value) || value.Any(one => one is < ' ' or > '~')
+                || name.StartsWith("webhook-", StringComparison.OrdinalIgnoreCase))
+            {
+                fields.Wrong("headers", $"{name} cannot be set, or its value is not one line of ASCII.");
+            }
+        }
+
+        return new HookSpec
+        {
+            Url = fields.Require("url", "https://example.com/hook").Parsed("url", Unresolved, UrlOf),
+            Secret = fields.Secret("secret").Parsed<byte[]?>("secret", null, SecretOf),
+            Headers = headers,
+            Connections = (int)fields.Number("connections", 1, 1, 64),
+            ChangesMax = (int)fields.Number("max-changes", 100, 1, Limits.BatchChanges),
+            BytesMax = (int)fields.Number("max-bytes", 1 << 20, 1, 64 << 20),
+            Timeout = TimeSpan.FromSeconds(fields.Number("timeout-seconds", 30, 1, 600)),
+        };
+    }
+
+    private static Uri UrlOf(string text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out Uri? url) && url is { Scheme: "http" or "https", UserInfo: "" }
+            ? url
+            : throw new FormatException("It must begin with http:// or https://. Put a login into headers.");
+
+    private static byte[] SecretOf(string text)
+    {
+        byte[] bytes = new byte[text.Length];
+        return Convert.TryFromBase64String(
+            text.StartsWith(SecretMark, StringComparison.Ordinal) ? text[SecretMark.Length..] : text, bytes,
+            out int length) && length is >= 24 and <= 64
+            ? bytes[..length]
+            : throw new FormatException("It must be 24 to 64 bytes in base64, as from: openssl rand -base64 32");
+    }
+}

@@ -1,0 +1,87 @@
+using System.Net;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.MySql;
+
+namespace ActorOrchestrator.ChangeCapture.Files;
+
+/// <summary>Reads <c>source:</c>. Pure.</summary>
+internal static class SourceReader
+{
+    private const int UsualPort = 3306;
+
+    public static SourceSpec? Read(Fields? fields)
+    {
+        if (fields is null)
+        {
+            return null;
+        }
+
+        SourceSpec source = fields.Require("type", "mysql").Choice("type", "mysql", "mariadb", "etcd") is "etcd"
+            ? ReadEtcd(fields)
+            : ReadMySql(fields);
+        fields.End();
+        return source;
+    }
+
+    private static EtcdSpec ReadEtcd(Fields fields)
+    {
+        string prefix = fields.Require("prefix", "/shop/").Word("prefix");
+        if (prefix is not "" && (prefix.StartsWith(FeedKeys.Above, StringComparison.Ordinal)
+            || FeedKeys.Above.StartsWith(prefix, StringComparison.Ordinal)))
+        {
+            fields.Wrong("prefix", $"It overlaps {FeedKeys.Above}, so the feed would capture its own status.");
+        }
+
+        return new EtcdSpec { Prefix = prefix, IsBinary = fields.Choice("encoding", "text", "bytes") is "bytes" };
+    }
+
+    private static MySqlSpec ReadMySql(Fields fields)
+    {
+        ImmutableArray<(string Host, int Port)> hosts = fields.Require("hosts", "db1:3306").ParsedList(
+            "hosts", [], text => text.Split(',', StringSplitOptions.TrimEntries).Select(HostOf).ToImmutableArray());
+        return new MySqlSpec
+        {
+            Hosts = hosts,
+            User = fields.Require("user", "feed").Text("user"),
+            Password = fields.Secret("password").Text("password"),
+            Tls = TlsOf(fields, hosts.All(host => IsLoopback(host.Host))),
+            ServerId = (uint)fields.Number("server-id", 0, 1, uint.MaxValue),
+        };
+    }
+
+    private static (string Host, int Port) HostOf(string text) =>
+        Uri.TryCreate($"tcp://{text}", UriKind.Absolute, out Uri? uri)
+        && uri is { PathAndQuery: "/", UserInfo: "", Host: not "", Port: not 0 }
+            ? (uri.IdnHost, uri.Port < 0 ? UsualPort : uri.Port)
+            : throw new FormatException("Each must be a host with an optional port, such as db1:3306.");
+
+    private static bool IsLoopback(string host) =>
+        host is "localhost" || (IPAddress.TryParse(host, out IPAddress? address) && IPAddress.IsLoopback(address));
+
+    private static BinlogTlsOptions? TlsOf(Fields fields, bool isLocal)
+    {
+        var tls = new BinlogTlsOptions
+        {
+            CaFile = fields.FilePath("ca"),
+            CertificateFile = fields.FilePath("certificate"),
+            KeyFile = fields.FilePath("key"),
+        };
+        string chosen = fields.Choice("tls", "off", "required", "verify");
+        string mode = fields.Has("tls") ? chosen
+            : fields.Has("ca") ? "verify"
+            : isLocal && !fields.Has("certificate") ? "off"
+            : "required";
+        if (fields.Has("ca") && mode is not "verify")
+        {
+            fields.Wrong("ca", "It has an effect only with tls: verify.");
+        }
+
+        if (fields.Has("certificate") != fields.Has("key") || (fields.Has("key") && mode is "off"))
+        {
+            fields.Wrong("certificate", "It needs key, and tls: required or verify.");
+        }
+
+        tls.Verification = mode is "verify" ? TlsVerification.Identity : TlsVerification.None;
+        return mode is "off" ? null : tls;
+    }
+}

@@ -1,0 +1,85 @@
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Running;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorOrchestrator.ChangeCapture;
+
+/// <summary>What a capture has: its etcd, its sinks, and the feeds that it brings along.</summary>
+public sealed class ChangeCaptureOptions
+{
+    internal ChangeCaptureOptions()
+    {
+    }
+
+    internal List<Action<OrchestratorOptions>> Orchestrator { get; } = [];
+
+    internal List<Func<FeedDefinition>> Feeds { get; } = [];
+
+    internal Dictionary<string, Func<IServiceProvider, SinkContext, IChangeSink>> Sinks { get; } =
+        CaptureScope.BuiltIn.ToDictionary(
+            sink => sink.Key,
+            sink => (Func<IServiceProvider, SinkContext, IChangeSink>)((_, context) => sink.Value(context)),
+            StringComparer.Ordinal);
+
+    /// <inheritdoc cref="OrchestratorOptions.UseEtcd(string, Action{EtcdClientOptions})" path="/summary|/param"/>
+    public ChangeCaptureOptions UseEtcd(string address, Action<EtcdClientOptions>? configure = null) =>
+        Configure(orchestrator => orchestrator.UseEtcd(address, configure));
+
+    /// <summary>Uses the server that <c>AddEmbeddedEtcd</c> has added to the container before.</summary>
+    public ChangeCaptureOptions UseEmbeddedEtcd() => Configure(orchestrator => orchestrator.UseEmbeddedEtcd());
+
+    /// <summary>Changes the orchestrator, such as its <c>MemberId</c> or <c>SessionTtl</c>. Its options also come from
+    /// the configuration, in the section <c>ActorOrchestrator:{cluster}</c>.</summary>
+    public ChangeCaptureOptions Configure(Action<OrchestratorOptions> configure)
+    {
+        ArgumentNullException.ThrowIfNull(configure);
+        Orchestrator.Add(configure);
+        return this;
+    }
+
+    /// <summary>Applies a file when the host starts, as <c>ao feed apply</c> does. An invalid one stops the host.
+    /// </summary>
+    /// <param name="path">From the current folder, or else from that of the program.</param>
+    public ChangeCaptureOptions AddFeed(string path)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(path);
+        string beside = Path.Combine(AppContext.BaseDirectory, path);
+        Feeds.Add(() => FeedDefinition.Load(!File.Exists(path) && File.Exists(beside) ? beside : path));
+        return this;
+    }
+
+    /// <summary>Applies a feed when the host starts.</summary>
+    public ChangeCaptureOptions AddFeed(FeedDefinition feed)
+    {
+        ArgumentNullException.ThrowIfNull(feed);
+        Feeds.Add(() => feed);
+        return this;
+    }
+
+    /// <summary>Adds a type of sink, which the container makes. Only captures that have it get its feeds.</summary>
+    /// <typeparam name="TSink">Its constructor may take a <see cref="SinkContext"/> beside singleton services.
+    /// </typeparam>
+    /// <param name="type">What files write as <c>sink.type</c>: up to 63 of a-z, 0-9, <c>-</c> and <c>_</c>.</param>
+    /// <exception cref="ArgumentException">The name is invalid or taken.</exception>
+    public ChangeCaptureOptions AddSink<TSink>(string type)
+        where TSink : class, IChangeSink
+    {
+        bool takesContext = typeof(TSink).GetConstructors()
+            .Any(one => one.GetParameters().Any(parameter => parameter.ParameterType == typeof(SinkContext)));
+        return AddSink(type, (services, context) =>
+            ActivatorUtilities.CreateInstance<TSink>(services, takesContext ? [context] : []));
+    }
+
+    /// <summary>Adds a type of sink that a function makes.</summary>
+    /// <param name="type">What files write as <c>sink.type</c>: up to 63 of a-z, 0-9, <c>-</c> and <c>_</c>.</param>
+    /// <param name="make">Makes a new one at each call. If it throws, the feed tries again.</param>
+    /// <exception cref="ArgumentException">The name is invalid or taken.</exception>
+    public ChangeCaptureOptions AddSink(string type, Func<IServiceProvider, SinkContext, IChangeSink> make)
+    {
+        ArgumentNullException.ThrowIfNull(type);
+        ArgumentNullException.ThrowIfNull(make);
+        return FeedReader.IsName(type) && Sinks.TryAdd(type, make)
+            ? this
+            : throw new ArgumentException($"'{type}' is taken, or is not 1 to 63 of a-z, 0-9, - and _.", nameof(type));
+    }
+}

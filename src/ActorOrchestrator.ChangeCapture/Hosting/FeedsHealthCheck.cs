@@ -1,0 +1,16 @@
+using ActorOrchestrator.ChangeCapture.Running;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
+namespace ActorOrchestrator.ChangeCapture.Hosting;
+
+/// <summary>A feed in trouble only degrades its capture: a restart would not help it, and would disturb the others.
+/// </summary>
+internal sealed class FeedsHealthCheck(FeedMeters meters) : IHealthCheck
+{
+    public Task<HealthCheckResult> CheckHealthAsync(
+        HealthCheckContext context, CancellationToken cancellationToken = default) => Task.FromResult(
+        meters.Feeds.Where(feed => feed.State is FeedState.Warning or FeedState.Failed).MaxBy(feed => feed.State) is
+        { } worst
+            ? HealthCheckResult.Degraded($"{worst.Code}  Feed {worst.Name}: {worst.Reason}")
+            : HealthCheckResult.Healthy());
+}

@@ -1,0 +1,86 @@
+namespace ActorOrchestrator.ChangeCapture.Keys;
+
+/// <summary>How a feed is, and where it continues.</summary>
+internal sealed record StatusRecord : StoredRecord
+{
+    /// <summary>The <see cref="FeedRecord.Id"/> that it belongs to.</summary>
+    public string Feed { get; init; } = "";
+
+    public long Epoch { get; init; }
+
+    /// <summary>The revision of the <see cref="FeedRecord"/> that it answers.</summary>
+    public long Revision { get; init; }
+
+    public FeedState State { get; init; }
+
+    public string? Code { get; init; }
+
+    public string? Reason { get; init; }
+
+    /// <summary>Since when it has this state.</summary>
+    public DateTimeOffset Since { get; init; }
+
+    public DateTimeOffset? NextTry { get; init; }
+
+    /// <summary>Everything up to it is durable in the sink.</summary>
+    public Cursor Checkpoint { get; init; } = new();
+
+    /// <summary>Everything up to it has been read.</summary>
+    public long ResolvedTs { get; init; }
+
+    /// <summary>The filter whose tables have been snapshotted, or wait for it in the checkpoint.</summary>
+    public ImmutableArray<string> Tables { get; init; } = [];
+
+    public long RequestDone { get; init; }
+
+    /// <summary>No change that waits is older; null if none waits.</summary>
+    public DateTimeOffset? BehindSince { get; init; }
+
+    /// <summary>How long the source keeps its log; null for ever, or unknown.</summary>
+    public long? KeepsLogSeconds { get; init; }
+
+    /// <summary>How many the sink has got, repeats included.</summary>
+    public long Changes { get; init; }
+
+    public long ChangesPerSecond { get; init; }
+
+    /// <summary>What did not stop the feed, but should be known.</summary>
+    public ImmutableArray<string> Notes { get; init; } = [];
+}
+
+/// <summary>A place between two transactions, together with how far the snapshots are there.</summary>
+internal sealed record Cursor
+{
+    /// <summary>In the source's words; null before the first connection.</summary>
+    public string? Position { get; init; }
+
+    /// <summary>The server whose file and offset the position names.</summary>
+    public long Server { get; init; }
+
+    public long Ts { get; init; }
+
+    /// <summary>The first one is under way.</summary>
+    public ImmutableArray<SnapshotJob> Snapshots { get; init; } = [];
+}
+
+/// <summary>Sends the tables of a filter in the order of their names, so one name says which are done.</summary>
+internal sealed record SnapshotJob
+{
+    public ImmutableArray<string> Tables { get; init; } = [];
+
+    /// <summary>The filter of tables that have been sent before.</summary>
+    public ImmutableArray<string> Except { get; init; } = [];
+
+    /// <summary>Of the table that was read last.</summary>
+    public string Schema { get; init; } = "";
+
+    public string Table { get; init; } = "";
+
+    /// <summary>Its last key, in the source's words; empty if the table is done.</summary>
+    public ImmutableArray<string> After { get; init; } = [];
+
+    public long Rows { get; init; }
+
+    /// <summary>Tables that are not done.</summary>
+    public int Left { get; init; }
+}

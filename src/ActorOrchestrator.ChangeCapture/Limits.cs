@@ -1,0 +1,92 @@
+namespace ActorOrchestrator.ChangeCapture;
+
+/// <summary>Bounds on everything that can grow, repeat or wait, each with its reason.</summary>
+internal static class Limits
+{
+    /// <summary>Feeds of a cluster: each may write its status once a second.</summary>
+    public const int Feeds = 200;
+
+    /// <summary>A feed's file; far below what etcd takes as a value.</summary>
+    public const int FileBytes = 256 * 1024;
+
+    /// <summary>Levels of a feed's file, which has four.</summary>
+    public const int FileDepth = 8;
+
+    /// <summary>Requests that wait for a feed's capture, and snapshots that wait for each other.</summary>
+    public const int Requests = 32;
+
+    /// <summary>Attempts of a command whose key others change at the same time.</summary>
+    public const int CommandAttempts = 10;
+
+    /// <summary>Reading stops when a batch has this many changes. Two batches are in memory.</summary>
+    public const int BatchChanges = 4_096;
+
+    /// <summary>Or this size; also that of a chunk of a snapshot.</summary>
+    public const int BatchBytes = 4 << 20;
+
+    /// <summary>A large transaction leaves its source in parts of this size.</summary>
+    public const int PieceBytes = 256 << 10;
+
+    /// <summary>Rows of a table's first chunk, while their size is unknown. Later ones grow fourfold.</summary>
+    public const int FirstChunkRows = 64;
+
+    /// <summary>Attempts in a row to see what the log has shown; then the log is read for a while.</summary>
+    public const int ViewAttempts = 5;
+
+    /// <summary>The largest row of a snapshot: the servers' own limit.</summary>
+    public const int RowBytes = 1 << 30;
+
+    /// <summary>What is cached for each table; a full cache is emptied.</summary>
+    public const int CachedTables = 4_096;
+
+    /// <summary>Notes of a status, and names in one message.</summary>
+    public const int Notes = 10;
+
+    /// <summary>A reason in a status; it may quote a server.</summary>
+    public const int ReasonChars = 2_000;
+
+    /// <summary>Of the answer of a web hook that refuses.</summary>
+    public const int AnswerChars = 200;
+
+    /// <summary>The file sink then begins the next file.</summary>
+    public const long SinkFileBytes = 128 << 20;
+
+    /// <summary>Revisions without a change that are worth a new checkpoint. Each status is a revision itself.</summary>
+    public const int QuietRevisions = 100;
+
+    /// <summary>Readers of one server's log from which a check warns: each receives all of it.</summary>
+    public const int LogReaders = 7;
+
+    /// <summary>How often a status is written at most; so much is repeated after a crash.</summary>
+    public static readonly TimeSpan StatusInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>A write to a sink that takes longer is a warning.</summary>
+    public static readonly TimeSpan SlowSink = TimeSpan.FromSeconds(3);
+
+    /// <summary>How long a feed that stops waits for its last write; well within a drain's 30 s.</summary>
+    public static readonly TimeSpan LastWrite = TimeSpan.FromSeconds(10);
+
+    /// <summary>The first pause after a failure; it doubles.</summary>
+    public static readonly TimeSpan RetryFirst = TimeSpan.FromSeconds(1);
+
+    /// <summary>The longest pause. A feed that has run as long begins again with the first.</summary>
+    public static readonly TimeSpan RetryLast = TimeSpan.FromMinutes(1);
+
+    /// <summary>The longest pause that a sink can ask for.</summary>
+    public static readonly TimeSpan RetryAfter = TimeSpan.FromMinutes(10);
+
+    /// <summary>For a connection to a source or sink; then the next host is tried.</summary>
+    public static readonly TimeSpan Connect = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a query may be silent. The log is not read during it.</summary>
+    public static readonly TimeSpan Query = TimeSpan.FromMinutes(2);
+
+    /// <summary>How long the log is read before a chunk that could not be had is tried again.</summary>
+    public static readonly TimeSpan ChunkRetry = TimeSpan.FromSeconds(2);
+
+    /// <summary>How often an idle etcd source asks how far the store has come.</summary>
+    public static readonly TimeSpan Progress = TimeSpan.FromSeconds(10);
+
+    /// <summary>How often a capture that drains looks whether its feeds have stopped.</summary>
+    public static readonly TimeSpan DrainLook = TimeSpan.FromMilliseconds(100);
+}

@@ -1,0 +1,29 @@
+using System.Text;
+
+namespace ActorOrchestrator.ChangeCapture.Messages;
+
+/// <summary>Where a table has the columns of Debezium's outbox.</summary>
+internal sealed record OutboxColumns(int Id, int AggregateType, int AggregateId, int Type, int Payload)
+{
+    private static readonly ImmutableArray<string> Names = ["id", "aggregatetype", "aggregateid", "type", "payload"];
+
+    /// <exception cref="FeedException">AO-CAP-8205: it lacks one.</exception>
+    public static OutboxColumns Of(ChangeTable table) =>
+        Names.Select(table.IndexOf).ToArray() is [>= 0, >= 0, >= 0, >= 0, >= 0] at
+            ? new OutboxColumns(at[0], at[1], at[2], at[3], at[4])
+            : throw new FeedException(
+                "AO-CAP-8205",
+                $"{table} is not an outbox: it lacks {string.Join(", ", Names.Where(name => table.IndexOf(name) < 0))}"
+                + ". Add the columns, or let tables: name only outboxes.");
+
+    public static byte[]? BytesAt(ChangeRow row, int column) =>
+        row[column] is { } value ? ValueJson.Plain(value, row.Table.Columns[column]) : null;
+
+    /// <summary>Binary ids, such as UUIDs, are hexadecimal.</summary>
+    public static string TextAt(ChangeRow row, int column) => row[column] switch
+    {
+        string text => text,
+        byte[] bytes => Convert.ToHexStringLower(bytes),
+        _ => Encoding.UTF8.GetString(BytesAt(row, column) ?? []),
+    };
+}

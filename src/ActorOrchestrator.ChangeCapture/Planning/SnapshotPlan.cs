@@ -1,0 +1,53 @@
+using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Keys;
+
+namespace ActorOrchestrator.ChangeCapture.Planning;
+
+/// <summary>Walks through the tables of one snapshot. Pure.</summary>
+internal sealed class SnapshotPlan
+{
+    private readonly QualifiedName[] _tables;
+
+    /// <param name="job">Any state of it.</param>
+    /// <param name="captured">The tables of the feed.</param>
+    public SnapshotPlan(SnapshotJob job, IEnumerable<QualifiedName> captured)
+    {
+        (TableFilter wanted, TableFilter sent) = (new(job.Tables), new(job.Except));
+        _tables = [.. captured.Where(table => wanted.Passes(table) && !sent.Passes(table)).Order(ByName)];
+    }
+
+    /// <summary>Rules that take every table of a feed, also one whose name looks like a shadow table's.</summary>
+    public static ImmutableArray<string> Everything { get; } = ["*.*", "*._*"];
+
+    private static Comparer<QualifiedName> ByName { get; } = Comparer<QualifiedName>.Create((one, other) =>
+        string.CompareOrdinal(one.Schema, other.Schema) is not 0 and var order
+            ? order
+            : string.CompareOrdinal(one.Table, other.Table));
+
+    /// <returns>The table to read and the key to read after; null if all are done.</returns>
+    public (QualifiedName Table, ImmutableArray<string> After)? Next(SnapshotJob job)
+    {
+        int at = Array.BinarySearch(_tables, new QualifiedName(job.Schema, job.Table), ByName);
+        int next = at < 0 ? ~at : job.After.IsEmpty ? at + 1 : at;
+        return next < _tables.Length ? (_tables[next], next == at ? job.After : []) : null;
+    }
+
+    /// <summary>The cursor after a chunk of its first job.</summary>
+    /// <param name="cursor">Before it.</param>
+    /// <param name="table">What <see cref="Next"/> has named.</param>
+    /// <param name="after">Its last key; empty if the table is done.</param>
+    /// <param name="rows">Of the chunk.</param>
+    public Cursor Advance(Cursor cursor, QualifiedName table, ImmutableArray<string> after, int rows)
+    {
+        SnapshotJob job = cursor.Snapshots[0];
+        SnapshotJob next = job with
+        {
+            Schema = table.Schema,
+            Table = table.Table,
+            After = after,
+            Rows = job.Rows + rows,
+            Left = _tables.Length - Array.BinarySearch(_tables, table, ByName) - (after.IsEmpty ? 1 : 0),
+        };
+        return cursor with { Snapshots = cursor.Snapshots.SetItem(0, next) };
+    }
+}

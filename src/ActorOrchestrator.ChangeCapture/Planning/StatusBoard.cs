@@ -1,0 +1,124 @@
+using ActorOrchestrator.ChangeCapture.Keys;
+
+namespace ActorOrchestrator.ChangeCapture.Planning;
+
+/// <summary>Collects what happens to a running feed, and says which status follows from it. Thread-safe; it reads no
+/// clock.</summary>
+internal sealed class StatusBoard(StatusRecord inherited, DateTimeOffset began)
+{
+    private readonly Lock _gate = new();
+    private StatusRecord _status = inherited with { ChangesPerSecond = 0 };
+    private (Finding Why, DateTimeOffset? NextTry)? _source;
+    private (Finding Why, DateTimeOffset? NextTry)? _sink;
+    private (FeedState State, Finding? Why)? _end;
+    private (DateTimeOffset At, long Changes) _counted = (began, inherited.Changes);
+    private (DateTimeOffset At, DateTimeOffset Oldest)? _writing;
+    private (DateTimeOffset At, DateTimeOffset Time)? _lastRead;
+    private bool _isReading;
+
+    public StatusRecord Status
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _status;
+            }
+        }
+    }
+
+    public void Change(Func<StatusRecord, StatusRecord> change) => With(() => _status = change(_status));
+
+    public void Note(Finding note) => Change(status =>
+        status.Notes.Length < Limits.Notes && !status.Notes.Contains($"{note}", StringComparer.Ordinal)
+            ? status with { Notes = status.Notes.Add($"{note}") }
+            : status);
+
+    /// <summary>The source has answered.</summary>
+    /// <param name="now">The clock.</param>
+    /// <param name="time">When what it has sent happened; null if it had nothing.</param>
+    /// <param name="hindrance">What it waits for.</param>
+    public void Read(DateTimeOffset now, DateTimeOffset? time, Finding? hindrance)
+    {
+        lock (_gate)
+        {
+            _isReading = true;
+            _source = hindrance is null ? null : (hindrance, null);
+            _lastRead = time is { } happened ? (now, happened) : _lastRead;
+        }
+    }
+
+    public void SourceFailed(Finding why, DateTimeOffset nextTry) =>
+        With(() => (_source, _isReading) = ((why, nextTry), false));
+
+    public void Writing(DateTimeOffset now, DateTimeOffset oldest) => With(() => _writing = (now, oldest));
+
+    public void SinkFailed(Finding why, DateTimeOffset nextTry) => With(() => _sink = (why, nextTry));
+
+    /// <param name="checkpoint">Null if no transaction has ended in the batch.</param>
+    /// <param name="changes">How many it had.</param>
+    public void Written(Cursor? checkpoint, int changes) => With(() =>
+    {
+        (_sink, _writing) = (null, null);
+        _status = _status with { Checkpoint = checkpoint ?? _status.Checkpoint, Changes = _status.Changes + changes };
+    });
+
+    /// <summary>The log has moved without a change for the sink.</summary>
+    public void Passed(Cursor? checkpoint)
+    {
+        lock (_gate)
+        {
+            _status = checkpoint is null ? _status : _status with { Checkpoint = checkpoint };
+        }
+    }
+
+    /// <summary>It stays so.</summary>
+    public void End(FeedState state, Finding? why = null) => With(() => _end = (state, why));
+
+    public StatusRecord Look(DateTimeOffset now, long resolvedTs)
+    {
+        lock (_gate)
+        {
+            (FeedState state, Finding? why, DateTimeOffset? nextTry) = Judge(now);
+            double seconds = Math.Max((now - _counted.At).TotalSeconds, Limits.StatusInterval.TotalSeconds);
+            _status = _status with
+            {
+                State = state,
+                Code = why?.Code,
+                Reason = why is null ? null : string.Concat(why.Reason.EnumerateRunes().Take(Limits.ReasonChars)),
+                Since = state == _status.State && _status.Since != default ? _status.Since : now,
+                NextTry = nextTry,
+                ResolvedTs = Math.Max(resolvedTs, _status.Checkpoint.Ts),
+                BehindSince = BehindSince(now),
+                ChangesPerSecond =
+                    _end is null ? (long)Math.Ceiling((_status.Changes - _counted.Changes) / seconds) : 0,
+            };
+            _counted = (now, _status.Changes);
+            return _status;
+        }
+    }
+
+    private (FeedState, Finding?, DateTimeOffset?) Judge(DateTimeOffset now) =>
+        _end is { } end ? (end.State, end.Why, null)
+        : (_isReading ? _sink ?? _source : _source ?? _sink) is { } trouble
+            ? (FeedState.Warning, (Finding?)trouble.Why, trouble.NextTry)
+        : _isReading && now - _writing?.At >= Limits.SlowSink
+            ? (FeedState.Warning, new Finding("AO-CAP-8203", "The sink has not answered a write yet."), null)
+        : (_isReading ? FeedState.Normal : FeedState.Pending, (Finding?)null, (DateTimeOffset?)null);
+
+    /// <summary>A feed that does not read cannot know what waits, so it counts from when it last knew.</summary>
+    private DateTimeOffset? BehindSince(DateTimeOffset now) =>
+        _status.Checkpoint.Position is null ? null
+        : _writing is { } writing ? writing.Oldest
+        : !_isReading || _end is not null || _source is not null ? _status.BehindSince ?? now
+        : _lastRead is { } last && now - last.At < Limits.StatusInterval ? last.Time
+        : null;
+
+    private void With(Action change)
+    {
+        lock (_gate)
+        {
+            change();
+        }
+    }
+}

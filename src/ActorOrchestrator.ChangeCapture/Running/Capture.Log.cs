@@ -1,0 +1,22 @@
+using Microsoft.Extensions.Logging;
+
+namespace ActorOrchestrator.ChangeCapture.Running;
+
+/// <summary>The log events of this package.</summary>
+internal static partial class CaptureLog
+{
+    [LoggerMessage(8001, LogLevel.Information, "Feed {Feed} is {State}, at {Position}.")]
+    public static partial void FeedIs(this ILogger log, string feed, string state, string? position);
+
+    [LoggerMessage(8002, LogLevel.Information, "Feed {Feed} has finished its snapshot.")]
+    public static partial void SnapshotDone(this ILogger log, string feed);
+
+    [LoggerMessage(8003, LogLevel.Information, "Feed {Feed} gives up its position {Position}, as requested.")]
+    public static partial void PositionGivenUp(this ILogger log, string feed, string position);
+
+    [LoggerMessage(8004, LogLevel.Warning, "{Code} Feed {Feed}: {Reason}")]
+    public static partial void FeedWarns(this ILogger log, string code, string feed, string reason);
+
+    [LoggerMessage(8005, LogLevel.Error, "{Code} Feed {Feed} has failed: {Reason}")]
+    public static partial void FeedFailed(this ILogger log, string code, string feed, string reason, Exception? bug);
+}

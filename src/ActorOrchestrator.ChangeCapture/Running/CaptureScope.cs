@@ -1,0 +1,37 @@
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Sinks;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace ActorOrchestrator.ChangeCapture.Running;
+
+/// <summary>What all feeds of a capture share.</summary>
+internal sealed record CaptureScope(FeedKeys Keys, IEtcdClient Etcd, TimeProvider Time, FeedMeters Meters)
+{
+    /// <summary>Those that every capture has.</summary>
+    public static ImmutableDictionary<string, Func<SinkContext, IChangeSink>> BuiltIn { get; } =
+        ImmutableDictionary.Create<string, Func<SinkContext, IChangeSink>>(StringComparer.Ordinal)
+            .Add(SinkSpec.File, context => new FileSink(context))
+            .Add(SinkSpec.Http, context => new HookSink(context, context.Spec.Sink.Hook!));
+
+    public ImmutableDictionary<string, Func<SinkContext, IChangeSink>> Sinks { get; init; } = BuiltIn;
+
+    public TimeSpan SessionTtl { get; init; } = new OrchestratorOptions().SessionTtl;
+
+    public Func<string, string?> Variable { get; init; } = Environment.GetEnvironmentVariable;
+
+    public ILogger Log { get; init; } = NullLogger.Instance;
+
+    /// <summary>Waits, and ends early without an exception. It stays on the caller's thread in virtual time.</summary>
+    public async Task PauseAsync(TimeSpan time, CancellationToken stop)
+    {
+        var over = new TaskCompletionSource();
+        using ITimer timer = Time.CreateTimer(_ => over.TrySetResult(), null, time, Timeout.InfiniteTimeSpan);
+        using CancellationTokenRegistration early = stop.UnsafeRegister(_ => over.TrySetResult(), null);
+        await over.Task.ConfigureAwait(false);
+    }
+
+    /// <summary>Cancels on this thread, as virtual time needs it.</summary>
+    public static void Cancel(CancellationTokenSource source) => source.Cancel();
+}

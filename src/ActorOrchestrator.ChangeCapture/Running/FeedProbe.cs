@@ -1,0 +1,83 @@
+using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
+using System.Text;
+using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Messages;
+using ActorOrchestrator.ChangeCapture.Sources;
+
+namespace ActorOrchestrator.ChangeCapture.Running;
+
+/// <summary>Looks at the ends of a feed without running it, and without disturbing it if it runs.</summary>
+internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
+{
+    private readonly IChangeSource _source = new SourceContext(spec, scope.Etcd, scope.Time)
+    {
+        ServerId = 0x8000_0000 | (uint)RandomNumberGenerator.GetInt32(int.MaxValue),
+        IsVisitor = true,
+    }.Open();
+
+    /// <summary>All that is wrong with both ends.</summary>
+    public async Task<ImmutableArray<Finding>> CheckAsync(CancellationToken stop) =>
+        [.. (await Task.WhenAll(CheckSourceAsync(stop), CheckSinkAsync(stop)).ConfigureAwait(false))
+            .SelectMany(all => all)];
+
+    /// <summary>The messages from now on, as lines of JSON; an empty line first, once nothing can be missed.</summary>
+    /// <exception cref="FeedException">The source cannot be read.</exception>
+    public async IAsyncEnumerable<string> TailAsync([EnumeratorCancellation] CancellationToken stop)
+    {
+        var rules = new ColumnRules(spec);
+        using var messages = new MessageWriter(spec);
+        Cursor start = await _source.BeginAsync(new Cursor(), stop).ConfigureAwait(false);
+        yield return "";
+        await foreach (Piece piece in _source.ReadAsync(start, stop).ConfigureAwait(false))
+        {
+            foreach (Change change in piece.Changes.Where(messages.Sends))
+            {
+                yield return Encoding.UTF8.GetString(messages.EntryOf(rules.Apply(change), scope.Time.GetUtcNow()));
+            }
+        }
+    }
+
+    private async Task<ImmutableArray<Finding>> CheckSourceAsync(CancellationToken stop)
+    {
+        try
+        {
+            return await _source.CheckAsync(stop).ConfigureAwait(false);
+        }
+        catch (FeedException failure)
+        {
+            return [failure.Finding];
+        }
+    }
+
+    private async Task<ImmutableArray<Finding>> CheckSinkAsync(CancellationToken stop)
+    {
+        if (!scope.Sinks.TryGetValue(spec.Sink.Type, out Func<SinkContext, IChangeSink>? make))
+        {
+            string known = string.Join(", ", scope.Sinks.Keys.Order(StringComparer.Ordinal));
+            return
+            [
+                new("AO-CAP-8303", $"The sink {spec.Sink.Type} is not one of {known}: only an application that has "
+                    + "added it can run this feed.")
+                { IsWarning = true },
+            ];
+        }
+
+        try
+        {
+            IChangeSink sink = make(new SinkContext(spec, 0, static () => true, scope.Time, scope.SessionTtl));
+            await using (sink.ConfigureAwait(false))
+            {
+                await ((sink as ICheckedSink)?.CheckAsync(stop) ?? Task.CompletedTask).ConfigureAwait(false);
+                return [];
+            }
+        }
+        catch (SinkException failure)
+        {
+            return [new Finding(
+                failure.IsFinal ? "AO-CAP-8201" : "AO-CAP-8203", failure.Message) { IsPassing = !failure.IsFinal }];
+        }
+    }
+}

@@ -1,0 +1,216 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Planning;
+using ActorOrchestrator.ChangeCapture.Sources;
+
+namespace ActorOrchestrator.ChangeCapture.Running;
+
+/// <summary>Runs one feed for one order. After any failure of its source it starts again from the checkpoint, as
+/// another capture would.</summary>
+internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> mayAct)
+{
+    private readonly StatusStore _store = new(scope, order);
+    private readonly FeedJournal _journal = new(scope, order.Name);
+    private readonly Lock _gate = new();
+    private Task<bool> _storing = Task.FromResult(true);
+    private Delivery? _delivery;
+
+    private bool MayAct => mayAct() && !_store.IsFenced;
+
+    /// <param name="stop">Ends it in order: the last write is finished, and the checkpoint stored.</param>
+    /// <param name="abort">Ends it at once.</param>
+    public async Task RunAsync(CancellationToken stop, CancellationToken abort)
+    {
+        using var cut = CancellationTokenSource.CreateLinkedTokenSource(abort);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop, cut.Token);
+        if (await OpenAsync(ending.Token).ConfigureAwait(false) is not { } board)
+        {
+            return;
+        }
+
+        Task working = WorkAsync(board, ending.Token, cut.Token);
+        for (Task first = working; MayAct && !ending.IsCancellationRequested; first =
+            working.IsCompleted ? Never : working)
+        {
+            await Task.WhenAny(first, scope.PauseAsync(Limits.StatusInterval, ending.Token)).ConfigureAwait(false);
+            await StoreAsync(board, cut.Token).ConfigureAwait(false);
+        }
+
+        CaptureScope.Cancel(MayAct ? ending : cut);
+        await working.ConfigureAwait(false);
+        await StoreAsync(board, cut.Token).ConfigureAwait(false);
+        scope.Meters.Forget(order.Name);
+    }
+
+    private static Task Never => new TaskCompletionSource().Task;
+
+    /// <returns>Null if it was stopped before the status could be read.</returns>
+    private async Task<StatusBoard?> OpenAsync(CancellationToken stop)
+    {
+        for (var pace = new RetryPace(); MayAct && !stop.IsCancellationRequested;)
+        {
+            try
+            {
+                Stored<StatusRecord>? stored = await _store.ReadAsync(stop).ConfigureAwait(false);
+                if (stored is not { Value: null })
+                {
+                    return new StatusBoard(StartPlan.Inherit(stored?.Value, order), scope.Time.GetUtcNow());
+                }
+
+                // It may hold a checkpoint, so it is not overwritten.
+                _journal.Warn(new Finding("AO-CAP-8304", $"Its status cannot be read. {stored.Fault}"));
+            }
+            catch (EtcdException failure)
+            {
+                _journal.Warn(new Finding("AO-CAP-8306", failure.Message));
+            }
+            catch (OperationCanceledException) when (stop.IsCancellationRequested)
+            {
+                break;
+            }
+
+            await scope.PauseAsync(pace.Next(), stop).ConfigureAwait(false);
+        }
+
+        return null;
+    }
+
+    private async Task WorkAsync(StatusBoard board, CancellationToken stop, CancellationToken abort)
+    {
+        if (order.Feed.Value is { Paused: true })
+        {
+            board.End(FeedState.Stopped);
+            return;
+        }
+
+        for (var pace = new RetryPace(); MayAct && !stop.IsCancellationRequested;)
+        {
+            long began = scope.Time.GetTimestamp();
+            try
+            {
+                await DeliverAsync(board, stop, abort).ConfigureAwait(false);
+            }
+            catch (FeedException passing) when (!passing.IsFinal)
+            {
+                TimeSpan pause = pace.Next(worked: scope.Time.GetElapsedTime(began));
+                board.SourceFailed(passing.Finding, scope.Time.GetUtcNow() + pause);
+                await scope.PauseAsync(pause, stop).ConfigureAwait(false);
+            }
+            catch (OperationCanceledException) when (stop.IsCancellationRequested)
+            {
+                return;
+            }
+            catch (Exception failure)
+            {
+                Finding why = (failure as FeedException)?.Finding ?? new("AO-CAP-8305", failure.Message);
+                scope.Log.FeedFailed(why.Code, order.Name, why.Reason, failure is FeedException ? null : failure);
+                board.End(FeedState.Failed, why);
+                return;
+            }
+        }
+    }
+
+    private async Task DeliverAsync(StatusBoard board, CancellationToken stop, CancellationToken abort)
+    {
+        // Read for each attempt: a password in a file may have changed.
+        FeedRecord feed = order.Feed.Value is { Spec.ValueKind: JsonValueKind.Object } record
+            ? record
+            : throw new FeedException("AO-CAP-8304", $"The stored feed cannot be read. {order.Feed.Fault}");
+        FeedSpec spec = FeedReader.Read(
+            JsonObject.Create(feed.Spec)!, "The stored feed", new Reading { Variable = scope.Variable });
+        IChangeSource source = new SourceContext(spec, scope.Etcd, scope.Time)
+        {
+            ServerId = _store.ServerId,
+            MayAct = () => MayAct,
+            Note = note => Note(board, note),
+            KeepsLog = seconds => board.Change(status => status with { KeepsLogSeconds = seconds }),
+        }.Open();
+        await PrepareAsync(board, feed, spec, source, stop).ConfigureAwait(false);
+        var context = new SinkContext(spec, order.Epoch, () => MayAct, scope.Time, scope.SessionTtl);
+        IChangeSink sink = Make(context);
+        await using (sink.ConfigureAwait(false))
+        {
+            _delivery = new Delivery(scope, context, sink, board);
+            await _delivery.RunAsync(source, stop, abort).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>A new position is stored before anything is sent, or a crash would skip changes.</summary>
+    private async Task PrepareAsync(
+        StatusBoard board, FeedRecord feed, FeedSpec spec, IChangeSource source, CancellationToken stop)
+    {
+        Cursor old = board.Status.Checkpoint;
+        board.Change(status => StartPlan.Apply(status, feed, spec));
+        Cursor start = board.Status.Checkpoint;
+        if (old.Position is { } given && !given.Equals(start.Position, StringComparison.Ordinal))
+        {
+            scope.Log.PositionGivenUp(order.Name, given);
+        }
+
+        if (start.Position is null)
+        {
+            ImmutableArray<Finding> found = await source.CheckAsync(stop).ConfigureAwait(false);
+            if (found.Where(one => !one.IsWarning).ToArray() is [var first, ..] errors)
+            {
+                throw new FeedException(first.Code, string.Join(' ', errors.Select(one => one.Reason)));
+            }
+
+            board.Passed(await source.BeginAsync(start, stop).ConfigureAwait(false));
+        }
+
+        if (!await StoreAsync(board, stop).ConfigureAwait(false))
+        {
+            throw new FeedException("AO-CAP-8306", "Its start could not be stored.", isFinal: false);
+        }
+    }
+
+    private IChangeSink Make(SinkContext context)
+    {
+        try
+        {
+            return scope.Sinks[context.Spec.Sink.Type](context);
+        }
+        catch (Exception failure)
+        {
+            bool isFinal = failure is SinkException { IsFinal: true };
+            throw new FeedException(
+                isFinal ? "AO-CAP-8201" : "AO-CAP-8203", $"The sink cannot be made: {failure.Message}", isFinal,
+                    failure);
+        }
+    }
+
+    private void Note(StatusBoard board, Finding note)
+    {
+        board.Note(note);
+        scope.Log.FeedWarns(note.Code, order.Name, note.Reason);
+    }
+
+    /// <returns>Whether etcd has the status now.</returns>
+    private Task<bool> StoreAsync(StatusBoard board, CancellationToken stop)
+    {
+        lock (_gate)
+        {
+            return _storing = AfterAsync(_storing);
+        }
+
+        async Task<bool> AfterAsync(Task before)
+        {
+            await before.ConfigureAwait(false);
+            try
+            {
+                DateTimeOffset now = scope.Time.GetUtcNow();
+                StatusRecord status = board.Look(now, _delivery?.ResolvedTs ?? 0);
+                _journal.Tell(status, now);
+                await (MayAct ? _store.WriteAsync(status, stop) : Task.CompletedTask).ConfigureAwait(false);
+                return MayAct;
+            }
+            catch (Exception failure) when (failure is EtcdException or OperationCanceledException)
+            {
+                _journal.Warn(failure is EtcdException ? new Finding("AO-CAP-8306", failure.Message) : null);
+                return false;
+            }
+        }
+    }
+}

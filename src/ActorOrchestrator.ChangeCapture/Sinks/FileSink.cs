@@ -1,0 +1,109 @@
+using System.Globalization;
+using System.Text;
+using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Messages;
+using ActorOrchestrator.EtcdServer.Storage;
+
+namespace ActorOrchestrator.ChangeCapture.Sinks;
+
+/// <summary>Appends lines of JSON to <c>{schema}.{table}.{epoch}.{n}.jsonl</c>. It only ever writes to files that it
+/// has created, so two writers never share one, and only the last line of a file can be torn.</summary>
+internal sealed class FileSink : ICheckedSink
+{
+    private const int BufferBytes = 64 << 10;
+
+    private readonly SinkContext _context;
+    private readonly string _folder;
+    private readonly MessageWriter _messages;
+    private readonly TableCache<ChangeTable, string> _stems =
+        new(table => $"{Escape(table.Schema)}.{Escape(table.Name)}");
+    private readonly Dictionary<string, string> _files = new(StringComparer.Ordinal);
+
+    public FileSink(SinkContext context) =>
+        (_context, _folder, _messages) = (context, context.Options["folder"], new MessageWriter(context.Spec));
+
+    public ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel) =>
+        new(Task.Run(() => Guarded(() => Write(batch.ToArray())), cancel));
+
+    public Task CheckAsync(CancellationToken cancel) => Task.Run(
+        () => Guarded(() =>
+        {
+            var nearest = new DirectoryInfo(_folder);
+            while (!Path.Exists(nearest.FullName) && nearest.Parent is { } parent)
+            {
+                nearest = parent;
+            }
+
+            File.Create(Path.Combine(nearest.FullName, Path.GetRandomFileName()), 1, FileOptions.DeleteOnClose)
+                .Dispose();
+        }),
+        cancel);
+
+    public ValueTask DisposeAsync()
+    {
+        _messages.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    private static string Escape(string name) => string.Concat(name.EnumerateRunes().Select(one =>
+        Rune.IsLetterOrDigit(one) || one.Value is '_' or '-'
+            ? $"{one}"
+            : string.Concat(Encoding.UTF8.GetBytes($"{one}").Select(code => $"%{code:X2}"))));
+
+    private void Guarded(Action work)
+    {
+        try
+        {
+            work();
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // A file may end in half a line now.
+            _files.Clear();
+            throw new SinkException($"Cannot write to {_folder}: {failure.Message}", innerException: failure);
+        }
+    }
+
+    private void Write(Change[] batch)
+    {
+        DateTimeOffset now = _context.Time.GetUtcNow();
+        bool hasCreated = false;
+        foreach (IGrouping<string, Change> table in
+            batch.Where(_messages.Sends).GroupBy(change => _stems[change.Table], StringComparer.Ordinal))
+        {
+            _context.RequireSession();
+            bool isNew = !_files.TryGetValue(table.Key, out string? path) || !File.Exists(path);
+            using FileStream file = isNew ? Create(table.Key) : Open(path!, FileMode.Append);
+            foreach (Change change in table)
+            {
+                file.Write(_messages.EntryOf(change, now));
+                file.WriteByte((byte)'\n');
+            }
+
+            file.Flush(flushToDisk: true);
+            hasCreated |= isNew;
+            _files[table.Key] = file.Position < Limits.SinkFileBytes ? file.Name : "";
+        }
+
+        if (hasCreated && !OperatingSystem.IsWindows())
+        {
+            Posix.FlushFolder(_folder);
+        }
+    }
+
+    /// <summary>The number follows the highest that is there, so names keep their order when old files are deleted.
+    /// </summary>
+    private FileStream Create(string stem)
+    {
+        string start = string.Create(CultureInfo.InvariantCulture, $"{stem}.{_context.Epoch:D12}.");
+        long last = Directory.CreateDirectory(_folder).EnumerateFiles($"{start}*.jsonl")
+            .Select(file => long.TryParse(
+                file.Name.AsSpan()[start.Length..^".jsonl".Length], CultureInfo.InvariantCulture, out long n) ? n : 0)
+            .DefaultIfEmpty().Max();
+        string name = string.Create(CultureInfo.InvariantCulture, $"{start}{last + 1:D6}.jsonl");
+        return Open(Path.Combine(_folder, name), FileMode.CreateNew);
+    }
+
+    private static FileStream Open(string path, FileMode mode) =>
+        new(path, mode, FileAccess.Write, FileShare.Read | FileShare.Delete, BufferBytes);
+}

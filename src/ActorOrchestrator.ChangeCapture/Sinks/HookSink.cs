@@ -1,0 +1,136 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Http.Headers;
+using System.Net.Sockets;
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Messages;
+
+namespace ActorOrchestrator.ChangeCapture.Sinks;
+
+/// <summary>Posts arrays of changes. A batch that is repeated continues with the request that has failed.</summary>
+internal sealed class HookSink(SinkContext context, HookSpec hook) : ICheckedSink
+{
+    private readonly MessageWriter _messages = new(context.Spec);
+    private readonly HttpClient _http = new(new SocketsHttpHandler
+    {
+        AllowAutoRedirect = false,
+        UseCookies = false,
+        ConnectTimeout = Limits.Connect,
+        PooledConnectionLifetime = Limits.RetryLast,
+    })
+    {
+        Timeout = Timeout.InfiniteTimeSpan,
+    };
+
+    private (ReadOnlyMemory<Change> Batch, Queue<HookRequest>[] Lanes) _open = (default, []);
+
+    /// <summary>The rest of a URL may hold a token.</summary>
+    private string Name => hook.Url.Authority;
+
+    public async ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel)
+    {
+        if (!batch.Equals(_open.Batch))
+        {
+            _open = (batch, HookRequests.Of(batch.Span, hook, _messages, context.Time.GetUtcNow()));
+        }
+
+        await Task.WhenAll(_open.Lanes.Select(SendAllAsync)).ConfigureAwait(false);
+        _open = (default, []);
+
+        async Task SendAllAsync(Queue<HookRequest> lane)
+        {
+            for (; lane.Count > 0; lane.Dequeue())
+            {
+                await GuardedAsync(limit => SendAsync(lane.Peek(), limit), hook.Timeout, cancel).ConfigureAwait(false);
+            }
+        }
+    }
+
+    public Task CheckAsync(CancellationToken cancel) => GuardedAsync(
+        async limit =>
+        {
+            IWebProxy proxy = HttpClient.DefaultProxy;
+            Uri first = (proxy.IsBypassed(hook.Url) ? null : proxy.GetProxy(hook.Url)) ?? hook.Url;
+            using var client = new TcpClient();
+            await client.ConnectAsync(first.IdnHost, first.Port, limit).ConfigureAwait(false);
+        },
+        Limits.Connect,
+        cancel);
+
+    public ValueTask DisposeAsync()
+    {
+        _http.Dispose();
+        _messages.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    private static async Task<string> StartOfAsync(HttpResponseMessage answer, CancellationToken cancel)
+    {
+        using var text = new StreamReader(await answer.Content.ReadAsStreamAsync(cancel).ConfigureAwait(false));
+        char[] start = new char[Limits.AnswerChars];
+        int length = await text.ReadBlockAsync(start, cancel).ConfigureAwait(false);
+        return string.Concat(start.Take(length).Select(one => char.IsControl(one) ? ' ' : one)).Trim();
+    }
+
+    private async Task GuardedAsync(Func<CancellationToken, Task> call, TimeSpan time, CancellationToken cancel)
+    {
+        using var timeout = new CancellationTokenSource(time, context.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
+        try
+        {
+            await call(either.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException late) when (!cancel.IsCancellationRequested)
+        {
+            throw new SinkException($"{Name} has not answered in time.", innerException: late);
+        }
+        catch (Exception failure) when (failure is HttpRequestException or IOException or SocketException)
+        {
+            throw new SinkException(
+                $"{Name} does not answer: {failure.GetBaseException().Message.TrimEnd('.')}.", innerException: failure);
+        }
+    }
+
+    private async Task SendAsync(HookRequest request, CancellationToken cancel)
+    {
+        long seconds = context.Time.GetUtcNow().ToUnixTimeSeconds();
+        using var post =
+            new HttpRequestMessage(HttpMethod.Post, hook.Url) { Content = new ByteArrayContent(request.Body) };
+        post.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
+        post.Headers.Add("webhook-id", request.Id);
+        post.Headers.Add("webhook-timestamp", seconds.ToString(CultureInfo.InvariantCulture));
+        if (hook.Secret is { } secret)
+        {
+            post.Headers.Add("webhook-signature", HookRequests.Signature(secret, request.Id, seconds, request.Body));
+        }
+
+        foreach ((string name, string value) in hook.Headers)
+        {
+            post.Headers.TryAddWithoutValidation(name, value);
+        }
+
+        context.RequireSession();
+        using HttpResponseMessage answer =
+            await _http.SendAsync(post, HttpCompletionOption.ResponseHeadersRead, cancel).ConfigureAwait(false);
+        if (!answer.IsSuccessStatusCode)
+        {
+            throw Refusal(request, answer, await StartOfAsync(answer, cancel).ConfigureAwait(false));
+        }
+    }
+
+    private SinkException Refusal(HookRequest request, HttpResponseMessage answer, string text)
+    {
+        int status = (int)answer.StatusCode;
+        RetryConditionHeaderValue? after = answer.Headers.RetryAfter;
+        string size = status is not 413 ? ""
+            : $" It had {request.Body.Length} bytes in {request.Changes} changes, the first of {request.First}. Raise "
+                + "the receiver's limit, or lower sink.max-bytes.";
+        return new SinkException(
+            $"{Name} answers {status}{(text is "" ? "" : $": {text.TrimEnd('.')}")}.{size}",
+            isFinal: status is not (408 or 425 or 429 or >= 500))
+        {
+            IsTooLarge = status is 413,
+            RetryAfter = after?.Delta ?? after?.Date - context.Time.GetUtcNow() ?? TimeSpan.Zero,
+        };
+    }
+}

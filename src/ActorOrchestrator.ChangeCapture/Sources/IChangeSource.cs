@@ -1,0 +1,57 @@
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Sources.Etcd;
+using ActorOrchestrator.ChangeCapture.Sources.MySql;
+
+namespace ActorOrchestrator.ChangeCapture.Sources;
+
+/// <summary>Where changes come from. Its failures are <see cref="FeedException"/>; after one, it is done with.
+/// </summary>
+internal interface IChangeSource
+{
+    /// <summary>Finds all that is wrong with the source for this feed, and changes nothing.</summary>
+    Task<ImmutableArray<Finding>> CheckAsync(CancellationToken stop);
+
+    /// <summary>Gives a cursor without a position that of the present end of the log.</summary>
+    Task<Cursor> BeginAsync(Cursor cursor, CancellationToken stop);
+
+    /// <summary>The log with the chunks of the cursor's snapshots between its transactions, without an end. While it
+    /// is idle, an empty piece comes about each second.</summary>
+    IAsyncEnumerable<Piece> ReadAsync(Cursor cursor, CancellationToken stop);
+}
+
+/// <summary>A transaction, a part of a large one, a chunk of a snapshot, or a sign of life.</summary>
+/// <param name="Changes">Those of the feed's tables.</param>
+/// <param name="After">Where to continue once they are durable; null inside a transaction, or if nothing moved.</param>
+/// <param name="Time">When they happened; null for a sign of life.</param>
+internal sealed record Piece(IReadOnlyList<Change> Changes, Cursor? After, DateTimeOffset? Time)
+{
+    /// <summary>What the source is waiting for.</summary>
+    public Finding? Hindrance { get; init; }
+}
+
+/// <summary>What a source knows of its feed and its capture.</summary>
+internal sealed record SourceContext(FeedSpec Spec, IEtcdClient Etcd, TimeProvider Time)
+{
+    /// <summary>Under which it reads a binary log, unless the file says one.</summary>
+    public required uint ServerId { get; init; }
+
+    /// <summary>Whether it only looks, beside the feed itself: it then never takes the file's id.</summary>
+    public bool IsVisitor { get; init; }
+
+    /// <summary>Asked before each connection.</summary>
+    public Func<bool> MayAct { get; init; } = static () => true;
+
+    /// <summary>Takes what does not stop the feed, but should be known.</summary>
+    public Action<Finding> Note { get; init; } = static _ => { };
+
+    /// <summary>Takes the seconds for which the source keeps its log; null for ever.</summary>
+    public Action<long?> KeepsLog { get; init; } = static _ => { };
+
+    public IChangeSource Open() => Spec.Source switch
+    {
+        EtcdSpec etcd => new EtcdSource(this, etcd),
+        MySqlSpec mysql => new MySqlSource(this, mysql),
+        var other => throw new InvalidOperationException($"{other} is not a source."),
+    };
+}

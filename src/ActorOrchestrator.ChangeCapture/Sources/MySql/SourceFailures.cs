@@ -1,0 +1,47 @@
+using ActorOrchestrator.MySql;
+
+namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
+
+/// <summary>Says which failures of a server time can heal.</summary>
+internal static class SourceFailures
+{
+    public static bool IsNoSuchTable(BinlogException failure) => failure.ServerError is 1146 or 1049;
+
+    /// <summary>A lock did not come in time, a deadlock, or the table was being rebuilt.</summary>
+    public static bool IsLocked(BinlogException failure) => failure.ServerError is 1205 or 1213 or 1412;
+
+    public static FeedException Of(BinlogException failure, BinlogOptions server)
+    {
+        string at = $"{server.Host}:{server.Port}";
+        (string code, string reason, bool isFinal) = failure.Kind switch
+        {
+            BinlogErrorKind.LogPurged =>
+                ("AO-CAP-8102", $"{at} has purged the log that this feed needs. {SourceAdvice.StartOver}", true),
+            BinlogErrorKind.ServerIdTaken => (
+                "AO-CAP-8106",
+                $"Something else reads the log of {at} with the server id {server.ServerId}. If it lasts, set "
+                + "source.server-id.",
+                false),
+            BinlogErrorKind.TlsFailed => (
+                "AO-CAP-8104", $"{at}: {failure.Detail} The file says how in source.tls: off, required or verify.",
+                    false),
+            BinlogErrorKind.MissingPrivilege or BinlogErrorKind.BinlogOff or BinlogErrorKind.NotRowFormat
+                or BinlogErrorKind.InvalidOptions or BinlogErrorKind.LoginUnsupported =>
+                ("AO-CAP-8101", $"{at}: {failure.Detail}", true),
+            BinlogErrorKind.ServerError when failure.ServerError is 1142 or 1143 =>
+                ("AO-CAP-8101", $"{at}: {failure.Detail}. Grant SELECT, or leave the table out.", true),
+            BinlogErrorKind.TooLarge or BinlogErrorKind.Unsupported or BinlogErrorKind.MetadataMissing
+                or BinlogErrorKind.InvalidText or BinlogErrorKind.SchemaMismatch =>
+                ("AO-CAP-8107", $"{at}: {failure.Detail}", true),
+            _ => ("AO-CAP-8104", $"{at}: {failure.Detail}", false),
+        };
+        return new FeedException(code, reason, isFinal, failure);
+    }
+
+    /// <summary>Of all hosts: final only if each is.</summary>
+    public static FeedException OfAll(List<FeedException> failures) =>
+        failures is [var only] ? only : new FeedException(
+        (failures.Find(one => !one.IsFinal) ?? failures[0]).Code,
+        string.Join(' ', failures.Select(one => one.Reason)),
+        failures.TrueForAll(one => one.IsFinal));
+}
