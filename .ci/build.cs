@@ -15,8 +15,8 @@ const string Help = """
       run [argument...]     starts a whole cluster on this machine and shows it at work; the arguments are ao dev's
       test                  builds and runs all tests; --unit leaves out what is slow or needs a server,
                             --filter EXPRESSION runs what dotnet test selects by it
-      bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, migration or
-                            mysql with the rows wanted
+      bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, migration,
+                            mysql or capture with the rows wanted
       pack                  packs all packages into artifacts/packages
       format                checks the formatting; --fix repairs it
       install               installs what the tests need: Debian packages, and MySQL where micromamba is

@@ -3,6 +3,9 @@ namespace ActorOrchestrator.Cli;
 /// <summary>Everything of the tool that can grow, repeat or wait has its bound here.</summary>
 internal static class Limits
 {
+    /// <summary>History that the etcd of <c>ao feed run</c> keeps: a day of one feed's statuses.</summary>
+    public const int FeedRevisions = 100_000;
+
     /// <summary>Leases, and keys of each, that <c>ao lease list</c> looks at for locks unless it is asked for them.
     /// </summary>
     public const int LeasesGlanced = 100;

@@ -16,6 +16,7 @@ public sealed class TranscriptTests
     [InlineData("watch.txt")]
     [InlineData("lease.txt")]
     [InlineData("lease-holders.txt")]
+    [InlineData("feed.txt")]
     [InlineData("election.txt")]
     [InlineData("endpoint.txt")]
     [InlineData("grammar.txt")]

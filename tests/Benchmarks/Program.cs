@@ -29,13 +29,16 @@ switch (args)
         return await MigrationBenchmarks.RunAsync(rows);
     case ["mysql", .. var rows]:
         return await MySqlBenchmarks.RunAsync(rows);
+    case ["capture", .. var rows]:
+        return await CaptureBenchmarks.RunAsync(rows);
     case ["store"]:
         await StoreBenchmarks.RunAsync();
         return 0;
     default:
         Console.Error.WriteLine(
             $"Unknown benchmark '{string.Join(' ', args)}': "
-                + "type etcd-client, transports, store, or etcd-server, core, migration or mysql with their rows.");
+                + "type etcd-client, transports, store, or etcd-server, core, migration, mysql or capture "
+                + "with their rows.");
         return 2;
 }
 

@@ -4,6 +4,7 @@ using System.CommandLine.Invocation;
 using ActorOrchestrator.Cli.Commands.Cluster;
 using ActorOrchestrator.Cli.Commands.Election;
 using ActorOrchestrator.Cli.Commands.Endpoint;
+using ActorOrchestrator.Cli.Commands.Feed;
 using ActorOrchestrator.Cli.Commands.General;
 using ActorOrchestrator.Cli.Commands.Kv;
 using ActorOrchestrator.Cli.Commands.Leader;
@@ -31,6 +32,7 @@ internal static class CommandTree
             new ExplainVerb(),
             new EventsVerb(),
             MigrationTree.Create(),
+            FeedVerb.Tree(),
             new Command("leader", "The leader of the cluster.")
             {
                 new LeaderShow(), new LeaderHistory(), new LeaderResign(), new LeaderEvict(), new LeaderCancelEvict(),

@@ -33,6 +33,8 @@ internal sealed record SettingSources(
             Endpoints = Parse("endpoints", endpoints, EtcdAddress.Parse),
             EndpointsFrom = endpoints.From,
             Root = Parse("root", Find("root") ?? (DefaultRoot, "the default"), ParseRoot),
+            AreEndpointsGiven = Find("endpoints") is not null,
+            IsRootGiven = Find("root") is not null,
             Output = Find("output") is { } output ? Parse("output", output, ParseFormat) : OutputFormat.Table,
             Timeout = Find("timeout") is { } timeout ? Parse("timeout", timeout, ParseTimeout) : Limits.Timeout,
             Yes = yes,

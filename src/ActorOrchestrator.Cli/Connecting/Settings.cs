@@ -14,6 +14,12 @@ internal sealed record Settings
     /// <summary>Below which the cluster keeps what its members share.</summary>
     public required KeyPrefix Root { get; init; }
 
+    /// <summary>Whether an option, the environment or the profile has named the endpoints.</summary>
+    public bool AreEndpointsGiven { get; init; }
+
+    /// <summary>Whether one of them has named the root.</summary>
+    public bool IsRootGiven { get; init; }
+
     /// <summary>How results are written.</summary>
     public OutputFormat Output { get; init; }
 

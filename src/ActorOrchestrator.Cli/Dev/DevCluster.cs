@@ -45,7 +45,7 @@ internal sealed class DevCluster : IAsyncDisposable
         DevSetting setting, string folder, TimeProvider time, CancellationToken stop)
     {
         DirectoryInfo? temporary = setting.Data is null ? Directory.CreateTempSubdirectory("ao-dev-") : null;
-        KeyPrefix root = DmKeys.Of(setting.Migration.Cluster).Root;
+        KeyPrefix root = setting.Feeds?.Root ?? DmKeys.Of(setting.Migration.Cluster).Root;
         string all = Path.GetFullPath(setting.Data ?? temporary!.FullName);
         if (setting.Etcd is { } given)
         {

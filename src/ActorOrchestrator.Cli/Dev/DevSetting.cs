@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.DataMigration;
 
 namespace ActorOrchestrator.Cli.Dev;
@@ -19,6 +20,9 @@ internal sealed record DevSetting
 
     /// <summary>The migration cluster that is started.</summary>
     public MigrationOptions Migration { get; init; } = new();
+
+    /// <summary>The cluster of captures that is started instead; null for none.</summary>
+    public FeedKeys? Feeds { get; init; }
 
     /// <summary>Where everything keeps its data; null for a folder that is deleted afterwards.</summary>
     public string? Data { get; init; }

@@ -1,3 +1,5 @@
+using ActorOrchestrator.ChangeCapture.Keys;
+
 namespace ActorOrchestrator.Cli.Dev;
 
 /// <summary>A member as a process of its own, so that it can be killed.</summary>
@@ -17,7 +19,7 @@ internal sealed record NodeProcess(string Name, ChildProcess Process) : IAsyncDi
         new(name, ChildProcess.Start(
             [
                 .. Programs.Ao, "node", "--name", name, "--endpoints", $"{etcd}", "--root", $"{root}", "--data", data,
-                "--capacity", $"{capacity}",
+                "--capacity", $"{capacity}", "--with", KeyPrefix.Of(FeedKeys.Above).Contains(root) ? "cdc" : "dm",
             ],
             Limits.NodeStop, time));
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Cli.Nodes.Telemetry;
@@ -114,18 +115,18 @@ internal sealed class NodeHost : IAsyncDisposable
         services.AddSingleton(provider => new Callers(
             new ApiToken(provider.GetRequiredService<IEtcdClient>(), RootOf(setting)), setting.Listen.Address, time));
         services.AddSingleton<IHostLifetime, NoLifetime>();
-        services.AddActorOrchestrator(setting.Work is NodeWork.Migration ? "migration" : "work", o =>
-        {
-            _ = setting.Work is NodeWork.Migration ? AddMigration(o, setting, address) : AddJobs(o, setting);
-            o.Address = address;
-            o.MemberId = setting.Name;
-            o.AskTimeout = Limits.NodeAnswer;
-        });
+        _ = setting.Feeds is { } feeds
+            ? services.AddChangeCapture(feeds.Cluster, o => o.AddKafka().Configure(Name))
+            : services.AddActorOrchestrator(setting.Work is NodeWork.Migration ? "migration" : "work", o =>
+                Name(setting.Work is NodeWork.Migration ? AddMigration(o, setting, address) : AddJobs(o, setting)));
         services.AddHealthChecks().AddActorOrchestrator();
+
+        void Name(OrchestratorOptions o) =>
+            (o.Address, o.MemberId, o.AskTimeout) = (address, setting.Name, Limits.NodeAnswer);
     }
 
-    private static KeyPrefix RootOf(NodeSetting setting) =>
-        setting.Work is NodeWork.Migration ? DmKeys.Of(setting.Migration.Cluster).Root : WorkKeys.Prefix;
+    private static KeyPrefix RootOf(NodeSetting setting) => setting.Feeds?.Root
+        ?? (setting.Work is NodeWork.Migration ? DmKeys.Of(setting.Migration.Cluster).Root : WorkKeys.Prefix);
 
     private static OrchestratorOptions AddMigration(OrchestratorOptions o, NodeSetting setting, string address)
     {

@@ -1,4 +1,5 @@
 using System.Net;
+using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.DataMigration;
 
 namespace ActorOrchestrator.Cli.Nodes;
@@ -17,6 +18,9 @@ internal sealed record NodeSetting
 
     /// <summary>The migration cluster that it belongs to.</summary>
     public MigrationOptions Migration { get; init; } = new();
+
+    /// <summary>The cluster of captures that it belongs to; null unless it is a capture.</summary>
+    public FeedKeys? Feeds { get; init; }
 
     /// <summary>Whether it can lead a migration.</summary>
     public bool IsMaster { get; init; } = true;
@@ -45,6 +49,9 @@ internal enum NodeWork
 {
     /// <summary>It moves data.</summary>
     Migration,
+
+    /// <summary>It runs feeds.</summary>
+    Capture,
 
     /// <summary>It shares jobs, as the sample WorkAssignment.</summary>
     Jobs,

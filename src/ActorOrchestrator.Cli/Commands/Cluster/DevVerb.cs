@@ -24,6 +24,9 @@ internal sealed class DevVerb : Verb
     private readonly Option<string?> _databases = Value<string?>(
         "--databases", "Merges two temporary MariaDB servers into a third; by default, files are merged.", "mariadb");
 
+    private readonly Option<string?> _with =
+        Value<string?>("--with", "dm merges tables; cdc shows a changefeed whose capture is killed.", "dm|cdc");
+
     private readonly Option<string?> _data =
         Value<string?>("--data", "Folder for all data; by default nothing is kept after the run.", "DIR");
 
@@ -39,7 +42,7 @@ internal sealed class DevVerb : Verb
     public DevVerb()
         : base("dev", "Starts a whole cluster on this machine, and shows it at work.", "ao dev --nodes 4")
     {
-        foreach (Option option in (ReadOnlySpan<Option>)[_nodes, _etcd, _databases, _data, _pace, _rows, _once])
+        foreach (Option option in (ReadOnlySpan<Option>)[_nodes, _etcd, _with, _databases, _data, _pace, _rows, _once])
         {
             Add(option);
         }
@@ -56,7 +59,9 @@ internal sealed class DevVerb : Verb
 
         try
         {
-            return await RunAsync(call, setting, stop);
+            return await (setting.Feeds is { } keys
+                ? FeedDemo.RunAsync(call, setting, keys, stop)
+                : RunAsync(call, setting, stop));
         }
         catch (EtcdException failed) when (setting.Etcd is { } given)
         {
@@ -199,6 +204,10 @@ internal sealed class DevVerb : Verb
         string? etcd = arguments.GetValue(_etcd);
         try
         {
+            bool isCapture = arguments.GetValue(_with) is not (null or "dm") and var with
+                && (with is "cdc" && arguments.GetValue(_databases) is null
+                    ? true
+                    : throw new FormatException("--with must be dm, or cdc without --databases."));
             return new DevSetting
             {
                 Nodes = nodes is > 0 and <= Limits.DevMembers ? (int)nodes
@@ -211,7 +220,8 @@ internal sealed class DevVerb : Verb
                     ? throw new FormatException(
                         $"{data} contains the sources of an earlier run. Choose another folder, or delete it.")
                     : arguments.GetValue(_data),
-                Migration = MigrationRoot.Required(call.Settings.Root),
+                Migration = isCapture ? new() : MigrationRoot.Required(call.Settings.Root),
+                Feeds = isCapture ? CaptureRoot.Required(call.Settings) : null,
                 IsOnce = isOnce,
                 Pace = arguments.GetValue(_pace) is { } pace ? Durations.Parse(pace)
                     : isOnce ? Limits.FeedPace : Limits.LiveFeedPace,

@@ -29,7 +29,7 @@ internal sealed class NodeVerb : Verb
         Value<string?>("--data", "Where it keeps its local files; ./ao-data by default.", "DIR");
 
     private readonly Option<string?> _with = Value<string?>(
-        "--with", "dm moves data; work shares the jobs of the WorkAssignment sample.", "dm|work");
+        "--with", "dm moves data; cdc runs feeds; work shares the jobs of the WorkAssignment sample.", "dm|cdc|work");
 
     private readonly Option<string?> _pace = Value<string?>(
         "--pace", "Pause between steps of its jobs; 50ms by default.", "TIME");
@@ -48,9 +48,11 @@ internal sealed class NodeVerb : Verb
     }
 
     /// <inheritdoc/>
-    public override async Task<int> RunAsync(Call call, CancellationToken stop)
+    public override Task<int> RunAsync(Call call, CancellationToken stop) => RunAsync(Read(call), call, stop);
+
+    /// <summary>Runs a member until Ctrl+C, and drains it.</summary>
+    public static async Task<int> RunAsync(NodeSetting setting, Call call, CancellationToken stop)
     {
-        NodeSetting setting = Read(call);
         foreach (string problem in NodeTelemetry.Problems(setting.Telemetry))
         {
             await call.Shell.Error.WriteLineAsync(Escapes.Controls(problem));
@@ -105,8 +107,9 @@ internal sealed class NodeVerb : Verb
             NodeWork work = arguments.GetValue(_with) switch
             {
                 null or "dm" => NodeWork.Migration,
+                "cdc" => NodeWork.Capture,
                 "work" => NodeWork.Jobs,
-                var other => throw new FormatException($"'{other}' is not dm or work."),
+                var other => throw new FormatException($"'{other}' is not dm, cdc or work."),
             };
             return setting with
             {
@@ -118,6 +121,7 @@ internal sealed class NodeVerb : Verb
                 Migration = work is NodeWork.Migration
                     ? MigrationRoot.Required(call.Settings.Root) with { SecretKey = _secretKey.Read(call) }
                     : setting.Migration, // The sample's keys have a place of their own.
+                Feeds = work is NodeWork.Capture ? CaptureRoot.Required(call.Settings) : null,
                 IsMaster = isMaster,
                 IsWorker = isWorker,
                 Capacity = arguments.GetResult(_capacity) is null ? 1

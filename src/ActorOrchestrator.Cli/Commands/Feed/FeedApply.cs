@@ -1,0 +1,66 @@
+using System.CommandLine;
+using System.Text.Json;
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.Cli.Output;
+
+namespace ActorOrchestrator.Cli.Commands.Feed;
+
+/// <summary><c>ao feed apply</c>.</summary>
+internal sealed class FeedApply : FeedVerb
+{
+    private readonly Argument<string[]> _files =
+        new("FILE") { Description = "The feeds.", Arity = ArgumentArity.OneOrMore };
+
+    public FeedApply()
+        : base("apply", "Creates feeds, or changes them after showing the difference.", "ao feed apply shop.yaml") =>
+        Add(_files);
+
+    /// <inheritdoc/>
+    protected override async Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop)
+    {
+        ImmutableArray<FeedDefinition> feeds = Load(call, call.Arguments.GetRequiredValue(_files));
+        await using IEtcdClient etcd = call.Connect();
+        var client = new FeedClient(etcd, keys.Cluster, call.Shell.Time);
+        List<(FeedDefinition Feed, bool IsNew, Row[] Changes)> plans = [];
+        foreach (FeedDefinition feed in feeds)
+        {
+            JsonElement? old = await client.SpecAsync(feed.Name, stop);
+            plans.Add((feed, old is null, [.. Difference(feed.Name, old, JsonElement.Parse(feed.Json))]));
+        }
+
+        var preview = new Report(
+            ["feed", "field", new("old", IsLong: true), new("new", IsLong: true)],
+                [.. plans.SelectMany(plan => plan.Changes)]);
+        if ((call.Settings.DryRun || plans.Exists(plan => plan is { IsNew: false, Changes: not [] }))
+            && !await call.ConfirmAsync(preview, stop))
+        {
+            return ExitCodes.Done;
+        }
+
+        List<Row> results = [];
+        foreach ((FeedDefinition feed, bool isNew, _) in plans)
+        {
+            results.Add(
+                new Row(feed.Name, !await client.ApplyAsync(feed, stop) ? "unchanged" : isNew ? "created" : "changed"));
+        }
+
+        return call.Print(new Report(["feed", "result"], [.. results]) { Note = "`ao feed list` shows how they run." });
+    }
+
+    private static IEnumerable<Row> Difference(string feed, JsonElement? old, JsonElement wanted)
+    {
+        Dictionary<string, string> before = old is { } stored ? new(Flat("", stored), StringComparer.Ordinal) : [];
+        Dictionary<string, string> after = new(Flat("", wanted), StringComparer.Ordinal);
+        return from field in after.Keys.Union(before.Keys, StringComparer.Ordinal)
+               where !string.Equals(
+                   before.GetValueOrDefault(field), after.GetValueOrDefault(field), StringComparison.Ordinal)
+               select new Row(feed, field, before.GetValueOrDefault(field), after.GetValueOrDefault(field));
+    }
+
+    private static IEnumerable<KeyValuePair<string, string>> Flat(string path, JsonElement value) =>
+        value.ValueKind is JsonValueKind.Object
+            ? value.EnumerateObject()
+                .SelectMany(field => Flat(path is "" ? field.Name : $"{path}/{field.Name}", field.Value))
+            : [KeyValuePair.Create(path, $"{value}")];
+}

@@ -1,0 +1,61 @@
+using System.CommandLine;
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.Cli.Output;
+
+namespace ActorOrchestrator.Cli.Commands.Feed;
+
+/// <summary><c>ao feed list</c>.</summary>
+internal sealed class FeedList() : FeedVerb("list", "Shows all feeds; exits with 5 if one has failed.", "ao feed list")
+{
+    /// <inheritdoc/>
+    protected override async Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop)
+    {
+        await using IEtcdClient etcd = call.Connect();
+        ImmutableArray<FeedView> feeds = await new FeedClient(etcd, keys.Cluster, call.Shell.Time).ListAsync(stop);
+        call.Print(new Report(
+            ["feed", "state", new("delay", "s"), "perSecond", "capture", "snapshot", new("reason", IsLong: true)],
+            [
+                .. feeds.Select(feed => new Row(
+                    feed.Name, Values.Word(feed.State), feed.Delay, feed.ChangesPerSecond, feed.Capture,
+                    feed.Snapshot is null ? null : feed.Snapshot.Table ?? "waits", feed.Reason)),
+            ])
+        {
+            Note = feeds.IsEmpty ? $"There are no feeds under {keys.Root}. Create one with `ao feed apply FILE`."
+                : null,
+        });
+        return feeds.Any(feed => feed.State is FeedState.Failed) ? ExitCodes.Unhealthy : ExitCodes.Done;
+    }
+}
+
+/// <summary><c>ao feed show</c>.</summary>
+internal sealed class FeedShow : FeedVerb
+{
+    private readonly Argument<string> _feed = Required<string>("NAME", "The feed.");
+
+    public FeedShow()
+        : base("show", "Shows how a feed is, and why; exits with 5 if it has failed.", "ao feed show shop") =>
+            Add(_feed);
+
+    /// <inheritdoc/>
+    protected override async Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop)
+    {
+        await using IEtcdClient etcd = call.Connect();
+        FeedView feed = await new FeedClient(etcd, keys.Cluster, call.Shell.Time)
+            .GetAsync(call.Arguments.GetRequiredValue(_feed), stop);
+        (Column Column, object? Value)[] facts =
+        [
+            ("feed", feed.Name), ("state", Values.Word(feed.State)), ("since", feed.Since), ("code", feed.Code),
+            ("reason", feed.Reason), ("nextTry", feed.NextTry), (new("delay", "s"), feed.Delay),
+            (new("logIsKept", "h"), feed.KeepsLog?.TotalHours), ("changes", feed.Changes),
+            ("perSecond", feed.ChangesPerSecond), ("position", feed.Position), ("checkpointTs", $"{feed.CheckpointTs}"),
+            ("resolvedTs", $"{feed.ResolvedTs}"),
+            ("snapshot", feed.Snapshot is not { } under ? "done" : under.Table ?? "waits"),
+            ("snapshotRows", feed.Snapshot?.Rows), ("tablesLeft", feed.Snapshot?.TablesLeft), ("capture", feed.Capture),
+        ];
+        bool isForPeople = call.Settings.Output is OutputFormat.Table;
+        call.Print(
+            Report.One([.. facts.Where(fact => fact.Value is not null || !isForPeople)]).With("notes", feed.Notes));
+        return feed.State is FeedState.Failed ? ExitCodes.Unhealthy : ExitCodes.Done;
+    }
+}

@@ -1,0 +1,59 @@
+using System.CommandLine;
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.Cli.Output;
+
+namespace ActorOrchestrator.Cli.Commands.Feed;
+
+/// <summary><c>ao feed check</c>.</summary>
+internal sealed class FeedCheck : FeedVerb
+{
+    private readonly Argument<string> _file = Required<string>("FILE", "The feed.");
+
+    public FeedCheck()
+        : base("check", "Connects to both ends of a feed, and lists all that is wrong.", "ao feed check shop.yaml") =>
+        Add(_file);
+
+    /// <inheritdoc/>
+    protected override async Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop)
+    {
+        FeedDefinition feed = Load(call, call.Arguments.GetRequiredValue(_file))[0];
+        ImmutableArray<Finding> found = await ProbeAsync(call, keys, feed, probe => probe.CheckAsync(stop));
+        Require(call, feed, found.ToLookup(one => one.IsWarning));
+        return call.Print(
+            Report.One(
+                ("feed", feed.Name), ("warnings", found.Length)) with
+            { Sentence = $"The feed {feed.Name} can run." });
+    }
+}
+
+/// <summary><c>ao feed tail</c>.</summary>
+internal sealed class FeedTail : FeedVerb
+{
+    private readonly Argument<string> _file = Required<string>("FILE", "The feed.");
+    private readonly Option<long> _count = Number("--count", "Ends after so many messages.");
+
+    public FeedTail()
+        : base("tail", "Prints the next messages of a feed, without sending them.", "ao feed tail shop.yaml -n 10")
+    {
+        _count.Aliases.Add("-n");
+        Add(_file);
+        Add(_count);
+    }
+
+    /// <inheritdoc/>
+    protected override Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop) => ProbeAsync(
+        call, keys, Load(call, call.Arguments.GetRequiredValue(_file))[0], async probe =>
+        {
+            long left = call.Arguments.GetResult(_count) is null ? long.MaxValue : call.Arguments.GetValue(_count);
+            await using IAsyncEnumerator<string> lines = probe.TailAsync(stop).GetAsyncEnumerator(stop);
+            await lines.MoveNextAsync();
+            call.Progress("Waiting for changes.");
+            while (left-- > 0 && await lines.MoveNextAsync())
+            {
+                call.Printer.Raw($"{lines.Current}\n");
+            }
+
+            return ExitCodes.Done;
+        });
+}

@@ -1,0 +1,81 @@
+using System.CommandLine;
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Kafka;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Running;
+using ActorOrchestrator.Cli.Connecting;
+
+namespace ActorOrchestrator.Cli.Commands.Feed;
+
+/// <summary>What the verbs of <c>ao feed</c> share.</summary>
+internal abstract class FeedVerb(string name, string what, string example) : Verb(name, what, example)
+{
+    /// <summary>The noun with its verbs.</summary>
+    public static Command Tree() =>
+        new("feed", "Changefeeds: every change of a database to Kafka, a web hook or files.")
+    {
+        new FeedRun(), new FeedCheck(), new FeedTail(), new FeedApply(), new FeedList(), new FeedShow(),
+        new FeedPause(), new FeedResume(), new FeedSnapshot(), new FeedRemove(),
+    };
+
+    /// <inheritdoc/>
+    public sealed override async Task<int> RunAsync(Call call, CancellationToken stop)
+    {
+        try
+        {
+            return await RunAsync(call, CaptureRoot.Required(call.Settings), stop);
+        }
+        catch (FeedException refused)
+        {
+            throw new CliException(
+                refused.Code, refused.Reason, details: refused.Details,
+                exit: !refused.Details.IsEmpty ? ExitCodes.Usage : refused.IsFinal ? ExitCodes.Failed
+                    : ExitCodes.Unreachable);
+        }
+    }
+
+    /// <exception cref="FeedException">AO-CAP-8100.</exception>
+    protected static ImmutableArray<FeedDefinition> Load(Call call, params IEnumerable<string> files)
+    {
+        ImmutableArray<FeedDefinition> feeds =
+            [.. files.Select(file => FeedDefinition.Load(Path.GetFullPath(file, Path.GetFullPath(call.Shell.Folder))))];
+        return feeds.GroupBy(feed => feed.Name, StringComparer.Ordinal)
+            .FirstOrDefault(same => same.Skip(1).Any()) is { } twice
+            ? throw CliException.Usage("AO-CAP-8100", $"Two files have the name {twice.Key}.")
+            : feeds;
+    }
+
+    /// <summary>Lends a probe for a feed, with its secrets from this shell.</summary>
+    protected static async Task<T> ProbeAsync<T>(
+        Call call, FeedKeys keys, FeedDefinition feed, Func<FeedProbe, Task<T>> use)
+    {
+        FeedSpec spec = feed.Resolve(call.Shell.Variable);
+        await using IEtcdClient etcd = call.Connect();
+        using var meters = new FeedMeters(keys.Cluster);
+        var scope = new CaptureScope(keys, etcd, call.Shell.Time, meters)
+        {
+            Sinks = CaptureScope.BuiltIn.Add(SinkSpec.Kafka, context => new KafkaSink(context)),
+        };
+        return await use(new FeedProbe(scope, spec));
+    }
+
+    /// <summary>Warns of what a check lets pass, and refuses the rest at once.</summary>
+    /// <exception cref="CliException">With the code of the first error.</exception>
+    protected static void Require(Call call, FeedDefinition feed, ILookup<bool, Finding> byPassing)
+    {
+        foreach (Finding warning in byPassing[true])
+        {
+            call.Shell.Error.WriteLine(Output.Escapes.Controls($"Warning: {warning}"));
+        }
+
+        if (byPassing[false].ToArray() is [var first, ..] errors)
+        {
+            throw new CliException(
+                first.Code, $"The feed {feed.Name} cannot run ({errors.Length} to repair).",
+                "Repair what is listed, and try again.", details: [.. errors.Select(error => $"{error}")]);
+        }
+    }
+
+    protected abstract Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop);
+}

@@ -1,0 +1,29 @@
+using System.Globalization;
+using Confluent.Kafka;
+
+namespace ActorOrchestrator.ChangeCapture.Tests.Sinks;
+
+/// <summary>The broker that librdkafka has for tests. It keeps the last 5 MB of each partition.</summary>
+internal sealed class MockBroker : IDisposable
+{
+    private readonly IAdminClient _owner = new AdminClientBuilder(new Dictionary<string, string>(StringComparer.Ordinal)
+    {
+        ["test.mock.num.brokers"] = "1",
+    }).SetLogHandler((_, _) => { }).Build();
+
+    public string Address => _owner.GetMetadata(TimeSpan.FromMinutes(1)).Brokers is [var only]
+        ? string.Create(CultureInfo.InvariantCulture, $"{only.Host}:{only.Port}")
+        : throw new InvalidOperationException("The broker has not started.");
+
+    /// <summary>The first messages of a topic, in order for each key.</summary>
+    public Message<string?, string?>[] Read(string topic, int count)
+    {
+        using IConsumer<string?, string?> consumer =
+            new ConsumerBuilder<string?,
+                string?>(new ConsumerConfig { BootstrapServers = Address, GroupId = "test" }).Build();
+        consumer.Assign(Enumerable.Range(0, 4).Select(at => new TopicPartitionOffset(topic, at, Offset.Beginning)));
+        return [.. Enumerable.Range(0, count).Select(_ => consumer.Consume(TimeSpan.FromMinutes(1)).Message)];
+    }
+
+    public void Dispose() => _owner.Dispose();
+}

@@ -1,0 +1,85 @@
+using ActorOrchestrator.ChangeCapture.Tests.Support;
+
+namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
+
+/// <summary>Goal: what happens to a whole server is told, and healed. Method: servers of its own.</summary>
+public sealed class ServerContract
+{
+    private const string Table = "CREATE DATABASE d; CREATE TABLE d.t (id INT PRIMARY KEY); INSERT d.t VALUES (1)";
+
+    [Fact]
+    public async Task All_wrong_settings_are_told_at_once_with_the_SQL_that_repairs_them_and_a_purge_is_foretold()
+    {
+        await using LocalServer server = await TestServers.StartAsync("--binlog-format=MIXED");
+        await server.ExecuteAsync($"{Table}; CREATE USER f@'{server.Host}' IDENTIFIED BY '{server.Password}'");
+        await using Rig rig = await Rig.StartAsync(
+            $"{Rig.Source(server).Replace("user: root", "user: f", StringComparison.Ordinal)}tables: [d.*]");
+
+        FeedView refused = await rig.UntilAsync(feed => feed.State is FeedState.Failed);
+        string[] repairs = [.. refused.Reason!.Split("Type: ").Skip(1)
+            .Select(rest => rest[..rest.IndexOf(';')])];
+        Assert.Equal(("AO-CAP-8101", 4), (refused.Code, repairs.Length));
+        await server.ExecuteAsync($"{string.Join(';', repairs)}; SET GLOBAL binlog_expire_logs_seconds = 4");
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+        await rig.LiveAsync();
+
+        await rig.PauseAsync();
+        await rig.UntilAsync(
+            feed => feed.Notes is [var note] && note.StartsWith("AO-CAP-8103", StringComparison.Ordinal));
+        await server.ExecuteAsync("INSERT d.t VALUES (2)");
+        await server.RestartAsync([FeedServer.Full, "--binlog-format=ROW"]);
+        await Rig.UntilAsync(
+            async () =>
+            {
+                await server.ExecuteAsync(
+                    $"PURGE BINARY LOGS TO '{(await server.QueryAsync("SHOW BINARY LOGS"))[^1][0]}'");
+                return (await server.QueryAsync("SHOW BINARY LOGS")).Count is 1;
+            },
+            () => Task.FromResult("The log was not purged."));
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+        Assert.Equal("AO-CAP-8102", (await rig.UntilAsync(feed => feed.State is FeedState.Failed)).Code);
+
+        await rig.Feeds.ResumeAsync(Rig.Feed, FeedStart.Snapshot);
+        await rig.LiveAsync();
+        Assert.Equal(["Snapshot t 1", "Snapshot t 1", "Snapshot t 2"], rig.Consumer.Story);
+    }
+}
+
+/// <summary>Goal: a feed follows its source to a replica without a gap. Method: the source is killed.</summary>
+public sealed class FailoverContract
+{
+    [Fact]
+    public async Task The_replica_continues_where_the_source_has_died()
+    {
+        await using LocalServer first = await TestServers.StartAsync(FeedServer.Full);
+        await using LocalServer second = await TestServers.StartAsync(FeedServer.Full, "--log-slave-updates");
+        (string side, string own, string how) = TestServers.IsMariaDb
+            ? ("MASTER", "MASTER", "MASTER_USE_GTID = slave_pos")
+            : ("SOURCE", "REPLICATION SOURCE", "SOURCE_AUTO_POSITION = 1, GET_SOURCE_PUBLIC_KEY = 1");
+        await first.ExecuteAsync(
+            "FLUSH BINARY LOGS; FLUSH BINARY LOGS; CREATE DATABASE d; CREATE TABLE d.t (id INT PRIMARY KEY)");
+        await second.ExecuteAsync($"CHANGE {own} TO {side}_HOST = '{first.Host}', {side}_PORT = {first.Port}, "
+            + $"{side}_USER = 'root', {side}_PASSWORD = '{first.Password}', {how}; START REPLICA");
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(first, second)}tables: [d.t]");
+        await rig.LiveAsync();
+        await first.ExecuteAsync("INSERT d.t VALUES (1)");
+        await rig.StoryAsync(1);
+        await rig.PauseAsync();
+        await first.ExecuteAsync("INSERT d.t VALUES (2)");
+        await Rig.UntilAsync(
+            async () => await second.ScalarAsync(
+                "SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'd'") is "1"
+                && await second.ScalarAsync("SELECT COUNT(*) FROM d.t") is "2",
+            () => Task.FromResult("The replica does not follow."));
+
+        await first.KillAsync();
+        await second.ExecuteAsync("STOP REPLICA; INSERT d.t VALUES (3)");
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+
+        await rig.StoryAsync(3);
+        await rig.Feeds.SnapshotAsync(Rig.Feed, ["d.t"]);
+        Assert.Equal(
+            ["Insert t 1", "Insert t 2", "Insert t 3", "Snapshot t 1", "Snapshot t 2", "Snapshot t 3"],
+                await rig.StoryAsync(6));
+    }
+}

@@ -1,0 +1,89 @@
+using System.Text;
+using ActorOrchestrator.ChangeCapture.Messages;
+using ActorOrchestrator.ChangeCapture.Tests.Support;
+
+namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
+
+/// <summary>Goal: a value is the same from the log and from a snapshot, and is what Debezium's manual says. Method: one
+/// row of all types is inserted before a feed starts, and again afterwards.</summary>
+public sealed class ValuesContract(FeedServer fixture) : IClassFixture<FeedServer>
+{
+    private static readonly (string Type, string Sql, string Json)[] Columns =
+    [
+        ("TINYINT", "-128", "-128"), ("BOOLEAN", "TRUE", "1"), ("SMALLINT UNSIGNED", "65535", "65535"),
+        ("MEDIUMINT", "-8388608", "-8388608"), ("INT(6) ZEROFILL", "42", "42"),
+        ("BIGINT", "-9223372036854775808", "-9223372036854775808"),
+        ("BIGINT UNSIGNED", "~0", "18446744073709551615"), ("FLOAT", "16777215.1", "16777215"),
+        ("FLOAT(7,3)", "1.125", "1.125"), ("DOUBLE", "1e-1 + 2e-1", "0.30000000000000004"),
+        ("DECIMAL(8,2) ZEROFILL", "20.5", "\"20.50\""),
+        ("DECIMAL(65,30)", "-1.000000000000000000000000000001", "\"-1.000000000000000000000000000001\""),
+        ("BIT(1)", "1", "true"), ("BIT(12)", "258", "\"AgE=\""), ("CHAR(5)", "'a  '", "\"a\""),
+        ("VARCHAR(9) CHARSET utf8mb4", "'\"ü\\n'", "\"\\\"ü\\n\""), ("VARCHAR(9) CHARSET latin1", "'€é'", "\"€é\""),
+        ("TEXT CHARSET utf16", "'中'", "\"中\""), ("LONGTEXT", "''", "\"\""), ("BINARY(3)", "X'01'", "\"AQAA\""),
+        ("VARBINARY(3)", "X'FF00'", "\"/wA=\""), ("BLOB", "'hi'", "\"aGk=\""), ("DATE", "'1969-12-31'", "-1"),
+        ("DATE", "'0000-00-00'", "null"), ("DATETIME NOT NULL", "'0000-00-00'", "0"),
+        ("DATETIME", "'2018-06-20 06:37:03'", "1529476623000"),
+        ("DATETIME(3)", "'2018-06-20 06:37:03.12'", "1529476623120"),
+        ("DATETIME(6)", "'2018-06-20 06:37:03.000001'", "1529476623000001"),
+        ("TIMESTAMP NULL", "'2018-06-20 06:37:03'", "\"2018-06-20T13:37:03Z\""),
+        ("TIMESTAMP(3) NULL", "'2018-06-20 06:37:03.1'", "\"2018-06-20T13:37:03.100Z\""),
+        ("TIME(6)", "'-838:59:58.000001'", "-3020398000001"), ("YEAR", "2024", "2024"),
+        ("ENUM('a', 'ü') CHARSET utf8mb4", "'ü'", "\"ü\""), ("SET('a', 'b', 'c')", "'c,a'", "\"a,c\""),
+        ("JSON", "'{\"a\": [1, null]}'", "\"{\\\"a\\\": [1, null]}\""), ("INT INVISIBLE", "7", "7"),
+        ("POINT", "POINT(1, 2)", """{"x":1,"y":2,"wkb":"AQEAAAAAAAAAAADwPwAAAAAAAABA","srid":null}"""),
+        ("GEOMETRY", "ST_GeomFromText('POINT(1 2)', 3857)", """{"wkb":"AQEAAAAAAAAAAADwPwAAAAAAAABA","srid":3857}"""),
+        ("INT", "NULL", "null"),
+    ];
+
+    [Fact]
+    public async Task All_types_are_the_same_in_a_snapshot_and_in_the_log()
+    {
+        string All(Func<int, string> part) => string.Join(',', Columns.Select((_, at) => part(at)));
+        string insert = $"SET sql_mode = '', time_zone = '-07:00'; REPLACE v.t (id, {All(at => $"c{at}")}) "
+            + $"VALUES (1, {All(at => Columns[at].Sql)})";
+        await fixture.Server.ExecuteAsync(
+            $"CREATE DATABASE v; CREATE TABLE v.t (id INT PRIMARY KEY, {All(at => $"c{at} {Columns[at].Type}")});"
+            + insert);
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(fixture.Server)}tables: [v.t]");
+        await rig.StoryAsync(1);
+
+        await fixture.Server.ExecuteAsync($"DELETE FROM v.t; {insert}");
+
+        await rig.StoryAsync(3);
+        Assert.Equal(
+            [ChangeKind.Snapshot, ChangeKind.Delete, ChangeKind.Insert], rig.Consumer.Changes.Select(one => one.Kind));
+        Assert.All(rig.Consumer.Changes, change => Assert.Equal(
+            $"{{\"id\":1,{All(at => $"\"c{at}\":{Columns[at].Json}")}}}",
+            Encoding.UTF8.GetString(ValueJson.Bytes(json => ValueJson.WriteRow(json, change.Row)))));
+        ChangeRow row = rig.Consumer.Changes[2].After!;
+        Assert.Equal((true, 20.5m, null), (row.Get<bool>("C1"), row.Get<decimal>("c10"), row.Get<int?>("c38")));
+    }
+
+    [Fact]
+    public async Task A_snapshot_finds_its_way_through_every_kind_of_key()
+    {
+        (string Type, string Value)[] keys =
+        [
+            ("VARCHAR(9) CHARSET latin1", "CONCAT(ELT(n % 3 + 1, 'a', 'B', 'é'''), n)"),
+                ("VARBINARY(9)", "CHAR(255 - n, 0)"),
+            ("ENUM('z', 'a', 'm')", "n % 3 + 1"), ("BIGINT UNSIGNED", "~n"),
+                ("DECIMAL(30,20)", "1 + n * 0.00000000000000000001"),
+            ("FLOAT", "n DIV 5 / 7"), ("DATETIME(3)", "'2020-01-01' + INTERVAL n * 1000 MICROSECOND"), ("BIT(9)", "n"),
+            ("TIMESTAMP", "FROM_UNIXTIME(n + 99999)"), ("TIME", "SEC_TO_TIME(n - 99)"),
+            TestServers.IsMariaDb ? ("UUID", "UUID()") : ("YEAR", "n + 1901"),
+        ];
+        await fixture.Server.ExecuteAsync(
+            "CREATE DATABASE k; CREATE TABLE k.`n` (n INT PRIMARY KEY); INSERT k.n VALUES "
+            + string.Join(',', Enumerable.Range(0, 200).Select(n => $"({n})")) + string.Concat(keys.Select((key, at) =>
+                $"; CREATE TABLE k.`t``{at}` (k {key.Type} NOT NULL, n INT NOT NULL, UNIQUE (k, n));"
+                + $"INSERT k.`t``{at}` SELECT {key.Value}, n FROM k.n")));
+
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(fixture.Server)}tables: ['K.*', '!k.n']");
+
+        await rig.LiveAsync();
+        Assert.Equal(
+            keys.Select((_, at) => $"t`{at} 200 200").Order(StringComparer.Ordinal),
+            rig.Consumer.Changes.GroupBy(one => one.Table.Name, one => one.After!["n"])
+                .Select(table => $"{table.Key} {table.Count()} {table.Distinct().Count()}"));
+    }
+}
