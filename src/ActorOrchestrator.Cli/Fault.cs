@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.EtcdServer;
 
 namespace ActorOrchestrator.Cli;
@@ -49,6 +50,11 @@ internal sealed record Fault(string Code, string Message, string Cause, string W
         CliException refused => refused.Fault,
         EtcdException failed => Of(failed),
         ServerException stopped => Of(stopped),
+        FeedException refused => new CliException(
+            refused.Code, refused.Reason, details: refused.Details,
+            exit: !refused.Details.IsEmpty ? ExitCodes.Usage
+                : refused.IsFinal ? ExitCodes.Failed
+                : ExitCodes.Unreachable).Fault,
         IOException or UnauthorizedAccessException =>
             new CliException("AO-CLI-9011", Sentence(failure.Message), exit: ExitCodes.Usage).Fault,
         _ => OfMistake(failure),

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Dev;
 /// <summary><c>ao dev --with cdc</c>: captures send the changes of keys to files, and the busy one is killed.</summary>
 internal sealed class FeedDemo(Call call, DevCluster cluster, IEtcdClient etcd, FeedKeys keys)
 {
-    private const string Feed = "shop";
+    private const string Feed = "demo";
     private const string Prefix = "/demo/orders/";
     private const int Orders = 50;
 

@@ -20,20 +20,8 @@ internal abstract class FeedVerb(string name, string what, string example) : Ver
     };
 
     /// <inheritdoc/>
-    public sealed override async Task<int> RunAsync(Call call, CancellationToken stop)
-    {
-        try
-        {
-            return await RunAsync(call, CaptureRoot.Required(call.Settings), stop);
-        }
-        catch (FeedException refused)
-        {
-            throw new CliException(
-                refused.Code, refused.Reason, details: refused.Details,
-                exit: !refused.Details.IsEmpty ? ExitCodes.Usage : refused.IsFinal ? ExitCodes.Failed
-                    : ExitCodes.Unreachable);
-        }
-    }
+    public sealed override Task<int> RunAsync(Call call, CancellationToken stop) =>
+        RunAsync(call, CaptureRoot.Required(call.Settings), stop);
 
     /// <exception cref="FeedException">AO-CAP-8100.</exception>
     protected static ImmutableArray<FeedDefinition> Load(Call call, params IEnumerable<string> files)
