@@ -101,16 +101,6 @@ public sealed class EtcdServerOptions
     public ILogger Log { get; set; } = NullLogger.Instance;
 }
 
-/// <summary>Which old revisions are given up without being asked.</summary>
-public enum AutoCompactionMode
-{
-    /// <summary>Those that are older than some time.</summary>
-    Periodic,
-
-    /// <summary>All but the newest ones.</summary>
-    Revision,
-}
-
 /// <summary>When a write counts as done.</summary>
 public enum Durability
 {

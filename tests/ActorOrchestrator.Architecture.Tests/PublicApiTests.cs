@@ -1,3 +1,4 @@
+using System.Reflection;
 using ActorOrchestrator.Architecture.Tests.Rules;
 
 namespace ActorOrchestrator.Architecture.Tests;
@@ -42,8 +43,10 @@ public sealed class PublicApiTests
 
     private static IEnumerable<string> Differences(ProjectFile project)
     {
+        // A type that has moved to another project stays part of this one's API for as long as it is forwarded.
+        Assembly assembly = Repository.Load(project);
         ImmutableSortedSet<string> actual = PublicApi.Of(
-            Repository.Load(project).GetTypes().Where(type => !Repository.IsFromProto(type)));
+            assembly.GetTypes().Concat(assembly.GetForwardedTypes()).Where(type => !Repository.IsFromProto(type)));
         string path = Path.Combine(Repository.Root, project.Folder, "PublicApi.txt");
         if (Environment.GetEnvironmentVariable("AO_REWRITE") is "1")
         {

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Metrics;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.EtcdServer.Grpc;

@@ -1,5 +1,6 @@
 using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.EtcdServer.Mvcc;
 using ActorOrchestrator.EtcdServer.Watching;
 

@@ -12,11 +12,12 @@ namespace ActorOrchestrator.EtcdServer.Http;
 /// <remarks><para>It is used again for the next request of the same place, one after the other.</para></remarks>
 /// <param name="time">For deadlines.</param>
 /// <param name="stopping">Cancelled when the server stops.</param>
-internal sealed class Exchange(TimeProvider time, CancellationToken stopping)
+internal sealed class Exchange(TimeProvider time, CancellationToken stopping) : ICallAbort
 {
     private const string PlainText = "text/plain; charset=utf-8";
 
     private IFeatureCollection _features = null!;
+    private IHttpRequestLifetimeFeature? _lifetime;
     private CallLife? _life;
 
     /// <summary>The request without its body.</summary>
@@ -45,6 +46,9 @@ internal sealed class Exchange(TimeProvider time, CancellationToken stopping)
         ? new IPEndPoint(address, connection.RemotePort)
         : null;
 
+    /// <inheritdoc/>
+    CancellationToken ICallAbort.Aborted => _lifetime?.RequestAborted ?? CancellationToken.None;
+
     /// <summary>A request has come.</summary>
     public void Begin(IFeatureCollection features)
     {
@@ -58,7 +62,8 @@ internal sealed class Exchange(TimeProvider time, CancellationToken stopping)
     public CallLife BeginLife(TimeSpan timeout)
     {
         _life ??= new CallLife(time, stopping);
-        _life.Begin(_features.Get<IHttpRequestLifetimeFeature>(), timeout);
+        _lifetime = _features.Get<IHttpRequestLifetimeFeature>();
+        _life.Begin(this, timeout);
         return _life;
     }
 

@@ -1,3 +1,5 @@
+using ActorOrchestrator.EtcdServer.Metrics;
+
 namespace ActorOrchestrator.EtcdServer.Http;
 
 /// <summary>What a member says of itself to health checks and to whoever collects figures.</summary>

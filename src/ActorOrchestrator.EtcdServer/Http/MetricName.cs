@@ -1,3 +1,5 @@
+using ActorOrchestrator.EtcdServer.Metrics;
+
 namespace ActorOrchestrator.EtcdServer.Http;
 
 /// <summary>A figure's name on <c>/metrics</c>, which is etcd's, so that boards and alerts for etcd work.</summary>

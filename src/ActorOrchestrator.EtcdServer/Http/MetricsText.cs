@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using ActorOrchestrator.EtcdServer.Grpc;
+using ActorOrchestrator.EtcdServer.Metrics;
 
 namespace ActorOrchestrator.EtcdServer.Http;
 

@@ -28,7 +28,7 @@ internal static partial class ErrorCodes
             ["ActorOrchestrator.MySql"] = [("MYS", 4500, 4599), ("DDL", 5000, 5999)],
             ["ActorOrchestrator.DataMigration.MySql"] =
                 [("CFG", 4130, 4199), ("SRC", 4600, 4699), ("TGT", 4700, 4799), ("CHK", 4800, 4899)],
-            ["ActorOrchestrator.EtcdServer"] = [("RFT", 6000, 6999), ("SRV", 7000, 7999)],
+            ["ActorOrchestrator.EtcdServer.Engine"] = [("RFT", 6000, 6999), ("SRV", 7000, 7999)],
             ["ActorOrchestrator.ChangeCapture"] = [("CAP", 8000, 8999)],
             ["ActorOrchestrator.Cli"] = [("CLI", 9000, 9499)],
             ["ActorOrchestrator.Dashboard"] = [("API", 9500, 9999)],

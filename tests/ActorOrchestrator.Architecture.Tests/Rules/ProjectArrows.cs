@@ -9,7 +9,8 @@ internal static class ProjectArrows
         ["ActorOrchestrator.Etcd.Protocol"] = [],
         ["ActorOrchestrator.Raft"] = [],
         ["ActorOrchestrator.Etcd"] = ["ActorOrchestrator.Etcd.Protocol"],
-        ["ActorOrchestrator.EtcdServer"] = ["ActorOrchestrator.Raft", "ActorOrchestrator.Etcd.Protocol"],
+        ["ActorOrchestrator.EtcdServer.Engine"] = ["ActorOrchestrator.Raft", "ActorOrchestrator.Etcd.Protocol"],
+        ["ActorOrchestrator.EtcdServer"] = ["ActorOrchestrator.EtcdServer.Engine"],
         ["ActorOrchestrator"] = ["ActorOrchestrator.Etcd"],
         ["ActorOrchestrator.Testing"] = ["ActorOrchestrator", "ActorOrchestrator.Etcd"],
         // It holds files that use the packages, and no code of its own.

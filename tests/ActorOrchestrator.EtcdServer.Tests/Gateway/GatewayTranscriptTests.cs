@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using ActorOrchestrator.EtcdServer.Gateway;
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.EtcdServer.Tests.Http;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Model;

@@ -1,6 +1,7 @@
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.EtcdServer.Tests.Gateway;
 using ActorOrchestrator.EtcdServer.Tests.Http;
 using ActorOrchestrator.Testing.Model;

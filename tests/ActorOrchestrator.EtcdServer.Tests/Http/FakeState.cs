@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Metrics;
 
 namespace ActorOrchestrator.EtcdServer.Tests.Http;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.Testing;
 
 namespace ActorOrchestrator.EtcdServer.Tests.Http;

@@ -3,6 +3,7 @@ using ActorOrchestrator.EtcdServer.Auth;
 using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.EtcdServer.Services;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.EtcdServer.Watching;

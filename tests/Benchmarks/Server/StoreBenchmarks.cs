@@ -1,5 +1,6 @@
 using System.Buffers;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.EtcdServer.Mvcc;
 using Benchmarks.Core;
 using Google.Protobuf;

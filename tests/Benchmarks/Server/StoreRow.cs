@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.EtcdServer;
+using ActorOrchestrator.EtcdServer.Metrics;
 using Benchmarks.Core;
 
 namespace Benchmarks.Server;

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http.Features;
-
 namespace ActorOrchestrator.EtcdServer.Grpc;
 
 /// <summary>Why a call is over before its answer.</summary>
@@ -16,6 +14,13 @@ internal enum CallOver
 
     /// <summary>The server stops.</summary>
     ServerStops,
+}
+
+/// <summary>Knows whether the client of a call has gone.</summary>
+internal interface ICallAbort
+{
+    /// <summary>Cancelled when it has. The first look at it may allocate.</summary>
+    CancellationToken Aborted { get; }
 }
 
 /// <summary>Watches over the end of one call at a time: by the client, its deadline, or the server.</summary>
@@ -40,7 +45,7 @@ internal sealed class CallLife(TimeProvider time, CancellationToken stopping)
     private ITimer? _timer;
     private CancellationTokenRegistration _onAbort;
     private CancellationTokenRegistration _onStop;
-    private IHttpRequestLifetimeFeature? _request;
+    private ICallAbort? _request;
     private TimeSpan _timeout;
     private long _began;
     private bool _isWatched;
@@ -87,7 +92,7 @@ internal sealed class CallLife(TimeProvider time, CancellationToken stopping)
     /// <summary>A call begins.</summary>
     /// <param name="request">Knows whether the client has gone; null if <see cref="End"/> will tell.</param>
     /// <param name="timeout">How long the client waits, or <see cref="Timeout.InfiniteTimeSpan"/>.</param>
-    public void Begin(IHttpRequestLifetimeFeature? request, TimeSpan timeout)
+    public void Begin(ICallAbort? request, TimeSpan timeout)
     {
         _request = request;
         _timeout = timeout;
@@ -142,7 +147,7 @@ internal sealed class CallLife(TimeProvider time, CancellationToken stopping)
     // Outside the gate, since a token that is cancelled already calls back at once.
     private void Watch()
     {
-        CancellationToken aborted = _request?.RequestAborted ?? CancellationToken.None;
+        CancellationToken aborted = _request?.Aborted ?? CancellationToken.None;
         _onAbort = aborted.UnsafeRegister(
             static life => ((CallLife)life!).End(CallOver.ClientGone), this);
         _onStop = stopping.UnsafeRegister(

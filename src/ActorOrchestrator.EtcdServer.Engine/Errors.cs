@@ -1,4 +1,3 @@
-using ActorOrchestrator.EtcdServer.Http;
 using ActorOrchestrator.EtcdServer.Storage;
 
 namespace ActorOrchestrator.EtcdServer;

@@ -1,4 +1,4 @@
-namespace ActorOrchestrator.EtcdServer.Http;
+namespace ActorOrchestrator.EtcdServer.Metrics;
 
 /// <summary>How long something took, each time: a histogram. Thread-safe and cheap to add to.</summary>
 /// <param name="first">The upper end of the first bucket; each further one is twice as long.</param>

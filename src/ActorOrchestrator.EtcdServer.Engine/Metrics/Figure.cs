@@ -1,4 +1,4 @@
-namespace ActorOrchestrator.EtcdServer.Http;
+namespace ActorOrchestrator.EtcdServer.Metrics;
 
 /// <summary>A number that is shown as a metric. Thread-safe and cheap to change.</summary>
 internal sealed class Figure

@@ -1,4 +1,4 @@
-namespace ActorOrchestrator.EtcdServer.Http;
+namespace ActorOrchestrator.EtcdServer.Metrics;
 
 /// <summary>The figures of a member. Whoever knows one changes it; <c>/metrics</c> shows them under etcd's names.
 /// </summary>

@@ -1,4 +1,4 @@
-using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Metrics;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.EtcdServer.Grpc;

@@ -1,6 +1,6 @@
 using ActorOrchestrator.EtcdServer.Grpc;
 
-namespace ActorOrchestrator.EtcdServer.Http;
+namespace ActorOrchestrator.EtcdServer.Metrics;
 
 /// <summary>How many calls there were, by method and by how they ended. Thread-safe.</summary>
 internal sealed class GrpcFigures

@@ -1,4 +1,4 @@
-namespace ActorOrchestrator.EtcdServer.Http;
+namespace ActorOrchestrator.EtcdServer;
 
 /// <summary>What can be wrong with the addresses and certificates of clients, and while they are served.</summary>
 internal static class HttpCatalogue

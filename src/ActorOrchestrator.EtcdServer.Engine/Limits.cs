@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.EtcdServer;
 
-/// <summary>What bounds the server. What users may change is in <see cref="EtcdServerOptions"/>.</summary>
+/// <summary>What bounds the server. What users may change is in <c>EtcdServerOptions</c>.</summary>
 internal static class Limits
 {
     /// <summary>Proposals that wait for the log: some seconds of work for a disk; more are refused.</summary>

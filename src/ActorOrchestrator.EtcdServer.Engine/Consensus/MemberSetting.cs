@@ -1,5 +1,5 @@
 using ActorOrchestrator.EtcdServer.Auth;
-using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.EtcdServer.Watching;
 using Microsoft.Extensions.Logging;
