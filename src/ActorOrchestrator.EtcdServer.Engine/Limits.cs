@@ -19,11 +19,52 @@ internal static class Limits
     /// <summary>Changes that a compaction looks at while writers wait: about a millisecond.</summary>
     public const int ChangesOfOneSlice = 10_000;
 
-    /// <summary>Entries that stay in memory behind the newest one, so that giving them up is worth the call.</summary>
+    /// <summary>Entries between two looks at what the log in memory can give up: it is worth the call.</summary>
     public const int EntriesBehind = 1_024;
 
     /// <summary>The same in bytes, since an entry may have a megabyte.</summary>
     public const long BytesBehind = 16 << 20;
+
+    /// <summary>Applied log that every member of several keeps: what a follower lags behind under load.</summary>
+    public const long LogBytesForAnyPeer = 8 << 20;
+
+    /// <summary>What a leader keeps for a member that does not answer: enough for its restart.</summary>
+    public const long LogBytesForSilentPeer = 64 << 20;
+
+    /// <summary>What it keeps for one that is catching up, unless the store is larger. Beyond it, a snapshot is
+    /// cheaper.</summary>
+    public const long LogBytesForActivePeer = 256 << 20;
+
+    /// <summary>Log that waits for a leader's own disk; then it takes no more proposals.</summary>
+    public const long LogBytesUnflushed = 128 << 20;
+
+    /// <summary>Election timeouts that one flush may take before its leader hands over.</summary>
+    public const int ElectionsOfFlush = 3;
+
+    /// <summary>Proposals in one message to the leader, so that heartbeats do not wait behind it.</summary>
+    public const int ForwardedBytesAtOnce = 1 << 20;
+
+    /// <summary>Readers, or requests about leases, that wait for the leader; more are refused.</summary>
+    public const int ReadersWaiting = 65_536;
+
+    /// <summary>Changes of members or of the leader that wait for their turn; people make them, one by one.</summary>
+    public const int ChangesWaiting = 16;
+
+    /// <summary>Frames that wait for the section; more are dropped. Their bytes are bounded by the senders' windows.
+    /// </summary>
+    public const int FramesWaiting = 65_536;
+
+    /// <summary>Bytes of a snapshot in one frame: below the size of a large object.</summary>
+    public const int SnapshotPartBytes = 64 << 10;
+
+    /// <summary>Parts without a receipt: 4 MiB, which fill 10 Gbit/s at 3 ms.</summary>
+    public const int SnapshotPartsUnderWay = 64;
+
+    /// <summary>The rate of one snapshot: 2 Gbit/s, so that it leaves disk and processor to the writes.</summary>
+    public const long SnapshotBytesPerSecond = 256 << 20;
+
+    /// <summary>Election timeouts without a receipt after which a snapshot is given up.</summary>
+    public const int SilentElectionsOfSnapshot = 10;
 
     /// <summary>Transactions in each other below the outermost: clients read 100 levels of an answer, of which each
     /// takes two, and the pair in the innermost three.</summary>
@@ -33,10 +74,7 @@ internal static class Limits
     /// around them.</summary>
     public const int LevelsOfEntry = 128;
 
-    /// <summary>Leases that are ended by one look at the clock (P3).</summary>
-    public const int ExpiriesOfOneTick = 500;
-
-    /// <summary>How many of them are asked for in one go.</summary>
+    /// <summary>Leases whose end is proposed in one go (P3).</summary>
     public const int ExpiriesAtOnce = 16;
 
     /// <summary>Time that a request waits for consensus besides two election timeouts.</summary>

@@ -31,5 +31,25 @@ internal static class ServerCatalogue
             "No snapshot could be written.",
             "The disk is full or failing.",
             "Free some disk space. The server tries again; until then its log grows, and a restart takes longer."),
+        new(
+            "AO-SRV-7007",
+            "This member was removed from its cluster.",
+            "A removed member never returns under its id.",
+            "Delete its data folder. To use the machine again, add it as a new member."),
+        new(
+            "AO-SRV-7008",
+            "This member's log contradicts its cluster.",
+            "Its data folder was lost, replaced by an older copy, or written without flushes before a power cut.",
+            "Remove the member from the cluster, delete its data folder, and add it as a new member."),
+        new(
+            "AO-SRV-7009",
+            "The transfer of a snapshot between members failed.",
+            "A disk is full or failing, or the file was damaged on its way.",
+            "Check the disks of both members. The leader sends the snapshot again by itself."),
+        new(
+            "AO-SRV-7010",
+            "The leader's disk hangs.",
+            "One flush of the log has taken three election timeouts, so the leader asks another member to lead.",
+            "Check the disk of that member."),
     ];
 }

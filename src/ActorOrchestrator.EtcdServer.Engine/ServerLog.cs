@@ -16,4 +16,22 @@ internal static partial class ServerLog
 
     [LoggerMessage(7006, LogLevel.Warning, "{Code} No snapshot could be written; the log grows until the next try.")]
     public static partial void NoSnapshot(ILogger log, string code, Exception why);
+
+    [LoggerMessage(7009, LogLevel.Warning, "{Code} The transfer of a snapshot with member {MemberId:x} failed.")]
+    public static partial void SnapshotLost(ILogger log, string code, ulong memberId, Exception why);
+
+    [LoggerMessage(7010, LogLevel.Warning, "{Code} The disk hangs; handing leadership to member {MemberId:x}.")]
+    public static partial void DiskHangs(ILogger log, string code, ulong memberId);
+
+    [LoggerMessage(7020, LogLevel.Information, "Member {MemberId:x} leads in term {Term}.")]
+    public static partial void NewLeader(ILogger log, ulong memberId, long term);
+
+    [LoggerMessage(7021, LogLevel.Information, "There is no leader in term {Term}.")]
+    public static partial void NoLeader(ILogger log, long term);
+
+    [LoggerMessage(7022, LogLevel.Information, "Sending a snapshot to member {MemberId:x}.")]
+    public static partial void SendingSnapshot(ILogger log, ulong memberId);
+
+    [LoggerMessage(7023, LogLevel.Information, "Installed the leader's snapshot: entry {Index}, revision {Revision}.")]
+    public static partial void InstalledSnapshot(ILogger log, long index, long revision);
 }

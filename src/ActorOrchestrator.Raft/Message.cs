@@ -3,7 +3,8 @@ namespace ActorOrchestrator.Raft;
 /// <summary>What members of a group say to each other. May be lost, repeated, late and out of order.</summary>
 /// <remarks>
 /// Everything in it stays valid and unchanged for ever, so that a transport may keep it beyond
-/// <see cref="RaftNode.Advance"/>. Whoever brings it must have made sure that it is from the member it names.
+/// <see cref="RaftNode.Advance(Raft.Ready)"/>. The caller must have made sure that it is from the member it
+/// names.
 /// </remarks>
 /// <param name="Kind">What it asks or answers; decides which of the other properties mean something.</param>
 /// <param name="From">The member that sent it.</param>

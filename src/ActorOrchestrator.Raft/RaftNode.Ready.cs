@@ -12,6 +12,9 @@ public sealed partial class RaftNode
     private HardState _saved;
     private bool _isGiven;
 
+    /// <summary>Up to where the log is known to be on the disk.</summary>
+    internal long Flushed { get; private set; }
+
     /// <summary>Whether there is anything to do; never while something is.</summary>
     public bool HasReady => !_isGiven
         && (_messages.Count > 0
@@ -58,7 +61,16 @@ public sealed partial class RaftNode
     /// <summary>Everything in a Ready is done.</summary>
     /// <param name="ready">What <see cref="Ready"/> gave.</param>
     /// <exception cref="InvalidOperationException">It was advanced already.</exception>
-    public void Advance(Ready ready)
+    public void Advance(Ready ready) => Advance(ready, isFlushed: true);
+
+    /// <summary>Everything in a Ready is done, except perhaps the flush of its entries, so that the node need not
+    /// wait for its disk.</summary>
+    /// <param name="ready">What <see cref="Ready"/> gave.</param>
+    /// <param name="isFlushed">Whether all entries so far are on the disk. If not, the caller holds back each
+    /// <see cref="MessageKind.AppendAnswer"/> until they are, and then calls <see cref="ReportFlushed"/>. A snapshot,
+    /// a new term and a vote must be flushed all the same.</param>
+    /// <exception cref="InvalidOperationException">It was advanced already.</exception>
+    public void Advance(Ready ready, bool isFlushed)
     {
         if (!_isGiven || !ReferenceEquals(ready, _ready))
         {
@@ -68,9 +80,25 @@ public sealed partial class RaftNode
 
         _isGiven = false;
         Log.OnDone(ready);
+        Flushed = isFlushed ? Log.StableIndex
+            : ready.Entries.IsEmpty ? Flushed
+            : Math.Min(Flushed, ready.Entries.Span[0].Index - 1);
         _messagesGiven.Clear();
         _readsGiven.Clear();
         _role.OnAdvanced();
+    }
+
+    /// <summary>Entries that were advanced without a flush are on the disk: a leader counts its own copy from now on.
+    /// </summary>
+    /// <param name="term">Of the last of them.</param>
+    /// <param name="index">Of the last of them. One that was replaced since counts for nothing.</param>
+    public void ReportFlushed(long term, long index)
+    {
+        if (index > Flushed && index <= Log.StableIndex && Log.TermAt(index) == term)
+        {
+            Flushed = index;
+            _role.OnAdvanced();
+        }
     }
 
     internal void Answer(ReadState read) => _reads.Add(read);

@@ -3,7 +3,8 @@ namespace ActorOrchestrator.Raft;
 /// <summary>One member of a Raft group: messages, proposals and ticks in; what to save, send and apply out.</summary>
 /// <remarks>
 /// Pure: no thread, clock, disk or network, and the same inputs in the same order give the same outputs. Calls must
-/// not overlap. Between <see cref="Ready"/> and <see cref="Advance"/> everything may be called except these two.
+/// not overlap. Between <see cref="Ready"/> and <see cref="Advance(Raft.Ready)"/> everything may be called except
+/// these two.
 /// </remarks>
 public sealed partial class RaftNode
 {
@@ -44,7 +45,7 @@ public sealed partial class RaftNode
     /// <summary>The newest entry that it knows to be committed.</summary>
     public long Commit => Log.Committed;
 
-    /// <summary>The newest entry that was applied, as <see cref="Advance"/> told.</summary>
+    /// <summary>The newest entry that was applied, as <see cref="Advance(Raft.Ready)"/> told.</summary>
     public long Applied => Log.Applied;
 
     /// <summary>The members as far as applied; those of a received snapshot at once.</summary>

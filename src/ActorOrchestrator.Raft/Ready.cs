@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.Raft;
 
-/// <summary>What there is to do: save, send, apply; then <see cref="RaftNode.Advance"/>.</summary>
+/// <summary>What there is to do: save, send, apply; then <see cref="RaftNode.Advance(Raft.Ready)"/>.</summary>
 /// <remarks>
 /// <para>In this order:</para>
 /// <para>1. If <see cref="SendsFirst"/>, send <see cref="Messages"/> now, while the disk writes.</para>

@@ -5,7 +5,7 @@ namespace ActorOrchestrator.EtcdServer.Auth;
 /// <summary>Makes entries of requests of the Auth service: passwords are hashed or checked before, since nobody may
 /// read them in the log.</summary>
 /// <remarks><para>Thread-safe.</para></remarks>
-internal sealed class AuthProposals(AuthOptions options, AuthStore store)
+internal sealed class AuthProposals(AuthOptions options, Func<AuthStore> store)
 {
     private const int TokenLetters = 16;
     private const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
@@ -43,7 +43,7 @@ internal sealed class AuthProposals(AuthOptions options, AuthStore store)
     private async ValueTask<InternalAuthenticateRequest> ProveAsync(
         AuthenticateRequest login, CancellationToken cancelled)
     {
-        AuthView view = store.View;
+        AuthView view = store().View;
         Refusal.If(!view.IsEnabled, EtcdErrorTexts.AuthNotEnabled);
         User? user = view.Users.GetValueOrDefault(login.Name);
         Refusal.If(user is { Password.IsEmpty: true }, EtcdErrorTexts.NoPasswordUser);

@@ -5,10 +5,10 @@ namespace ActorOrchestrator.EtcdServer.Consensus;
 /// <param name="singleThreaded">For simulations: everybody goes on inside <see cref="Release"/>.</param>
 internal sealed class Completions(bool singleThreaded)
 {
-    private List<(Proposal Proposal, Outcome Outcome)> _ready = [];
+    private List<(Waiter Waiter, Outcome Outcome)> _ready = [];
 
     /// <summary>Adds an answer.</summary>
-    public void Add(Proposal proposal, in Outcome outcome) => _ready.Add((proposal, outcome));
+    public void Add(Waiter waiter, in Outcome outcome) => _ready.Add((waiter, outcome));
 
     /// <summary>Lets them all go on.</summary>
     /// <remarks>Many go on by other threads, in groups: one wake-up for each would cost more than their work, and the
@@ -20,7 +20,7 @@ internal sealed class Completions(bool singleThreaded)
             return;
         }
 
-        List<(Proposal Proposal, Outcome Outcome)> ready = _ready;
+        List<(Waiter Waiter, Outcome Outcome)> ready = _ready;
         _ready = new(ready.Count); // The next batch is often as large.
         if (singleThreaded || ready.Count == 1)
         {
@@ -35,14 +35,14 @@ internal sealed class Completions(bool singleThreaded)
         }
     }
 
-    private sealed class Group(List<(Proposal Proposal, Outcome Outcome)> ready, int from, int count)
+    private sealed class Group(List<(Waiter Waiter, Outcome Outcome)> ready, int from, int count)
         : IThreadPoolWorkItem
     {
         public void Execute()
         {
             for (int i = from; i < from + count; i++)
             {
-                ready[i].Proposal.Complete(ready[i].Outcome);
+                ready[i].Waiter.Complete(ready[i].Outcome);
             }
         }
     }

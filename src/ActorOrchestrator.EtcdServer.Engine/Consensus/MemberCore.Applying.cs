@@ -1,8 +1,7 @@
 using ActorOrchestrator.EtcdServer.Auth;
-using ActorOrchestrator.EtcdServer.Members;
+using ActorOrchestrator.EtcdServer.Peers;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.Raft;
-using Google.Protobuf;
 
 namespace ActorOrchestrator.EtcdServer.Consensus;
 
@@ -10,26 +9,18 @@ namespace ActorOrchestrator.EtcdServer.Consensus;
 internal sealed partial class MemberCore
 {
     private readonly List<(long Revision, TaskCompletionSource Done)> _compactions = [];
-    private readonly Queue<Proposal> _inFlight = new();
     private long _index;
+    private long _term;
 
-    /// <summary>Changes the members.</summary>
-    /// <param name="kind">What becomes of one.</param>
-    /// <param name="member">Which one, as it is to be.</param>
-    public Task<MemberTable> ChangeMembersAsync(MemberChangeKind kind, Member member) => InSectionAsync(() =>
-    {
-        _raft.ProposeConfChange(ConfChange.Of(kind, member.ID, member.ToByteArray()));
-        Drain();
-        return Members;
-    });
-
-    /// <summary>Tells the cluster who this member is now, unless it knows.</summary>
+    /// <summary>Waits for the cluster, and tells it who this member is now, unless it knows.</summary>
     /// <param name="name">For people.</param>
     /// <param name="clientUrls">Where it serves clients.</param>
+    /// <exception cref="RefusedException">No leader has answered in time, or the member has stopped.</exception>
     public async Task IntroduceAsync(string name, ImmutableArray<string> clientUrls)
     {
-        Member known = Members.Find(Identity.MemberId);
-        if (!known.Name.Equals(name, StringComparison.Ordinal)
+        await CatchUpAsync().ConfigureAwait(false);
+        if (Members.All.GetValueOrDefault(Identity.MemberId) is not { } known
+            || !known.Name.Equals(name, StringComparison.Ordinal)
             || !known.ClientURLs.SequenceEqual(clientUrls, StringComparer.Ordinal))
         {
             var told = new ClusterMemberAttrSetRequest
@@ -88,30 +79,64 @@ internal sealed partial class MemberCore
     private void Apply(in Entry entry)
     {
         _index = entry.Index;
+        _retention.OnApplied(entry);
+        if (entry.Term != _term)
+        {
+            BeginTerm(entry.Term);
+        }
+
         if (entry.Kind is EntryKind.ConfChange)
         {
             ChangeMembers(entry);
         }
         else if (!entry.Data.IsEmpty)
         {
-            // Entries of this member come back in the order in which they went: what they say need not be read again.
-            Proposal? own = _inFlight.TryPeek(out Proposal? first) && entry.Data.Equals(first.Data)
-                ? _inFlight.Dequeue()
-                : null;
-            Outcome outcome = _applier.Apply(own?.Request ?? EntryData.ReadRequest(entry), entry.Index);
-            Proposal? waiting = own is null ? null : _waiters.Take(own.Id);
-            if (waiting is not null)
+            Proposal? own = _proposals.Expected(entry);
+            InternalRaftRequest request = own?.Request ?? EntryData.ReadRequest(entry);
+            own ??= _proposals.Find(entry, request.Header?.ID ?? 0);
+            Outcome outcome = _applier.Apply(request, entry.Index);
+            _hasLeaseEnded |= request.LeaseRevoke is not null;
+            if (own is not null && _proposals.Waiters.Take(own.Id) is { } waiting)
             {
                 _completions.Add(waiting, outcome);
             }
         }
     }
 
+    private void BeginTerm(long term)
+    {
+        _term = term;
+        _hasMore |= _proposals.OnTerm(term) || _changes.HasWaiting;
+        if (IsSettled)
+        {
+            Leases.Promote();
+        }
+    }
+
     private void ChangeMembers(in Entry entry)
     {
+        // After a restart with the old voters, this member could lead with a majority that is none any more.
+        _writer.SaveCommit(_log.HardState);
         (ConfChange change, Member member) = EntryData.ReadMemberChange(entry);
         _raft.ApplyConfChange(change);
         _applier.Members = _applier.Members.Apply(change, member);
+        _standing = _standing is Standing.OnlyVoter && !IsOnlyVoter ? Standing.Voter : _standing;
+        _changes.OnApplied(entry, member, Members);
+        _hasMore = true;
+        if (change.Changes[0].Kind is not MemberChangeKind.RemoveNode)
+        {
+            return;
+        }
+
+        if (member.ID == Identity.MemberId)
+        {
+            OnRemoved();
+        }
+        else if (IsSettled)
+        {
+            // It is sent no more entries, so it may never see this one committed.
+            Send(member.ID, new PeerFrame.Removed());
+        }
     }
 
     // A slice at a time, so that writers wait for a millisecond at most.

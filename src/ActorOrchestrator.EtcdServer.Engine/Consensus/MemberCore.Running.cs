@@ -1,16 +1,35 @@
-using System.Runtime.InteropServices;
+using ActorOrchestrator.EtcdServer.Members;
 using ActorOrchestrator.Raft;
 
 namespace ActorOrchestrator.EtcdServer.Consensus;
 
 /// <content>What runs in the section: from proposals to the log, from the log to the store, from the store to readers.
 /// </content>
-internal sealed partial class MemberCore
+internal sealed partial class MemberCore : ILogOwner
 {
+    private MemberTable? _membersShown;
+    private bool _hasMore;
+
+    private bool IsOnlyVoter => _raft.Conf.Voters is [var only] && only == _raft.Id;
+
+    /// <inheritdoc/>
+    void ILogOwner.OnFlushed(long term, long index)
+    {
+        // Only a leader counts its own disk.
+        if (term == Volatile.Read(ref _termAsLeader))
+        {
+            Post(() => _raft.ReportFlushed(term, index));
+        }
+    }
+
+    /// <inheritdoc/>
+    void ILogOwner.OnFailed(Exception failure) => Post(() => End(failure));
+
     private void Run()
     {
         try
         {
+            DoJobs();
             if (!_isOver)
             {
                 Work();
@@ -19,13 +38,15 @@ internal sealed partial class MemberCore
         catch (Exception failure)
         {
             // Whatever it was: the store may be half changed now, and must not answer anybody.
-            End(failure);
+            End(failure is RaftViolationException ? new ServerException("AO-SRV-7008", failure.Message) : failure);
         }
 
         if (_isOver)
         {
             // Somebody may wait for each of them: they look by themselves whether there is still something to do.
             DoJobs();
+            _reads.Close();
+            _received.Clear();
         }
 
         _completions.Release();
@@ -33,12 +54,21 @@ internal sealed partial class MemberCore
 
     private void Work()
     {
-        DoJobs();
-        Propose();
+        TakeFrames();
+        _proposals.Propose(_writer.HasRoom);
+        _changes.Propose(Members, IsSettled);
+        _reads.Ask();
         Drain();
         Publish();
         Compact();
         SnapshotIfDue();
+
+        // What the entries have made possible is done in the next round, after their callers have their answers.
+        if (_hasMore || _reads.HasQuestion)
+        {
+            _hasMore = false;
+            _section.Enter();
+        }
     }
 
     private void DoJobs()
@@ -49,81 +79,90 @@ internal sealed partial class MemberCore
         }
     }
 
-    private void Propose()
-    {
-        _batch.Clear();
-        while (_proposed.TryDequeue(out Proposal? proposal))
-        {
-            _batch.Add(proposal.Data);
-            _inFlight.Enqueue(proposal);
-        }
-
-        if (_batch.Count > 0 && _raft.Propose(CollectionsMarshal.AsSpan(_batch)) is not StepResult.Ok)
-        {
-            throw new ServerException("AO-SRV-7002", "The only member of the cluster is not its leader.");
-        }
-    }
-
     private void Drain()
     {
         while (_raft.HasReady)
         {
             Ready ready = _raft.Ready();
-            Save(ready);
+            FollowLeader();
+            bool isFlushed = Save(ready);
             foreach (Entry entry in ready.CommittedEntries.Span)
             {
                 Apply(entry);
             }
 
-            _raft.Advance(ready);
+            foreach (ReadState read in ready.ReadStates.Span)
+            {
+                _reads.OnAnswer(read);
+            }
+
+            _raft.Advance(ready, isFlushed);
+            EndMoreLeases();
         }
 
-        Forget();
+        _retention.Trim(_index, View.SizeBytes);
     }
 
-    // What this member commits, only its own disk may know: so the disk comes first.
-    private void Save(Ready ready)
+    /// <returns>Whether the whole log is on the disk now.</returns>
+    private bool Save(Ready ready)
     {
-        if (ready.Entries.IsEmpty && !ready.MustSync)
+        HardState before = _log.HardState, state = ready.HardState ?? before;
+        if (ready.Snapshot is { } snapshot)
         {
-            return; // A commit index alone: the next entries bring it along.
+            Install(snapshot);
         }
 
-        _disk?.Append(ready.HardState, ready.Entries.Span, ready.MustSync && _setting.IsDurable);
         _log.Append(ready.Entries.Span);
-        foreach (Entry entry in ready.Entries.Span)
+        _log.SetHardState(state);
+
+        // A commit index alone is not written: the next entries bring it along.
+        if (ready.MustSync)
         {
-            _bytesBehind += entry.Data.Length;
+            _writer.Add(state, ready.Entries);
         }
 
-        if (ready.HardState is { } state)
+        // A term or a vote is on the disk before any message shows it. The only voter has no one to work for in the
+        // meantime, and saves itself the hop to another thread.
+        bool isFlushed = ready.MustSync && (state.Term != before.Term || state.Vote != before.Vote || IsOnlyVoter);
+        if (isFlushed)
         {
-            _log.SetHardState(state);
+            _writer.Flush();
         }
-    }
 
-    // Nobody else needs the entries: what is applied need not stay in memory.
-    private void Forget()
-    {
-        if (_index - _log.FirstIndex >= Limits.EntriesBehind || _bytesBehind >= Limits.BytesBehind)
+        foreach (ref readonly Message message in ready.Messages.Span)
         {
-            _bytesBehind = 0;
-            _log.CreateSnapshot(_index, _raft.Conf);
-            _log.Compact(_index);
+            Dispatch(message);
         }
+
+        _writer.Start();
+        return isFlushed;
     }
 
     private void Publish()
     {
-        Progress = CurrentProgress();
         if (_applier.HasNews)
         {
             _applier.Store.Publish();
         }
 
+        if (Progress.Applied != _index || Progress.Commit != _raft.Commit || Progress.Term != _raft.Term
+            || Progress.Leader != _raft.Leader)
+        {
+            Progress = new(_raft.Term, _raft.Commit, _index, _raft.Leader);
+        }
+
+        _standing = IsOnlyVoter && IsSettled ? Standing.OnlyVoter
+            : _raft.Conf.IsVoter(_raft.Id) ? Standing.Voter
+            : _raft.Conf.IsMember(_raft.Id) ? Standing.Learner
+            : Standing.Outside;
+        if (!ReferenceEquals(_membersShown, Members))
+        {
+            _setting.Network?.SetMembers(_membersShown = Members);
+        }
+
+        _reads.Release(_index);
+
         // Also what a snapshot has published meanwhile.
         _feed.Tell(Watches, View);
     }
-
-    private Progress CurrentProgress() => new(_raft.Term, _raft.Commit, _index, _raft.Leader);
 }

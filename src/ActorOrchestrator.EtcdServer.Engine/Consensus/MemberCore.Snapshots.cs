@@ -1,12 +1,17 @@
+using ActorOrchestrator.EtcdServer.Peers;
 using ActorOrchestrator.EtcdServer.Snapshots;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.Raft;
 
 namespace ActorOrchestrator.EtcdServer.Consensus;
 
-/// <content>Snapshots: written beside the work, so that a restart has less to read.</content>
+/// <content>Snapshots: written beside the work, so that a restart has less to read; and those of a leader, for
+/// a member that the log does not reach back to.</content>
 internal sealed partial class MemberCore
 {
+    private readonly SnapshotOutbox _outbox;
+    private readonly SnapshotInbox _inbox;
+    private (SnapshotMeta Meta, Applier State)? _offered;
     private Task? _snapshot;
     private long _snapshotIndex;
     private long _snapshotBytes;
@@ -26,11 +31,57 @@ internal sealed partial class MemberCore
             return _disk.OpenImage()!;
         }
 
-        using var folder = MemberDisk.Open(new MemoryDisk(), "", Identity, MemberDiskOptions.InMemory, out _);
+        using MemberDisk folder = Scratch();
         (StateImage image, SnapshotMeta meta) = await InSectionAsync(Picture).ConfigureAwait(false);
         Write(folder, image, meta);
         folder.Mark(meta, replacesLog: true);
         return folder.OpenImage()!;
+    }
+
+    /// <summary>Takes a leader's snapshot in place of everything, unless this member has come as far already.</summary>
+    /// <param name="from">The leader.</param>
+    /// <param name="term">In which it has sent it.</param>
+    /// <param name="meta">Of a complete file in the folder.</param>
+    /// <param name="state">Loaded from that file.</param>
+    /// <exception cref="RefusedException">The member has stopped.</exception>
+    public Task InstallAsync(ulong from, long term, SnapshotMeta meta, Applier state) => InSectionAsync(() =>
+    {
+        _offered = (meta, state);
+        _ = _raft.Step(new Message(MessageKind.Snapshot, from, _raft.Id, term) { Snapshot = meta });
+        Drain();
+        _offered = null;
+        return true;
+    });
+
+    /// <summary>A snapshot was given to a member, or was not.</summary>
+    public void ReportSnapshot(ulong to, bool isInstalled) => Post(() => _raft.ReportSnapshot(to, isInstalled));
+
+    private MemberDisk Scratch() => MemberDisk.Open(new MemoryDisk(), "", Identity, MemberDiskOptions.InMemory, out _);
+
+    private void Install(SnapshotMeta meta)
+    {
+        Applier state = _offered is { } offered && offered.Meta == meta
+            ? offered.State
+            : throw new RaftViolationException($"The snapshot at entry {meta.Index} came without its state.");
+        _writer.Mark(meta, replacesLog: true);
+        _log.ApplySnapshot(meta);
+        _retention.Reset();
+
+        // Watches get what the old store has, and look up the rest in the new one, or find it compacted.
+        _applier.Store.Publish();
+        _feed.Tell(Watches, View);
+        _applier = state;
+        (_index, _term, _snapshotIndex, _snapshotBytes) = (meta.Index, meta.Term, meta.Index, View.SizeBytes);
+        _feed = new RevisionFeed(View.Revision + 1);
+        Watches.Reset();
+        _compactions.ForEach(waiting => waiting.Done.SetResult());
+        _compactions.Clear();
+        foreach (Proposal unknown in _proposals.TakeCovered(meta.Term))
+        {
+            _completions.Add(unknown, Outcome.Refused(EtcdErrorTexts.TimedOutByConnectionLoss));
+        }
+
+        ServerLog.InstalledSnapshot(_setting.Log, meta.Index, View.Revision);
     }
 
     // As much log as there is store: so snapshots write no more than the log does, however large the store is.
@@ -61,7 +112,8 @@ internal sealed partial class MemberCore
 
     private Task BeginSnapshot()
     {
-        if (_snapshot is { IsCompleted: false } || _disk is null || _index == _snapshotIndex)
+        if (_snapshot is { IsCompleted: false } || _disk is null
+            || (_index == _snapshotIndex && _snapshot is not { IsFaulted: true }))
         {
             return _snapshot ?? Task.CompletedTask;
         }
@@ -87,7 +139,7 @@ internal sealed partial class MemberCore
         _setting.Metrics.BackendSnapshot.Add(_setting.Time.GetElapsedTime(from));
         await InSectionAsync(() =>
         {
-            _disk!.Mark(meta, replacesLog: false);
+            _writer.Mark(meta, replacesLog: false);
             return true;
         }).ConfigureAwait(false);
     }

@@ -1,4 +1,4 @@
-using ActorOrchestrator.EtcdServer.Mvcc;
+using ActorOrchestrator.EtcdServer.Peers;
 using ActorOrchestrator.EtcdServer.Snapshots;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.EtcdServer.Watching;
@@ -9,7 +9,8 @@ namespace ActorOrchestrator.EtcdServer.Consensus;
 /// <content>How a member comes to life: from its snapshot, then from its log.</content>
 internal sealed partial class MemberCore
 {
-    /// <summary>Starts a member. It leads and serves when this returns.</summary>
+    /// <summary>Starts a member. The only voter of a cluster leads when this returns; any other member follows.
+    /// </summary>
     /// <exception cref="ServerException">Its folder cannot be used.</exception>
     public MemberCore(MemberSetting setting)
     {
@@ -18,41 +19,42 @@ internal sealed partial class MemberCore
         _completions = new Completions(setting.IsSingleThreaded);
         _section = new Section(Run, setting.IsSingleThreaded);
         _started = setting.Time.GetTimestamp();
-        _log = new MemoryStorage(ConfState.Of(setting.Identity.MemberId));
         _disk = Open(setting, out RecoveredLog recovered);
+        _writer = new LogWriter(_disk, setting, this);
+        _duties = new LeaderDuties(this);
+        _outbox = new SnapshotOutbox(this, setting);
+        _inbox = new SnapshotInbox(this, setting, () => _disk ?? Scratch());
         try
         {
-            _applier = Recover(recovered);
+            Repairs = recovered.Repairs;
+            _applier = recovered.IsEmpty ? Found() : Recover(recovered);
+            (_index, _term) = (_log.Snapshot.Index, _log.Snapshot.Term);
             _raft = new RaftNode(
-                new RaftConfig { Id = setting.Identity.MemberId, ElectionTicks = ElectionTicks(setting) }, _log);
+                new RaftConfig { Id = Identity.MemberId, Seed = _started, ElectionTicks = setting.ElectionTicks },
+                _log);
+            _peers = new PeerActivity(_raft, setting.ElectionTicks);
+            _retention = new LogRetention(_log, _raft, _peers);
+            _proposals = new ProposalLine(_raft, message => Send(message));
+            _reads = new ReadBarrier(_raft, _completions, _ids.NextNumber());
+            _calls = new LeaderCalls(_raft, _completions, Send, _ids.NextNumber());
+            _changes = new MemberChanges(_raft, _completions, _peers, setting);
+            _leader = new LeaderWatch(_raft, _completions, setting);
             Watches = new WatchHub(setting.Watches, setting.Time, () => View);
-
-            // The only voter: it leads at once, and then knows that everything in its log is committed. Before that it
-            // has to know who its members are.
-            Drain();
-            if (_raft.Campaign() is not StepResult.Ok and var refusal)
-            {
-                throw new ServerException("AO-SRV-7002", $"Raft refused: {refusal}.");
-            }
-
-            Drain();
-            _applier.Auth.ForgetTokens();
-            _applier.Leases.Promote();
-            _applier.Store.Publish();
+            Replay();
             _feed = new RevisionFeed(View.Revision + 1);
+            Publish();
         }
         catch
         {
-            _disk?.Dispose();
+            _writer.Close();
             throw;
         }
 
-        Progress = CurrentProgress();
         _clock = setting.Time.CreateTimer(_ => OnTime(), null, setting.HeartbeatInterval, setting.HeartbeatInterval);
     }
 
     /// <summary>What was put right in the folder, a line for the log each.</summary>
-    public ImmutableArray<string> Repairs { get; private set; } = [];
+    public ImmutableArray<string> Repairs { get; }
 
     private static MemberDisk? Open(MemberSetting setting, out RecoveredLog recovered)
     {
@@ -62,31 +64,73 @@ internal sealed partial class MemberCore
             : MemberDisk.Open(setting.Disk, setting.Folder, setting.Identity, new MemberDiskOptions(), out recovered);
     }
 
+    // A group begins with its members at index 1, which no entry tells. The folder says from now on which way this
+    // member began, whatever it is started with later.
+    private Applier Found()
+    {
+        Applier state = StateLoader.New(_setting, _setting.Founders);
+        if (_setting.Founders.IsEmpty)
+        {
+            _log.SetHardState(new HardState(1, 0, 0));
+            _disk?.Append(_log.HardState, [], _setting.IsDurable);
+            return state;
+        }
+
+        var first = new SnapshotMeta(1, 1, ConfState.Of([.. _setting.Founders.Select(member => member.ID)]));
+        _log.ApplySnapshot(first);
+        _log.SetHardState(new HardState(1, 0, 1));
+        if (_setting.Founders.Length == 1)
+        {
+            _disk?.Append(_log.HardState, [new Entry(1, 1, EntryKind.Data, default)], sync: false);
+        }
+        else if (_disk is not null)
+        {
+            Write(_disk, new StateImage(state), first);
+            _disk.Mark(first, replacesLog: true);
+        }
+
+        return state;
+    }
+
     private Applier Recover(RecoveredLog recovered)
     {
-        Repairs = recovered.Repairs;
-        using SnapshotReader? snapshot = _disk?.OpenSnapshot();
+        _log.SetHardState(recovered.State);
+        using SnapshotReader? snapshot = _disk!.OpenSnapshot();
         if (snapshot is not null)
         {
             _log.ApplySnapshot(snapshot.Meta);
+            _log.Append(recovered.Entries.AsSpan());
+            return StateLoader.Load(_setting, snapshot);
         }
 
-        if (recovered.IsEmpty)
+        if (recovered.Entries.IsEmpty)
         {
-            // A group begins with its members at index 1, which no entry tells: this one stands for them on the disk.
-            _disk?.Append(_log.HardState, [new Entry(1, 1, EntryKind.Data, default)], sync: false);
-        }
-        else
-        {
-            ReadOnlySpan<Entry> entries = recovered.Entries.AsSpan();
-            _log.Append(snapshot is null ? entries[1..] : entries);
-            _log.SetHardState(recovered.State);
+            // It has joined a cluster, and still waits for its first snapshot.
+            return StateLoader.New(_setting, []);
         }
 
-        _index = _log.Snapshot.Index;
-        return snapshot is null ? StateLoader.New(_setting) : StateLoader.Load(_setting, snapshot);
+        _log.ApplySnapshot(new SnapshotMeta(1, 1, ConfState.Of(Identity.MemberId)));
+        _log.Append(recovered.Entries.AsSpan()[1..]);
+        return StateLoader.New(
+            _setting, [_setting.Self ?? _setting.Founders.Single(member => member.ID == Identity.MemberId)]);
     }
 
-    private static int ElectionTicks(MemberSetting setting) =>
-        Math.Max(2, (int)(setting.ElectionTimeout / setting.HeartbeatInterval));
+    private void Replay()
+    {
+        Drain();
+
+        // The only voter leads at once, and then knows that everything in its log is committed.
+        if (IsOnlyVoter)
+        {
+            if (_raft.Campaign() is not StepResult.Ok and var refusal)
+            {
+                throw new ServerException("AO-SRV-7002", $"Raft refused: {refusal}.");
+            }
+
+            Drain();
+        }
+
+        _applier.Auth.ForgetTokens();
+        _applier.Store.Publish();
+    }
 }

@@ -7,15 +7,29 @@ internal sealed partial class MemberCore
 {
     private readonly ITimer _clock;
     private readonly long _started;
+    private Action? _tick;
     private int _ticking;
+    private int? _ticksRemoved;
+    private (long Flush, int Ticks) _flushing;
+    private bool _hasLeaseEnded;
+
+    // Callers that came before this timestamp have waited for too long (C5).
+    private long PatienceBegins => _setting.Time.GetTimestamp() - (long)(
+        (Limits.ProposalPatience + (2 * _setting.ElectionTimeout)).TotalSeconds * _setting.Time.TimestampFrequency);
 
     private void OnTime()
     {
         // Not in the section: a disk that hangs stands in there.
-        GiveUpOld();
+        foreach (Proposal late in _proposals.Waiters.TakeOlderThan(PatienceBegins))
+        {
+            _setting.Metrics.ProposalsFailed.Increment();
+            late.Complete(Outcome.Refused(EtcdErrorTexts.RequestTimedOut));
+        }
+
+        _outbox.Tick();
         if (Interlocked.Exchange(ref _ticking, 1) == 0)
         {
-            Post(Tick);
+            Post(_tick ??= Tick);
         }
     }
 
@@ -28,42 +42,49 @@ internal sealed partial class MemberCore
         }
 
         _raft.Tick();
+        _peers.Tick();
+        _leader.Tick();
+        _proposals.DropAnswered();
+        long since = PatienceBegins;
+        _setting.Metrics.ReadIndexesFailed.Add(_reads.Tick(since, _setting.ElectionTicks / 2));
+        _calls.Tick(since, _setting.ElectionTicks / 2);
+        _changes.Refuse(since, EtcdErrorTexts.RequestTimedOut);
         EndLeases();
-        CompactByItself();
-    }
-
-    private void GiveUpOld()
-    {
-        TimeSpan patience = Limits.ProposalPatience + (2 * _setting.ElectionTimeout);
-        long since = _setting.Time.GetTimestamp() - (long)(patience.TotalSeconds * _setting.Time.TimestampFrequency);
-        foreach (Proposal late in _waiters.TakeOlderThan(since))
+        if (Leases.TakeCheckpoint() is { } checkpoint)
         {
-            _setting.Metrics.ProposalsFailed.Increment();
-            late.Complete(new Outcome(default, new RefusedException(EtcdErrorTexts.RequestTimedOut)));
+            ProposeAsLeader(new InternalRaftRequest { LeaseCheckpoint = checkpoint });
+        }
+
+        CompactByItself();
+        LeaveIfDiskHangs();
+        if (++_ticksRemoved > _setting.ElectionTicks)
+        {
+            End(new ServerException("AO-SRV-7007", $"It was {Identity}."));
         }
     }
 
+    // It ends a little later: its answer to the removal, and its last commit index, have to get out.
+    private void OnRemoved() => _ticksRemoved ??= 0;
+
     // P3: the end of a lease is a proposal like any other, so that all members delete the same keys at the same
-    // revision. Few are given out at a time, so it is asked again when these are applied.
+    // revision.
     private void EndLeases()
     {
         Span<long> due = stackalloc long[Limits.ExpiriesAtOnce];
-        for (int ended = 0; ended < Limits.ExpiriesOfOneTick
-            && Leases.TakeDue(due) is > 0 and var count; ended += count)
+        foreach (long id in due[..Leases.TakeDue(due)])
         {
-            foreach (long id in due[..count])
-            {
-                ProposeHere(new InternalRaftRequest { LeaseRevoke = new LeaseRevokeRequest { ID = id } });
-                _setting.Metrics.LeasesExpired.Increment();
-            }
-
-            Propose();
-            Drain();
+            ProposeAsLeader(new InternalRaftRequest { LeaseRevoke = new LeaseRevokeRequest { ID = id } });
+            _setting.Metrics.LeasesExpired.Increment();
         }
+    }
 
-        if (Leases.TakeCheckpoint() is { } checkpoint)
+    // Few are given out at a time, so it is asked again when one is applied.
+    private void EndMoreLeases()
+    {
+        if (_hasLeaseEnded)
         {
-            ProposeHere(new InternalRaftRequest { LeaseCheckpoint = checkpoint });
+            _hasLeaseEnded = false;
+            EndLeases();
         }
     }
 
@@ -72,10 +93,30 @@ internal sealed partial class MemberCore
         if (_setting.Compaction?.Look(
             _setting.Time.GetElapsedTime(_started), View.Revision, View.CompactRevision) is { } revision)
         {
-            ProposeHere(new InternalRaftRequest { Compaction = new CompactionRequest { Revision = revision } });
+            ProposeAsLeader(new InternalRaftRequest { Compaction = new CompactionRequest { Revision = revision } });
         }
     }
 
-    // Nobody waits for it: what fails is done again when its time has come again.
-    private void ProposeHere(InternalRaftRequest request) => _proposed.Enqueue(Sealed(request, AuthCaller.Server));
+    // Its heartbeats would keep it in office, while the cluster has no member to spare.
+    private void LeaveIfDiskHangs()
+    {
+        long flush = _writer.Running;
+        _flushing = (flush, flush != 0 && flush == _flushing.Flush ? _flushing.Ticks + 1 : 0);
+        if (_flushing.Ticks >= Limits.ElectionsOfFlush * _setting.ElectionTicks && _peers.Successor() is > 0 and var to)
+        {
+            _flushing = default;
+            ServerLog.DiskHangs(_setting.Log, "AO-SRV-7010", to);
+            _ = _raft.TransferLeadership(to);
+        }
+    }
+
+    // Never sent on to another leader, who has given the leases more time. No caller waits for it: what fails is done
+    // again when its time has come again.
+    private void ProposeAsLeader(InternalRaftRequest request)
+    {
+        if (IsSettled)
+        {
+            _ = _raft.Propose(Sealed(request, AuthCaller.Server).Data);
+        }
+    }
 }

@@ -12,7 +12,7 @@ namespace ActorOrchestrator.EtcdServer.Consensus;
 
 /// <summary>One member: requests become entries of the log, entries become changes of the store (etcd.md 12).</summary>
 /// <remarks>
-/// <para>Everything that changes runs in the <see cref="Section"/>: Raft, the log, the store. What readers need is
+/// <para>Everything that changes runs in the <see cref="Section"/>: Raft and the store. What readers need is
 /// immutable and published by one write. There is no thread and no clock of its own, so that a whole server runs in a
 /// simulation.</para>
 /// <para><b>Failure</b>: a write or flush that fails, or an entry that cannot be applied, ends the member: nothing is
@@ -23,18 +23,18 @@ internal sealed partial class MemberCore
     private readonly MemberSetting _setting;
     private readonly Section _section;
     private readonly Completions _completions;
-    private readonly Waiters _waiters = new(Limits.ProposalsWaiting, Limits.ProposalBytesWaiting);
-    private readonly ConcurrentQueue<Proposal> _proposed = new();
+    private readonly ProposalLine _proposals;
     private readonly ConcurrentQueue<Action> _jobs = new();
-    private readonly List<ReadOnlyMemory<byte>> _batch = [];
     private readonly TaskCompletionSource<Exception?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly RequestIds _ids;
     private readonly MemberDisk? _disk;
-    private readonly MemoryStorage _log;
+    private readonly LogWriter _writer;
+    private readonly MemoryStorage _log = new();
+    private readonly LogRetention _retention;
     private readonly RaftNode _raft;
-    private readonly Applier _applier;
-    private readonly RevisionFeed _feed;
-    private long _bytesBehind;
+    private RevisionFeed _feed;
+    private volatile Applier _applier;
+    private volatile Standing _standing;
     private volatile bool _isOver;
 
     private TaskCreationOptions Continuation => _setting.IsSingleThreaded
@@ -63,7 +63,10 @@ internal sealed partial class MemberCore
     public WatchHub Watches { get; }
 
     /// <summary>How many requests wait to be applied.</summary>
-    public int Waiting => _waiters.Count;
+    public int Waiting => _proposals.Waiters.Count;
+
+    /// <summary>What part the member has in its cluster.</summary>
+    public Standing Standing => _standing;
 
     /// <summary>Whether the member has stopped.</summary>
     public bool IsOver => _isOver;
@@ -97,8 +100,7 @@ internal sealed partial class MemberCore
             throw new RefusedException(EtcdErrorTexts.RequestTooLarge);
         }
 
-        _waiters.Add(proposal);
-        _proposed.Enqueue(proposal);
+        _proposals.Add(proposal);
         _section.Enter();
         return proposal.Answer;
     }
@@ -125,10 +127,19 @@ internal sealed partial class MemberCore
     /// <returns>Completes when the folder can be opened again.</returns>
     public async Task StopAsync()
     {
-        Post(() => End(null));
+        Post(() =>
+        {
+            if (!_isOver && Standing is not Standing.OnlyVoter)
+            {
+                // So that it has its newest state after a restart, even before there is a leader.
+                _writer.SaveCommit(_log.HardState);
+            }
+
+            End(null);
+        });
         await Ended.ConfigureAwait(false);
         await (_snapshot ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _disk?.Dispose();
+        _writer.Close();
     }
 
     /// <summary>Forgets the member as a kill does: nobody is answered, and nothing more is written.</summary>
@@ -136,7 +147,7 @@ internal sealed partial class MemberCore
     {
         _isOver = true;
         _clock.Dispose();
-        _disk?.Dispose();
+        _writer.Close();
     }
 
     private Proposal Sealed(InternalRaftRequest request, AuthCaller caller)
@@ -154,16 +165,37 @@ internal sealed partial class MemberCore
         }
 
         _isOver = true;
-        foreach (Proposal proposal in _waiters.Close(new RefusedException(EtcdErrorTexts.ServerStopped)))
+        foreach (Proposal proposal in _proposals.Waiters.Close(new RefusedException(EtcdErrorTexts.ServerStopped)))
         {
-            _completions.Add(proposal, new Outcome(default, new RefusedException(EtcdErrorTexts.ServerStopped)));
+            _completions.Add(proposal, Outcome.Refused(EtcdErrorTexts.ServerStopped));
         }
 
+        _calls.Close();
+        _leader.Close();
+        _changes.Refuse(long.MaxValue, EtcdErrorTexts.ServerStopped);
+        _outbox.Clear();
+        _inbox.Clear();
         _compactions.ForEach(waiting => waiting.Done.SetException(new RefusedException(EtcdErrorTexts.ServerStopped)));
         _compactions.Clear();
         _clock.Dispose();
         _ended.TrySetResult(why);
     }
+}
+
+/// <summary>What part a member has in its cluster.</summary>
+internal enum Standing
+{
+    /// <summary>None: it waits for its first snapshot, or was removed.</summary>
+    Outside,
+
+    /// <summary>It gets the log, and does not vote.</summary>
+    Learner,
+
+    /// <summary>It votes.</summary>
+    Voter,
+
+    /// <summary>It leads, and no other member could: its view is always the newest.</summary>
+    OnlyVoter,
 }
 
 /// <summary>How far Raft is at a member.</summary>

@@ -1,5 +1,7 @@
 using ActorOrchestrator.EtcdServer.Auth;
+using ActorOrchestrator.EtcdServer.Members;
 using ActorOrchestrator.EtcdServer.Metrics;
+using ActorOrchestrator.EtcdServer.Peers;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.EtcdServer.Watching;
 using Microsoft.Extensions.Logging;
@@ -13,8 +15,32 @@ internal sealed record MemberSetting
     /// <summary>Who it is.</summary>
     public required MemberIdentity Identity { get; init; }
 
-    /// <summary>The first member, for a new cluster.</summary>
-    public required Member First { get; init; }
+    /// <summary>The members of a new cluster, this one among them; none if it joins one. Counts only for a new folder.
+    /// </summary>
+    public required ImmutableArray<Member> Founders { get; init; }
+
+    /// <summary>This member, for a folder that it began alone and that has no snapshot yet.</summary>
+    /// <value>The default is its line of <see cref="Founders"/>.</value>
+    public Member? Self { get; init; }
+
+    /// <summary>Reaches the other members; null reaches none.</summary>
+    public IPeerNetwork? Network { get; init; }
+
+    /// <summary>What bounds changes of the members.</summary>
+    public Reconfiguration Reconfiguration { get; init; } = new();
+
+    /// <summary>The shortest time to live of a lease, in seconds; null is 1.5 election timeouts.</summary>
+    public long? MinLeaseTtl { get; init; }
+
+    /// <summary>Runs work that waits for the disk, soon, beside the section.</summary>
+    /// <value>The default is the thread pool, or the calling thread if <see cref="IsSingleThreaded"/>.</value>
+    public Action<Action> Beside
+    {
+        get => field ?? (IsSingleThreaded
+            ? static work => work()
+            : static work => ThreadPool.UnsafeQueueUserWorkItem(static work => work(), work, preferLocal: false));
+        init;
+    }
 
     /// <summary>Where its data is; null keeps none.</summary>
     public IDisk? Disk { get; init; }
@@ -45,6 +71,9 @@ internal sealed record MemberSetting
 
     /// <summary>How long a leader may be silent.</summary>
     public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>How many heartbeats make an election timeout.</summary>
+    public int ElectionTicks => Math.Max(2, (int)(ElectionTimeout / HeartbeatInterval));
 
     /// <summary>The largest entry, in bytes.</summary>
     public int MaxRequestBytes { get; init; } = 1_572_864;

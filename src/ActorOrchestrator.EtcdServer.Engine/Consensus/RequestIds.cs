@@ -9,6 +9,9 @@ internal sealed class RequestIds(ulong member, DateTimeOffset start)
 
     private long _next = (start.ToUnixTimeMilliseconds() & ((1L << (MemberBits - CounterBits)) - 1)) << CounterBits;
 
+    /// <summary>A number above those of earlier calls and, unless the clock was set back, of earlier lives.</summary>
+    public long NextNumber() => Interlocked.Increment(ref _next);
+
     /// <summary>The next one. Thread-safe.</summary>
     public ulong Next() =>
         (member << MemberBits) | ((ulong)Interlocked.Increment(ref _next) & ((1UL << MemberBits) - 1));

@@ -27,16 +27,19 @@ internal sealed class StateLoader
     private StateLoader(MemberSetting setting)
     {
         _setting = setting;
-        _leases = new LeaseTable(LeaseOptions.For(setting.ElectionTimeout), setting.Time, setting.Random);
+        LeaseOptions leases = setting.MinLeaseTtl is { } ttl
+            ? new LeaseOptions { MinTtl = ttl }
+            : LeaseOptions.For(setting.ElectionTimeout);
+        _leases = new LeaseTable(leases, setting.Time, setting.Random);
         _auth = new AuthStore(setting.Auth, _leases, setting.Time);
     }
 
     /// <summary>The state of a new cluster.</summary>
-    public static Applier New(MemberSetting setting)
+    public static Applier New(MemberSetting setting, ImmutableArray<Member> founders)
     {
         var loader = new StateLoader(setting);
         return new Applier(
-            loader._auth, loader._leases, new MvccStore(loader._leases), MemberTable.Of(setting.First),
+            loader._auth, loader._leases, new MvccStore(loader._leases), MemberTable.Of(founders),
             AlarmTable.Empty);
     }
 

@@ -52,22 +52,38 @@ internal sealed class Waiters(int max, long maxBytes)
             if (_waiting.Remove(id, out Proposal? proposal))
             {
                 _bytes -= proposal.Data.Length;
+                proposal.IsOver = true;
             }
 
             return proposal;
         }
     }
 
-    /// <summary>Takes out everybody who came before a timestamp.</summary>
-    public List<Proposal> TakeOlderThan(long since)
+    /// <summary>One that waits; null for none.</summary>
+    public Proposal? Find(ulong id)
     {
         lock (_gate)
         {
+            return _waiting.GetValueOrDefault(id);
+        }
+    }
+
+    /// <summary>Takes out everybody who came before a timestamp.</summary>
+    public IReadOnlyList<Proposal> TakeOlderThan(long since)
+    {
+        lock (_gate)
+        {
+            if (_waiting.Count == 0)
+            {
+                return [];
+            }
+
             List<Proposal> late = [.. _waiting.Values.Where(proposal => proposal.Since < since)];
             foreach (Proposal proposal in late)
             {
                 _waiting.Remove(proposal.Id);
                 _bytes -= proposal.Data.Length;
+                proposal.IsOver = true;
             }
 
             return late;

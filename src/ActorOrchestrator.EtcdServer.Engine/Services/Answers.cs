@@ -11,6 +11,13 @@ internal sealed class Answers(MemberCore core)
     /// <summary>The member.</summary>
     public MemberCore Core => core;
 
+    /// <summary>Puts the header on any response. For those that are seldom sent: it looks the field up.</summary>
+    public static IMessage WithHeader(IMessage response, ResponseHeader header)
+    {
+        response.Descriptor.FindFieldByName("header").Accessor.SetValue(response, header);
+        return response;
+    }
+
     /// <summary>Finds out who calls, and whether he may.</summary>
     /// <exception cref="RefusedException">He may not, or nobody knows him.</exception>
     public AuthCaller Admit(ServerCall call, IMessage request)

@@ -12,17 +12,19 @@ internal sealed class EtcdServices : IEtcdServices
 {
     private readonly FrozenDictionary<EtcdMethod, Func<IMessage, ServerCall, ValueTask<Reply>>> _calls;
     private readonly FrozenDictionary<EtcdMethod, Func<IServerStream, ServerCall, Task>> _streams;
+    private readonly ClusterGate _gate;
 
     /// <summary>Makes the services of a member.</summary>
     public EtcdServices(MemberCore core, ServiceOptions options)
     {
+        _gate = new ClusterGate(core);
         var answers = new Answers(core);
         var quota = new Quota(core, options.QuotaBytes);
         var kv = new KvService(answers, options.OperationsMax, quota);
         var lease = new LeaseService(answers, quota);
-        var cluster = new ClusterService(answers, options.Time);
+        var cluster = new ClusterService(answers);
         var maintenance = new MaintenanceService(answers, options.Version);
-        var auth = new AuthService(answers, new AuthProposals(options.Auth, core.Auth));
+        var auth = new AuthService(answers, new AuthProposals(options.Auth, () => core.Auth));
         var election = new ElectionService(this, core.Watches, options.Time);
         var locks = new LockService(this, core.Watches, options.Time);
         var watches = new WatchAccess(answers);
@@ -37,20 +39,20 @@ internal sealed class EtcdServices : IEtcdServices
             [EtcdMethods.LeaseGrant] = (request, call) => lease.GrantAsync((LeaseGrantRequest)request, call),
             [EtcdMethods.LeaseRevoke] = (request, call) => lease.RevokeAsync((LeaseRevokeRequest)request, call),
             [EtcdMethods.LeaseTimeToLive] =
-                (request, call) => new(lease.TimeToLive((LeaseTimeToLiveRequest)request, call)),
+                (request, call) => lease.TimeToLiveAsync((LeaseTimeToLiveRequest)request, call),
             [EtcdMethods.LeaseLeases] = (request, call) => new(lease.Leases((LeaseLeasesRequest)request, call)),
             [EtcdMethods.MemberList] = (request, call) => new(cluster.List((MemberListRequest)request, call)),
-            [EtcdMethods.MemberAdd] = (request, call) => cluster.AddAsync((MemberAddRequest)request, call),
-            [EtcdMethods.MemberRemove] = (request, call) => cluster.RemoveAsync((MemberRemoveRequest)request, call),
-            [EtcdMethods.MemberUpdate] = (request, call) => cluster.UpdateAsync((MemberUpdateRequest)request, call),
-            [EtcdMethods.MemberPromote] = (request, call) => new(cluster.Promote((MemberPromoteRequest)request, call)),
+            [EtcdMethods.MemberAdd] = cluster.ChangeAsync,
+            [EtcdMethods.MemberRemove] = cluster.ChangeAsync,
+            [EtcdMethods.MemberUpdate] = cluster.ChangeAsync,
+            [EtcdMethods.MemberPromote] = cluster.ChangeAsync,
             [EtcdMethods.Alarm] = (request, call) => maintenance.AlarmAsync((AlarmRequest)request, call),
             [EtcdMethods.Status] = (request, call) => new(maintenance.Status((StatusRequest)request, call)),
             [EtcdMethods.Defragment] =
                 (request, call) => maintenance.DefragmentAsync((DefragmentRequest)request, call),
             [EtcdMethods.Hash] = (request, call) => new(maintenance.Hash((HashRequest)request, call)),
             [EtcdMethods.HashKV] = (request, call) => new(maintenance.HashKv((HashKVRequest)request, call)),
-            [EtcdMethods.MoveLeader] = (request, call) => new(maintenance.MoveLeader((MoveLeaderRequest)request, call)),
+            [EtcdMethods.MoveLeader] = (request, call) => maintenance.MoveLeaderAsync((MoveLeaderRequest)request, call),
             [EtcdMethods.Downgrade] = (request, call) => new(maintenance.Downgrade((DowngradeRequest)request, call)),
         };
         AddWhole(calls, auth, election, locks);
@@ -58,19 +60,39 @@ internal sealed class EtcdServices : IEtcdServices
         _streams = new Dictionary<EtcdMethod, Func<IServerStream, ServerCall, Task>>
         {
             [EtcdMethods.Watch] = (stream, call) => core.Watches.ServeAsync(stream, call, watches),
-            [EtcdMethods.LeaseKeepAlive] = (stream, _) => lease.KeepAliveAsync(stream),
+            [EtcdMethods.LeaseKeepAlive] = lease.KeepAliveAsync,
             [EtcdMethods.Snapshot] = maintenance.SnapshotAsync,
             [EtcdMethods.Observe] = election.ObserveAsync,
         }.ToFrozenDictionary();
     }
 
     /// <inheritdoc/>
-    public ValueTask<Reply> CallAsync(EtcdMethod method, IMessage request, ServerCall call) =>
-        _calls.TryGetValue(method, out var answer) ? answer(request, call) : throw Unknown(method);
+    public ValueTask<Reply> CallAsync(EtcdMethod method, IMessage request, ServerCall call)
+    {
+        var answer = _calls.GetValueOrDefault(method) ?? throw Unknown(method);
+        return _gate.MustCatchUp(request, call) ? CatchUpAndAnswerAsync(answer, request, call) : answer(request, call);
+    }
 
     /// <inheritdoc/>
-    public Task StreamAsync(EtcdMethod method, IServerStream stream, ServerCall call) =>
-        _streams.TryGetValue(method, out var serve) ? serve(stream, call) : throw Unknown(method);
+    public Task StreamAsync(EtcdMethod method, IServerStream stream, ServerCall call)
+    {
+        var serve = _streams.GetValueOrDefault(method) ?? throw Unknown(method);
+        return _gate.MustCatchUp(null, call) ? CatchUpAndServeAsync(serve, stream, call) : serve(stream, call);
+    }
+
+    private async ValueTask<Reply> CatchUpAndAnswerAsync(
+        Func<IMessage, ServerCall, ValueTask<Reply>> answer, IMessage request, ServerCall call)
+    {
+        await _gate.CatchUpAsync().ConfigureAwait(false);
+        return await answer(request, call).ConfigureAwait(false);
+    }
+
+    private async Task CatchUpAndServeAsync(
+        Func<IServerStream, ServerCall, Task> serve, IServerStream stream, ServerCall call)
+    {
+        await _gate.CatchUpAsync().ConfigureAwait(false);
+        await serve(stream, call).ConfigureAwait(false);
+    }
 
     private static void AddWhole(
         Dictionary<EtcdMethod, Func<IMessage, ServerCall, ValueTask<Reply>>> calls, AuthService auth,

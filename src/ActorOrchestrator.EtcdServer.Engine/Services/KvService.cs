@@ -14,8 +14,7 @@ internal sealed class KvService(Answers answers, int operationsMax, Quota quota)
     private readonly MemberCore _core = answers.Core;
 
     /// <summary>Reads a range of keys.</summary>
-    /// <remarks>What was acknowledged is in the view already: the member publishes first and answers then. So the only
-    /// voter reads linearizably without asking anybody.</remarks>
+    /// <remarks>What was acknowledged is in the view already: <see cref="ClusterGate"/> has seen to that.</remarks>
     public Reply Range(RangeRequest request, ServerCall call)
     {
         RequestCheck.Check(request);

@@ -2,7 +2,6 @@ using ActorOrchestrator.EtcdServer.Auth;
 using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Mvcc;
-using Google.Protobuf;
 
 namespace ActorOrchestrator.EtcdServer.Services;
 
@@ -32,12 +31,10 @@ internal sealed class LeaseService(Answers answers, Quota quota)
     }
 
     /// <summary>Tells what is left of a lease.</summary>
-    public Reply TimeToLive(LeaseTimeToLiveRequest request, ServerCall call)
+    public async ValueTask<Reply> TimeToLiveAsync(LeaseTimeToLiveRequest request, ServerCall call)
     {
         answers.Admit(call, request);
-        _core.DemandRunning();
-        LeaseTimeToLiveResponse response =
-            _core.Leases.TimeToLive(request) ?? throw new RefusedException(EtcdErrorTexts.NotLeader);
+        var response = (LeaseTimeToLiveResponse)await _core.AskLeaderAsync(request).ConfigureAwait(false);
         response.Header = answers.Header();
         return new(response);
     }
@@ -53,27 +50,20 @@ internal sealed class LeaseService(Answers answers, Quota quota)
     }
 
     /// <summary>Keeps leases alive for as long as the client asks.</summary>
-    public async Task KeepAliveAsync(IServerStream stream)
+    public async Task KeepAliveAsync(IServerStream stream, ServerCall call)
     {
+        CancellationToken leaderLost = call.RequiresLeader ? _core.LeaderLost : CancellationToken.None;
         while (await stream.ReadAsync().ConfigureAwait(false) is LeaseKeepAliveRequest request)
         {
-            _core.DemandRunning();
-            long ttl = await KeepAliveAsync(request.ID).ConfigureAwait(false);
-            stream.Write(new(new LeaseKeepAliveResponse { Header = answers.Header(), ID = request.ID, TTL = ttl }));
+            if (leaderLost.IsCancellationRequested)
+            {
+                throw new RefusedException(EtcdErrorTexts.NoLeader);
+            }
+
+            var response = (LeaseKeepAliveResponse)await _core.AskLeaderAsync(request).ConfigureAwait(false);
+            response.Header = answers.Header();
+            stream.Write(new(response));
             await stream.FlushAsync().ConfigureAwait(false);
         }
-    }
-
-    private async ValueTask<long> KeepAliveAsync(long id)
-    {
-        if (_core.Leases.KeepAlive(id) is { } ttl)
-        {
-            return ttl;
-        }
-
-        // What was written down of its remaining time counts no more.
-        var anew = new LeaseCheckpointRequest { Checkpoints = { new LeaseCheckpoint { ID = id } } };
-        await _core.ProposeAsync(new() { LeaseCheckpoint = anew }, AuthCaller.Server).ConfigureAwait(false);
-        return _core.Leases.KeepAlive(id) ?? throw new RefusedException(EtcdErrorTexts.NotLeader);
     }
 }

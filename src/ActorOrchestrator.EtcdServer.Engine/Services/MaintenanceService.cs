@@ -23,6 +23,7 @@ internal sealed class MaintenanceService(Answers answers, string version)
         _core.DemandRunning();
         StoreView view = _core.View;
         Progress progress = _core.Progress;
+        string[] leaderless = progress.Leader == 0 ? [EtcdErrorTexts.NoLeader.Text] : [];
         return new(new StatusResponse
         {
             Header = _core.Header(view.Revision),
@@ -33,7 +34,8 @@ internal sealed class MaintenanceService(Answers answers, string version)
             RaftIndex = (ulong)progress.Commit,
             RaftAppliedIndex = (ulong)progress.Applied,
             RaftTerm = (ulong)progress.Term,
-            Errors = { _core.Alarms.Up.Select(TextOf) },
+            IsLearner = _core.Standing is Standing.Learner,
+            Errors = { leaderless, _core.Alarms.Up.Select(TextOf) },
         });
     }
 
@@ -86,13 +88,12 @@ internal sealed class MaintenanceService(Answers answers, string version)
         return new(new HashResponse { Header = _core.Header(view.Revision), Hash = view.HashKv(0) });
     }
 
-    /// <summary>Lets another member lead: there is none that could.</summary>
-    public Reply MoveLeader(MoveLeaderRequest request, ServerCall call)
+    /// <summary>Lets another member lead. Only the leader can be asked, as in etcd.</summary>
+    public async ValueTask<Reply> MoveLeaderAsync(MoveLeaderRequest request, ServerCall call)
     {
         answers.Admit(call, request);
-        return request.TargetID == _core.Identity.MemberId
-            ? new(new MoveLeaderResponse { Header = answers.Header() })
-            : throw new RefusedException(EtcdErrorTexts.BadLeaderTransferee);
+        await _core.MoveLeaderAsync(request.TargetID).ConfigureAwait(false);
+        return new(new MoveLeaderResponse { Header = answers.Header() });
     }
 
     /// <summary>Checks what cannot be done: there is no older version of this server.</summary>

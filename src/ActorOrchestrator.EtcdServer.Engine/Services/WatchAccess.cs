@@ -7,8 +7,8 @@ namespace ActorOrchestrator.EtcdServer.Services;
 /// <summary>Tells watches who may watch what.</summary>
 internal sealed class WatchAccess(Answers answers) : IWatchAccess
 {
-    /// <summary>Never: the only member leads for as long as it lives.</summary>
-    public CancellationToken LeaderLost => CancellationToken.None;
+    /// <inheritdoc/>
+    public CancellationToken LeaderLost => answers.Core.LeaderLost;
 
     /// <inheritdoc/>
     public ResponseHeader Header(long revision) => answers.Core.Header(revision);

@@ -139,7 +139,15 @@ internal sealed class MemberDisk : IDisposable
     public SnapshotReader? OpenSnapshot() =>
         OpenNewest(out string path) is { } file ? new SnapshotReader(file, path) : null;
 
-    /// <summary>The same snapshot as bytes, for another member or a backup.</summary>
+    /// <summary>Reads a snapshot that is complete, whether it is marked or not.</summary>
+    /// <exception cref="ServerException">It is damaged, or a newer one was marked and it is gone.</exception>
+    public SnapshotReader ReadSnapshot(SnapshotMeta meta)
+    {
+        string path = Path.Combine(_folder.Snap, new SnapshotId(meta.Term, meta.Index).FileName);
+        return new(_disk.Open(path, FileAccess.Read) ?? throw StorageErrors.Damaged(path, 0, "it is gone."), path);
+    }
+
+    /// <summary>The snapshot that was marked last as bytes, for another member or a backup.</summary>
     /// <returns>Null if there is none.</returns>
     public SnapshotImage? OpenImage() =>
         OpenNewest(out string path) is { } file ? new SnapshotImage(file, path) : null;

@@ -45,12 +45,10 @@ internal sealed record ServerParts(MemberCore Core, IEtcdServices Services, Memb
         var core = new MemberCore(new MemberSetting
         {
             Identity = identity,
-            First = new Member
-            {
-                ID = identity.MemberId,
-                Name = options.Name,
-                PeerURLs = { options.InitialAdvertisePeerUrls },
-            },
+            Founders =
+            [
+                new() { ID = identity.MemberId, Name = options.Name, PeerURLs = { options.InitialAdvertisePeerUrls } },
+            ],
             Disk = disk,
             Folder = options.DataDir ?? "",
             IsDurable = options.Durability is Durability.Fsync,

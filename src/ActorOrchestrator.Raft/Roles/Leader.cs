@@ -102,7 +102,7 @@ internal sealed partial class Leader : Role
     public override void OnAdvanced()
     {
         // What the own disk has not got does not count, however many others have it.
-        if (Node.Tracker.Find(Node.Id) is { } self && self.OnAccepted(Node.Log.StableIndex, Node.Log.FirstIndex))
+        if (Node.Tracker.Find(Node.Id) is { } self && self.OnAccepted(Node.Flushed, Node.Log.FirstIndex))
         {
             Commit();
         }

@@ -28,7 +28,7 @@ internal sealed class AuthWorld
             ClientCertAuth = clientCertAuth,
         };
         Store = new AuthStore(Options, Leases, Time);
-        Proposals = new AuthProposals(Options, Store);
+        Proposals = new AuthProposals(Options, () => Store);
     }
 
     public VirtualTime Time { get; } = new();

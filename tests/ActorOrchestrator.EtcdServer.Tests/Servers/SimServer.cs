@@ -54,13 +54,10 @@ internal sealed class SimServer
         Core = new MemberCore(new MemberSetting
         {
             Identity = new MemberIdentity(0xC1, 0xA1),
-            First = new Member
-            {
-                ID = 0xA1,
-                Name = "sim",
-                PeerURLs = { "http://sim:2380" },
-                ClientURLs = { "http://sim:2379" }
-            },
+            Founders =
+            [
+                new() { ID = 0xA1, Name = "sim", PeerURLs = { "http://sim:2380" }, ClientURLs = { "http://sim:2379" } },
+            ],
             Disk = _disk,
             Folder = Folder,
             Time = Time,

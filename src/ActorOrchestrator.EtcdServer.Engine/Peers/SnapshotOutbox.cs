@@ -1,0 +1,118 @@
+using ActorOrchestrator.EtcdServer.Consensus;
+using ActorOrchestrator.EtcdServer.Snapshots;
+
+namespace ActorOrchestrator.EtcdServer.Peers;
+
+/// <summary>The snapshots that a leader sends, at most one to each member. Thread-safe; it reads files beside the
+/// section.</summary>
+/// <param name="core">Makes the images, and is told how each transfer has ended.</param>
+/// <param name="setting">The member's.</param>
+internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
+{
+    private readonly Errands _errands = new(setting);
+    private readonly Dictionary<ulong, SnapshotSending> _sending = [];
+    private readonly long _bytesPerTick =
+        (long)(Limits.SnapshotBytesPerSecond * setting.HeartbeatInterval.TotalSeconds);
+
+    private volatile bool _isBusy;
+
+    /// <summary>Sends a member the newest state.</summary>
+    public void Begin(ulong to, long transfer, long term) => _errands.Post(() =>
+    {
+        _sending.GetValueOrDefault(to)?.Dispose();
+        SnapshotSending sending = _sending[to] = new(transfer, term, _bytesPerTick, part => core.Send(to, part));
+        _isBusy = true;
+        ServerLog.SendingSnapshot(setting.Log, to);
+        _ = OpenAsync(to, sending);
+    });
+
+    /// <summary>A member has answered.</summary>
+    public void OnReceipt(ulong from, PeerFrame.SnapshotReceipt receipt) => _errands.Post(() =>
+    {
+        if (!_sending.TryGetValue(from, out SnapshotSending? sending) || sending.Transfer != receipt.Transfer)
+        {
+            return;
+        }
+
+        if (receipt.State is TransferState.Running)
+        {
+            Try(from, () => sending.OnReceipt(receipt.Offset));
+        }
+        else
+        {
+            End(from, receipt.State is TransferState.Installed);
+        }
+    });
+
+    /// <summary>One unit of time has passed.</summary>
+    public void Tick()
+    {
+        if (_isBusy)
+        {
+            _errands.Post(() => _sending.Keys.ToList().ForEach(to => Try(to, () => Tick(to))));
+        }
+    }
+
+    /// <summary>This member does not lead any more.</summary>
+    public void Clear() => _errands.Post(() =>
+    {
+        _sending.Values.ToList().ForEach(sending => sending.Dispose());
+        _sending.Clear();
+        _isBusy = false;
+    });
+
+    private void Tick(ulong to)
+    {
+        if (!_sending[to].Tick(setting.ElectionTicks))
+        {
+            End(to, isInstalled: false);
+        }
+    }
+
+    private async Task OpenAsync(ulong to, SnapshotSending sending)
+    {
+        try
+        {
+            SnapshotImage image = await core.OpenImageAsync().ConfigureAwait(false);
+            _errands.Post(() => Try(to, IsWanted() ? () => sending.Begin(image) : image.Dispose));
+        }
+        catch (Exception failure) when (failure is ServerException or IOException)
+        {
+            _errands.Post(() => Fail(IsWanted() ? to : 0, failure));
+        }
+        catch (RefusedException)
+        {
+            // The member has stopped, and has cleared all transfers.
+        }
+
+        bool IsWanted() => _sending.GetValueOrDefault(to) == sending;
+    }
+
+    private void Try(ulong to, Action work)
+    {
+        try
+        {
+            work();
+        }
+        catch (Exception failure) when (failure is ServerException or IOException)
+        {
+            Fail(to, failure);
+        }
+    }
+
+    private void Fail(ulong to, Exception failure)
+    {
+        ServerLog.SnapshotLost(setting.Log, "AO-SRV-7009", to, failure);
+        End(to, isInstalled: false);
+    }
+
+    private void End(ulong to, bool isInstalled)
+    {
+        if (_sending.Remove(to, out SnapshotSending? sending))
+        {
+            sending.Dispose();
+            _isBusy = _sending.Count > 0;
+            core.ReportSnapshot(to, isInstalled);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+using System.Globalization;
+using ActorOrchestrator.EtcdServer.Consensus;
+using ActorOrchestrator.EtcdServer.Grpc;
+using ActorOrchestrator.EtcdServer.Mvcc;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.EtcdServer.Services;
+
+/// <summary>What a call has to pass because there are other members, so that the services need not know of them.
+/// </summary>
+internal sealed class ClusterGate(MemberCore core)
+{
+    /// <summary>Whether a call must wait for <see cref="CatchUpAsync"/> before it is answered.</summary>
+    /// <param name="request">Null for a stream.</param>
+    /// <param name="call">Who calls.</param>
+    /// <exception cref="RefusedException">This member cannot serve it now; another one may.</exception>
+    public bool MustCatchUp(IMessage? request, ServerCall call)
+    {
+        Standing standing = core.Standing;
+        if (standing is Standing.OnlyVoter)
+        {
+            return false;
+        }
+
+        // A member without its first snapshot has no users either, and would show an empty store to all.
+        if (standing is Standing.Outside && request is not StatusRequest)
+        {
+            throw new RefusedException(EtcdErrorTexts.NoLeader);
+        }
+
+        if (standing is Standing.Learner && request is not (StatusRequest or RangeRequest { Serializable: true }))
+        {
+            throw new RefusedException(EtcdErrorTexts.NotSupportedForLearner);
+        }
+
+        return call.RequiresLeader && core.Progress.Leader == 0
+            ? throw new RefusedException(EtcdErrorTexts.NoLeader)
+            : IsLinearizableRead(request) || IsIssuedLater(call.Token);
+    }
+
+    /// <inheritdoc cref="MemberCore.CatchUpAsync"/>
+    public ValueTask CatchUpAsync() => core.CatchUpAsync();
+
+    private static bool IsLinearizableRead(IMessage? request) => request switch
+    {
+        RangeRequest range => !range.Serializable,
+        TxnRequest txn => RequestCheck.IsReadOnly(txn) && !RequestCheck.IsSerializable(txn),
+        MemberListRequest list => list.Linearizable,
+        AlarmRequest alarm => alarm.Action is AlarmRequest.Types.AlarmAction.Get,
+        _ => request is LeaseLeasesRequest or AuthenticateRequest or AuthStatusRequest or AuthUserGetRequest
+            or AuthUserListRequest or AuthRoleGetRequest or AuthRoleListRequest,
+    };
+
+    // A token ends in the index of the entry that has issued it, perhaps at a member that is ahead of this one.
+    private bool IsIssuedLater(string? token) => token is not null
+        && long.TryParse(token.AsSpan(token.LastIndexOf('.') + 1), CultureInfo.InvariantCulture, out long index)
+        && index > core.Progress.Applied;
+}
