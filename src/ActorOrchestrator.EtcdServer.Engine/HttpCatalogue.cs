@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.EtcdServer;
 
-/// <summary>What can be wrong with the addresses and certificates of clients, and while they are served.</summary>
+/// <summary>What can be wrong with the addresses and certificates of clients and members.</summary>
 internal static class HttpCatalogue
 {
     /// <summary>The lines, in the order of their codes.</summary>
@@ -44,5 +44,22 @@ internal static class HttpCatalogue
             "The server's certificate is not valid now.",
             "It has expired or is not valid yet, or the clock of this machine is wrong.",
             "Replace the files with new ones. The server does not need a restart."),
+        new(
+            "AO-SRV-7210",
+            "The server cannot listen on a peer address.",
+            "Another process is using the port, the machine does not have the address, it is a host name, or it is "
+            + "https without a peer certificate.",
+            "Give --listen-peer-urls an IP address of this machine, or localhost, and a port that is free."),
+        new(
+            "AO-SRV-7211",
+            "Another member cannot be reached.",
+            "It is down, its peer URL is wrong, a firewall is in the way, or it has another cluster or CA. The log "
+            + "line says which.",
+            "Start that member, or correct its address with member update. The server tries again by itself."),
+        new(
+            "AO-SRV-7214",
+            "The member is not ready yet.",
+            "No majority of the cluster runs and can be reached, or a large snapshot is still on its way.",
+            "Start the other members, and look for AO-SRV-7211 in the log. The server keeps waiting."),
     ];
 }

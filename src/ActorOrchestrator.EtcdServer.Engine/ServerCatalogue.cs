@@ -51,5 +51,17 @@ internal static class ServerCatalogue
             "The leader's disk hangs.",
             "One flush of the log has taken three election timeouts, so the leader asks another member to lead.",
             "Check the disk of that member."),
+        new(
+            "AO-SRV-7011",
+            "The cluster cannot be joined.",
+            "No other member of the initial cluster answers, or none knows a member with this one's peer URLs.",
+            "Run member add with this member's peer URLs first, and start it with the settings that this prints."),
+        new(
+            "AO-SRV-7012",
+            "This member has lost its data.",
+            "The cluster knows the member, but its data folder is missing or empty. It would forget what it has "
+            + "promised.",
+            "Correct --data-dir. If the data is gone, remove the member, add it again, and start it with "
+            + "--initial-cluster-state existing."),
     ];
 }

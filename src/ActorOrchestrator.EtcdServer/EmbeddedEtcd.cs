@@ -2,11 +2,12 @@ using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Hosting;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Peering;
 
 namespace ActorOrchestrator.EtcdServer;
 
-/// <summary>An etcd with one member inside this process: what is in it survives the process if there is a
-/// folder.</summary>
+/// <summary>An etcd inside this process, alone or as one member of several: what is in it survives the process if there
+/// is a folder.</summary>
 /// <remarks>
 /// <para>It speaks the whole v3 API over HTTP/2, so that <c>etcdctl</c> and every client of etcd can be used, and
 /// answers clients in this process without a socket.</para>
@@ -19,34 +20,43 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
     private readonly IEtcdServices _services;
     private readonly CallLedger _ledger;
     private readonly EtcdListener? _listener;
+    private readonly PeerNetwork _network;
     private readonly EtcdServerOptions _options;
 
     private EmbeddedEtcd(ServerParts parts, EtcdListener? listener, EtcdServerOptions options)
     {
         (_core, _services, _ledger) = (parts.Core, parts.Services, parts.Ledger);
-        (_listener, _options) = (listener, options);
+        (_listener, _network, _options) = (listener, parts.Network, options);
         Ended = EndedAsync();
+        Ready = IntroduceAsync();
     }
 
     /// <summary>Where clients connect to; null if there is no socket.</summary>
     public EtcdAddress? Address => _listener is null ? null : new EtcdAddress(_listener.Endpoints);
 
     /// <summary>Completes when the server has ended, by <see cref="DisposeAsync"/>.</summary>
-    /// <exception cref="ServerException">It had to end by itself: its disk failed.</exception>
+    /// <exception cref="ServerException">It had to end by itself: its disk failed, or it was removed from its cluster.
+    /// </exception>
     public Task Ended { get; }
 
-    /// <summary>Starts a server. It serves when the task completes.</summary>
+    /// <summary>Completes when the member has found a leader and caught up with it, which takes a running majority of
+    /// the cluster. Cancelled if the server ends before.</summary>
+    public Task Ready { get; }
+
+    /// <summary>Starts a server. It listens when the task completes, and a single member is <see cref="Ready"/>. One of
+    /// several does not wait for the others.</summary>
     /// <param name="options">Read now; changing them later has no effect.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    /// <exception cref="ServerException">The options are wrong, the folder cannot be used, or an address is taken; the
-    /// message says what to do.</exception>
+    /// <exception cref="ServerException">The options are wrong, the folder cannot be used, an address is taken, or the
+    /// cluster cannot be joined; the message says what to do.</exception>
     public static async Task<EmbeddedEtcd> StartAsync(
         EtcdServerOptions? options = null, CancellationToken cancellationToken = default)
     {
         options ??= new EtcdServerOptions();
         OptionsCheck.ThrowIfWrong(options);
         cancellationToken.ThrowIfCancellationRequested();
-        var parts = ServerParts.Of(options);
+        ServerParts parts = await ServerParts.OfAsync(options, cancellationToken).ConfigureAwait(false);
+        EtcdListener? listener = null;
         try
         {
             foreach (string repair in parts.Core.Repairs)
@@ -54,19 +64,28 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
                 ServerLog.Repaired(options.Log, repair);
             }
 
-            EtcdListener? listener = options.ListenClientUrls.Count == 0
+            parts.Network.Start(parts.Core);
+            listener = options.ListenClientUrls.Count == 0
                 ? null
                 : await EtcdListener.StartAsync(
                     ServerParts.Listening(options) with { LastPorts = LastPorts(parts.Core) }, parts.Services,
                     parts.State, options.Log).ConfigureAwait(false);
+            bool isAlone = parts.Core.Standing is Standing.OnlyVoter;
             var server = new EmbeddedEtcd(parts, listener, options);
-            await server.IntroduceAsync().ConfigureAwait(false);
-            ServerLog.Serving(options.Log, options.Name, server.Address?.ToString() ?? "this process only");
+            if (isAlone)
+            {
+                // If it ends first, that says why.
+                await server.Ready.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await (server.Ready.IsCompletedSuccessfully ? server.Ready : server.Ended).ConfigureAwait(false);
+            }
+
             return server;
         }
         catch
         {
+            await (listener?.StopAsync(TimeSpan.Zero) ?? Task.CompletedTask).ConfigureAwait(false);
             await parts.Core.StopAsync().ConfigureAwait(false);
+            await parts.Network.DisposeAsync().ConfigureAwait(false);
             throw;
         }
     }
@@ -77,32 +96,55 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
         _services, _ledger, _options.Time ?? ServerParts.Clock,
         _options.MaxRequestBytes + ServerParts.TransportOverhead);
 
-    /// <summary>Answers what was begun, and stops. The folder can be opened again afterwards.</summary>
+    /// <summary>Lets another member lead if this one does, answers what was begun, and stops. The folder can be opened
+    /// again afterwards.</summary>
     public async ValueTask DisposeAsync()
     {
+        // If that fails, the others elect a leader after their timeout, as after a crash.
+        await _core.HandOverAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (_listener is not null)
         {
             await _listener.StopAsync(StopPatience).ConfigureAwait(false);
         }
 
         await _core.StopAsync().ConfigureAwait(false);
+        await _network.DisposeAsync().ConfigureAwait(false);
         await Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>The ports that the server has told its clients before, in the order of its addresses.</summary>
     private static ImmutableArray<int> LastPorts(MemberCore core) =>
     [
-        .. core.Members.Find(core.Identity.MemberId).ClientURLs.Select(
+        .. (core.Members.All.GetValueOrDefault(core.Identity.MemberId)?.ClientURLs ?? []).Select(
             url => Uri.TryCreate(url, UriKind.Absolute, out Uri? last) ? last.Port : 0),
     ];
 
     // Members are told by their entries in the log who they are now: the port may be another one each time.
-    private Task IntroduceAsync()
+    private async Task IntroduceAsync()
     {
-        IEnumerable<string> urls = _options.AdvertiseClientUrls.Count > 0
-            ? _options.AdvertiseClientUrls
-            : Address?.Endpoints.Select(endpoint => endpoint.ToString()) ?? [];
-        return _core.IntroduceAsync(_options.Name, [.. urls]);
+        ImmutableArray<string> urls = _options.AdvertiseClientUrls.Count > 0
+            ? [.. _options.AdvertiseClientUrls]
+            : [.. Address?.Endpoints.Select(endpoint => endpoint.ToString()) ?? []];
+        while (!_core.IsOver)
+        {
+            try
+            {
+                await _core.IntroduceAsync(_options.Name, urls).ConfigureAwait(false);
+                ServerLog.Serving(_options.Log, _options.Name, Address?.ToString() ?? "this process only");
+                return;
+            }
+            catch (RefusedException) when (!_core.IsOver)
+            {
+                PeerLog.Waiting(_options.Log, "AO-SRV-7214");
+                await Task.Delay(_options.HeartbeatInterval, _options.Time ?? ServerParts.Clock).ConfigureAwait(false);
+            }
+            catch (RefusedException)
+            {
+                // It has ended.
+            }
+        }
+
+        throw new OperationCanceledException("The server has ended before it was ready.");
     }
 
     private async Task EndedAsync()

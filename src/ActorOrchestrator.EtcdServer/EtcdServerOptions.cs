@@ -12,6 +12,9 @@ public sealed class EtcdServerOptions
     /// <summary>What a quota of 0 means: etcd's own default.</summary>
     internal const long DefaultQuota = 2L << 30;
 
+    /// <summary>Where a member is called unless it says otherwise, as with etcd.</summary>
+    internal const string DefaultPeerUrl = "http://localhost:2380";
+
     /// <summary>The member's name, for people.</summary>
     public string Name { get; set; } = "default";
 
@@ -28,13 +31,50 @@ public sealed class EtcdServerOptions
     /// <value>The default is where the server listens.</value>
     public IList<string> AdvertiseClientUrls { get; } = [];
 
-    /// <summary>What members are told to connect to. Servers of ours do not join each other yet: it is shown
-    /// only.</summary>
-    public IList<string> InitialAdvertisePeerUrls { get; } = ["http://localhost:2380"];
+    /// <summary>What the other members are told to connect to. Counts only for a new folder; afterwards
+    /// <c>member update</c> changes it.</summary>
+    /// <value>The default is <c>http://localhost:2380</c>, or what <see cref="InitialCluster"/> says of this member.
+    /// </value>
+    public IList<string> InitialAdvertisePeerUrls { get; } = [DefaultPeerUrl];
 
-    /// <summary>Makes the ids of a new cluster differ from those of others.</summary>
-    /// <value>The default is null: a random one. Counts only for a new folder.</value>
+    /// <summary>Where the other members are served: IP addresses or <c>localhost</c>. The ports stay closed for as long
+    /// as the cluster has only this member. Without <see cref="PeerTls"/> and its CA, any program that reaches them can
+    /// read and change all data.</summary>
+    /// <value>The default is none: the advertised ones.</value>
+    public IList<EtcdEndpoint> ListenPeerUrls { get; } = [];
+
+    /// <summary>All members of the cluster, this one included, each as <c>name=url</c>. Counts only for a new folder.
+    /// Several members need a <see cref="DataDir"/>.</summary>
+    /// <value>The default is none: a cluster of this member alone.</value>
+    public IList<string> InitialCluster { get; } = [];
+
+    /// <summary>Whether <see cref="InitialCluster"/> is founded now, or runs already and has added this member. Counts
+    /// only for a new folder.</summary>
+    /// <value>The default is <see cref="ClusterState.New"/>.</value>
+    public ClusterState InitialClusterState { get; set; }
+
+    /// <summary>Makes the ids of a new cluster differ from those of others. The same for all founders.</summary>
+    /// <value>The default is null: a random one for a single member, <c>etcd-cluster</c> for several. Counts only for a
+    /// new folder.</value>
     public string? InitialClusterToken { get; set; }
+
+    /// <summary>Certificates, for peer addresses with <c>https</c>. The certificate is shown in both directions, so it
+    /// must be valid for servers and for clients. With a CA, only members with a certificate of it are talked to.
+    /// </summary>
+    public EtcdServerTlsOptions? PeerTls { get; set; }
+
+    /// <summary>The common names that the certificates of calling members may have. Needs the CA of
+    /// <see cref="PeerTls"/>.</summary>
+    /// <value>The default is none: all that the CA has signed.</value>
+    public IList<string> PeerCertAllowedCn { get; } = [];
+
+    /// <summary>Whether a change of members is refused if it would leave no majority of running members.</summary>
+    /// <value>The default is true.</value>
+    public bool StrictReconfigCheck { get; set; } = true;
+
+    /// <summary>How many learners the cluster may have at a time.</summary>
+    /// <value>The default is 1; 0 to 16.</value>
+    public int MaxLearners { get; set; } = 1;
 
     /// <summary>How often a leader shows that it lives, and how often time is looked at.</summary>
     /// <value>The default is 100 milliseconds; 10 milliseconds to 10 seconds.</value>
@@ -99,6 +139,16 @@ public sealed class EtcdServerOptions
 
     /// <summary>Where the server says what it does.</summary>
     public ILogger Log { get; set; } = NullLogger.Instance;
+}
+
+/// <summary>How a member with a new folder comes to its cluster.</summary>
+public enum ClusterState
+{
+    /// <summary>It founds it, with the other members of the initial cluster.</summary>
+    New,
+
+    /// <summary>It joins one that runs, after <c>member add</c>.</summary>
+    Existing,
 }
 
 /// <summary>When a write counts as done.</summary>

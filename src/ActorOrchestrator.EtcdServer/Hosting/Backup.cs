@@ -40,7 +40,7 @@ internal sealed record Backup(long Revision, long Changes)
     public static void Restore(string path, EtcdServerOptions options)
     {
         var disk = new FileDisk();
-        MemberIdentity identity = ServerParts.IdentityOf(options, disk);
+        MemberIdentity identity = Founding.Of(options).Identity;
         var member = new Member
         {
             ID = identity.MemberId,

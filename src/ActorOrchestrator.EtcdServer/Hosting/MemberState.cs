@@ -13,7 +13,7 @@ internal sealed class MemberState(MemberCore core, ServerMetrics metrics, long q
     public bool HasLeader => !core.IsOver && core.Progress.Leader != 0;
 
     /// <inheritdoc/>
-    public bool IsLearner => false;
+    public bool IsLearner => core.Standing is Standing.Learner;
 
     /// <inheritdoc/>
     public bool IsDefragmenting => false;
@@ -32,6 +32,7 @@ internal sealed class MemberState(MemberCore core, ServerMetrics metrics, long q
         WatchStats watches = core.Watches.Stats;
         metrics.HasLeader.Value = HasLeader ? 1 : 0;
         metrics.IsLeader.Value = progress.Leader == core.Identity.MemberId ? 1 : 0;
+        metrics.IsLearner.Value = IsLearner ? 1 : 0;
         metrics.ProposalsCommitted.Value = progress.Commit;
         metrics.ProposalsApplied.Value = progress.Applied;
         metrics.ProposalsPending.Value = core.Waiting;

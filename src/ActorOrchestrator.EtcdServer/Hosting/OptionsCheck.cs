@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Authentication;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Members;
 
 namespace ActorOrchestrator.EtcdServer.Hosting;
 
@@ -46,7 +47,41 @@ internal static class OptionsCheck
             Wrong(
                 nameof(options.InitialAdvertisePeerUrls), "nothing", options.InitialAdvertisePeerUrls.Count > 0,
                 "at least one URL", "http://localhost:2380"),
-        }.OfType<string>();
+        }.Concat(ErrorsOfCluster(options)).OfType<string>();
+
+    private static IEnumerable<string?> ErrorsOfCluster(EtcdServerOptions options)
+    {
+        string?[] entries =
+        [
+            .. options.InitialCluster.Select(entry => Wrong(
+                nameof(options.InitialCluster), $"'{entry}'",
+                entry.Split('=', 2, StringSplitOptions.TrimEntries) is [{ Length: > 0 }, var url]
+                    && MemberRules.IsPeerUrl(url),
+                "a name and a URL in each entry", "n1=http://10.0.0.1:2380")),
+        ];
+        ILookup<string, string> named = Founding.Named(options);
+        string? twice = named.SelectMany(urls => urls).CountBy(url => url, StringComparer.OrdinalIgnoreCase)
+            .FirstOrDefault(url => url.Value > 1).Key;
+        bool hasOthers = named.Count > 1 || options.InitialClusterState is ClusterState.Existing;
+        return
+        [
+            .. entries,
+            Wrong(
+                nameof(options.InitialCluster), $"'{twice}' twice", twice is null,
+                "each URL once", "n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380"),
+            Wrong(
+                nameof(options.DataDir), "nothing", options.DataDir is not null || !hasOthers,
+                "a folder, since a member of several must remember its votes", "n1.etcd"),
+            Between(nameof(options.MaxLearners), options.MaxLearners, 0, 16),
+            Wrong(
+                nameof(options.PeerTls), "without TrustedCaFile",
+                options.PeerTls?.TrustedCaFile is not null
+                    || (options.PeerCertAllowedCn.Count == 0 && options.PeerTls is not { ClientCertAuth: true }),
+                "a CA, since the certificates of members are to be checked",
+                "new EtcdServerTlsOptions(\"peer.crt\", \"peer.key\", \"ca.crt\")"),
+            options.PeerTls is { } tls ? ErrorOf(tls) : null,
+        ];
+    }
 
     // Apart, so that whoever has no TLS need not load its library.
     private static string? ErrorOf(EtcdServerTlsOptions tls) =>

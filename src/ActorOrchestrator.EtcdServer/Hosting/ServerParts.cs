@@ -1,11 +1,11 @@
-using System.Buffers.Binary;
 using System.Security.Cryptography;
-using System.Text;
 using ActorOrchestrator.EtcdServer.Auth;
 using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Members;
 using ActorOrchestrator.EtcdServer.Metrics;
+using ActorOrchestrator.EtcdServer.Peering;
 using ActorOrchestrator.EtcdServer.Services;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.EtcdServer.Watching;
@@ -17,7 +17,9 @@ namespace ActorOrchestrator.EtcdServer.Hosting;
 /// <param name="Services">What it answers.</param>
 /// <param name="State">What it says of itself.</param>
 /// <param name="Ledger">Counts its calls.</param>
-internal sealed record ServerParts(MemberCore Core, IEtcdServices Services, MemberState State, CallLedger Ledger)
+/// <param name="Network">Reaches the other members, once it is started.</param>
+internal sealed record ServerParts(
+    MemberCore Core, IEtcdServices Services, MemberState State, CallLedger Ledger, PeerNetwork Network)
 {
     /// <summary>What clients are told: they decide by it what they may ask.</summary>
     public const string Version = "3.5.30";
@@ -28,10 +30,17 @@ internal sealed record ServerParts(MemberCore Core, IEtcdServices Services, Memb
     /// <summary>The machine's clock, for who gives none.</summary>
     public static TimeProvider Clock => TimeProvider.System;
 
-    /// <summary>Makes them. The member serves when this returns.</summary>
-    public static ServerParts Of(EtcdServerOptions options)
+    /// <summary>Makes them.</summary>
+    /// <exception cref="ServerException">The folder cannot be used, or the cluster not be joined.</exception>
+    public static async Task<ServerParts> OfAsync(EtcdServerOptions options, CancellationToken cancelled = default)
     {
-        TimeProvider time = options.Time ?? Clock;
+        PeerSetting peers = Peering(options);
+        return Of(options, peers, await new Joining(options, peers).FindAsync(cancelled).ConfigureAwait(false));
+    }
+
+    private static ServerParts Of(EtcdServerOptions options, PeerSetting peers, Founding founding)
+    {
+        (TimeProvider time, ServerMetrics metrics) = (peers.Time, peers.Metrics);
         var auth = new AuthOptions
         {
             // A call, not the method itself: the library, a megabyte, is loaded by whoever needs the first secret.
@@ -39,17 +48,15 @@ internal sealed record ServerParts(MemberCore Core, IEtcdServices Services, Memb
             ClientCertAuth = options.Tls?.ClientCertAuth is true,
             TokenTtl = options.AuthTokenTtl,
         };
-        IDisk? disk = options.DataDir is null ? null : new FileDisk();
-        MemberIdentity identity = IdentityOf(options, disk);
-        var metrics = new ServerMetrics();
+        var network = new PeerNetwork(founding.Identity, peers);
         var core = new MemberCore(new MemberSetting
         {
-            Identity = identity,
-            Founders =
-            [
-                new() { ID = identity.MemberId, Name = options.Name, PeerURLs = { options.InitialAdvertisePeerUrls } },
-            ],
-            Disk = disk,
+            Identity = founding.Identity,
+            Founders = founding.Members,
+            Self = Founding.Self(options, founding.Identity),
+            Network = network,
+            Reconfiguration = new Reconfiguration(options.StrictReconfigCheck, options.MaxLearners),
+            Disk = options.DataDir is null ? null : new FileDisk(),
             Folder = options.DataDir ?? "",
             IsDurable = options.Durability is Durability.Fsync,
             Time = time,
@@ -77,7 +84,8 @@ internal sealed record ServerParts(MemberCore Core, IEtcdServices Services, Memb
             var bytes => bytes,
         };
         var services = new EtcdServices(core, new ServiceOptions(Version, options.MaxTxnOps, quota, auth, time));
-        return new(core, services, new MemberState(core, metrics, quota), new CallLedger(metrics, options.Log));
+        return new(
+            core, services, new MemberState(core, metrics, quota), new CallLedger(metrics, options.Log), network);
     }
 
     /// <summary>How clients are served.</summary>
@@ -93,32 +101,33 @@ internal sealed record ServerParts(MemberCore Core, IEtcdServices Services, Memb
         AdvertisedUrls = [.. options.AdvertiseClientUrls],
     };
 
+    private static PeerSetting Peering(EtcdServerOptions options)
+    {
+        TimeProvider time = options.Time ?? Clock;
+        return new()
+        {
+            Sockets = new PeerSockets(
+                options.PeerTls is { } tls ? new ServerCertificates(Securing(tls), time, options.Log) : null,
+                [.. options.PeerCertAllowedCn]),
+            Addresses = options.ListenPeerUrls.Count > 0
+                ? [.. options.ListenPeerUrls]
+                : [.. Founding.PeerUrls(options).Where(MemberRules.IsPeerUrl).Select(AddressOf)],
+            HeartbeatInterval = options.HeartbeatInterval,
+            ElectionTimeout = options.ElectionTimeout,
+            MaxRequestBytes = options.MaxRequestBytes,
+            Time = time,
+            Metrics = new ServerMetrics(),
+            Log = options.Log,
+        };
+    }
+
+    private static EtcdEndpoint AddressOf(string url)
+    {
+        var address = new Uri(url);
+        return new EtcdEndpoint(address.IdnHost, address.Port, Tls: address.Scheme is "https");
+    }
+
     // A method of its own: whoever has no TLS need not load its library.
     private static ServerTlsFiles Securing(EtcdServerTlsOptions tls) =>
         new(tls.CertFile, tls.KeyFile, tls.TrustedCaFile) { Versions = tls.Versions, CipherSuites = tls.CipherSuites };
-
-    /// <summary>Who the member is: whoever the folder belongs to stays who he is.</summary>
-    public static MemberIdentity IdentityOf(EtcdServerOptions options, IDisk? disk)
-    {
-        if (disk is not null && MemberDisk.IdentityOf(disk, options.DataDir!) is { } known)
-        {
-            return known;
-        }
-
-        if (options.InitialClusterToken is not { } token)
-        {
-            // Nobody has to guess them: what makes secrets, or hashes, would load 6 MB of libraries.
-            var random = new Random();
-            return new MemberIdentity(NewId(random), NewId(random));
-        }
-
-        string urls = string.Join(',', options.InitialAdvertisePeerUrls.Order(StringComparer.Ordinal));
-        ulong member = Hash($"{urls} {token}");
-        return new MemberIdentity(Hash($"{member:x}"), member);
-    }
-
-    private static ulong NewId(Random random) => (ulong)random.NextInt64(1, long.MaxValue);
-
-    private static ulong Hash(string text) =>
-        BinaryPrimitives.ReadUInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }

@@ -14,11 +14,8 @@ namespace ActorOrchestrator.EtcdServer.Tests.Histories;
 public sealed class LinearizableTests
 {
     private const int Clients = 6;
-    private const int Keys = 3;
     private const int Lives = 3;
     private const int OperationsOfOneLife = 150;
-
-    private static readonly CallOptions Once = new() { Repeat = RepeatRule.Never };
 
     [Fact]
     public async Task Concurrent_clients_see_one_order_over_restarts()
@@ -74,7 +71,8 @@ public sealed class LinearizableTests
                 var random = new Random((seed * 1_000) + (life * 100) + client);
                 for (int i = 0; i < 2 * OperationsOfOneLife && !server.Ended.IsCompleted; i++)
                 {
-                    operations.Enqueue(await DoAsync(etcd, random, $"{life}.{client}.{i}"));
+                    operations.Enqueue(await Operations.DoAsync(
+                        etcd, random, $"{life}.{client}.{i}", Stopwatch.GetTimestamp));
                     Interlocked.Decrement(ref left);
                 }
             }))];
@@ -90,75 +88,7 @@ public sealed class LinearizableTests
 
         await using EmbeddedEtcd last = await EmbeddedEtcd.StartAsync(options);
         await using EtcdClient reader = Connect(last);
-        return await EventsAsync(reader);
-    }
-
-    private static async Task<Operation> DoAsync(EtcdClient etcd, Random random, string value)
-    {
-        string key = $"k{random.Next(Keys)}";
-        var kind = (OperationKind)random.Next(5);
-        var operation = new Operation(
-            kind, key, kind is OperationKind.Put or OperationKind.Swap ? value : null, Stopwatch.GetTimestamp());
-        try
-        {
-            Operation done = await SendAsync(etcd, operation);
-            return done with { Ended = Stopwatch.GetTimestamp() };
-        }
-        catch (EtcdException)
-        {
-            return operation;
-        }
-    }
-
-    private static async Task<Operation> SendAsync(EtcdClient etcd, Operation operation)
-    {
-        switch (operation.Kind)
-        {
-            case OperationKind.Put:
-                PutResponse put = await etcd.Kv.PutAsync(operation.Key, operation.Value!, options: Once);
-                return operation with { Revision = put.Header.Revision, HasWritten = true };
-            case OperationKind.Delete:
-                DeleteRangeResponse deleted = await etcd.Kv.DeleteAsync(operation.Key, Once);
-                return operation with { Revision = deleted.Header.Revision, HasWritten = deleted.Deleted > 0 };
-            case OperationKind.Swap:
-                KeyValue? before = await etcd.Kv.GetAsync(operation.Key);
-                TxnResponse swapped = await Etcd.Txn
-                    .When(Guard.ModRevision(operation.Key).EqualTo(before?.ModRevision ?? 0))
-                    .Then(Op.Put(operation.Key, operation.Value!)).CommitAsync(etcd.Kv, Once);
-                return operation with { Revision = swapped.Header.Revision, HasWritten = swapped.Succeeded };
-            default:
-                RangeResponse read = await etcd.Kv.RangeAsync(
-                    new RangeRequest
-                    {
-                        Key = Google.Protobuf.ByteString.CopyFromUtf8(operation.Key),
-                        Serializable = operation.Kind is OperationKind.StaleRead,
-                    },
-                    Once);
-                return operation with
-                {
-                    Revision = read.Header.Revision,
-                    Found = read.Kvs.SingleOrDefault()?.Value.ToStringUtf8(),
-                };
-        }
-    }
-
-    private static async Task<List<(long Revision, string Key, string? Value)>> EventsAsync(EtcdClient etcd)
-    {
-        long last = (await etcd.Kv.PutAsync("end", "")).Header.Revision;
-        List<(long, string, string?)> events = [];
-        await using IEtcdWatcher watcher = etcd.Watch.Open(new WatchSpec(KeyRange.EntireStore) { StartRevision = 1 });
-        await foreach (WatchBatch batch in watcher.ReadAllAsync())
-        {
-            events.AddRange(batch.Events.Where(change => change.Kv.ModRevision < last).Select(change => (
-                change.Kv.ModRevision, change.Kv.Key.ToStringUtf8(),
-                change.Type is Event.Types.EventType.Put ? change.Kv.Value.ToStringUtf8() : null)));
-            if (batch.LastRevision >= last)
-            {
-                break;
-            }
-        }
-
-        return events;
+        return await Operations.EventsAsync(reader);
     }
 
     private static EtcdClient Connect(EmbeddedEtcd server) => new(

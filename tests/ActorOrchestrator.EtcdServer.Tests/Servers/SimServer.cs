@@ -22,6 +22,7 @@ internal sealed class SimServer
     private readonly IDisk _disk;
     private readonly int _seed;
     private readonly int _snapshotCount;
+    private readonly Func<MemberSetting, MemberSetting> _change;
     private EtcdServices? _services;
     private CallLedger? _ledger;
     private int _clients;
@@ -31,8 +32,12 @@ internal sealed class SimServer
     /// <param name="disk">Keeps its data, also from one start to the next.</param>
     /// <param name="seed">Of everything random.</param>
     /// <param name="snapshotCount">Entries between two snapshots, however short the log is.</param>
-    public SimServer(VirtualTime time, IDisk disk, int seed = 1, int snapshotCount = 10_000)
+    /// <param name="change">Changes the setting of each start.</param>
+    public SimServer(
+        VirtualTime time, IDisk disk, int seed = 1, int snapshotCount = 10_000,
+        Func<MemberSetting, MemberSetting>? change = null)
     {
+        _change = change ?? (setting => setting);
         (Time, _disk, _seed, _snapshotCount) = (time, disk, seed, snapshotCount);
         Start();
     }
@@ -51,7 +56,7 @@ internal sealed class SimServer
         var random = new Random(_seed);
         var auth = new AuthOptions { Secrets = random.NextBytes, PasswordRounds = 1 };
         var metrics = new ServerMetrics();
-        Core = new MemberCore(new MemberSetting
+        Core = new MemberCore(_change(new MemberSetting
         {
             Identity = new MemberIdentity(0xC1, 0xA1),
             Founders =
@@ -69,7 +74,7 @@ internal sealed class SimServer
             SnapshotCount = _snapshotCount,
             SnapshotLogBytes = 0,
             Metrics = metrics,
-        });
+        }));
         _ledger = new CallLedger(metrics, NullLogger.Instance);
         _services = new EtcdServices(Core, new ServiceOptions("3.5.30", 128, 0, auth, Time));
         Entrance = new InProcessTransport(_services, _ledger, Time, singleThreaded: true);

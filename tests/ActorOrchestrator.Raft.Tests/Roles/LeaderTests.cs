@@ -26,6 +26,25 @@ public sealed class LeaderTests
     }
 
     [Fact]
+    public void An_entry_that_was_advanced_without_its_flush_counts_when_that_is_reported()
+    {
+        var leader = TestNode.LeaderOf(Config, 1, 2, 3);
+        leader.Accept(2, 2);
+        leader.Work();
+        leader.Node.Propose(new byte[1]);
+        Ready ready = leader.Node.Ready();
+        leader.Save(ready);
+
+        leader.Node.Advance(ready, isFlushed: false);
+        leader.Accept(2, 3);
+        leader.Node.ReportFlushed(term: 1, index: 3);
+        Assert.Equal(2, leader.Node.Commit);
+
+        leader.Node.ReportFlushed(term: 2, index: 3);
+        Assert.Equal(3, leader.Node.Commit);
+    }
+
+    [Fact]
     public void What_others_have_saved_is_committed_but_applied_only_when_it_is_saved_at_home_too()
     {
         var leader = TestNode.LeaderOf(Config, 1, 2, 3);

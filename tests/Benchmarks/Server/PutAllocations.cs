@@ -32,7 +32,8 @@ internal static class PutAllocations
         await PrintAsync("store, keys all over it", puts, StoreOf(puts)).ConfigureAwait(false);
 
         DirectoryInfo data = Directory.CreateTempSubdirectory("bench-puts-");
-        var parts = ServerParts.Of(new EtcdServerOptions { DataDir = data.FullName, Durability = Durability.None });
+        ServerParts parts = await ServerParts.OfAsync(new() { DataDir = data.FullName, Durability = Durability.None })
+            .ConfigureAwait(false);
         await PrintAsync("log and store", few, () => TogetherAsync(
             parts.Core, few, put => parts.Core.ProposeAsync(new() { Put = put }, AuthCaller.Nobody)))
             .ConfigureAwait(false);

@@ -1,0 +1,120 @@
+using ActorOrchestrator.EtcdServer.Peering;
+using ActorOrchestrator.EtcdServer.Storage;
+
+namespace ActorOrchestrator.EtcdServer.Hosting;
+
+/// <summary>Finds out who a member is: by its folder, or else by its options and what the other members know.</summary>
+/// <param name="options">Checked.</param>
+/// <param name="peers">Reaches the others.</param>
+internal sealed class Joining(EtcdServerOptions options, PeerSetting peers)
+{
+    // The member that is asked may not have applied the addition yet.
+    private const int Rounds = 4;
+
+    /// <summary>Finds it out.</summary>
+    /// <exception cref="ServerException">The cluster has no place for this member, or cannot be reached.</exception>
+    public async Task<Founding> FindAsync(CancellationToken cancelled)
+    {
+        if (options.DataDir is { } folder && MemberDisk.IdentityOf(new FileDisk(), folder) is { } known)
+        {
+            return OfKnown(known);
+        }
+
+        if (options.InitialClusterState is ClusterState.Existing)
+        {
+            return await JoinAsync(cancelled).ConfigureAwait(false);
+        }
+
+        // Founders that do not answer may not have started yet.
+        var founding = Founding.Of(options);
+        foreach ((Greeting? other, _) in await AskAllAsync(options.ElectionTimeout, cancelled).ConfigureAwait(false))
+        {
+            if (other?.Identity.ClusterId == founding.Identity.ClusterId)
+            {
+                DemandUnused(other.Members.FirstOrDefault(member => member.ID == founding.Identity.MemberId));
+            }
+        }
+
+        return founding;
+    }
+
+    // A member that starts again without its folder has forgotten its votes, and entries that it has acknowledged.
+    private static void DemandUnused(Member? self)
+    {
+        if (self is { ClientURLs.Count: > 0 })
+        {
+            throw new ServerException(
+                "AO-SRV-7012", $"Member {self.ID:x} ({self.Name}) has run before, but this data folder is new.");
+        }
+    }
+
+    // The founders count only if the first start has ended before it could write them down.
+    private Founding OfKnown(MemberIdentity known)
+    {
+        if (options.InitialClusterState is ClusterState.Existing)
+        {
+            return new(known, []);
+        }
+
+        ILookup<string, string> named = Founding.Named(options);
+        bool mayBeFounder = named.Count > 1
+            && Founding.IsAt(new Member { PeerURLs = { named[options.Name] } }, options);
+        return mayBeFounder && Founding.Of(options) is var founding && founding.Identity == known
+            ? founding
+            : new(known, [Founding.Self(options, known)]);
+    }
+
+    private async Task<Founding> JoinAsync(CancellationToken cancelled)
+    {
+        for (int round = 1; ; round++)
+        {
+            (Greeting? Greeting, string Said)[] answers =
+                await AskAllAsync(peers.Patience, cancelled).ConfigureAwait(false);
+            foreach (Greeting other in answers.Select(answer => answer.Greeting).OfType<Greeting>())
+            {
+                if (other.Members.FirstOrDefault(member => Founding.IsAt(member, options)) is { } self)
+                {
+                    DemandUnused(self);
+                    return new(other.Identity with { MemberId = self.ID }, []);
+                }
+            }
+
+            if (round == Rounds || answers.Length == 0)
+            {
+                throw new ServerException("AO-SRV-7011", answers.Length == 0
+                    ? "InitialCluster names no other member."
+                    : string.Join(' ', answers.Select(answer => answer.Said)));
+            }
+
+            await Task.Delay(options.ElectionTimeout, peers.Time, cancelled).ConfigureAwait(false);
+        }
+    }
+
+    private Task<(Greeting? Greeting, string Said)[]> AskAllAsync(TimeSpan patience, CancellationToken cancelled) =>
+        Task.WhenAll(
+            from urls in Founding.Named(options)
+            where !urls.Key.Equals(options.Name, StringComparison.Ordinal)
+            from url in urls
+            where options.InitialCluster.Count > 1 || options.InitialClusterState is ClusterState.Existing
+            select AskAsync(url, patience, cancelled));
+
+    private async Task<(Greeting? Greeting, string Said)> AskAsync(
+        string url, TimeSpan patience, CancellationToken cancelled)
+    {
+        using var silence = new CancellationTokenSource(patience, peers.Time);
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(silence.Token, cancelled);
+        try
+        {
+            using Stream stream = await peers.Sockets.ConnectAsync(url, over.Token).ConfigureAwait(false);
+            byte[] question = new Greeting(Greeting.OwnVersion, default, []).ToBytes();
+            await stream.WriteAsync(question, over.Token).ConfigureAwait(false);
+            return (
+                await Greeting.ReadAsync(stream, over.Token).ConfigureAwait(false),
+                $"{url} knows no member at {string.Join(',', Founding.PeerUrls(options))}.");
+        }
+        catch (Exception failure) when (PeerSockets.IsOfConnection(failure) && !cancelled.IsCancellationRequested)
+        {
+            return (null, $"{url}: {(silence.IsCancellationRequested ? "no answer" : failure.Message.TrimEnd('.'))}.");
+        }
+    }
+}

@@ -1,0 +1,89 @@
+using System.Net;
+using System.Net.Sockets;
+using ActorOrchestrator.EtcdServer.Tests.Http;
+using ActorOrchestrator.Testing;
+
+namespace ActorOrchestrator.EtcdServer.Tests.Peers;
+
+/// <summary>Servers in this process, with temporary folders, which reach each other on free loopback ports.</summary>
+internal sealed class SocketCluster(string scheme = "http") : IAsyncDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
+    private readonly List<IAsyncDisposable> _started = [];
+    private readonly Dictionary<string, string> _urls = new(StringComparer.Ordinal);
+
+    public PemFolder Folder { get; } = new();
+
+    public RecordingLog Log { get; } = new();
+
+    public static Task ReadyAsync(params EmbeddedEtcd[] servers) =>
+        Task.WhenAll(servers.Select(server => server.Ready)).WaitAsync(Patience);
+
+    /// <summary>Where a member is called; the same each time.</summary>
+    public string UrlOf(string name)
+    {
+        while (!_urls.ContainsKey(name))
+        {
+            using var free = new TcpListener(IPAddress.Loopback, 0);
+            free.Start();
+            string url = $"{scheme}://127.0.0.1:{((IPEndPoint)free.LocalEndpoint).Port}";
+            _ = _urls.ContainsValue(url) || _urls.TryAdd(name, url);
+        }
+
+        return _urls[name];
+    }
+
+    /// <summary>Starts a member of an initial cluster, such as <c>a,b,c</c>.</summary>
+    public async Task<EmbeddedEtcd> StartAsync(string name, string cluster, Action<EtcdServerOptions>? change = null)
+    {
+        var options = new EtcdServerOptions
+        {
+            Name = name,
+            DataDir = Folder.PathOf(name),
+            Durability = Durability.None,
+            HeartbeatInterval = TimeSpan.FromMilliseconds(50),
+            ElectionTimeout = TimeSpan.FromMilliseconds(500),
+            InitialAdvertisePeerUrls = { [0] = UrlOf(name) },
+            Log = Log,
+        };
+        foreach (string member in cluster.Split(','))
+        {
+            options.InitialCluster.Add($"{member}={UrlOf(member)}");
+        }
+
+        change?.Invoke(options);
+        EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(options);
+        _started.Add(server);
+        return server;
+    }
+
+    public EtcdClient Connect(EmbeddedEtcd server)
+    {
+        var client = new EtcdClient(
+            new EtcdClientOptions { Endpoints = { server.Address!.Endpoints[0] }, CallDeadline = Patience });
+        _started.Insert(0, client);
+        return client;
+    }
+
+    /// <summary>Waits for a line of any member's log.</summary>
+    public async Task LoggedAsync(int eventId, string text)
+    {
+        using var patience = new CancellationTokenSource(Patience);
+        while (!Log.Of(eventId).Any(line => line.Contains(text, StringComparison.Ordinal)))
+        {
+            Assert.False(patience.IsCancellationRequested, $"'{text}' is not in: {string.Join(' ', Log.Of(eventId))}");
+            await Task.Delay(20);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (IAsyncDisposable started in _started)
+        {
+            await started.DisposeAsync();
+        }
+
+        Folder.Dispose();
+    }
+}
