@@ -63,7 +63,8 @@ internal static class Limits
     /// <summary>The rate of one snapshot: 2 Gbit/s, so that it leaves disk and processor to the writes.</summary>
     public const long SnapshotBytesPerSecond = 256 << 20;
 
-    /// <summary>Election timeouts without a receipt after which a snapshot is given up.</summary>
+    /// <summary>Election timeouts without a receipt after which a snapshot is given up; and between one that has
+    /// failed and the next.</summary>
     public const int SilentElectionsOfSnapshot = 10;
 
     /// <summary>Transactions in each other below the outermost: clients read 100 levels of an answer, of which each

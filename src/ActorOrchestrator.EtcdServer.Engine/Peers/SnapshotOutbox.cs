@@ -11,6 +11,9 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
 {
     private readonly Errands _errands = new(setting);
     private readonly Dictionary<ulong, SnapshotSending> _sending = [];
+
+    // Ticks until Raft hears of a failure: it would ask for the next snapshot at once, also of a disk that is full.
+    private readonly Dictionary<ulong, int> _failed = [];
     private readonly long _bytesPerTick =
         (long)(Limits.SnapshotBytesPerSecond * setting.HeartbeatInterval.TotalSeconds);
 
@@ -21,6 +24,7 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
     {
         _sending.GetValueOrDefault(to)?.Dispose();
         SnapshotSending sending = _sending[to] = new(transfer, term, _bytesPerTick, part => core.Send(to, part));
+        _failed.Remove(to);
         _isBusy = true;
         ServerLog.SendingSnapshot(setting.Log, to);
         _ = OpenAsync(to, sending);
@@ -38,9 +42,13 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
         {
             Try(from, () => sending.OnReceipt(receipt.Offset));
         }
+        else if (receipt.State is TransferState.Installed)
+        {
+            End(from, isInstalled: true);
+        }
         else
         {
-            End(from, receipt.State is TransferState.Installed);
+            Rest(from);
         }
     });
 
@@ -49,7 +57,7 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
     {
         if (_isBusy)
         {
-            _errands.Post(() => _sending.Keys.ToList().ForEach(to => Try(to, () => Tick(to))));
+            _errands.Post(TickAll);
         }
     }
 
@@ -58,8 +66,23 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
     {
         _sending.Values.ToList().ForEach(sending => sending.Dispose());
         _sending.Clear();
+        _failed.Clear();
         _isBusy = false;
     });
+
+    private void TickAll()
+    {
+        _sending.Keys.ToList().ForEach(to => Try(to, () => Tick(to)));
+        foreach (ulong to in _failed.Keys.ToArray())
+        {
+            if (--_failed[to] == 0 && _failed.Remove(to))
+            {
+                core.ReportSnapshot(to, isInstalled: false);
+            }
+        }
+
+        _isBusy = _sending.Count + _failed.Count > 0;
+    }
 
     private void Tick(ulong to)
     {
@@ -78,7 +101,13 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
         }
         catch (Exception failure) when (failure is ServerException or IOException)
         {
-            _errands.Post(() => Fail(IsWanted() ? to : 0, failure));
+            _errands.Post(() =>
+            {
+                if (IsWanted())
+                {
+                    Fail(to, failure);
+                }
+            });
         }
         catch (RefusedException)
         {
@@ -103,7 +132,16 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
     private void Fail(ulong to, Exception failure)
     {
         ServerLog.SnapshotLost(setting.Log, "AO-SRV-7009", to, failure);
-        End(to, isInstalled: false);
+        Rest(to);
+    }
+
+    private void Rest(ulong to)
+    {
+        if (_sending.Remove(to, out SnapshotSending? sending))
+        {
+            sending.Dispose();
+            _failed[to] = Limits.SilentElectionsOfSnapshot * setting.ElectionTicks;
+        }
     }
 
     private void End(ulong to, bool isInstalled)
@@ -111,7 +149,6 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
         if (_sending.Remove(to, out SnapshotSending? sending))
         {
             sending.Dispose();
-            _isBusy = _sending.Count > 0;
             core.ReportSnapshot(to, isInstalled);
         }
     }

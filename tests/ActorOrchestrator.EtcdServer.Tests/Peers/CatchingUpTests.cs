@@ -52,7 +52,7 @@ public sealed class CatchingUpTests
         });
 
     [Fact]
-    public void A_snapshot_continues_after_a_broken_connection_and_begins_again_if_it_is_damaged() =>
+    public void A_snapshot_continues_after_a_broken_connection_and_begins_again_later_if_it_is_damaged() =>
         SimCluster.Run(async (cluster, leader, _, _) =>
         {
             SimMember one = await JoinAsync(cluster, leader);
@@ -67,12 +67,15 @@ public sealed class CatchingUpTests
                 sent.Add(part);
                 if (sent.Count == 3)
                 {
-                    one.Core.Receive(from, part with { Bytes = Enumerable.Repeat<byte>(1, part.Bytes.Length).ToArray() });
+                    byte[] wrong = [.. Enumerable.Repeat<byte>(1, part.Bytes.Length)];
+                    one.Core.Receive(from, part with { Bytes = wrong });
                 }
 
                 return sent.Count is > 4 and < 10;
             };
 
+            await cluster.WaitAsync(4);
+            Assert.Single(sent.DistinctBy(part => part.Transfer));
             await cluster.SettleAsync();
 
             Assert.Equal(2, sent.Select(part => part.Transfer).Distinct().Count());

@@ -69,11 +69,11 @@ public sealed class ClusterChaosTests
         Assert.Empty(HistoryCheck.Faults(_operations, [.. events.Where(change => change.Key[0] is 'k')]).Take(3));
         Assert.Equal(events.Take(_watched.Count), _watched);
         Assert.Single(_cluster.Members.Where(one => one.Runs).Select(one => one.Core.View.HashKv(0)).Distinct());
-        Assert.All(_cluster.Members.Where(one => !one.Runs), ended =>
+        foreach (SimMember ended in _cluster.Members.Where(one => !one.Runs))
         {
             Assert.Contains(ended.Id, leader.Core.Members.Removed);
-            Assert.Equal("AO-SRV-7007", Assert.IsType<ServerException>(ended.Core.Ended.Result).Code);
-        });
+            Assert.Equal("AO-SRV-7007", Assert.IsType<ServerException>(await ended.Core.Ended).Code);
+        }
     }
 
     private async Task DisturbAsync(SimMember any)

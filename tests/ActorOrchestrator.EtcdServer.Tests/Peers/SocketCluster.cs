@@ -73,7 +73,7 @@ internal sealed class SocketCluster(string scheme = "http") : IAsyncDisposable
         while (!Log.Of(eventId).Any(line => line.Contains(text, StringComparison.Ordinal)))
         {
             Assert.False(patience.IsCancellationRequested, $"'{text}' is not in: {string.Join(' ', Log.Of(eventId))}");
-            await Task.Delay(20);
+            await Task.Delay(TimeSpan.FromMilliseconds(20), EtcdDefaults.Clock);
         }
     }
 

@@ -11,14 +11,16 @@ internal sealed class EtcdProcess : IDisposable
 {
     private const string RamDisk = "/dev/shm";
 
-    private readonly Process _process;
+    private readonly ProcessStartInfo _start;
     private readonly DirectoryInfo _data;
 
+    private Process _process;
     private bool _isOver;
 
-    private EtcdProcess(Process process, DirectoryInfo data, EtcdEndpoint endpoint)
+    private EtcdProcess(ProcessStartInfo start, DirectoryInfo data, EtcdEndpoint endpoint)
     {
-        _process = process;
+        _start = start;
+        _process = Launch(start);
         _data = data;
         Endpoint = endpoint;
 
@@ -42,38 +44,64 @@ internal sealed class EtcdProcess : IDisposable
     /// <summary>Starts a program that takes etcd's flags.</summary>
     /// <param name="program">Its file, and what comes before the flags.</param>
     /// <param name="data">Is deleted in the end.</param>
-    public static async Task<EtcdProcess> StartAsync(ImmutableArray<string> program, DirectoryInfo data)
+    public static async Task<EtcdProcess> StartAsync(ImmutableArray<string> program, DirectoryInfo data) =>
+        (await StartAsync(program, [data]))[0];
+
+    /// <summary>Starts a cluster of such a program, a member for each folder. The leader comes first.</summary>
+    public static async Task<ImmutableArray<EtcdProcess>> StartAsync(
+        ImmutableArray<string> program, ImmutableArray<DirectoryInfo> folders)
     {
-        (int client, int peer) = (FreePort(), FreePort());
-        var start = new ProcessStartInfo(program[0])
+        string[] peers = [.. folders.Select(_ => $"http://127.0.0.1:{FreePort()}")];
+        EtcdProcess[] members = [.. folders.Select((data, i) =>
         {
-            UseShellExecute = false,
-            RedirectStandardError = true,
-            RedirectStandardOutput = true,
-            ArgumentList =
-            {
-                "--data-dir", data.FullName,
+            int client = FreePort();
+            var start = new ProcessStartInfo(program[0],
+            [
+                .. program[1..], "--name", $"n{i}", "--data-dir", data.FullName,
                 "--listen-client-urls", $"http://127.0.0.1:{client}",
                 "--advertise-client-urls", $"http://127.0.0.1:{client}",
-                "--listen-peer-urls", $"http://127.0.0.1:{peer}",
-                "--initial-advertise-peer-urls", $"http://127.0.0.1:{peer}",
-                "--initial-cluster", $"default=http://127.0.0.1:{peer}",
-            },
-        };
-        foreach (string word in program[1..].Reverse())
-        {
-            start.ArgumentList.Insert(0, word);
-        }
+                "--listen-peer-urls", peers[i], "--initial-advertise-peer-urls", peers[i],
+                "--quota-backend-bytes", $"{8L << 30}",
+                "--initial-cluster", string.Join(',', peers.Select((url, n) => $"n{n}={url}")),
+            ]);
+            (start.RedirectStandardError, start.RedirectStandardOutput) = (true, true);
+            return new EtcdProcess(start, data, new EtcdEndpoint("127.0.0.1", client, Tls: false));
+        })];
+        StatusResponse[] states = await Task.WhenAll(members.Select(member => member.ReadyAsync()));
+        return [.. members.Index().OrderBy(one => states[one.Index].Leader != states[one.Index].Header.MemberId)
+            .Select(one => one.Item)];
+    }
 
-        Process process = Process.Start(start) ?? throw new InvalidOperationException("etcd did not start.");
-        process.ErrorDataReceived += static (_, _) => { };
-        process.OutputDataReceived += static (_, _) => { };
-        process.BeginErrorReadLine();
-        process.BeginOutputReadLine();
-        var etcd = new EtcdProcess(process, data, new EtcdEndpoint("127.0.0.1", client, Tls: false));
-        await using EtcdClient ready = etcd.Client();
-        await ready.Maintenance.StatusAsync(new CallOptions { Deadline = TimeSpan.FromSeconds(30) });
-        return etcd;
+    /// <summary>Waits until it has caught up with a leader.</summary>
+    public async Task<StatusResponse> ReadyAsync()
+    {
+        await using EtcdClient client = Client();
+        for (long start = Stopwatch.GetTimestamp(); ;)
+        {
+            try
+            {
+                await client.Kv.GetAsync("ready");
+                return await client.Maintenance.StatusAsync();
+            }
+            catch (EtcdException) when (!_process.HasExited && Stopwatch.GetElapsedTime(start).TotalMinutes < 3)
+            {
+                await Task.Delay(TimeSpan.FromMilliseconds(50), EtcdDefaults.Clock);
+            }
+        }
+    }
+
+    /// <summary>Ends it as a crash does.</summary>
+    public void Kill()
+    {
+        _process.Kill();
+        _process.WaitForExit();
+    }
+
+    /// <summary>Starts it again on its folder.</summary>
+    public void Restart()
+    {
+        _process.Dispose();
+        _process = Launch(_start);
     }
 
     public EtcdClient Client() => new(new EtcdClientOptions { Endpoints = { Endpoint } });
@@ -87,13 +115,22 @@ internal sealed class EtcdProcess : IDisposable
 
         _isOver = true;
         AppDomain.CurrentDomain.ProcessExit -= OnExit;
-        _process.Kill();
-        _process.WaitForExit();
+        Kill();
         _process.Dispose();
         _data.Delete(recursive: true);
     }
 
     private void OnExit(object? sender, EventArgs arguments) => Dispose();
+
+    private static Process Launch(ProcessStartInfo start)
+    {
+        Process process = Process.Start(start) ?? throw new InvalidOperationException("etcd did not start.");
+        process.ErrorDataReceived += static (_, _) => { };
+        process.OutputDataReceived += static (_, _) => { };
+        process.BeginErrorReadLine();
+        process.BeginOutputReadLine();
+        return process;
+    }
 
     private static int FreePort()
     {

@@ -10,6 +10,7 @@ internal static class KeyLoads
 {
     private const int Keys = 10_000;
     private const int ManyKeys = 300_000;
+    private const int MostKeys = 1_000_000;
     private const int OpsMax = 128;
 
     private static readonly ByteString Value = ByteString.CopyFrom(new byte[256]);
@@ -24,6 +25,11 @@ internal static class KeyLoads
         new("txn", "compare-and-swap of one key, 8 clients", 8, 1.0, 1.5, Swap),
         new("list", $"list of {Keys:N0} keys", 1, 1.0, 2, List),
         new("mixed", $"mixed txns, {ManyKeys:N0} keys, limit 10, 100 clients", 100, 5, 50, Mixed),
+        new("million", $"put, {MostKeys:N0} keys in the store, 100 clients", 100, 1.0, 1.4, AmongMany)
+        {
+            IsHeavy = true,
+        },
+        Large(1), Large(16),
     ];
 
     private static ByteString Key(int number) => ByteString.CopyFromUtf8($"k{number % Keys:0000000}");
@@ -39,6 +45,36 @@ internal static class KeyLoads
                 return 1;
             });
         });
+
+    // Over a few keys: the history is what fills the store.
+    private static Load Large(int clients) => new(
+        "large", $"put of 25 kB, {clients} clients", clients, 1.0, 1.3, (target, seed) =>
+        {
+            byte[] bytes = new byte[25_000];
+            new Random(seed).NextBytes(bytes);
+            var value = ByteString.CopyFrom(bytes);
+            return Call(async client =>
+            {
+                await target.Connection(client).Kv.PutAsync(new PutRequest { Key = Key(client), Value = value })
+                    .ConfigureAwait(false);
+                return 1;
+            });
+        })
+    {
+        IsHeavy = true,
+    };
+
+    private static async Task<Func<int, Task<int>>> AmongMany(Target target, int seed)
+    {
+        await target.FillAsync("many/", MostKeys, 256, seed).ConfigureAwait(false);
+        Random[] random = [.. Enumerable.Range(0, 100).Select(client => new Random(seed + client))];
+        return async client =>
+        {
+            var put = new PutRequest { Key = Store.Key("many/", random[client].Next(MostKeys)), Value = Value };
+            await target.Connection(client).Kv.PutAsync(put).ConfigureAwait(false);
+            return 1;
+        };
+    }
 
     private static Load Range(int clients, bool serializable, double must, double aim) => new(
         "range", $"range, {(serializable ? "serializable" : "linearizable")}, {clients} clients", clients, must, aim,

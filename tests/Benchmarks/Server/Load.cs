@@ -9,4 +9,8 @@ namespace Benchmarks.Server;
 /// <param name="Prepare">Makes the call of a client, which answers how many operations it was.</param>
 internal sealed record Load(
     string Group, string What, int Clients, double Must, double Aim,
-    Func<Target, int, Task<Func<int, Task<int>>>> Prepare);
+    Func<Target, int, Task<Func<int, Task<int>>>> Prepare)
+{
+    /// <summary>Whether it fills a store so much that it needs servers of its own.</summary>
+    public bool IsHeavy { get; init; }
+}

@@ -4,7 +4,6 @@ using ActorOrchestrator.EtcdServer.Auth;
 using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Hosting;
-using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.EtcdServer.Mvcc;
 using Benchmarks.Core;
 

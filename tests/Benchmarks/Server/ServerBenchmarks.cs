@@ -11,11 +11,13 @@ internal static class ServerBenchmarks
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan OneRound = TimeSpan.FromSeconds(1);
 
-    /// <summary>Runs the groups that are named; all if none is.</summary>
+    /// <summary>Runs the groups that are named, all if none is; with <c>one</c> member, with <c>three</c>, or with
+    /// both.</summary>
     public static async Task<int> RunAsync(string[] names)
     {
         Load[] all = [.. KeyLoads.All, .. LeaseLoads.All, .. WatchLoads.All];
-        string[] known = [.. all.Select(load => load.Group).Distinct(StringComparer.Ordinal), "store"];
+        string[] groups = [.. all.Select(load => load.Group).Distinct(StringComparer.Ordinal), "store", "members"];
+        string[] sizes = ["one", "three"], known = [.. groups, .. sizes];
         if (names.Except(known, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
         {
             await Console.Error.WriteLineAsync($"Unknown row '{unknown}': type some of {string.Join(", ", known)}.")
@@ -25,29 +27,47 @@ internal static class ServerBenchmarks
 
         string? given = Environment.GetEnvironmentVariable("AO_SEED");
         int seed = given is null ? Environment.ProcessId : int.Parse(given, CultureInfo.InvariantCulture);
-        await using (Target real = await Target.RealAsync().ConfigureAwait(false))
-        await using (Target ours = await Target.OursAsync().ConfigureAwait(false))
+        Load[] loads = [.. all.Where(load => IsWanted(load.Group, groups))];
+        if (IsWanted("one", sizes))
         {
-            string version =
-                (await real.Connection(0).Maintenance.StatusAsync().ConfigureAwait(false)).Version;
-            Console.WriteLine($"{EtcdDefaults.Clock.GetUtcNow():yyyy-MM-dd HH:mm} UTC, peer: etcd {version}, "
-                + $"{Environment.ProcessorCount} processors shared with the load, seed {seed}");
-            Console.WriteLine($"  {"",-48}{"ours/s",10}{"etcd/s",10}{"ratio",7}{"must",6}{"aim",5}{"",4}"
-                + $"{"p50",8}{"p99",8}{"etcd's",8}{"p99 ms",8}");
-            foreach (Load load in all.Where(load => IsWanted(load.Group)))
-            {
-                await CompareAsync(load, real, ours, seed).ConfigureAwait(false);
-            }
+            await CompareAsync(loads, members: 1, seed).ConfigureAwait(false);
+            await (IsWanted("store", groups) ? StoreRow.RunAsync(seed) : Task.CompletedTask).ConfigureAwait(false);
         }
 
-        if (IsWanted("store"))
+        if (IsWanted("three", sizes))
         {
-            await StoreRow.RunAsync(seed).ConfigureAwait(false);
+            await CompareAsync([.. loads.Select(load => load with { Must = 1.0, Aim = 1.3 })], members: 3, seed)
+                .ConfigureAwait(false);
+            await (IsWanted("members", groups) ? MemberRows.RunAsync() : Task.CompletedTask).ConfigureAwait(false);
         }
 
         return 0;
 
-        bool IsWanted(string group) => names is [] || names.Contains(group, StringComparer.Ordinal);
+        bool IsWanted(string name, string[] among) =>
+            names.Contains(name, StringComparer.Ordinal) || !names.Intersect(among, StringComparer.Ordinal).Any();
+    }
+
+    private static async Task CompareAsync(Load[] loads, int members, int seed)
+    {
+        foreach ((int turn, IGrouping<Load?, Load> together) in loads.GroupBy(load => load.IsHeavy ? load : null)
+            .Index())
+        {
+            await using Target real = await Target.RealAsync(members).ConfigureAwait(false);
+            await using Target ours = await Target.OursAsync(members).ConfigureAwait(false);
+            if (turn == 0)
+            {
+                string version = (await real.Connection(0).Maintenance.StatusAsync().ConfigureAwait(false)).Version;
+                Console.WriteLine($"{EtcdDefaults.Clock.GetUtcNow():yyyy-MM-dd HH:mm} UTC, peer: etcd {version}, "
+                    + $"members: {members}, {Environment.ProcessorCount} processors shared with the load, seed {seed}");
+                Console.WriteLine($"  {"",-48}{"ours/s",10}{"etcd/s",10}{"ratio",7}{"must",6}{"aim",5}{"",4}"
+                    + $"{"p50",8}{"p99",8}{"etcd's",8}{"p99 ms",8}");
+            }
+
+            foreach (Load load in together)
+            {
+                await CompareAsync(load, real, ours, seed).ConfigureAwait(false);
+            }
+        }
     }
 
     // In turn, so that what else the machine does meets both; what compiles is done before.

@@ -1,6 +1,5 @@
 using System.Buffers;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.EtcdServer.Mvcc;
 using Benchmarks.Core;
 using Google.Protobuf;

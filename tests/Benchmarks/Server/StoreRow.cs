@@ -2,7 +2,6 @@ using System.Diagnostics;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.EtcdServer;
-using ActorOrchestrator.EtcdServer.Metrics;
 using Benchmarks.Core;
 
 namespace Benchmarks.Server;
@@ -108,7 +107,7 @@ internal static class StoreRow
 
     private static double Resident(Target target)
     {
-        using var process = Process.GetProcessById(target.Process.Id);
+        using var process = Process.GetProcessById(target.Members[0].Id);
         return process.WorkingSet64 / 1e6;
     }
 

@@ -5,25 +5,26 @@ using Benchmarks.Etcd;
 
 namespace Benchmarks.Server;
 
-/// <summary>One server under load, with the connections of its clients.</summary>
+/// <summary>One server or cluster under load, with the connections of its clients.</summary>
 internal sealed class Target : IAsyncDisposable
 {
     private readonly List<EtcdClient> _connections = [];
     private readonly Dictionary<string, long> _filled = new(StringComparer.Ordinal);
 
-    private Target(EtcdProcess process) => Process = process;
+    private Target(ImmutableArray<EtcdProcess> members) => Members = members;
 
-    public EtcdProcess Process { get; }
+    /// <summary>The one that led at the start comes first.</summary>
+    public ImmutableArray<EtcdProcess> Members { get; }
 
     /// <summary>The real etcd that AO_ETCD names, else the one on the PATH.</summary>
-    public static async Task<Target> RealAsync() => new(await EtcdProcess.StartAsync(
-        [Environment.GetEnvironmentVariable("AO_ETCD") ?? "etcd"], Folder()).ConfigureAwait(false));
+    public static async Task<Target> RealAsync(int members = 1) => new(await EtcdProcess.StartAsync(
+        [Environment.GetEnvironmentVariable("AO_ETCD") ?? "etcd"], Folders(members)).ConfigureAwait(false));
 
     /// <summary>Ours.</summary>
-    public static async Task<Target> OursAsync() => new(await EtcdProcess.StartAsync(
-        [Path.Combine(AppContext.BaseDirectory, "ao"), "etcd"], Folder()).ConfigureAwait(false));
+    public static async Task<Target> OursAsync(int members = 1) => new(await EtcdProcess.StartAsync(
+        [Path.Combine(AppContext.BaseDirectory, "ao"), "etcd"], Folders(members)).ConfigureAwait(false));
 
-    /// <summary>A client with a connection of its own.</summary>
+    /// <summary>A client with a connection of its own. The members have them in turn.</summary>
     public EtcdClient Connection(int number)
     {
         lock (_connections)
@@ -32,7 +33,7 @@ internal sealed class Target : IAsyncDisposable
             {
                 _connections.Add(new EtcdClient(new EtcdClientOptions
                 {
-                    Endpoints = { Process.Endpoint },
+                    Endpoints = { Members[_connections.Count % Members.Length].Endpoint },
                     CallDeadline = TimeSpan.FromSeconds(60),
                 }));
             }
@@ -64,10 +65,16 @@ internal sealed class Target : IAsyncDisposable
             await client.DisposeAsync().ConfigureAwait(false);
         }
 
-        Process.Dispose();
+        foreach (EtcdProcess member in Members)
+        {
+            member.Dispose();
+        }
     }
 
     // A real disk: both have to wait for it.
-    private static DirectoryInfo Folder() =>
-        Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, $"data-{Path.GetRandomFileName()}"));
+    private static ImmutableArray<DirectoryInfo> Folders(int count) =>
+    [
+        .. Enumerable.Range(0, count).Select(_ =>
+            Directory.CreateDirectory(Path.Combine(AppContext.BaseDirectory, $"data-{Path.GetRandomFileName()}"))),
+    ];
 }
