@@ -145,9 +145,9 @@ internal static class Errors
             "Save another one with `ao store snapshot save`."),
         new(
             "AO-CLI-9123",
-            "The snapshot is in etcd's own format.",
-            "etcd uses a different format, which only its own tools can read.",
-            "Restore it with etcdutl, start etcd on it, and copy the keys."),
+            "The snapshot is already in etcd's own format.",
+            "Only a snapshot of the server in ao has to be exported.",
+            "Restore it as it is, with `etcdutl snapshot restore`."),
         new(
             "AO-CLI-9124",
             "This is not a data folder.",

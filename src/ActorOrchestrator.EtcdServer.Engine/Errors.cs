@@ -1,3 +1,4 @@
+using ActorOrchestrator.EtcdServer.Bolt;
 using ActorOrchestrator.EtcdServer.Storage;
 
 namespace ActorOrchestrator.EtcdServer;
@@ -8,5 +9,5 @@ internal static class Errors
 {
     /// <summary>The lines of the catalogue.</summary>
     public static ImmutableArray<AoError> All { get; } =
-        [.. StorageCatalogue.Lines, .. ServerCatalogue.Lines, .. HttpCatalogue.Lines];
+        [.. StorageCatalogue.Lines, .. BoltCatalogue.Lines, .. ServerCatalogue.Lines, .. HttpCatalogue.Lines];
 }

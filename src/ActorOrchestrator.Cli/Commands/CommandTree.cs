@@ -98,7 +98,7 @@ internal static class CommandTree
         new StoreMoveLeader(),
         new Command("snapshot", "Backups of everything that is stored.")
         {
-            new StoreSnapshotSave(), new StoreSnapshotStatus(), new StoreSnapshotRestore(),
+            new StoreSnapshotSave(), new StoreSnapshotStatus(), new StoreSnapshotRestore(), new StoreSnapshotExport(),
         },
         new Command("check", "Checks of etcd's performance and of data folders.")
         {

@@ -8,6 +8,9 @@ namespace ActorOrchestrator.EtcdServer.Auth;
 /// <remarks><para>Thread-safe. The caller's thread does the work; who has no turn waits without one.</para></remarks>
 internal sealed class Passwords(AuthOptions options)
 {
+    /// <summary>Stands in for a hash that no password matches. Unlike an empty one, it can be changed.</summary>
+    public const string Unusable = "*";
+
     private const int SaltSize = 16;
     private const int HashSize = 32;
 
@@ -33,12 +36,17 @@ internal sealed class Passwords(AuthOptions options)
 
     /// <summary>Whether a password is the one that was hashed.</summary>
     /// <param name="password">The password.</param>
-    /// <param name="text">From <see cref="HashAsync(string, CancellationToken)"/>. If empty, the answer is no, and
-    /// takes as long: nobody learns by the time whether there is a user.</param>
+    /// <param name="text">From <see cref="HashAsync(string, CancellationToken)"/>, or from a snapshot of etcd. If
+    /// empty, the answer is no, and takes as long: nobody learns by the time whether there is a user.</param>
     /// <param name="cancelled">Ends the waiting for a turn.</param>
     /// <exception cref="RefusedException">Too many wait.</exception>
     public async ValueTask<bool> MatchAsync(string password, string text, CancellationToken cancelled)
     {
+        if (Bcrypt.IsHash(text))
+        {
+            return await InTurnAsync(() => Bcrypt.Matches(password, text), cancelled).ConfigureAwait(false);
+        }
+
         if (text.Split(' ') is not [var rounds, var salt, var expected])
         {
             await HashAsync(password, new byte[SaltSize], options.PasswordRounds, cancelled).ConfigureAwait(false);
@@ -64,7 +72,11 @@ internal sealed class Passwords(AuthOptions options)
         return turns;
     }
 
-    private async ValueTask<byte[]> HashAsync(string password, byte[] salt, int rounds, CancellationToken cancelled)
+    private ValueTask<byte[]> HashAsync(string password, byte[] salt, int rounds, CancellationToken cancelled) =>
+        InTurnAsync(
+            () => Rfc2898DeriveBytes.Pbkdf2(password, salt, rounds, HashAlgorithmName.SHA256, HashSize), cancelled);
+
+    private async ValueTask<T> InTurnAsync<T>(Func<T> work, CancellationToken cancelled)
     {
         int turn;
         try
@@ -79,7 +91,7 @@ internal sealed class Passwords(AuthOptions options)
 
         try
         {
-            return Rfc2898DeriveBytes.Pbkdf2(password, salt, rounds, HashAlgorithmName.SHA256, HashSize);
+            return work();
         }
         finally
         {

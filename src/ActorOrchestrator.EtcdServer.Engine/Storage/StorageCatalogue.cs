@@ -65,7 +65,8 @@ internal static class StorageCatalogue
             "AO-RFT-6011",
             "The data folder was written by etcd itself.",
             "Its files have a different format. Nothing was changed.",
-            "Choose another folder. To keep the keys, start etcd on this one and copy them."),
+            "Choose another folder. To keep the keys, save a snapshot with etcdctl, and restore it with "
+            + "`ao store snapshot restore`."),
         new(
             "AO-RFT-6012",
             "The newest snapshot is missing; the member has started from an older one.",

@@ -1,5 +1,7 @@
 using System.Buffers.Binary;
+using System.CommandLine;
 using System.Security.Cryptography;
+using ActorOrchestrator.EtcdServer.Bolt;
 using ActorOrchestrator.EtcdServer.Hosting;
 using Google.Protobuf;
 
@@ -57,33 +59,52 @@ internal sealed record SnapshotFile(long Bytes, uint Hash, bool IsOurs)
         }
     }
 
+    /// <summary>The flag for a copy of etcd's database, as etcdutl has it.</summary>
+    public static Option<bool> SkipHashCheck() => new("--skip-hash-check")
+    {
+        Description = "Accepts a file of etcd without a valid digest, such as a copy of member/snap/db.",
+    };
+
     /// <summary>Reads all of a file, and compares its digest.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="skipsDigest">Whether it may be wrong or missing. The server in ao always writes one.</param>
+    /// <param name="stop">Gives up.</param>
     /// <exception cref="CliException">AO-CLI-9122: it is not whole.</exception>
-    public static SnapshotFile Read(string path, CancellationToken stop)
+    public static SnapshotFile Read(string path, bool skipsDigest, CancellationToken stop)
     {
         using FileStream file = File.OpenRead(path);
-        long bytes = file.Length - SHA256.HashSizeInBytes;
+        bool hasDigest = file.Length % PageBytes == SHA256.HashSizeInBytes;
+        long bytes = file.Length - (hasDigest ? SHA256.HashSizeInBytes : 0);
         using var digest = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         byte[] buffer = new byte[BufferBytes];
-        bool isOurs = false;
-        for (long at = 0; at < bytes;)
+        bool isOurs = false, isBolt = false;
+        for (long at = 0; at < bytes; at += BufferBytes)
         {
             stop.ThrowIfCancellationRequested();
-            int count = file.Read(buffer, 0, (int)Math.Min(buffer.Length, bytes - at));
-            isOurs |= at == 0 && Backup.IsOne(buffer);
-            digest.AppendData(buffer, 0, count);
-            at += count;
+            Span<byte> part = buffer.AsSpan(0, (int)Math.Min(BufferBytes, bytes - at));
+            file.ReadExactly(part);
+            isOurs |= at == 0 && Backup.IsOurs(part);
+            isBolt |= at == 0 && BoltMeta.HasMagic(part);
+            digest.AppendData(part);
         }
 
         byte[] expected = digest.GetHashAndReset();
         int left = file.ReadAtLeast(buffer, expected.Length, throwOnEndOfStream: false);
-        return bytes > 0 && bytes % PageBytes == 0 && buffer.AsSpan(0, left).SequenceEqual(expected)
-            ? new SnapshotFile(bytes, BinaryPrimitives.ReadUInt32BigEndian(expected), isOurs)
-            : throw new CliException("AO-CLI-9122", $"{path} is not an intact snapshot.");
+        if ((bytes > 0 && buffer.AsSpan(0, left).SequenceEqual(expected)) || (skipsDigest && !isOurs))
+        {
+            return new SnapshotFile(bytes, BinaryPrimitives.ReadUInt32BigEndian(expected), isOurs);
+        }
+
+        throw isBolt && file.Length % PageBytes == 0
+            ? new CliException(
+                "AO-CLI-9122", $"{path} is a database of etcd without a digest.",
+                "If it is a copy of member/snap/db, restore it with --skip-hash-check. Otherwise it was truncated: "
+                + "save another one.")
+            : new CliException("AO-CLI-9122", $"{path} is not an intact snapshot.");
     }
 
     /// <summary>Everything that is stored is in it, so it is for nobody else.</summary>
-    private static FileStreamOptions ForOwner()
+    public static FileStreamOptions ForOwner()
     {
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())

@@ -8,7 +8,8 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store snapshot restore</c>.</summary>
 internal sealed class StoreSnapshotRestore : Verb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "A file written by snapshot save.");
+    private readonly Argument<string> _file = Required<string>("FILE", "A snapshot of the server in ao, or of etcd.");
+    private readonly Option<bool> _skip = SnapshotFile.SkipHashCheck();
     private readonly Option<string> _folder = new("--data-dir")
     {
         Description = "The folder to create.",
@@ -22,6 +23,7 @@ internal sealed class StoreSnapshotRestore : Verb
     {
         Add(_file);
         Add(_folder);
+        Add(_skip);
     }
 
     /// <inheritdoc/>
@@ -30,16 +32,15 @@ internal sealed class StoreSnapshotRestore : Verb
         string file = call.Arguments.GetRequiredValue(_file);
         string folder = call.Arguments.GetRequiredValue(_folder);
         string path = Path.Combine(call.Shell.Folder, file);
-        if (!SnapshotFile.Read(path, stop).IsOurs)
+        SnapshotFile.Read(path, call.Arguments.GetValue(_skip), stop);
+        if (call.Settings.DryRun)
         {
-            throw new CliException(
-                "AO-CLI-9123", $"{file} is a snapshot in etcd's own format.",
-                $"Type `etcdutl snapshot restore {file} --data-dir {folder}`; before etcd 3.5 use etcdctl.");
+            Backup.Read(path, stop);
         }
-
-        if (!call.Settings.DryRun)
+        else
         {
-            Backup.Restore(path, new EtcdServerOptions { DataDir = Path.Combine(call.Shell.Folder, folder) });
+            var options = new EtcdServerOptions { DataDir = Path.Combine(call.Shell.Folder, folder) };
+            Backup.Restore(path, options, stop);
         }
 
         return Task.FromResult(call.Print(Report.One(("file", file), ("dataDir", folder)) with

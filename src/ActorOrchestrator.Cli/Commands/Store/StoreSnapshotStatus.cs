@@ -10,33 +10,37 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 internal sealed class StoreSnapshotStatus : Verb
 {
     private readonly Argument<string> _file = Required<string>("FILE", "A file written by snapshot save.");
+    private readonly Option<bool> _skip = SnapshotFile.SkipHashCheck();
 
     public StoreSnapshotStatus()
         : base("status", "Verifies a snapshot, and shows what it contains.",
-            "ao store snapshot status backup.snap") => Add(_file);
+            "ao store snapshot status backup.snap")
+    {
+        Add(_file);
+        Add(_skip);
+    }
 
     /// <inheritdoc/>
     public override Task<int> RunAsync(Call call, CancellationToken stop)
     {
         string file = call.Arguments.GetRequiredValue(_file);
         string path = Path.Combine(call.Shell.Folder, file);
-        var found = SnapshotFile.Read(path, stop);
-        Backup? content = found.IsOurs ? Backup.Read(path) : null;
+        var found = SnapshotFile.Read(path, call.Arguments.GetValue(_skip), stop);
+        var content = Backup.Read(path, stop);
         return Task.FromResult(call.Print(Report.One(
             ("hash", found.Hash.ToString("x8", CultureInfo.InvariantCulture)),
-            ("revision", content?.Revision),
-            ("totalKey", content?.Changes),
+            ("revision", content.Revision),
+            ("totalKey", content.Changes),
             (new("totalSize", "bytes"), found.Bytes)) with
         {
             Document = new JsonObject
             {
                 ["hash"] = found.Hash,
-                ["revision"] = content?.Revision,
-                ["totalKey"] = content?.Changes,
+                ["revision"] = content.Revision,
+                ["totalKey"] = content.Changes,
                 ["totalSize"] = found.Bytes,
             },
-            Note = found.IsOurs ? null
-                : $"It is intact, and in etcd's own format. Type etcdutl snapshot status {file} for more.",
+            Note = found.IsOurs ? null : "It is in etcd's own format.",
         }));
     }
 }

@@ -1,0 +1,82 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.EtcdServer.Bolt;
+using ActorOrchestrator.EtcdServer.Hosting;
+
+namespace ActorOrchestrator.Cli.Commands.Store;
+
+/// <summary><c>ao store snapshot export</c>.</summary>
+internal sealed class StoreSnapshotExport : Verb
+{
+    private readonly Argument<string> _file = Required<string>("FILE", "A snapshot of the server in ao.");
+    private readonly Argument<string> _target = Required<string>("TARGET", "The file to create.");
+    private readonly Option<string?> _password =
+        Value<string?>("--root-password-file", "Gives root the password in this file's first line.", "FILE");
+
+    public StoreSnapshotExport()
+        : base("export", "Converts a snapshot into one that etcd itself restores.",
+            "ao store snapshot export backup.snap etcd.db")
+    {
+        Add(_file);
+        Add(_target);
+        Add(_password);
+    }
+
+    /// <inheritdoc/>
+    public override Task<int> RunAsync(Call call, CancellationToken stop)
+    {
+        string file = call.Arguments.GetRequiredValue(_file);
+        string target = call.Arguments.GetRequiredValue(_target);
+        string path = Path.Combine(call.Shell.Folder, file);
+        string targetPath = Path.Combine(call.Shell.Folder, target);
+        ExportFile.EnsureAbsent(targetPath);
+        string? password = ReadPassword(call);
+        if (!SnapshotFile.Read(path, skipsDigest: false, stop).IsOurs)
+        {
+            // Refuses a file that is not etcd's either.
+            Backup.Read(path, stop);
+            throw new CliException(
+                "AO-CLI-9123", $"{file} is already a snapshot in etcd's own format.", $"Type {Restoring(file)}");
+        }
+
+        EtcdExport export = Backup.Export(path, password, stop);
+        if (!call.Settings.DryRun)
+        {
+            ExportFile.Write(export, targetPath);
+        }
+
+        int exit = call.Print(Report.One(("file", target), ("revision", export.Revision)) with
+        {
+            Document = new JsonObject
+            {
+                ["file"] = target,
+                ["revision"] = export.Revision,
+                ["usersWithoutPassword"] = new JsonArray([.. export.LostPasswords.Select(user => (JsonNode)user)]),
+            },
+            Sentence = call.Settings.DryRun
+                ? $"{file} is intact, and would be exported into {target}."
+                : $"Exported revision {export.Revision}. Type {Restoring(target)}",
+        });
+        WarnOfPasswords(call, export.LostPasswords);
+        return Task.FromResult(exit);
+    }
+
+    private static string Restoring(string file) =>
+        $"`etcdutl snapshot restore {file} --data-dir DIR`; before etcd 3.5 use etcdctl.";
+
+    private static void WarnOfPasswords(Call call, ImmutableArray<string> users)
+    {
+        if (!users.IsEmpty)
+        {
+            call.Shell.Error.WriteLine(Escapes.Controls(
+                $"etcd cannot verify the passwords of these users, so they have none: {string.Join(", ", users)}."
+                + " When etcd runs, type `etcdctl --user root user passwd NAME` for each."));
+        }
+    }
+
+    private string? ReadPassword(Call call) => call.Arguments.GetValue(_password) is not { } file ? null
+        : File.ReadLines(Path.Combine(call.Shell.Folder, file)).FirstOrDefault() is { Length: > 0 } line ? line
+        : throw CliException.Usage(
+            "AO-CLI-9003", $"The first line of {file} is empty.", "Write root's password into it.");
+}
