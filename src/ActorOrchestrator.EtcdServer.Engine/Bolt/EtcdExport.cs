@@ -1,4 +1,3 @@
-using System.Buffers;
 using ActorOrchestrator.EtcdServer.Auth;
 using ActorOrchestrator.EtcdServer.Mvcc;
 using ActorOrchestrator.EtcdServer.Snapshots;
@@ -144,23 +143,11 @@ internal sealed class EtcdExport
         while (reader.TryRead(out SnapshotSection section, out ReadOnlySpan<byte> item))
         {
             _stop.ThrowIfCancellationRequested();
-            foreach (Record record in section is SnapshotSection.Records ? RecordsOf(item) : [])
+            foreach (Record record in section is SnapshotSection.Records ? Record.ReadAll(item) : [])
             {
                 yield return record;
             }
         }
-    }
-
-    private static List<Record> RecordsOf(ReadOnlySpan<byte> block)
-    {
-        var input = new SequenceReader<byte>(new ReadOnlySequence<byte>(block.ToArray()));
-        List<Record> records = [];
-        while (Record.TryRead(ref input, out Record? record))
-        {
-            records.Add(record);
-        }
-
-        return records;
     }
 
     // etcd stores nothing but the key with a deletion.

@@ -38,6 +38,20 @@ internal sealed partial class Record
         return true;
     }
 
+    /// <summary>Reads all records of an item of a snapshot.</summary>
+    /// <exception cref="InvalidDataException">It holds something else.</exception>
+    public static List<Record> ReadAll(ReadOnlySpan<byte> block)
+    {
+        var input = new SequenceReader<byte>(new ReadOnlySequence<byte>(block.ToArray()));
+        List<Record> records = [];
+        while (TryRead(ref input, out Record? record))
+        {
+            records.Add(record);
+        }
+
+        return records;
+    }
+
     private static bool TryReadNumber(ref SequenceReader<byte> input, out int number)
     {
         number = 0;

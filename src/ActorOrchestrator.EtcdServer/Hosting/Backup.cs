@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Buffers.Binary;
 using ActorOrchestrator.EtcdServer.Bolt;
 using ActorOrchestrator.EtcdServer.Mvcc;
@@ -34,7 +33,7 @@ internal sealed record Backup(long Revision, long Changes)
         {
             stop.ThrowIfCancellationRequested();
             revision = section is SnapshotSection.Header ? BinaryPrimitives.ReadInt64LittleEndian(item) : revision;
-            changes += section is SnapshotSection.Records ? CountOf(item) : 0;
+            changes += section is SnapshotSection.Records ? Record.ReadAll(item).Count : 0;
         }
 
         return new Backup(revision, changes);
@@ -102,17 +101,5 @@ internal sealed record Backup(long Revision, long Changes)
     {
         Span<byte> start = stackalloc byte[FileStart.Bytes];
         return IsOurs(start[..file.Read(start, 0)]);
-    }
-
-    private static long CountOf(ReadOnlySpan<byte> block)
-    {
-        var input = new SequenceReader<byte>(new ReadOnlySequence<byte>(block.ToArray()));
-        long count = 0;
-        while (Record.TryRead(ref input, out _))
-        {
-            count++;
-        }
-
-        return count;
     }
 }

@@ -58,6 +58,7 @@ internal sealed class ServerProcess : IAsyncDisposable
             ImmutableArray<ServerProcess> servers = Make(options);
             try
             {
+                await Task.WhenAll(servers.Select(server => server.RestoreAsync()));
                 await Task.WhenAll(servers.Select(server => server.StartProcessAsync()));
                 return servers;
             }
@@ -136,6 +137,12 @@ internal sealed class ServerProcess : IAsyncDisposable
     }
 
     private static string PeerUrl(int port) => $"http://{IPAddress.Loopback}:{port}";
+
+    private Task RestoreAsync() => _options.Restore?.Invoke(
+    [
+        $"--name={_name}", $"--data-dir={Path.Combine(Folder, "data")}", $"--initial-cluster={_cluster}",
+        $"--initial-advertise-peer-urls={PeerUrl(PeerPort)}",
+    ]) ?? Task.CompletedTask;
 
     private async Task StartProcessAsync()
     {

@@ -22,6 +22,10 @@ internal sealed record ServerProcessOptions
     /// <summary>Further flags, such as <c>--max-txn-ops=4</c>.</summary>
     public ImmutableArray<string> Flags { get; init; } = [];
 
+    /// <summary>Makes the data folder of a member before it starts, given the flags of <c>snapshot restore</c>.
+    /// </summary>
+    public Func<ImmutableArray<string>, Task>? Restore { get; init; }
+
     /// <summary>Members of the cluster.</summary>
     public int Members { get; init; } = 1;
 }

@@ -2,6 +2,8 @@ using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.EtcdServer.Hosting;
+using ActorOrchestrator.EtcdServer.Snapshots;
+using ActorOrchestrator.EtcdServer.Storage;
 
 namespace ActorOrchestrator.Cli.Commands.Store;
 
@@ -9,6 +11,7 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 internal sealed class StoreSnapshotRestore : Verb
 {
     private readonly Argument<string> _file = Required<string>("FILE", "A snapshot of the server in ao, or of etcd.");
+    private readonly RestoredMember _member;
     private readonly Option<bool> _skip = SnapshotFile.SkipHashCheck();
     private readonly Option<string> _folder = new("--data-dir")
     {
@@ -23,6 +26,7 @@ internal sealed class StoreSnapshotRestore : Verb
     {
         Add(_file);
         Add(_folder);
+        _member = new RestoredMember(this);
         Add(_skip);
     }
 
@@ -32,22 +36,26 @@ internal sealed class StoreSnapshotRestore : Verb
         string file = call.Arguments.GetRequiredValue(_file);
         string folder = call.Arguments.GetRequiredValue(_folder);
         string path = Path.Combine(call.Shell.Folder, file);
+        EtcdServerOptions options = _member.Read(call.Arguments);
+        options.DataDir = Path.Combine(call.Shell.Folder, folder);
+        SnapshotImport.EnsureEmpty(new FileDisk(), options.DataDir);
         SnapshotFile.Read(path, call.Arguments.GetValue(_skip), stop);
         if (call.Settings.DryRun)
         {
             Backup.Read(path, stop);
         }
-        else
+        else if (Backup.Restore(path, options, stop) is { IsEmpty: false } leases)
         {
-            var options = new EtcdServerOptions { DataDir = Path.Combine(call.Shell.Folder, folder) };
-            Backup.Restore(path, options, stop);
+            call.Shell.Error.WriteLine(
+                "Some keys belong to leases that etcd has lost, and do not expire, as in etcd: "
+                + $"{string.Join(", ", leases.Select(LeaseIds.Text))}. `ao lease revoke ID` deletes them.");
         }
 
         return Task.FromResult(call.Print(Report.One(("file", file), ("dataDir", folder)) with
         {
             Sentence = call.Settings.DryRun
                 ? $"{file} is intact, and would be restored into {folder}."
-                : $"Restored. Type `ao etcd --data-dir {folder}` to start it.",
+                : $"Restored. Type `ao etcd --data-dir {folder}{_member.Typed(call.Arguments)}` to start it.",
         }));
     }
 }

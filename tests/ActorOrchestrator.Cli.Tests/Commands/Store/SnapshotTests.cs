@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using ActorOrchestrator.Cli.Commands.Store;
 using ActorOrchestrator.EtcdServer;
 using Google.Protobuf;
@@ -6,7 +7,7 @@ namespace ActorOrchestrator.Cli.Tests.Commands.Store;
 
 /// <summary>
 /// Goal: a backup is whole or it is none, and a server goes on from it.
-/// Method: the verbs on a server in the process, without a socket, and on an etcd in memory that is not ours.
+/// Method: the verbs on a server in the process, without a socket, and on a file that real etcd wrote.
 /// </summary>
 public sealed class SnapshotTests : IDisposable
 {
@@ -42,19 +43,65 @@ public sealed class SnapshotTests : IDisposable
     }
 
     [Fact]
-    public void A_snapshot_of_etcd_itself_is_saved_and_looked_at_but_not_restored()
+    public async Task A_snapshot_of_etcd_is_restored_and_goes_back_as_an_export()
     {
-        var ao = new AoOnModel { Folder = _folder.FullName };
+        Write("etcd.db", OfEtcd());
 
-        Assert.Equal("Saved in backup: 512 bytes.", $"{ao.Run("store", "snapshot", "save", "backup")}");
-        Assert.Contains(
-            "etcdutl snapshot status backup", ao.Run("store", "snapshot", "status", "backup").Error,
-            StringComparison.Ordinal);
-        Assert.Contains(
-            "Type `etcdutl snapshot restore backup --data-dir new`",
-            ao.Run("store", "snapshot", "restore", "backup", "--data-dir", "new").Error.ReplaceLineEndings(" "),
-            StringComparison.Ordinal);
-        Assert.Equal(["backup"], _folder.GetFileSystemInfos().Select(file => file.Name));
+        string status = await RunAsync(null, "store", "snapshot", "status", "etcd.db", "-o", "plain");
+        await RunAsync(null, "store", "snapshot", "restore", "etcd.db", "--data-dir", "new");
+        await using (EmbeddedEtcd server = await StartAsync("new"))
+        {
+            await using EtcdClient etcd = Connect(server);
+            await etcd.Kv.PutAsync("/b", "3");
+            await etcd.Auth.UserAddAsync(new() { Name = "ann", Password = "secret" });
+            await RunAsync(server, "store", "snapshot", "save", "backup");
+        }
+
+        await RunAsync(null, "store", "snapshot", "export", "backup", "dry.db", "--dry-run");
+        string said = await RunAsync(null, "store", "snapshot", "export", "backup", "out.db");
+
+        Assert.Equal("d0ee2086\t4\t1\t24576\n", status);
+        Assert.Matches("(?s)^Exported revision 5.*etcdutl snapshot restore out.db.*none: ann.*user passwd NAME", said);
+        Assert.Matches("\t5\t2\t", await RunAsync(null, "store", "snapshot", "status", "out.db", "-o", "plain"));
+        Assert.Equal(["backup", "etcd.db", "new", "out.db"], Names());
+        Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(Path.Combine(_folder.FullName, "out.db"))
+            is (UnixFileMode.UserRead | UnixFileMode.UserWrite));
+        Assert.StartsWith("AO-RFT-6023", Refusal("export backup out.db"), StringComparison.Ordinal);
+        Assert.StartsWith("AO-RFT-6026", Refusal("export backup missing/out.db"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_copy_of_etcds_database_needs_the_flag_and_is_still_checked()
+    {
+        Write("db", OfEtcd()[..^32]);
+        Write("cut", OfEtcd()[..^(32 + 4096)]);
+
+        Assert.Matches("(?s)^AO-CLI-9122.*--skip-hash-check", Refusal("restore db --data-dir new"));
+        Assert.StartsWith(
+            "AO-RFT-6021", Refusal("restore cut --data-dir new --skip-hash-check"), StringComparison.Ordinal);
+        Assert.Equal(["cut", "db"], Names());
+        await RunAsync(null, "store", "snapshot", "restore", "db", "--data-dir", "new", "--skip-hash-check");
+        Assert.Equal(["cut", "db", "new"], Names());
+    }
+
+    [Theory]
+    [InlineData("restore etcd.db --data-dir .", "AO-RFT-6010")]
+    [InlineData("restore etcd.db --data-dir . --dry-run", "AO-RFT-6010")]
+    [InlineData("restore empty --data-dir new --skip-hash-check", "AO-RFT-6020")]
+    [InlineData("restore etcd.db --data-dir new --initial-cluster n1", "AO-CLI-9003")]
+    [InlineData("restore etcd.db --data-dir new --name c --initial-cluster a=http://a:1,b=http://b:1", "AO-CLI-9003")]
+    [InlineData(
+        "restore etcd.db --data-dir new --initial-cluster default=http://a:1 --initial-advertise-peer-urls http://b:1",
+        "AO-CLI-9003")]
+    [InlineData("export etcd.db out.db", "AO-CLI-9123")]
+    [InlineData("export etcd.db out.db --root-password-file empty", "AO-CLI-9003")]
+    public void What_is_refused_leaves_nothing_behind(string words, string code)
+    {
+        Write("etcd.db", OfEtcd());
+        Write("empty", []);
+
+        Assert.StartsWith(code, Refusal(words), StringComparison.Ordinal);
+        Assert.Equal(["empty", "etcd.db"], Names());
     }
 
     [Theory]
@@ -100,6 +147,24 @@ public sealed class SnapshotTests : IDisposable
     }
 
     public void Dispose() => _folder.Delete(recursive: true);
+
+    private static byte[] OfEtcd()
+    {
+        using var packed = new GZipStream(
+            File.OpenRead(Path.Combine(AppContext.BaseDirectory, "testdata", "bolt", "last-deleted.db.gz")),
+            CompressionMode.Decompress);
+        using var bytes = new MemoryStream();
+        packed.CopyTo(bytes);
+        return bytes.ToArray();
+    }
+
+    private void Write(string name, byte[] bytes) => File.WriteAllBytes(Path.Combine(_folder.FullName, name), bytes);
+
+    private string[] Names() =>
+        [.. _folder.GetFileSystemInfos().Select(file => file.Name).Order(StringComparer.Ordinal)];
+
+    private string Refusal(string words) =>
+        new AoOnModel { Folder = _folder.FullName }.Run(["store", "snapshot", .. words.Split(' ')]).Error;
 
     private static EtcdClient Connect(EmbeddedEtcd server) =>
         new(new EtcdClientOptions { Endpoints = { EtcdEndpoint.Parse("http://here") } }, server.OpenTransport());

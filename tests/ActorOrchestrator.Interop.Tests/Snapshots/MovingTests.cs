@@ -1,0 +1,99 @@
+using ActorOrchestrator.Interop.Tests.Servers;
+
+namespace ActorOrchestrator.Interop.Tests.Snapshots;
+
+/// <summary>
+/// Goal: a store moves from real etcd to the embedded one and back, and clients see the same on both sides.
+/// Method: real processes and the tools as people type them. Both servers then get the same writes, and must agree.
+/// </summary>
+public sealed class MovingTests : IDisposable
+{
+    private static readonly ServerProcessOptions Real = new() { Flags = ["--bcrypt-cost=4"] };
+    private static readonly ServerProcessOptions Embedded = new() { Binary = EtcdBinary.Embedded };
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-moving-");
+
+    [Fact]
+    public async Task A_snapshot_of_etcd_is_restored_with_all_that_it_holds()
+    {
+        await using ServerProcess etcd = await ServerProcess.StartAsync(Real);
+        await MovedStore.FillAsync(etcd);
+
+        await SaveAsync(etcd, "etcd.db");
+        await using ServerProcess ours = await ServerProcess.StartAsync(Embedded with { Restore = Ao("etcd.db") });
+
+        await AssertSameAsync(etcd, ours);
+        await AssertAnnMayOnlyReadAsync(ours);
+    }
+
+    [Fact]
+    public async Task An_export_is_restored_by_etcd_with_all_that_it_holds()
+    {
+        await using ServerProcess ours = await ServerProcess.StartAsync(Embedded);
+        await MovedStore.FillAsync(ours);
+        await File.WriteAllTextAsync(In("password"), "root's\r\n");
+
+        await SaveAsync(ours, "backup");
+        await RunAsync(
+            EtcdBinary.Embedded.Path,
+            ["store", "snapshot", "export", In("backup"), In("etcd.db"), "--root-password-file", In("password")]);
+        await using ServerProcess etcd = await ServerProcess.StartAsync(Real with
+        {
+            Restore = flags => RunAsync(Utl, ["snapshot", "restore", In("etcd.db"), .. flags]),
+        });
+
+        await AssertSameAsync(ours, etcd);
+        await using (EtcdClient root = MovedStore.Connect(etcd, "root"))
+        {
+            await Assert.ThrowsAnyAsync<EtcdException>(
+                () => root.Auth.AuthenticateAsync(new() { Name = "ann" }).AsTask());
+            await root.Auth.UserChangePasswordAsync(new() { Name = "ann", Password = "ann's" });
+        }
+
+        await AssertAnnMayOnlyReadAsync(etcd);
+
+        // `snapshot status` runs bbolt's own check of all pages: as we wrote them, and after etcd has changed them.
+        await SaveAsync(etcd, "changed.db");
+        await RunAsync(Utl, ["snapshot", "status", In("etcd.db")]);
+        await RunAsync(Utl, ["snapshot", "status", In("changed.db")]);
+    }
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    /// <summary>The tool that restores: etcdutl since etcd 3.5, etcdctl before.</summary>
+    private static string Utl => Path.Combine(Path.GetDirectoryName(EtcdBinary.First.Path) ?? "", "etcdutl") is var utl
+        && File.Exists(utl) ? utl : EtcdBinary.First.Ctl;
+
+    private static async Task AssertSameAsync(ServerProcess source, ServerProcess target)
+    {
+        Assert.Equal(await MovedStore.DescribeAsync(source), await MovedStore.DescribeAsync(target));
+        await MovedStore.ChangeAsync(source);
+        await MovedStore.ChangeAsync(target);
+        Assert.Equal(await MovedStore.DescribeAsync(source), await MovedStore.DescribeAsync(target));
+    }
+
+    private static async Task AssertAnnMayOnlyReadAsync(ServerProcess server)
+    {
+        await using EtcdClient ann = MovedStore.Connect(server, "ann");
+        Assert.Equal(300_000, (await ann.Kv.GetAsync("/large"))?.Value.Length);
+        EtcdException refused =
+            await Assert.ThrowsAnyAsync<EtcdException>(() => ann.Kv.PutAsync("/large", "").AsTask());
+        Assert.Equal(GrpcStatusCode.PermissionDenied, refused.Status);
+    }
+
+    private static async Task RunAsync(string tool, string[] arguments)
+    {
+        await using var process = ToolProcess.Start(
+            tool, arguments, new Dictionary<string, string>(StringComparer.Ordinal) { ["ETCDCTL_API"] = "3" });
+        await process.EndAsync(string.Join(' ', arguments));
+        Assert.True(process.ExitCode == 0, process.Output);
+    }
+
+    private Func<ImmutableArray<string>, Task> Ao(string file) =>
+        flags => RunAsync(EtcdBinary.Embedded.Path, ["store", "snapshot", "restore", In(file), .. flags]);
+
+    private Task<string> SaveAsync(ServerProcess server, string file) =>
+        new EtcdCtl(server).RunAsync("--user=root:root's", "snapshot", "save", In(file));
+
+    private string In(string file) => Path.Combine(_folder.FullName, file);
+}
