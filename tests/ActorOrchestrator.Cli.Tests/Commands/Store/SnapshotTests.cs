@@ -84,6 +84,23 @@ public sealed class SnapshotTests : IDisposable
         Assert.Equal(["cut", "db", "new"], Names());
     }
 
+    [Fact]
+    public void A_restore_that_fails_halfway_removes_its_folder()
+    {
+        // A path so long that the snapshot can be written, but cannot get its final name.
+        Write("etcd.db", OfEtcd());
+        string deep = _folder.FullName;
+        while (Record.Exception(() => File.Create(Path.Combine(deep, new string('x', 45))).Dispose()) is null)
+        {
+            deep = Directory.CreateDirectory(Path.Combine(deep, "0123456789")).FullName;
+        }
+
+        string said = Refusal($"restore etcd.db --data-dir {Path.GetRelativePath(_folder.FullName, deep)}/new");
+
+        Assert.StartsWith("AO-RFT-6009", said, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFileSystemEntries(deep));
+    }
+
     [Theory]
     [InlineData("restore etcd.db --data-dir .", "AO-RFT-6010")]
     [InlineData("restore etcd.db --data-dir . --dry-run", "AO-RFT-6010")]
