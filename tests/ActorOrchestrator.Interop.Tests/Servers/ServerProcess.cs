@@ -161,7 +161,7 @@ internal sealed class ServerProcess : IAsyncDisposable
             $"--advertise-client-urls={Endpoint}",
             $"--listen-peer-urls={PeerUrl(PeerPort)}",
             $"--initial-advertise-peer-urls={PeerUrl(PeerPort)}",
-            $"--initial-cluster={_cluster}",
+            .. _options.Restore is null ? [$"--initial-cluster={_cluster}"] : Array.Empty<string>(),
             $"--election-timeout={election}",
             $"--heartbeat-interval={election / 5}",
             .. _options.Flags,

@@ -23,7 +23,7 @@ internal sealed record ServerProcessOptions
     public ImmutableArray<string> Flags { get; init; } = [];
 
     /// <summary>Makes the data folder of a member before it starts, given the flags of <c>snapshot restore</c>.
-    /// </summary>
+    /// The member then starts without <c>--initial-cluster</c>: its folder has to know the others.</summary>
     public Func<ImmutableArray<string>, Task>? Restore { get; init; }
 
     /// <summary>Members of the cluster.</summary>

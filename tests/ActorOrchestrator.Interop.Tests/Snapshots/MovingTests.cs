@@ -1,3 +1,4 @@
+using ActorOrchestrator.Cli;
 using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Snapshots;
@@ -20,10 +21,42 @@ public sealed class MovingTests : IDisposable
         await MovedStore.FillAsync(etcd);
 
         await SaveAsync(etcd, "etcd.db");
-        await using ServerProcess ours = await ServerProcess.StartAsync(Embedded with { Restore = Ao("etcd.db") });
+        await using ServerProcess ours =
+            await ServerProcess.StartAsync(Embedded with { Restore = Restoring("etcd.db") });
 
         await AssertSameAsync(etcd, ours);
         await AssertAnnMayOnlyReadAsync(ours);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Three_members_restore_one_file_and_become_a_cluster(bool isOfEtcd)
+    {
+        await using ServerProcess source = await ServerProcess.StartAsync(isOfEtcd ? Real : Embedded);
+        await using EtcdClient old = MovedStore.Connect(source);
+        await old.Kv.PutAsync("/old", "1");
+        await new EtcdCtl(source).RunAsync("snapshot", "save", In("backup"));
+        await old.Kv.PutAsync("/new", "2");
+
+        ImmutableArray<ServerProcess> members = await ServerProcess.StartClusterAsync(
+            Embedded with { Members = 3, Restore = Restoring("backup", "--initial-cluster-token=moved") });
+
+        await using ServerProcess first = members[0], second = members[1], third = members[2];
+        await using EtcdClient writer = MovedStore.Connect(first);
+
+        // A read waits for the first leader, and may be sent again; a write may not.
+        Assert.NotNull(await writer.Kv.GetAsync("/old"));
+        await writer.Kv.PutAsync("/new", "2");
+        foreach (ServerProcess member in members)
+        {
+            await using EtcdClient reader = MovedStore.Connect(member);
+            Assert.NotNull(await reader.Kv.GetAsync("/new"));
+            Assert.Equal((await old.Maintenance.HashKvAsync()).Hash, (await reader.Maintenance.HashKvAsync()).Hash);
+            Assert.Equal(
+                ["m0", "m1", "m2"],
+                (await reader.Cluster.MemberListAsync()).Members.Select(one => one.Name).Order(StringComparer.Ordinal));
+        }
     }
 
     [Fact]
@@ -34,9 +67,7 @@ public sealed class MovingTests : IDisposable
         await File.WriteAllTextAsync(In("password"), "root's\r\n");
 
         await SaveAsync(ours, "backup");
-        await RunAsync(
-            EtcdBinary.Embedded.Path,
-            ["store", "snapshot", "export", In("backup"), In("etcd.db"), "--root-password-file", In("password")]);
+        await AoAsync(["export", "backup", "etcd.db", "--root-password-file", "password"]);
         await using ServerProcess etcd = await ServerProcess.StartAsync(Real with
         {
             Restore = flags => RunAsync(Utl, ["snapshot", "restore", In("etcd.db"), .. flags]),
@@ -89,8 +120,25 @@ public sealed class MovingTests : IDisposable
         Assert.True(process.ExitCode == 0, process.Output);
     }
 
-    private Func<ImmutableArray<string>, Task> Ao(string file) =>
-        flags => RunAsync(EtcdBinary.Embedded.Path, ["store", "snapshot", "restore", In(file), .. flags]);
+    private Func<ImmutableArray<string>, Task> Restoring(string file, params string[] more) =>
+        flags => AoAsync(["restore", file, .. flags, .. more]);
+
+    // In this process, which saves the start of one for each member.
+    private async Task AoAsync(string[] words)
+    {
+        await using var output = new StringWriter();
+        var shell = new Shell
+        {
+            Out = output,
+            Error = output,
+            In = Stream.Null,
+            Time = RealTime.Clock,
+            Folder = _folder.FullName,
+            Connect = _ => throw new InvalidOperationException("Files are converted without a server."),
+        };
+        int exit = await Ao.RunAsync(["store", "snapshot", .. words], shell, CancellationToken.None);
+        Assert.True(exit == ExitCodes.Done, output.ToString());
+    }
 
     private Task<string> SaveAsync(ServerProcess server, string file) =>
         new EtcdCtl(server).RunAsync("--user=root:root's", "snapshot", "save", In(file));

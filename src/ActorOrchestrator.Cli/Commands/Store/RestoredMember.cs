@@ -56,6 +56,7 @@ internal sealed class RestoredMember
             urls.ToList().ForEach(options.InitialAdvertisePeerUrls.Add);
         }
 
+        cluster.ToList().ForEach(one => options.InitialCluster.Add($"{one.Name}={one.Url}"));
         return options;
     }
 

@@ -38,6 +38,7 @@ internal sealed class StoreSnapshotRestore : Verb
         string path = Path.Combine(call.Shell.Folder, file);
         EtcdServerOptions options = _member.Read(call.Arguments);
         options.DataDir = Path.Combine(call.Shell.Folder, folder);
+        OptionsCheck.ThrowIfWrong(options);
         SnapshotImport.EnsureEmpty(new FileDisk(), options.DataDir);
         SnapshotFile.Read(path, call.Arguments.GetValue(_skip), stop);
         if (call.Settings.DryRun)

@@ -110,6 +110,7 @@ public sealed class SnapshotTests : IDisposable
     [InlineData(
         "restore etcd.db --data-dir new --initial-cluster default=http://a:1 --initial-advertise-peer-urls http://b:1",
         "AO-CLI-9003")]
+    [InlineData("restore etcd.db --data-dir new --name a --initial-cluster a=http://a:1,b=http://a:1", "AO-SRV-7001")]
     [InlineData("export etcd.db out.db", "AO-CLI-9123")]
     [InlineData("export etcd.db out.db --root-password-file empty", "AO-CLI-9003")]
     public void What_is_refused_leaves_nothing_behind(string words, string code)
