@@ -15,25 +15,25 @@ public sealed class MovingTests : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-moving-");
 
     [Fact]
-    public async Task A_snapshot_of_etcd_is_restored_with_all_that_it_holds()
+    public async Task A_snapshot_of_etcd_becomes_three_members_with_all_that_it_holds()
     {
         await using ServerProcess etcd = await ServerProcess.StartAsync(Real);
         await MovedStore.FillAsync(etcd);
 
         await SaveAsync(etcd, "etcd.db");
-        await using ServerProcess ours =
-            await ServerProcess.StartAsync(Embedded with { Restore = Restoring("etcd.db") });
+        ImmutableArray<ServerProcess> members =
+            await ServerProcess.StartClusterAsync(Embedded with { Members = 3, Restore = Restoring("etcd.db") });
 
-        await AssertSameAsync(etcd, ours);
-        await AssertAnnMayOnlyReadAsync(ours);
+        await using ServerProcess first = members[0], second = members[1], third = members[2];
+        await AssertSameAsync(etcd, first);
+        Assert.Equal(await MovedStore.DescribeAsync(etcd), await MovedStore.DescribeAsync(second));
+        await AssertAnnMayOnlyReadAsync(third);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Three_members_restore_one_file_and_become_a_cluster(bool isOfEtcd)
+    [Fact]
+    public async Task A_snapshot_of_one_embedded_member_becomes_three()
     {
-        await using ServerProcess source = await ServerProcess.StartAsync(isOfEtcd ? Real : Embedded);
+        await using ServerProcess source = await ServerProcess.StartAsync(Embedded);
         await using EtcdClient old = MovedStore.Connect(source);
         await old.Kv.PutAsync("/old", "1");
         await new EtcdCtl(source).RunAsync("snapshot", "save", In("backup"));
