@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using ActorOrchestrator.EtcdServer.Hosting;
 using ActorOrchestrator.EtcdServer.Tests.Http;
 using ActorOrchestrator.Testing;
 
@@ -73,7 +74,7 @@ internal sealed class SocketCluster(string scheme = "http") : IAsyncDisposable
         while (!Log.Of(eventId).Any(line => line.Contains(text, StringComparison.Ordinal)))
         {
             Assert.False(patience.IsCancellationRequested, $"'{text}' is not in: {string.Join(' ', Log.Of(eventId))}");
-            await Task.Delay(TimeSpan.FromMilliseconds(20), EtcdDefaults.Clock);
+            await Task.Delay(TimeSpan.FromMilliseconds(20), ServerParts.Clock);
         }
     }
 
