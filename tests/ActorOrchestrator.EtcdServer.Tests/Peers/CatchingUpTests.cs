@@ -68,10 +68,10 @@ public sealed class CatchingUpTests
                 if (sent.Count == 3)
                 {
                     byte[] wrong = [.. Enumerable.Repeat<byte>(1, part.Bytes.Length)];
-                    one.Core.Receive(from, part with { Bytes = wrong });
+                    cluster.After(1, () => one.Core.Receive(from, part with { Bytes = wrong }));
                 }
 
-                return sent.Count is > 4 and < 10;
+                return sent.Count is 3 or (> 4 and < 10);
             };
 
             await cluster.WaitAsync(4);
