@@ -95,6 +95,11 @@ internal sealed partial class MemberCore
             InternalRaftRequest request = own?.Request ?? EntryData.ReadRequest(entry);
             own ??= _proposals.Find(entry, request.Header?.ID ?? 0);
             Outcome outcome = _applier.Apply(request, entry.Index);
+            if (outcome.Refusal is null)
+            {
+                _setting.OnApplied?.Invoke(entry.Index, request, _applier.Store);
+            }
+
             _hasLeaseEnded |= request.LeaseRevoke is not null;
             if (own is not null && _proposals.Waiters.Take(own.Id) is { } waiting)
             {

@@ -61,7 +61,7 @@ internal sealed partial class MemberCore
         recovered = new RecoveredLog(default, SnapshotMeta.None, [], []);
         return setting.Disk is null
             ? null
-            : MemberDisk.Open(setting.Disk, setting.Folder, setting.Identity, new MemberDiskOptions(), out recovered);
+            : MemberDisk.Open(setting.Disk, setting.Folder, setting.Identity, setting.DiskOptions, out recovered);
     }
 
     // A group begins with its members at index 1, which no entry tells. The folder says from now on which way this

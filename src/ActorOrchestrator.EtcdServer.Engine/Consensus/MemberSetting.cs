@@ -1,6 +1,7 @@
 using ActorOrchestrator.EtcdServer.Auth;
 using ActorOrchestrator.EtcdServer.Members;
 using ActorOrchestrator.EtcdServer.Metrics;
+using ActorOrchestrator.EtcdServer.Mvcc;
 using ActorOrchestrator.EtcdServer.Peers;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.EtcdServer.Watching;
@@ -48,6 +49,9 @@ internal sealed record MemberSetting
     /// <summary>The folder on that disk.</summary>
     public string Folder { get; init; } = "";
 
+    /// <summary>How much is kept in that folder.</summary>
+    public MemberDiskOptions DiskOptions { get; init; } = new();
+
     /// <summary>Whether answers wait for the disk.</summary>
     public bool IsDurable { get; init; } = true;
 
@@ -86,6 +90,10 @@ internal sealed record MemberSetting
 
     /// <summary>What compacts by itself; null for nothing.</summary>
     public AutoCompaction? Compaction { get; init; }
+
+    /// <summary>Told of each request that was applied and not refused, with its index and the store right after it.
+    /// Called in the section, also for entries that a start applies again.</summary>
+    public Action<long, InternalRaftRequest, MvccStore>? OnApplied { get; init; }
 
     /// <summary>Where figures go.</summary>
     public ServerMetrics Metrics { get; init; } = new();

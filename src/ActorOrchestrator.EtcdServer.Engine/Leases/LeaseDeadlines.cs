@@ -104,7 +104,8 @@ internal sealed class LeaseDeadlines
         return taken;
     }
 
-    private long NextEnd() => _underWay.Count == UnderWayMax || _waiting.First is not { } first
+    /// <summary>When the next lease may be taken for the first time; <see cref="Lease.Never"/> if none may.</summary>
+    public long NextEnd() => _underWay.Count == UnderWayMax || _waiting.First is not { } first
         ? Lease.Never
         : Math.Max(first.Deadline, _endsInWindow == EndsPerWindow ? _windowEnd : 0);
 }

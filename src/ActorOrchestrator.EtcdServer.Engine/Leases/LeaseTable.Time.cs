@@ -12,6 +12,18 @@ internal sealed partial class LeaseTable
     /// <summary>Whether this member decides when leases end.</summary>
     public bool IsPrimary { get; private set; }
 
+    /// <summary>How long until <see cref="TakeDue"/> has a new lease to give; null if it will have none.</summary>
+    public TimeSpan? UntilNextEnd
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _deadlines.NextEnd() is not Lease.Never and var end ? new(Math.Max(0, end - Now)) : null;
+            }
+        }
+    }
+
     private long Now => time.GetElapsedTime(_start).Ticks;
 
     /// <summary>This member leads, and has applied the first entry of its term. Before that a lease may have been kept
