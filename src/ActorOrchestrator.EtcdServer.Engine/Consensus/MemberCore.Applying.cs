@@ -159,6 +159,8 @@ internal sealed partial class MemberCore
 
         if (!_applier.Store.IsCompacting)
         {
+            // The quota looks at the view, and no write may come that would publish the smaller size.
+            _applier.Store.Publish();
             _compactions.ForEach(waiting => waiting.Done.SetResult());
             _compactions.Clear();
         }
