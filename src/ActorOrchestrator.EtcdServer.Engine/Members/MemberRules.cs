@@ -84,6 +84,9 @@ internal sealed class MemberRules(
     private static (MemberChangeKind Kind, Member Member) Keep(Member member) =>
         (member.IsLearner ? MemberChangeKind.AddLearner : MemberChangeKind.AddVoter, member);
 
+    private static bool HasPort(string url) =>
+        url.TrimEnd('/').EndsWith($":{new Uri(url).Port}", StringComparison.Ordinal);
+
     private static bool IsStarted(Member member) => member.Name.Length > 0;
 
     private static bool IsMajority(int some, int all) => some > all / 2;
@@ -98,7 +101,7 @@ internal sealed class MemberRules(
 
     private void CheckUrls(RepeatedField<string> urls, ulong except)
     {
-        Require(urls.Count > 0 && urls.All(IsPeerUrl), EtcdErrorTexts.MemberUrlsInvalid);
+        Require(urls.Count > 0 && urls.All(url => IsPeerUrl(url) && HasPort(url)), EtcdErrorTexts.MemberUrlsInvalid);
         Require(
             !members.All.Values.Any(member =>
                 member.ID != except && member.PeerURLs.Intersect(urls, StringComparer.Ordinal).Any()),
