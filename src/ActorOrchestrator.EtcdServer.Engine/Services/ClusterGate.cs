@@ -35,11 +35,25 @@ internal sealed class ClusterGate(MemberCore core)
 
         return call.RequiresLeader && core.Progress.Leader == 0
             ? throw new RefusedException(EtcdErrorTexts.NoLeader)
-            : IsLinearizableRead(request) || IsIssuedLater(call.Token);
+            : IsLinearizableRead(request) || IsIssuedLater(call.Token)
+                || (core.Progress.Leader == 0 && IsWrite(request));
     }
 
     /// <inheritdoc cref="MemberCore.CatchUpAsync"/>
-    public ValueTask CatchUpAsync() => core.CatchUpAsync();
+    /// <exception cref="OperationCanceledException">The caller of a write has gone: it is not proposed.</exception>
+    public async ValueTask CatchUpAsync(IMessage? request, ServerCall call)
+    {
+        await core.CatchUpAsync().ConfigureAwait(false);
+        if (IsWrite(request))
+        {
+            call.Cancelled.ThrowIfCancellationRequested();
+        }
+    }
+
+    // Without a leader these wait here, where they can still be given up, as in etcd.
+    private static bool IsWrite(IMessage? request) =>
+        request is PutRequest or DeleteRangeRequest or LeaseGrantRequest or LeaseRevokeRequest
+        || (request is TxnRequest txn && !RequestCheck.IsReadOnly(txn));
 
     private static bool IsLinearizableRead(IMessage? request) => request switch
     {

@@ -83,14 +83,14 @@ internal sealed class EtcdServices : IEtcdServices
     private async ValueTask<Reply> CatchUpAndAnswerAsync(
         Func<IMessage, ServerCall, ValueTask<Reply>> answer, IMessage request, ServerCall call)
     {
-        await _gate.CatchUpAsync().ConfigureAwait(false);
+        await _gate.CatchUpAsync(request, call).ConfigureAwait(false);
         return await answer(request, call).ConfigureAwait(false);
     }
 
     private async Task CatchUpAndServeAsync(
         Func<IServerStream, ServerCall, Task> serve, IServerStream stream, ServerCall call)
     {
-        await _gate.CatchUpAsync().ConfigureAwait(false);
+        await _gate.CatchUpAsync(null, call).ConfigureAwait(false);
         await serve(stream, call).ConfigureAwait(false);
     }
 
