@@ -38,9 +38,7 @@ public sealed partial class ModelEtcd
         $"{MessageText.Of(pair.Value)}, version {pair.Version}, created at {pair.CreateRevision}")
         + (pair.Lease == 0 ? "" : string.Create(CultureInfo.InvariantCulture, $", lease {pair.Lease:x}"));
 
-    private string LeaseOf(KeyValue pair) => pair.Lease == 0
-        ? ""
-        : string.Create(
-            CultureInfo.InvariantCulture,
-            $" with {Kernel.Leases.RemainingSeconds(pair.Lease)} s left of {Kernel.Store.GrantedTtl(pair.Lease)} s");
+    private string LeaseOf(KeyValue pair) => pair.Lease != 0 && Kernel.Store.TtlOf(pair.Lease) is var (granted, left)
+        ? string.Create(CultureInfo.InvariantCulture, $" with {left} s left of {granted} s")
+        : "";
 }

@@ -15,7 +15,7 @@ public sealed partial class ModelEtcd
     /// <summary>Compacts, as by another client.</summary>
     /// <param name="revision">Up to where; 0 is the current revision. What cannot be compacted is left alone.</param>
     public void CompactAsAnotherClient(long revision = 0) =>
-        Time.Inside(() => Kernel.World.Compact(revision));
+        Time.Inside(() => Kernel.World.Store.Compact(revision));
 
     /// <summary>Lets a lease expire before its time.</summary>
     /// <exception cref="ArgumentException">There is no such lease.</exception>
@@ -30,7 +30,7 @@ public sealed partial class ModelEtcd
     /// <summary>Takes the leader away for a while; then the next member leads, and leases get their full
     /// time.</summary>
     public void ChangeLeader(TimeSpan duration = default) =>
-        Time.Inside(() => Kernel.Cluster.ChangeLeader(duration));
+        Time.Inside(() => Kernel.World.ChangeLeader(duration));
 
     /// <summary>Cuts members off from all clients, until <see cref="Heal"/>: open connections fall silent, and are
     /// dead after <see cref="ModelEtcdOptions.DeadConnectionAfter"/>; new ones are not established.</summary>
@@ -74,7 +74,7 @@ public sealed partial class ModelEtcd
 
     /// <summary>Starts a member's process again, or that of a member that was added.</summary>
     public void Start(string member) =>
-        Time.Inside(() => Kernel.Start(Find(member)));
+        Time.Inside(() => Kernel.Cluster.Start(Find(member)));
 
     /// <summary>Resets open calls.</summary>
     /// <param name="client">Whose; null means everybody's.</param>
@@ -94,7 +94,7 @@ public sealed partial class ModelEtcd
     /// <summary>Writes as another client, in one revision.</summary>
     /// <param name="writes">One at least, no key twice.</param>
     public void Foreign(params ForeignWrite[] writes) =>
-        Time.Inside(() => Kernel.World.Write(new ForeignWrites(writes)));
+        Time.Inside(() => Kernel.World.Store.Write(new ForeignWrites(writes)));
 
     /// <summary>Puts the store back to a revision; ids stay, all connections, tokens and alarms are gone, and leases
     /// have their full time.</summary>
@@ -118,7 +118,7 @@ public sealed partial class ModelEtcd
     /// <param name="type">NOSPACE refuses puts and grants, CORRUPT all writes.</param>
     /// <param name="member">Of which member; null is the first.</param>
     public void RaiseAlarm(AlarmType type, string? member = null) =>
-        Time.Inside(() => Kernel.Alarms.Raise(member is null ? Kernel.Cluster.Faces[0].Id : Find(member).Id, type));
+        Time.Inside(() => Kernel.World.Store.RaiseAlarm(member is null ? Kernel.Cluster.Faces[0] : Find(member), type));
 
     /// <summary>Members forget the tokens that they gave out, as after a restart.</summary>
     /// <param name="member">Which; null means all.</param>
@@ -126,15 +126,16 @@ public sealed partial class ModelEtcd
     {
         foreach (Face face in member is null ? Kernel.Cluster.Faces : [Find(member)])
         {
-            Kernel.Tokens.Forget(face);
+            face.Process?.Core.Auth.ForgetTokens();
         }
     }
 
     /// <summary>Lets a member apply so much later than the leader does, from the next revision on.</summary>
+    /// <remarks>It has no effect while the member itself leads.</remarks>
     public void SetLag(string member, TimeSpan lag)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(lag, TimeSpan.Zero);
-        Find(member).Lag = lag;
+        Find(member).Lag.By = lag;
     }
 
     /// <summary>The clock of a client: its wall clock can be made to jump.</summary>
@@ -148,7 +149,7 @@ public sealed partial class ModelEtcd
             throw new ArgumentException($"There is no lease {id:x}.", nameof(id));
         }
 
-        Kernel.World.EndLease(id, who);
+        Kernel.World.Store.EndLease(id, who);
     }
 
     private void CheckBackup(long revision)

@@ -15,6 +15,11 @@ namespace ActorOrchestrator.Testing.Model;
 /// <see cref="VirtualTime.Run(Func{Task}, TimeSpan?)"/>.
 /// </para>
 /// <para>
+/// Its members are real too: each is the engine of the embedded server, with Raft, on a disk in memory. So what a test
+/// writes from the outside (keys, compactions, ends of leases, alarms) is applied at once if there is a
+/// <see cref="Leader"/>, and otherwise as soon as there is one.
+/// </para>
+/// <para>
 /// The same options and the same program give the same run: compare <see cref="History"/> as text. For one thread.
 /// </para>
 /// </remarks>
@@ -61,7 +66,7 @@ public sealed partial class ModelEtcd : IEtcdTransport
     public ImmutableArray<EtcdEndpoint> Endpoints => [.. Kernel.Cluster.Faces.Select(face => face.Endpoint)];
 
     /// <summary>Which member leads; null if none does.</summary>
-    public ModelMember? Leader => Kernel.Cluster.HasLeader ? ModelMember.Of(Kernel.Cluster.Leader!) : null;
+    public ModelMember? Leader => Kernel.Cluster.Elections.Leader is { } leader ? ModelMember.Of(leader) : null;
 
     /// <summary>The revision of the store.</summary>
     public long Revision => Kernel.Store.Revision;

@@ -14,5 +14,5 @@ public sealed record ModelMember(
     string Name, ulong Id, EtcdEndpoint Endpoint, bool IsLearner, bool IsRunning, bool KnowsLeader, long Revision)
 {
     internal static ModelMember Of(Face face) => new(
-        face.Endpoint.Host, face.Id, face.Endpoint, face.IsLearner, face.Runs, face.KnowsLeader, face.Applied);
+        face.Endpoint.Host, face.Id, face.Endpoint, face.IsLearner, face.Runs, face.KnowsLeader, face.Revision);
 }

@@ -123,6 +123,15 @@ public sealed partial class VirtualTime
         action();
     }
 
+    /// <summary>As <see cref="Inside"/>, but a clock that had no thread yet stays free for any: a fixture may be made
+    /// on another thread than its test runs on.</summary>
+    internal void Prepare(Action action)
+    {
+        int owner = Volatile.Read(ref _thread);
+        Inside(action);
+        Volatile.Write(ref _thread, owner);
+    }
+
     private void Fire(VirtualTimer timer)
     {
         MoveTo(timer.Due);

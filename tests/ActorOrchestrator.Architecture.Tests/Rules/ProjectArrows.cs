@@ -12,7 +12,8 @@ internal static class ProjectArrows
         ["ActorOrchestrator.EtcdServer.Engine"] = ["ActorOrchestrator.Raft", "ActorOrchestrator.Etcd.Protocol"],
         ["ActorOrchestrator.EtcdServer"] = ["ActorOrchestrator.EtcdServer.Engine"],
         ["ActorOrchestrator"] = ["ActorOrchestrator.Etcd"],
-        ["ActorOrchestrator.Testing"] = ["ActorOrchestrator", "ActorOrchestrator.Etcd"],
+        ["ActorOrchestrator.Testing"] =
+            ["ActorOrchestrator", "ActorOrchestrator.Etcd", "ActorOrchestrator.EtcdServer.Engine"],
         // It holds files that use the packages, and no code of its own.
         ["ActorOrchestrator.Templates"] = [],
         ["ActorOrchestrator.Cluster"] = ["ActorOrchestrator"],

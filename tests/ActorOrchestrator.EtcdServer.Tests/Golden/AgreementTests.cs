@@ -8,7 +8,7 @@ using ActorOrchestrator.Testing.Virtual;
 namespace ActorOrchestrator.EtcdServer.Tests.Golden;
 
 /// <summary>
-/// Goal: S18: the server and the model are two implementations of one thing, and agree on every answer, event and hash.
+/// Goal: S18: a follower and a member that is alone agree on every answer, event and hash.
 /// Method: random steps with all request options, nested transactions, leases, compactions and watches; both in virtual
 /// time. AO_SEEDS says how many sequences there are; a failure names its seed and the step at which they part.
 /// </summary>
@@ -23,7 +23,7 @@ public sealed class AgreementTests
         : 40;
 
     [Fact]
-    public void Server_and_model_agree_on_random_sequences() => Seeds.ForEach(Sequences, seed =>
+    public void One_member_and_three_agree_on_random_sequences() => Seeds.ForEach(Sequences, seed =>
     {
         List<GoldenStep> steps = [];
         List<string> expected = OnModel(seed, steps);
@@ -37,11 +37,11 @@ public sealed class AgreementTests
 
     private static List<string> OnModel(int seed, List<GoldenStep> steps)
     {
-        var model = new ModelEtcd();
+        var model = new ModelEtcd(new ModelEtcdOptions { Members = 3 });
         var script = new GoldenScript(seed, new GoldenVersion(new Version(3, 5, 30)));
         return model.Time.Run(async () =>
         {
-            await using IEtcdClient client = model.CreateClient("golden");
+            await using IEtcdClient client = model.CreateClient("golden", options => options.Endpoints.RemoveAt(0));
             await using var run = new GoldenRun(client);
             while (steps.Count < Steps)
             {

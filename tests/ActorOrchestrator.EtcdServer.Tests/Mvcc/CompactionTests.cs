@@ -6,7 +6,7 @@ namespace ActorOrchestrator.EtcdServer.Tests.Mvcc;
 
 /// <summary>
 /// Goal: compaction takes nothing that somebody may still ask for, and everything else (M7).
-/// Method: small histories by hand. That reads and hashes stay right is shown beside etcd's answers and the model.
+/// Method: small histories by hand. That reads and hashes stay right is shown beside etcd's answers.
 /// </summary>
 public sealed class CompactionTests
 {

@@ -5,7 +5,7 @@ namespace ActorOrchestrator.EtcdServer.Tests.Mvcc;
 /// <summary>
 /// Goal: the store answers as etcd does, HashKV included (S21 to S23 on the store).
 /// Method: the transcripts that etcd answered: ranges with every combination of options, transactions with every
-/// compare, a history compacted at each revision, random commands. The model is held to the same ones.
+/// compare, a history compacted at each revision, random commands.
 /// </summary>
 public sealed class GoldenTests
 {

@@ -1,5 +1,5 @@
 using ActorOrchestrator.EtcdServer.Mvcc;
-using ActorOrchestrator.Testing.Tests.Model.Store.Script;
+using ActorOrchestrator.Testing.Tests.Model.Golden;
 using Google.Protobuf;
 using KeyRange = ActorOrchestrator.EtcdServer.Mvcc.KeyRange;
 

@@ -1,13 +1,11 @@
 using ActorOrchestrator.EtcdServer.Mvcc;
-using ActorOrchestrator.Testing.Model.Store;
 using Google.Protobuf;
-using QuotaCost = ActorOrchestrator.EtcdServer.Mvcc.QuotaCost;
 
 namespace ActorOrchestrator.EtcdServer.Tests.Mvcc;
 
 /// <summary>
 /// Goal: what is refused for its form, and what a request costs, is what etcd has (T3, T4, Quota).
-/// Method: the bounds by hand; random transactions, nested ones too, beside the model.
+/// Method: the bounds by hand. Random transactions are compared with real etcd by the interop tests.
 /// </summary>
 public sealed class RequestCheckTests
 {
@@ -49,26 +47,6 @@ public sealed class RequestCheckTests
     }
 
     [Fact]
-    public void T4_the_same_transactions_are_refused_as_by_the_model()
-    {
-        var model = new ModelStore(new ModelLimits());
-        int refused = 0;
-        for (int seed = 0; seed < 800; seed++)
-        {
-            TxnRequest txn = new RandomRequests(new Random(seed), keyCount: 12).Txn(revision: 5, depth: 3);
-
-            EtcdError? expected = Refusal(() => model.CheckForm(txn));
-            EtcdError? actual = Refusal(() => RequestCheck.Check(txn, operationsMax: 128));
-
-            Assert.True(expected == actual, $"Seed {seed}: {txn}\nexpected {expected}\nactual   {actual}");
-            Assert.Equal(ModelStore.IsReadOnly(txn), RequestCheck.IsReadOnly(txn));
-            refused += actual == EtcdErrorTexts.DuplicateKey ? 1 : 0;
-        }
-
-        Assert.InRange(refused, 80, 720);
-    }
-
-    [Fact]
     public void T4_what_many_nested_transactions_write_is_held_against_each_other()
     {
         var txn = new TxnRequest
@@ -101,10 +79,6 @@ public sealed class RequestCheckTests
             return null;
         }
         catch (RefusedException refusal)
-        {
-            return refusal.Error;
-        }
-        catch (ModelException refusal)
         {
             return refusal.Error;
         }

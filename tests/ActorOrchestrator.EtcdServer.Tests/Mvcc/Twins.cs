@@ -1,34 +1,34 @@
 using System.Buffers;
 using ActorOrchestrator.EtcdServer.Mvcc;
-using ActorOrchestrator.Testing.Model.Store;
+using ActorOrchestrator.EtcdServer.Tests.Mvcc.Rules;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.EtcdServer.Tests.Mvcc;
 
-/// <summary>The server's store and the model, which are asked the same and have to answer the same.</summary>
+/// <summary>A store that is disturbed and one that is not: both have to give the same answers.</summary>
 internal sealed class Twins
 {
     private static readonly ByteString Zero = ByteString.CopyFrom(0);
 
-    private readonly ModelStore _model = new(new ModelLimits());
+    private readonly PlainStore _plain = new();
     private TestLeases _leases = new();
     private MvccStore _store;
 
     public Twins() => _store = new MvccStore(_leases);
 
-    public long Revision => _model.Revision;
+    public long Revision => _plain.Revision;
 
-    public long CompactRevision => _model.CompactRevision;
+    public long CompactRevision => _plain.CompactRevision;
 
     /// <summary>Asks both and compares the answers, and what has changed.</summary>
     public void Do(IMessage request)
     {
         ImmutableArray<Event> events = [];
-        object expected = Ask(() => AskModel(request, out events));
+        object expected = Ask(() => AskPlain(request, out events));
         object actual = Ask(() => AskStore(request));
 
         Assert.True(expected.Equals(actual), $"{request}\nexpected {expected}\nactual   {actual}");
-        Assert.Equal(_model.Revision, _store.Revision);
+        Assert.Equal(_plain.Revision, _store.Revision);
         if (actual is IMessage and not RangeResponse)
         {
             Assert.Equal(events, _store.Changed.ToArray().Select(Sent.EventOf));
@@ -40,13 +40,13 @@ internal sealed class Twins
     {
         if (_leases.Exists(lease))
         {
-            ImmutableArray<Event> events = _model.Revoke(lease).Events;
+            ImmutableArray<Event> events = _plain.Revoke(lease).Events;
             _store.DeleteKeys(_leases.Revoke(lease));
             Assert.Equal(events, _store.Changed.ToArray().Select(Sent.EventOf));
         }
         else
         {
-            _model.Grant(new LeaseGrantRequest { ID = lease, TTL = 60 }, () => lease);
+            _plain.Grant(lease);
             _leases.Grant(lease);
         }
     }
@@ -56,7 +56,7 @@ internal sealed class Twins
     {
         object expected = Ask(() =>
         {
-            _model.Compact(revision);
+            _plain.Compact(revision);
             return "done";
         });
         object actual = Ask(() =>
@@ -70,7 +70,7 @@ internal sealed class Twins
     public void CompactSome(int changes) => _store.CompactSome(changes);
 
     public void HashKv(long revision) => Assert.Equal(
-        Ask(() => _model.HashKv(revision, out _)), Ask(() => _store.Publish().HashKv(revision)));
+        Ask(() => _plain.HashKv(revision, out _)), Ask(() => _store.Publish().HashKv(revision)));
 
     /// <summary>Goes on with a store that was made from a snapshot of this one.</summary>
     public void Restore()
@@ -86,7 +86,7 @@ internal sealed class Twins
         }
 
         _leases = new TestLeases();
-        foreach (long lease in _model.Leases)
+        foreach (long lease in _plain.Leases)
         {
             _leases.Grant(lease);
         }
@@ -111,21 +111,21 @@ internal sealed class Twins
 
         StoreView view = _store.Publish();
         Assert.False(_store.IsCompacting);
-        Assert.Equal((_model.Revision, _model.CompactRevision), (view.Revision, view.CompactRevision));
+        Assert.Equal((_plain.Revision, _plain.CompactRevision), (view.Revision, view.CompactRevision));
         for (long revision = Math.Max(1, CompactRevision); revision <= Revision; revision++)
         {
             var everything = new RangeRequest { Key = Zero, RangeEnd = Zero, Revision = revision };
-            Assert.Equal(_model.Range(everything), view.Range(everything));
+            Assert.Equal(_plain.Range(everything), view.Range(everything));
             HashKv(revision);
         }
 
-        IEnumerable<Event> events = _model.EventsFrom(0, new KeyInterval(Zero, Zero)).SelectMany(at => at);
+        IEnumerable<Event> events = _plain.EventsFrom(0, Make.Interval("\0", Make.NoEnd)).SelectMany(at => at);
         List<Record> changes = Sent.Changes(view, 0);
         Assert.Equal(events, changes.Select(Sent.EventOf));
         Assert.All(changes, change =>
-            Assert.Equal(_model.PrevKv(Sent.EventOf(change)), change.PairBefore(CompactRevision)?.ToMessage()));
+            Assert.Equal(_plain.PrevKv(Sent.EventOf(change)), change.PairBefore(CompactRevision)?.ToMessage()));
         Assert.All(RandomRequests.Leases, lease => Assert.Equal(
-            _model.KeysOf(lease), _leases.KeysOf(lease).Select(key => ByteString.CopyFrom(key.Span))));
+            _plain.KeysOf(lease), _leases.KeysOf(lease).Select(key => ByteString.CopyFrom(key.Span))));
     }
 
     private static object Ask(Func<object> question)
@@ -134,33 +134,29 @@ internal sealed class Twins
         {
             return question();
         }
-        catch (ModelException refusal)
-        {
-            return refusal.Error;
-        }
         catch (RefusedException refusal)
         {
             return refusal.Error;
         }
     }
 
-    private IMessage AskModel(IMessage request, out ImmutableArray<Event> events)
+    private IMessage AskPlain(IMessage request, out ImmutableArray<Event> events)
     {
         IMessage answer;
         events = [];
         switch (request)
         {
             case PutRequest put:
-                (answer, events) = _model.Put(put);
+                (answer, events) = _plain.Put(put);
                 break;
             case DeleteRangeRequest delete:
-                (answer, events) = _model.DeleteRange(delete);
+                (answer, events) = _plain.DeleteRange(delete);
                 break;
             case TxnRequest txn:
-                (answer, events) = _model.Txn(txn);
+                (answer, events) = _plain.Txn(txn);
                 break;
             default:
-                answer = _model.Range((RangeRequest)request);
+                answer = _plain.Range((RangeRequest)request);
                 break;
         }
 

@@ -35,7 +35,6 @@ internal sealed partial class ChaosRun
         _store = new StoreMirror(Etcd);
         Laws = new Laws(
             _store, () => string.Create(CultureInfo.InvariantCulture, $"seed {seed} at {Etcd.Time.Elapsed}"));
-        Etcd.Kernel.Store.Compacting = FollowStore;
     }
 
     public ModelEtcd Etcd { get; }

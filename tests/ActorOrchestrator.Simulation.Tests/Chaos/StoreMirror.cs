@@ -1,14 +1,15 @@
 using ActorOrchestrator.Testing.Model;
-using ActorOrchestrator.Testing.Model.Store;
-using Google.Protobuf;
 
 namespace ActorOrchestrator.Simulation.Tests.Chaos;
 
 /// <summary>What the store held at each revision, also after it was compacted.</summary>
-internal sealed class StoreMirror(ModelEtcd etcd)
+internal sealed class StoreMirror
 {
+    private readonly Queue<ImmutableArray<Event>> _written = [];
     private readonly List<ImmutableSortedDictionary<string, KeyValue>> _states =
         [ImmutableSortedDictionary.Create<string, KeyValue>(StringComparer.Ordinal)];
+
+    public StoreMirror(ModelEtcd etcd) => etcd.Kernel.Journal.OnRevision += (_, events) => _written.Enqueue(events);
 
     public long Revision => _states.Count - 1;
 
@@ -26,13 +27,7 @@ internal sealed class StoreMirror(ModelEtcd etcd)
     /// <returns>The revisions, with their events.</returns>
     public IEnumerable<(long Revision, ImmutableArray<Event> Events)> Follow()
     {
-        if (etcd.Revision == Revision)
-        {
-            yield break;
-        }
-
-        var all = new KeyInterval(ByteString.CopyFrom(0), ByteString.CopyFrom(0));
-        foreach (ImmutableArray<Event> events in etcd.Kernel.Store.EventsFrom(Revision + 1, all).ToArray())
+        while (_written.TryDequeue(out ImmutableArray<Event> events))
         {
             long revision = events[0].Kv.ModRevision;
             var state = _states[^1].ToBuilder();

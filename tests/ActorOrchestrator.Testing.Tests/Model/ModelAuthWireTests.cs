@@ -4,11 +4,11 @@ namespace ActorOrchestrator.Testing.Tests.Model;
 
 /// <summary>
 /// Goal: auth on the wire: tokens that live, are lost and end; who may watch: etcd.md A5, H1, F15.
-/// Method: root and a reader with one permission; the rules themselves are tested with the store.
+/// Method: root and a reader with one permission; the rules themselves are tested with the engine.
 /// </summary>
 public sealed class ModelAuthWireTests
 {
-    private readonly ModelEtcd _etcd = new(new ModelEtcdOptions { Members = 2 });
+    private readonly ModelEtcd _etcd = new(new ModelEtcdOptions { Members = 3 });
     private readonly Wire _wire;
 
     public ModelAuthWireTests()
@@ -113,12 +113,12 @@ public sealed class ModelAuthWireTests
     public void A_change_of_rights_between_entry_and_application_is_found()
     {
         _wire.Token = Authenticate("root", "r");
-        var waiting = new Wire(_etcd) { Member = 1, Token = Authenticate("reader", "p") };
+        var waiting = new Wire(_etcd) { Member = 1, Token = _wire.Token };
         _etcd.Isolate("model-2");
         WireCall<PutRequest, PutResponse> put =
             waiting.Begin(EtcdMethods.Put, new PutRequest { Key = Wire.Bytes("/a") });
         _etcd.Time.Advance(TimeSpan.FromMilliseconds(100));
-        _etcd.Kernel.Auth.RoleAdd(new AuthRoleAddRequest { Name = "other" });
+        _wire.Call(EtcdMethods.RoleAdd, new AuthRoleAddRequest { Name = "other" });
         _etcd.Heal();
         _etcd.Time.Advance(TimeSpan.FromSeconds(1));
 

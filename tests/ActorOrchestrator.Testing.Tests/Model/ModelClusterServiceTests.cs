@@ -72,12 +72,13 @@ public sealed class ModelClusterServiceTests
     public void A_change_that_would_lose_the_majority_is_refused()
     {
         _etcd.Stop("model-3");
+        _etcd.Time.Advance(TimeSpan.FromSeconds(2));
 
-        _wire.Refused(EtcdMethods.MemberAdd, Add("http://new:2380"), NotEnoughStarted);
+        _wire.Refused(EtcdMethods.MemberAdd, Add("http://new:2380"), EtcdErrorTexts.UnhealthyCluster);
         _wire.Refused(
             EtcdMethods.MemberRemove,
             new MemberRemoveRequest { ID = _etcd.Members[1].Id },
-            NotEnoughStarted);
+            EtcdErrorTexts.UnhealthyCluster);
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed partial class ModelMemberTests
 
         Assert.Empty(_wires[2].Get("/a", serializable: true).Kvs);
         _wires[2].Refused(
-            EtcdMethods.Put, new PutRequest { Key = Wire.Bytes("/b") }, EtcdErrorTexts.TimedOutByLeaderFailure);
+            EtcdMethods.Put, new PutRequest { Key = Wire.Bytes("/b") }, EtcdErrorTexts.RequestTimedOut);
         Assert.False(_etcd.Members[2].KnowsLeader);
         Assert.Single(watch.Received);
         _etcd.Heal();

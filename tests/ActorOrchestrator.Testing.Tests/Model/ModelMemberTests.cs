@@ -10,6 +10,7 @@ namespace ActorOrchestrator.Testing.Tests.Model;
 public sealed partial class ModelMemberTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Heartbeat = Second / 10;
 
     private readonly ModelEtcd _etcd = new(new ModelEtcdOptions { Members = 3 });
     private readonly Wire[] _wires;
@@ -105,12 +106,14 @@ public sealed partial class ModelMemberTests
     }
 
     [Fact]
-    public void A_linearizable_read_that_meets_an_election_is_told_so()
+    public void A_linearizable_read_that_meets_an_election_waits_for_the_new_leader()
     {
         _etcd.ChangeLeader(3 * Second);
 
-        _wires[0].Refused(
-            EtcdMethods.Range, new RangeRequest { Key = Wire.Bytes("/a") }, EtcdErrorTexts.LeaderChanged);
+        RangeResponse read = _wires[0].Get("/a");
+
+        Assert.Equal(3UL, read.Header.RaftTerm);
+        Assert.True(_etcd.Time.Elapsed >= 3 * Second);
     }
 
     [Fact]
@@ -134,9 +137,9 @@ public sealed partial class ModelMemberTests
 
         _etcd.Time.Advance(8 * Second);
 
-        Assert.Equal(EtcdErrorTexts.TimedOutByLeaderFailure.Text, put.End?.Text);
+        Assert.Equal(EtcdErrorTexts.RequestTimedOut.Text, put.End?.Text);
         Assert.Equal(EtcdErrorTexts.RequestTimedOut.Text, read.End?.Text);
-        Assert.Equal(TimeSpan.FromMilliseconds(7002), put.EndedAt);
+        Assert.InRange(put.EndedAt, 7 * Second, (7 * Second) + Heartbeat + _etcd.Options.Latency);
         _etcd.Time.Advance(60 * Second);
         Assert.Equal(1, _etcd.Revision);
     }
@@ -166,7 +169,7 @@ public sealed partial class ModelMemberTests
         _etcd.Time.Advance(20 * Second);
 
         Assert.Equal(EtcdErrorTexts.NoLeader.Text, required.End?.Text);
-        Assert.Equal(lost + (3 * Second) + TimeSpan.FromMilliseconds(1), required.EndedAt);
+        Assert.InRange(required.EndedAt - lost, (3 * Second) - Heartbeat, (3 * Second) + Heartbeat);
         Assert.Null(other.End);
     }
 

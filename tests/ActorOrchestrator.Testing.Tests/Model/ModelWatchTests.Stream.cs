@@ -6,15 +6,18 @@ namespace ActorOrchestrator.Testing.Tests.Model;
 public sealed partial class ModelWatchTests
 {
     [Fact]
-    public void A_stream_that_is_half_closed_ends_with_OK_G13()
+    public void A_stream_that_is_half_closed_ends_with_OK_when_it_has_no_watch_G13()
     {
         var watch = _wire.Watch(WireWatches.Prefix("/"));
+        var empty = _wire.Watch();
 
         watch.Call.CompleteSending();
+        empty.Call.CompleteSending();
         _wire.Put("/a");
 
-        Assert.Equal(GrpcStatusCode.OK, watch.End?.Status);
-        Assert.Equal(["0 created | 1"], watch.Told());
+        Assert.Equal(GrpcStatusCode.OK, empty.End?.Status);
+        Assert.Null(watch.End);
+        Assert.Equal(["0 created | 1", "0 +/a@2 | 2"], watch.Told());
     }
 
     [Fact]

@@ -3,7 +3,7 @@ using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Testing;
-using ActorOrchestrator.Testing.Model.Store;
+using ActorOrchestrator.Testing.Model.Writes;
 using Google.Protobuf;
 using static ActorOrchestrator.Running.Protocols.TxnProtocol;
 
@@ -23,8 +23,7 @@ internal sealed class CommitStand
         Tree = new TreeStand(configure);
         Spec = Tree.Spec.Txn(State, 1);
         Spec = change?.Invoke(Spec) ?? Spec;
-        Store = new ModelStore(new ModelLimits());
-        Store.Grant(new LeaseGrantRequest { ID = TreeStand.Fence.LeaseId, TTL = 10 }, () => 0);
+        Store.Grant(TreeStand.Fence.LeaseId);
         Put(TreeStand.Fence.Key.ToString(), "m", TreeStand.Fence.LeaseId);
         _cache = Tree.NewState();
         _cache.BeginList();
@@ -37,7 +36,7 @@ internal sealed class CommitStand
 
     public TxnSpec Spec { get; }
 
-    public ModelStore Store { get; }
+    public HandStore Store { get; } = new();
 
     public HandPeer State { get; } = new("state");
 
@@ -112,7 +111,7 @@ internal sealed class CommitStand
         {
             call.Answer(Run(request));
         }
-        catch (ModelException refused)
+        catch (WriteRefusedException refused)
         {
             call.Fail(refused.Error);
         }
@@ -190,15 +189,14 @@ internal sealed class CommitStand
 
     private TxnResponse Run(TxnRequest request)
     {
-        TxnResponse answer = Store.Txn(request).Response;
+        TxnResponse answer = Store.Txn(request);
         answer.Header = new ResponseHeader { ClusterId = 1, MemberId = 1, Revision = Store.Revision };
         return answer;
     }
 
     private void Deliver()
     {
-        var keys = new KeyInterval(App.Prefix.Range.Key, App.Prefix.Range.End);
-        foreach (ImmutableArray<Event> events in Store.EventsFrom(_cache.Revision + 1, keys).ToArray())
+        foreach (ImmutableArray<Event> events in Store.EventsFrom(_cache.Revision + 1, App.Prefix.Range.Key))
         {
             long revision = events[0].Kv.ModRevision;
             _cache.Apply(revision, [.. events.Select(one => new FeedChange(

@@ -11,6 +11,9 @@ internal sealed class CallFaults(ModelKernel kernel, ModelCall call, ImmutableAr
     // A call that is to be overtaken does not wait for ever for one that overtakes it.
     private static readonly TimeSpan OvertakeMax = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>Whether anything happens to it.</summary>
+    public bool Any => !faults.IsEmpty;
+
     /// <returns>Whether the call is to be applied.</returns>
     public async Task<bool> BeforeAsync()
     {
@@ -62,7 +65,7 @@ internal sealed class CallFaults(ModelKernel kernel, ModelCall call, ImmutableAr
                     call.End(error.Line.Status, error.Line.Text);
                     return false;
                 case Fault.CompactDuringPaging when response is RangeResponse { More: true } page:
-                    kernel.World.CompactBehind(page.Header.Revision);
+                    kernel.World.Store.CompactBehind(page.Header.Revision);
                     break;
                 default:
                     break;

@@ -70,7 +70,7 @@ internal sealed class FaultEngine
         ImmutableArray<Fault.OfWatch>.Builder faults = ImmutableArray.CreateBuilder<Fault.OfWatch>();
         foreach (RuleState state in _rules)
         {
-            if (state.Rule.Fault is Fault.OfWatch fault && Fits(state.Rule.Match, call, [watcher.Keys.Key])
+            if (state.Rule.Fault is Fault.OfWatch fault && Fits(state.Rule.Match, call, [watcher.Key])
                 && IsTime(state))
             {
                 Note(state, call);

@@ -1,5 +1,5 @@
 using System.Text;
-using ActorOrchestrator.Testing.Model.Store;
+using ActorOrchestrator.Testing.Model.Members;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Model.Faults;
@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Testing.Model.Faults;
 /// <summary>The keys that a request is about.</summary>
 internal static class RequestKeys
 {
-    public static IEnumerable<ByteString> Of(IMessage request, ModelStore store) => request switch
+    public static IEnumerable<ByteString> Of(IMessage request, StoreReader store) => request switch
     {
         RangeRequest range => [range.Key],
         PutRequest put => [put.Key],

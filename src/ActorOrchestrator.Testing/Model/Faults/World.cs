@@ -2,34 +2,33 @@ using System.Globalization;
 using ActorOrchestrator.Testing.Model.Members;
 using ActorOrchestrator.Testing.Model.Serving;
 using ActorOrchestrator.Testing.Virtual;
-using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Model.Faults;
 
 /// <summary>What happens to a cluster from the outside.</summary>
 internal sealed class World(ModelKernel kernel)
 {
-    private const string Another = "another client";
-
     private readonly SortedDictionary<string, NodeClock> _clocks = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Cable> _cables = new(StringComparer.Ordinal);
     private int _sidesMade;
+
+    public StoreFaults Store { get; } = new(kernel);
 
     public void Do(Fault.OfCluster fault, FaultMatch match)
     {
         switch (fault)
         {
             case Fault.Compact compact:
-                Compact(compact.Revision);
+                Store.Compact(compact.Revision);
                 break;
             case Fault.ExpireLease:
-                EndLeases(match.KeyPrefix, "early expiry");
+                Store.EndLeases(match.KeyPrefix, "early expiry");
                 break;
             case Fault.RevokeLease:
-                EndLeases(match.KeyPrefix, "an operator");
+                Store.EndLeases(match.KeyPrefix, "an operator");
                 break;
             case Fault.LeaderChange change:
-                kernel.Cluster.ChangeLeader(change.Duration);
+                ChangeLeader(change.Duration);
                 break;
             case Fault.Partition partition:
                 CutOff(Faces(partition.Members), cut: true);
@@ -44,7 +43,7 @@ internal sealed class World(ModelKernel kernel)
                 Later(pause.Duration, () => Pause(Face(pause.Member), paused: false));
                 break;
             case Fault.Foreign foreign:
-                Write(foreign.Writes);
+                Store.Write(foreign.Writes);
                 break;
             case Fault.ClockJump jump:
                 ClockOf(jump.Node).Jump(jump.By);
@@ -55,27 +54,8 @@ internal sealed class World(ModelKernel kernel)
         }
     }
 
-    public void Compact(long revision)
-    {
-        long wanted = revision > 0 ? revision : kernel.Store.Revision;
-        if (wanted > kernel.Store.CompactRevision && wanted <= kernel.Store.Revision)
-        {
-            kernel.Write(new CompactionRequest { Revision = wanted }, Another);
-        }
-    }
-
-    /// <summary>A reader that goes on at this revision finds it compacted.</summary>
-    public void CompactBehind(long revision)
-    {
-        if (kernel.Store.Revision <= revision)
-        {
-            Write(new ForeignWrites(new ForeignWrite("model-etcd/compaction", "")));
-        }
-
-        Compact(0);
-    }
-
-    public void EndLease(long id, string who) => kernel.Write(new LeaseRevokeRequest { ID = id }, who);
+    public void ChangeLeader(TimeSpan duration) =>
+        kernel.Pump.Enter(() => kernel.Cluster.Elections.ChangeLeader(duration));
 
     public void CutOff(IReadOnlyList<Face> faces, bool cut)
     {
@@ -141,18 +121,6 @@ internal sealed class World(ModelKernel kernel)
         }
     }
 
-    public void Write(ForeignWrites writes)
-    {
-        RequestOp[] operations = [.. writes.Select(Operation)];
-        IMessage request = operations switch
-        {
-            [{ RequestPut: { } put }] => put,
-            [{ RequestDeleteRange: { } delete }] => delete,
-            _ => new TxnRequest { Success = { operations } },
-        };
-        kernel.Write(request, Another);
-    }
-
     public NodeClock ClockOf(string node)
     {
         if (!_clocks.TryGetValue(node, out NodeClock? clock))
@@ -175,14 +143,6 @@ internal sealed class World(ModelKernel kernel)
         return cable;
     }
 
-    private static RequestOp Operation(ForeignWrite write)
-    {
-        var key = ByteString.CopyFromUtf8(write.Key);
-        return write.Value is { } value
-            ? new RequestOp { RequestPut = new PutRequest { Key = key, Value = ByteString.CopyFromUtf8(value) } }
-            : new RequestOp { RequestDeleteRange = new DeleteRangeRequest { Key = key } };
-    }
-
     private void DoToStore(Fault.OfCluster fault, FaultMatch match)
     {
         switch (fault)
@@ -194,31 +154,20 @@ internal sealed class World(ModelKernel kernel)
                 kernel.Restore(Math.Min(renewed.Revision, kernel.Store.Revision), newIds: true);
                 break;
             case Fault.NoSpace:
-                kernel.Alarms.Raise(kernel.Cluster.Faces[0].Id, AlarmType.Nospace);
+                Store.RaiseAlarm(kernel.Cluster.Faces[0], AlarmType.Nospace);
                 break;
             case Fault.Corrupt:
-                kernel.Alarms.Raise(kernel.Cluster.Faces[0].Id, AlarmType.Corrupt);
+                Store.RaiseAlarm(kernel.Cluster.Faces[0], AlarmType.Corrupt);
                 break;
             case Fault.TokenLost:
                 foreach (Face face in match.Member is { } name ? [Face(name)] : kernel.Cluster.Faces)
                 {
-                    kernel.Tokens.Forget(face);
+                    face.Process?.Core.Auth.ForgetTokens();
                 }
 
                 break;
             default:
                 throw new ArgumentException($"{fault} is not a fault of the cluster.", nameof(fault));
-        }
-    }
-
-    private void EndLeases(string? keyPrefix, string who)
-    {
-        foreach (long id in kernel.Store.Leases.ToArray())
-        {
-            if (keyPrefix is null || kernel.Store.KeysOf(id).Any(key => RequestKeys.StartsWith(key, keyPrefix)))
-            {
-                EndLease(id, who);
-            }
         }
     }
 

@@ -1,50 +1,40 @@
-using System.Runtime.ExceptionServices;
+using ActorOrchestrator.EtcdServer;
+using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.Testing.Model.Faults;
-using ActorOrchestrator.Testing.Model.Members;
-using ActorOrchestrator.Testing.Model.Services;
-using ActorOrchestrator.Testing.Model.Store;
+using ActorOrchestrator.Testing.Model.Watching;
+using ActorOrchestrator.Testing.Model.Writes;
 using Google.Protobuf;
+using static ActorOrchestrator.Etcd.Protocol.HealthCheckResponse.Types;
 
 namespace ActorOrchestrator.Testing.Model.Serving;
 
-/// <summary>Finds who serves a call, and turns refusals into statuses.</summary>
+/// <summary>Hands calls to the services of their member, between their faults, and turns refusals into statuses.
+/// </summary>
 internal sealed class Dispatcher(ModelKernel kernel)
 {
-    private readonly KvService _kv = new(kernel);
-    private readonly LeaseService _lease = new(kernel);
-    private readonly ClusterService _cluster = new(kernel);
-    private readonly MaintenanceService _maintenance = new(kernel);
-    private readonly AuthService _auth = new(kernel);
-    private readonly ElectionService _election = new(kernel);
-    private readonly LockService _lock = new(kernel);
-
     /// <summary>A call has come in; its first message follows.</summary>
     public void Open(ModelCall call)
     {
-        if (call.RequiresLeader && !call.Face.KnowsLeader)
+        if (call.Method == EtcdMethods.Watch)
         {
-            Refuse(call, Refusal.Of(EtcdErrorTexts.NoLeader));
-        }
-        else if (call.Face.IsLearner && IsForVoters(call.Method))
-        {
-            Refuse(call, Refusal.Of(EtcdErrorTexts.NotSupportedForLearner));
-        }
-        else if (call.Method == EtcdMethods.Watch)
-        {
-            call.Serve(kernel.HubOf(call.Face).Open(call));
+            var watches = new WatchStream(kernel, call);
+            call.Serve(watches);
+            Stream(call, watches.Member);
         }
         else if (call.Method == EtcdMethods.LeaseKeepAlive)
         {
-            call.Serve(new KeepAliveStream(kernel, call));
+            var keepAlives = new KeepAliveStream(kernel, call);
+            call.Serve(keepAlives);
+            Stream(call, keepAlives.Member);
         }
     }
 
     /// <summary>A message has come in.</summary>
-    public void Request(ModelCall call, IServerStream? stream, IMessage request)
+    public void Request(ModelCall call, IRequestStream? stream, IMessage request)
     {
         if (stream is null)
         {
-            _ = AnswerAsync(call, request);
+            _ = GuardAsync(call, AnswerAsync(call, request));
         }
         else
         {
@@ -52,32 +42,47 @@ internal sealed class Dispatcher(ModelKernel kernel)
         }
     }
 
-    /// <summary>Ends a call by a refusal.</summary>
-    public static void Refuse(ModelCall call, ModelException refusal) => call.End(refusal.Status, refusal.Text);
-
-    /// <summary>Keeps a fault of the model itself from getting lost in a task: it comes out of the clock.</summary>
-    public void Fail(Exception fault) => kernel.Time.After(TimeSpan.Zero, ExceptionDispatchInfo.Capture(fault).Throw);
-
-    private static bool IsForVoters(EtcdMethod method) => method != EtcdMethods.Status && method != EtcdMethods.Range
-        && method != EtcdMethods.Snapshot && method != EtcdMethods.HealthCheck && method != EtcdMethods.HealthWatch;
-
-    private async Task AnswerAsync(ModelCall call, IMessage request)
+    /// <summary>Waits for the work of a call, and ends the call if it is refused.</summary>
+    public async Task GuardAsync(ModelCall call, Task work)
     {
         try
         {
-            await AnswerWithFaultsAsync(call, request).ConfigureAwait(false);
+            await work.ConfigureAwait(false);
+        }
+        catch (RefusedException refusal)
+        {
+            call.End(refusal.Error.Status, refusal.Error.Text);
         }
         catch (OperationCanceledException) when (call.Gone.IsCancellationRequested)
         {
-            // Whoever waited has gone, and has had the end of the call.
+            // The client has gone, and has had the end of the call.
         }
         catch (Exception fault)
         {
-            Fail(fault);
+            kernel.Pump.Fail(fault);
         }
     }
 
-    private async Task AnswerWithFaultsAsync(ModelCall call, IMessage request)
+    private static ServerCall CallOf(ModelCall call) =>
+        new() { Token = call.Token, RequiresLeader = call.RequiresLeader, Cancelled = call.Gone };
+
+    private void Stream(ModelCall call, MemberStream stream)
+    {
+        call.OnRoom = stream.Resume;
+        _ = GuardAsync(call, StreamAsync(call, stream));
+    }
+
+    private async Task StreamAsync(ModelCall call, MemberStream stream)
+    {
+        await kernel.Pump.RunAsync(async () =>
+        {
+            await call.Process.Services.StreamAsync(call.Method, stream, CallOf(call)).ConfigureAwait(false);
+            return true;
+        }).ConfigureAwait(false);
+        call.End();
+    }
+
+    private async Task AnswerAsync(ModelCall call, IMessage request)
     {
         var faults = new CallFaults(kernel, call, kernel.Faults.OnCall(call, request));
         if (!await faults.BeforeAsync().ConfigureAwait(false))
@@ -85,28 +90,29 @@ internal sealed class Dispatcher(ModelKernel kernel)
             return;
         }
 
-        IMessage? response = null;
-        ModelException? refusal = null;
+        Reply? reply = null;
+        EtcdError? refusal = null;
         try
         {
-            response = await ServeAsync(call, request).ConfigureAwait(false);
+            reply = await ServeAsync(call, request).ConfigureAwait(false);
         }
-        catch (ModelException refused)
+        catch (RefusedException refused)
         {
-            refusal = refused;
+            refusal = refused.Error;
         }
 
         kernel.Overtakes.Passed();
-        if (!await faults.AfterAsync(response).ConfigureAwait(false))
+        if (faults.Any
+            && !await faults.AfterAsync(reply?.ToMessage(call.Method.ResponseReader)).ConfigureAwait(false))
         {
             return;
         }
 
         if (refusal is not null)
         {
-            Refuse(call, refusal);
+            call.End(refusal.Status, refusal.Text);
         }
-        else if (response is not null)
+        else if (reply is { } response)
         {
             call.Respond(response);
             call.End();
@@ -114,20 +120,43 @@ internal sealed class Dispatcher(ModelKernel kernel)
     }
 
     /// <returns>The one response; null if the call goes on as a stream.</returns>
-    private Task<IMessage?> ServeAsync(ModelCall call, IMessage request) => call.Method.Service switch
+    private async Task<Reply?> ServeAsync(ModelCall call, IMessage request)
     {
-        "etcdserverpb.KV" => _kv.ServeAsync(call, request),
-        "etcdserverpb.Lease" => _lease.ServeAsync(call, request),
-        "etcdserverpb.Cluster" => _cluster.ServeAsync(call, request),
-        "etcdserverpb.Maintenance" => _maintenance.ServeAsync(call, request),
-        "etcdserverpb.Auth" => _auth.ServeAsync(call, request),
-        "v3electionpb.Election" => _election.ServeAsync(call, request),
-        "v3lockpb.Lock" => _lock.ServeAsync(call, request),
-        "grpc.health.v1.Health" => HealthService.ServeAsync(call),
-        _ => throw Unknown(call.Method),
-    };
+        if (request is HealthCheckRequest)
+        {
+            return Health(call);
+        }
 
-    /// <summary>G12: what is said of a method that is not there.</summary>
-    internal static ModelException Unknown(EtcdMethod method) =>
-        new(EtcdErrorTexts.Unimplemented with { Text = $"unknown method {method.Name} for service {method.Service}" });
+        if (call.IsStream)
+        {
+            var stream = new MemberStream(kernel.Pump, call, call.Respond, () => call.IsBlocked);
+            stream.Push(request);
+            stream.Push(null);
+            Stream(call, stream);
+            return null;
+        }
+
+        kernel.Cluster.Pulse.AfterRequest();
+        return await kernel.Pump.RunAsync(async () =>
+        {
+            using Authors.Entry author = kernel.Authors.Add(call.Face, request, $"{call.Client} {call.Method.Name}");
+            return await call.Process.Services.CallAsync(call.Method, request, CallOf(call)).ConfigureAwait(false);
+        }).ConfigureAwait(false);
+    }
+
+    // gRPC's own service is not part of the engine. Its stream stays open and reports no changes.
+    private static Reply? Health(ModelCall call)
+    {
+        var reply = new Reply(new HealthCheckResponse
+        {
+            Status = call.Face.KnowsLeader ? ServingStatus.Serving : ServingStatus.NotServing,
+        });
+        if (!call.IsStream)
+        {
+            return reply;
+        }
+
+        call.Respond(reply);
+        return null;
+    }
 }

@@ -1,5 +1,7 @@
+using System.Buffers;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Channels;
+using ActorOrchestrator.EtcdServer.Grpc;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Model.Serving;
@@ -7,27 +9,32 @@ namespace ActorOrchestrator.Testing.Model.Serving;
 /// <content>The member's end.</content>
 internal sealed partial class ModelCall
 {
-    private IServerStream? _stream;
+    private IRequestStream? _stream;
     private ITimer? _deadline;
     private bool _begun;
     private bool _answered;
 
-    /// <summary>Fires when the client has gone, or its deadline has passed.</summary>
+    /// <summary>Fires when the call is over for the member: answered, left, or past its deadline.</summary>
     public CancellationToken Gone { get; }
 
     /// <summary>Whether either side may send more than one message.</summary>
     public bool IsStream => Method.RequestStreams || Method.ResponseStreams;
+
+    /// <summary>Called when the client has read some of what it was sent.</summary>
+    public Action? OnRoom { get; set; }
 
     public string? Token => _head.Token;
 
     public bool RequiresLeader => _head.RequireLeader;
 
     /// <summary>Sends a message to the client, unless the call is over.</summary>
-    public void Respond(IMessage response)
+    public void Respond(Reply response)
     {
         if (!_answered)
         {
-            byte[] bytes = response.ToByteArray();
+            var output = new ArrayBufferWriter<byte>(response.CalculateSize() + 1);
+            response.WriteTo(output);
+            byte[] bytes = output.WrittenSpan.ToArray();
             Return(() => Deliver(bytes));
         }
     }
@@ -45,7 +52,7 @@ internal sealed partial class ModelCall
     public void FallSilent() => Close();
 
     /// <summary>Starts to serve a stream.</summary>
-    public void Serve(IServerStream stream) => _stream = stream;
+    public void Serve(IRequestStream stream) => _stream = stream;
 
     private void Arrive(byte[]? bytes, bool last)
     {
@@ -99,19 +106,9 @@ internal sealed partial class ModelCall
     }
 
     // G6: the member's own timer, from when the request came. The client has given up before it hears of this.
-    private void Expire()
-    {
-        End(GrpcStatusCode.DeadlineExceeded, "context deadline exceeded");
-        _leave();
-    }
+    private void Expire() => End(GrpcStatusCode.DeadlineExceeded, "context deadline exceeded");
 
-    private void Leave()
-    {
-        if (Close())
-        {
-            _leave();
-        }
-    }
+    private void Leave() => Close();
 
     private bool Close()
     {
@@ -123,6 +120,7 @@ internal sealed partial class ModelCall
         _answered = true;
         _deadline?.Dispose();
         _stream?.OnGone();
+        _kernel.Pump.Enter(_leave);
         return true;
     }
 }

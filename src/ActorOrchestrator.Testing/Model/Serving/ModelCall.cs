@@ -32,6 +32,7 @@ internal sealed partial class ModelCall : IEtcdCall
         _head = head;
         Client = client;
         Face = face;
+        Process = face.Process ?? throw new ArgumentException("The member does not run.", nameof(face));
         Cable = kernel.World.CableOf(client);
         Number = kernel.NextCallNumber();
 
@@ -47,6 +48,9 @@ internal sealed partial class ModelCall : IEtcdCall
     public string Client { get; }
 
     public Face Face { get; }
+
+    /// <summary>The run of the member that has taken the call.</summary>
+    public MemberProcess Process { get; }
 
     public Cable Cable { get; }
 
@@ -95,6 +99,11 @@ internal sealed partial class ModelCall : IEtcdCall
         while (!IsBlocked && _blocked.TryDequeue(out Action? delivery))
         {
             delivery();
+        }
+
+        if (OnRoom is { } onRoom && !IsBlocked)
+        {
+            Time.Inside(() => Face.Inbound(onRoom));
         }
     }
 

@@ -1,71 +1,57 @@
 using ActorOrchestrator.Etcd.Channels;
 using ActorOrchestrator.Testing.Model.Faults;
 using ActorOrchestrator.Testing.Model.Histories;
-using ActorOrchestrator.Testing.Model.Leasing;
 using ActorOrchestrator.Testing.Model.Members;
-using ActorOrchestrator.Testing.Model.Store;
-using ActorOrchestrator.Testing.Model.Watching;
+using ActorOrchestrator.Testing.Model.Writes;
 using ActorOrchestrator.Testing.Virtual;
-using History = ActorOrchestrator.Testing.Model.Histories.History;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Model.Serving;
 
-/// <summary>The parts of a model etcd, put together: one store, its members, their watches, leases and calls.</summary>
-internal sealed partial class ModelKernel
+/// <summary>The parts of a model etcd, put together: its members, their calls, the faults and the history.</summary>
+internal sealed class ModelKernel
 {
-    private readonly Random _random;
-    private readonly Dictionary<Face, WatchHub> _hubs = [];
-    private readonly Dictionary<Face, ChangeWaits> _changes = [];
     private long _callsMade;
 
     public ModelKernel(ModelEtcdOptions options, VirtualTime time)
     {
         Options = options;
         Time = time;
-        _random = new Random(options.Seed);
-        Limits = new ModelLimits
-        {
-            MaxTxnOps = options.MaxTxnOps,
-            MaxRequestBytes = options.MaxRequestBytes,
-            QuotaBytes = options.QuotaBytes,
-            MinLeaseTtl = options.MinLeaseTtl,
-        };
-        Store = new ModelStore(Limits);
-        Tokens = new TokenClock(time, () => Auth);
         History = new History(time, options.HistoryMax);
-        Cluster = new ModelCluster(time, options.ElectionTimeout, options.Members, NextMemberId)
+        Pump = new Pump(time);
+        Cluster = new ModelCluster(options, time, Pump, Journal)
         {
-            OnLeader = OnLeader,
+            OnRemoved = face => time.After(options.Latency, () => Cut(face)),
         };
-        Leases = new LeaseClock(time, () => Cluster.HasLeader, ExpireLease);
+        Store = new StoreReader(Cluster);
+        Outside = new OutsideWrites(Cluster, Authors);
         Dispatcher = new Dispatcher(this);
         Overtakes = new Overtakes(time);
         World = new World(this);
-        foreach (Face face in Cluster.Faces)
-        {
-            Prepare(face);
-        }
-
         Faults = new FaultEngine(this, options.Faults);
+        Journal.OnRevision = OnRevision;
+        Pump.OnRest = () =>
+        {
+            Cluster.Look();
+            Outside.Look();
+        };
     }
 
     public ModelEtcdOptions Options { get; }
 
     public VirtualTime Time { get; }
 
-    public ModelLimits Limits { get; }
-
-    public ModelStore Store { get; private set; }
-
-    public ModelAuth Auth { get; private set; } = new();
-
-    public TokenClock Tokens { get; }
+    public Pump Pump { get; }
 
     public ModelCluster Cluster { get; }
 
-    public LeaseClock Leases { get; }
+    public StoreReader Store { get; }
 
-    public Alarms Alarms { get; } = new();
+    public Journal Journal { get; } = new();
+
+    public Authors Authors { get; } = new();
+
+    public OutsideWrites Outside { get; }
 
     public History History { get; }
 
@@ -81,37 +67,24 @@ internal sealed partial class ModelKernel
     public SortedSet<ModelCall> Calls { get; } =
         new(Comparer<ModelCall>.Create(static (left, right) => left.Number.CompareTo(right.Number)));
 
-    public WatchHub HubOf(Face face) => _hubs[face];
-
-    public ChangeWaits ChangesOf(Face face) => _changes[face];
-
     public long NextCallNumber() => ++_callsMade;
 
-    public long NextLeaseId() => _random.NextInt64(1, long.MaxValue);
+    /// <summary>Writes as a test does: see <see cref="OutsideWrites"/>.</summary>
+    public IMessage? Write(IMessage request, string who) => Outside.Write(() => request, who);
 
-    /// <summary>A5: letters, and the index at which it was issued.</summary>
-    public string NextToken()
+    /// <summary>The store goes back to a revision; all members restart with it, and no client is connected.</summary>
+    public void Restore(long revision, bool newIds)
     {
-        const string Letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
-        return $"{_random.GetString(Letters, 16)}.{Cluster.RaftIndex}";
+        Journal.Demand(revision);
+        Outside.Clear();
+        Restart([.. Calls], () => Cluster.Restore(revision, newIds));
     }
 
-    /// <summary>Gets a member ready to be asked.</summary>
-    public void Prepare(Face face)
-    {
-        var hub = new WatchHub(this, face);
-        var changes = new ChangeWaits();
-        _hubs[face] = hub;
-        _changes[face] = changes;
-        face.Reset(Store.Revision);
-        face.OnApplied = (revision, events) =>
-        {
-            hub.Notify(revision, events);
-            changes.Notify(events);
-        };
-        face.OnJumped = hub.Resync;
-        face.OnLeaderLost = () => WatchLeader(face);
-    }
+    /// <summary>A member's process ends; who asks it is refused.</summary>
+    public void Stop(Face face) => Restart(CallsAt(face), () => Cluster.Stop(face));
+
+    /// <summary>All connections with a member are reset.</summary>
+    public void Cut(Face face) => Reset(CallsAt(face));
 
     /// <summary>A call was opened. Nobody answers at a member that is cut off, or a client that is, until it
     /// is healed or given up.</summary>
@@ -150,36 +123,25 @@ internal sealed partial class ModelKernel
         }
     });
 
-    // H10: a stream that requires a leader outlives three election time-outs without one.
-    private void WatchLeader(Face face)
+    private static void Reset(ModelCall[] calls) =>
+        Array.ForEach(calls, call => call.Break(CallFailure.Lost, "the connection was reset"));
+
+    // The calls hear nothing of the old process, and their clients find the new state when they call again.
+    private static void Restart(ModelCall[] calls, Action change)
     {
-        long lostAt = Time.Now;
-        TimeSpan patience = 3 * Options.ElectionTimeout;
-        face.LeaderLostAt = lostAt;
-        Time.After(patience, () =>
-        {
-            if (!face.KnowsLeader && face.LeaderLostAt == lostAt)
-            {
-                foreach (ModelCall call in CallsAt(face)
-                    .Where(call => call is { IsStream: true, RequiresLeader: true }))
-                {
-                    call.End(EtcdErrorTexts.NoLeader.Status, EtcdErrorTexts.NoLeader.Text);
-                }
-            }
-        });
+        Array.ForEach(calls, call => call.FallSilent());
+        change();
+        Reset(calls);
     }
 
-    private void OnLeader(bool elected)
+    private void OnRevision(InternalRaftRequest entry, ImmutableArray<Event> events)
     {
-        if (elected)
+        long revision = events[0].Kv.ModRevision;
+        if (Options.HistoryMax > 0)
         {
-            Leases.ExtendAll();
+            History.Wrote(revision, events, Authors.Of(entry));
         }
-        else
-        {
-            Leases.Resume();
-        }
-    }
 
-    private ulong NextMemberId() => (ulong)_random.NextInt64(1L << 56, long.MaxValue);
+        Faults.OnRevision(revision);
+    }
 }

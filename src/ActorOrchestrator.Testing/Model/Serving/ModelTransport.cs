@@ -16,7 +16,7 @@ internal sealed class ModelTransport(ModelKernel kernel, string client) : IEtcdT
         ObjectDisposedException.ThrowIf(_disposed, this);
         ArgumentNullException.ThrowIfNull(endpoint);
         ArgumentNullException.ThrowIfNull(sink);
-        if (kernel.Cluster.Find(endpoint) is not { IsStarted: true, IsStopped: false } face)
+        if (kernel.Cluster.Find(endpoint) is not { Process: not null } face)
         {
             return new Unreachable(kernel, sink, $"connection refused ({endpoint})");
         }

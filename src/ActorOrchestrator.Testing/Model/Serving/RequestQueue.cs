@@ -1,5 +1,5 @@
+using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.Testing.Model.Faults;
-using ActorOrchestrator.Testing.Model.Store;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Model.Serving;
@@ -8,37 +8,43 @@ namespace ActorOrchestrator.Testing.Model.Serving;
 /// <param name="kernel">Whose.</param>
 /// <param name="call">Whose messages.</param>
 /// <param name="serve">Serves one and gives its answer, if it has one.</param>
-internal sealed class RequestQueue(ModelKernel kernel, ModelCall call, Func<IMessage, Task<IMessage?>> serve)
+/// <param name="onEnd">Called when the client has sent its last message, and all are served.</param>
+internal sealed class RequestQueue(
+    ModelKernel kernel, ModelCall call, Func<IMessage, Task<IMessage?>> serve, Action onEnd)
 {
-    // A client that sends on without an answer: real streams stop at their window.
-    private const int WaitingMax = 100_000;
+    /// <summary>For a client that sends on without an answer: real streams stop at their window.</summary>
+    public const int WaitingMax = 100_000;
 
     private readonly Queue<IMessage> _waiting = [];
     private bool _busy;
     private bool _halfClosed;
 
+    /// <summary>Ends a call that has reached <see cref="WaitingMax"/>.</summary>
+    public static void Overflow(ModelCall call) =>
+        call.End(GrpcStatusCode.ResourceExhausted, "too many messages are waiting for their answer");
+
     public void Add(IMessage request)
     {
         if (_waiting.Count >= WaitingMax)
         {
-            call.End(GrpcStatusCode.ResourceExhausted, "too many messages are waiting for their answer");
+            Overflow(call);
             return;
         }
 
         _waiting.Enqueue(request);
         if (!_busy)
         {
-            _ = WorkAsync();
+            _ = kernel.Dispatcher.GuardAsync(call, WorkAsync());
         }
     }
 
-    /// <summary>What is outstanding is answered, then the stream ends.</summary>
+    /// <summary>What is outstanding is served, then the member hears of the end.</summary>
     public void HalfClose()
     {
         _halfClosed = true;
         if (!_busy)
         {
-            call.End();
+            onEnd();
         }
     }
 
@@ -56,20 +62,8 @@ internal sealed class RequestQueue(ModelKernel kernel, ModelCall call, Func<IMes
 
             if (_halfClosed)
             {
-                call.End();
+                onEnd();
             }
-        }
-        catch (ModelException refusal)
-        {
-            Dispatcher.Refuse(call, refusal);
-        }
-        catch (OperationCanceledException) when (call.Gone.IsCancellationRequested)
-        {
-            // Nobody waits for the rest.
-        }
-        catch (Exception fault)
-        {
-            kernel.Dispatcher.Fail(fault);
         }
         finally
         {
@@ -89,7 +83,7 @@ internal sealed class RequestQueue(ModelKernel kernel, ModelCall call, Func<IMes
         kernel.Overtakes.Passed();
         if (await faults.AfterAsync(response).ConfigureAwait(false) && response is not null)
         {
-            call.Respond(response);
+            call.Respond(new Reply(response));
         }
     }
 }

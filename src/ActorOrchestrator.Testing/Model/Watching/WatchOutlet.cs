@@ -1,4 +1,5 @@
 using ActorOrchestrator.Etcd.Channels;
+using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.Testing.Model.Faults;
 using ActorOrchestrator.Testing.Model.Serving;
 
@@ -50,7 +51,7 @@ internal sealed class WatchOutlet(ModelKernel kernel, ModelCall call)
                     _mutedUntil = silence.Duration == TimeSpan.Zero ? long.MaxValue : In(silence.Duration);
                     break;
                 case Fault.WatchCancel cancel:
-                    watcher.Stream.CancelFor(watcher, cancel.Reason);
+                    watcher.Stream.End(watcher, cancel.Reason);
                     return;
                 case Fault.WatchBreak broken:
                     Break(broken.Text);
@@ -104,7 +105,7 @@ internal sealed class WatchOutlet(ModelKernel kernel, ModelCall call)
         bool isFree = _waiting.Count == 0 && _mutedUntil <= kernel.Time.Now && !IsHeld(response.WatchId);
         if (isFree)
         {
-            call.Respond(response);
+            call.Respond(new Reply(response));
             return;
         }
 
@@ -146,7 +147,7 @@ internal sealed class WatchOutlet(ModelKernel kernel, ModelCall call)
             }
             else
             {
-                call.Respond(response);
+                call.Respond(new Reply(response));
             }
         }
     }

@@ -1,49 +1,40 @@
-using ActorOrchestrator.Testing.Model.Members;
+using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.Testing.Model.Serving;
-using ActorOrchestrator.Testing.Model.Store;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Model.Watching;
 
-/// <summary>The watches of one call.</summary>
-internal sealed partial class WatchStream : IServerStream
+/// <summary>Stands between a client's watches and the member that serves them.</summary>
+/// <remarks>Responses pass <see cref="CatchUp"/>, which gives them etcd's pace, and then the faults of
+/// <see cref="WatchOutlet"/>.</remarks>
+internal sealed class WatchStream : IRequestStream
 {
-    // Section 24
-    private const int WatchersMax = 100_000;
+    private const long AllWatches = -1;
 
     private readonly ModelKernel _kernel;
-    private readonly WatchHub _hub;
     private readonly ModelCall _call;
-    private readonly SortedDictionary<long, ModelWatcher> _watchers = [];
-    private readonly ITimer _ticker;
     private readonly WatchOutlet _outlet;
+    private readonly CatchUp _catchUp;
     private readonly RequestQueue _requests;
-    private long _nextId;
-    private bool _progressAsked;
+    private readonly Queue<WatchCreateRequest> _creating = [];
+    private readonly Dictionary<long, ModelWatcher> _watchers = [];
 
-    public WatchStream(ModelKernel kernel, WatchHub hub, ModelCall call)
+    // Watches that the client was told the end of, and that the member has yet to end.
+    private readonly HashSet<long> _ending = [];
+    private bool _isProgressAsked;
+    private bool _isOver;
+
+    public WatchStream(ModelKernel kernel, ModelCall call)
     {
         _kernel = kernel;
-        _hub = hub;
         _call = call;
         _outlet = new WatchOutlet(kernel, call);
-        _requests = new RequestQueue(kernel, call, request =>
-        {
-            Serve((WatchRequest)request);
-            return Task.FromResult<IMessage?>(null);
-        });
-        TimeSpan interval = kernel.Options.ProgressInterval;
-        _ticker = kernel.Time.CreateTimer(_ => Face.Inbound(Tick), null, interval, interval);
+        _catchUp = new CatchUp(kernel.Time, call, Send, AfterPass);
+        Member = new MemberStream(kernel.Pump, call, OnReply, () => call.IsBlocked || _catchUp.IsFull);
+        _requests = new RequestQueue(kernel, call, ServeAsync, () => Member.Push(null));
     }
 
-    public bool IsOver { get; private set; }
-
-    /// <summary>Whether the client does not read.</summary>
-    public bool IsBlocked => _call.IsBlocked;
-
-    public IEnumerable<ModelWatcher> Watchers => _watchers.Values;
-
-    private Face Face => _call.Face;
+    public MemberStream Member { get; }
 
     public void OnRequest(IMessage request) => _requests.Add(request);
 
@@ -51,167 +42,133 @@ internal sealed partial class WatchStream : IServerStream
 
     public void OnGone()
     {
-        IsOver = true;
+        _isOver = true;
         _requests.Clear();
-        _ticker.Dispose();
-        _hub.Close(this);
+        _catchUp.Clear();
     }
 
-    /// <summary>H4: events of a revision that was just applied, for the watches that keep up.</summary>
-    public void Notify(long revision, ImmutableArray<Event> events)
+    /// <summary>Ends a watch, as a member does that cancels it or finds its history compacted.</summary>
+    public void End(ModelWatcher watcher, string reason = "", long compactRevision = 0)
     {
-        foreach (ModelWatcher watcher in _watchers.Values.ToArray())
+        Send(new WatchResponse
         {
-            if (!watcher.IsSynced || watcher.Next > revision)
-            {
-                continue;
-            }
-
-            if (IsBlocked)
-            {
-                // H5: what the stream cannot take now is looked up later.
-                _hub.FallBehind(watcher);
-                continue;
-            }
-
-            watcher.Next = revision + 1;
-            SendEvents(watcher, events);
-        }
-
-        AnswerProgress();
-    }
-
-    /// <summary>The history that the watch still needs is gone.</summary>
-    public void CancelCompacted(ModelWatcher watcher)
-    {
-        Remove(watcher);
-        Send(watcher, new WatchResponse
-        {
-            Header = _kernel.Header(Face, revision: 0),
-            WatchId = watcher.Id,
-            Canceled = true,
-            CompactRevision = _kernel.Store.CompactRevision,
-        });
-    }
-
-    /// <summary>The member ends a watch of its own will.</summary>
-    public void CancelFor(ModelWatcher watcher, string reason)
-    {
-        Remove(watcher);
-        Send(watcher, new WatchResponse
-        {
-            Header = Header(),
+            Header = _call.Process.Core.Header(compactRevision == 0 ? _call.Face.Revision : 0),
             WatchId = watcher.Id,
             Canceled = true,
             CancelReason = reason,
+            CompactRevision = compactRevision,
         });
+        _ending.Add(watcher.Id);
+        Member.Push(new WatchRequest { CancelRequest = new WatchCancelRequest { WatchId = watcher.Id } });
     }
 
-    private void Serve(WatchRequest message)
+    private Task<IMessage?> ServeAsync(IMessage message)
     {
-        switch (message.RequestUnionCase)
+        var request = (WatchRequest)message;
+        if (request.CreateRequest is { } create)
         {
-            case WatchRequest.RequestUnionOneofCase.CreateRequest:
-                Create(message.CreateRequest);
+            _creating.Enqueue(create);
+        }
+
+        if (request.ProgressRequest is null)
+        {
+            Member.Push(request);
+        }
+        else
+        {
+            AskProgress();
+        }
+
+        return Task.FromResult<IMessage?>(null);
+    }
+
+    // The engine remembers the request; the other two ways are those of etcd's versions.
+    private void AskProgress()
+    {
+        long revision = _call.Face.Revision;
+        switch (_kernel.Options.UnsyncedProgress)
+        {
+            case UnsyncedProgress.Answered:
+                Send(new WatchResponse { Header = _call.Process.Core.Header(revision), WatchId = AllWatches });
                 break;
-            case WatchRequest.RequestUnionOneofCase.CancelRequest:
-                Cancel(message.CancelRequest.WatchId);
-                break;
-            case WatchRequest.RequestUnionOneofCase.ProgressRequest:
-                AskProgress();
+            case UnsyncedProgress.Dropped when !_catchUp.IsEmpty || _call.IsBlocked
+                || _watchers.Values.Any(watcher => watcher.Request.StartRevision > revision + 1):
                 break;
             default:
-                // etcd passes over what it does not know, so that newer clients work.
+                Member.Push(new WatchRequest { ProgressRequest = new WatchProgressRequest() });
                 break;
         }
     }
 
-    private void Create(WatchCreateRequest request)
+    private void AfterPass()
     {
-        long current = Face.Applied;
-        if (WhyRefused(request) is { } reason)
+        Member.Resume();
+        if (_isProgressAsked && _catchUp.IsEmpty)
         {
-            Send(null, new WatchResponse
-            {
-                Header = Header(),
-                WatchId = -1,
-                Created = true,
-                Canceled = true,
-                CancelReason = reason,
-            });
+            _isProgressAsked = false;
+            AskProgress();
+        }
+    }
+
+    private void OnReply(Reply reply)
+    {
+        if (_isOver)
+        {
             return;
         }
 
-        // H2: synced if it starts after everything, behind else.
-        bool behind = request.StartRevision > 0 && request.StartRevision <= current;
-        long next = request.StartRevision > 0 ? request.StartRevision : current + 1;
-        var watcher = new ModelWatcher(this, TakeId(request.WatchId), request, next) { IsSynced = !behind };
-        _watchers.Add(watcher.Id, watcher);
-
-        // Nothing of a watch before this.
-        Send(watcher, new WatchResponse { Header = Header(), WatchId = watcher.Id, Created = true });
-        if (behind)
+        var response = (WatchResponse)reply.ToMessage(WatchResponse.Parser);
+        if (response.Created)
         {
-            _hub.FallBehind(watcher);
+            OnCreated(response, _creating.Dequeue());
+        }
+        else if (_ending.Contains(response.WatchId))
+        {
+            if (response.Canceled)
+            {
+                _ending.Remove(response.WatchId);
+            }
+        }
+        else if (response.WatchId == AllWatches && !_catchUp.IsEmpty)
+        {
+            // It speaks for events that are still held back.
+            _isProgressAsked = true;
+        }
+        else if (!_catchUp.Holds(response))
+        {
+            Send(response);
         }
     }
 
-    // H1
-    private string? WhyRefused(WatchCreateRequest request)
+    private void OnCreated(WatchResponse response, WatchCreateRequest request)
     {
-        try
+        if (!response.Canceled)
         {
-            _kernel.Auth.Check(_kernel.Enter(_call, request), request, _kernel.Store);
-        }
-        catch (ModelException refusal)
-        {
-            return $"rpc error: code = {GoName(refusal.Status)} desc = {refusal.Text}";
+            ModelWatcher watcher = _watchers[response.WatchId] = new(this, response.WatchId, request);
+            if (request.StartRevision > 0 && request.StartRevision <= response.Header.Revision)
+            {
+                _catchUp.Add(watcher);
+            }
         }
 
-        return request switch
-        {
-            { StartRevision: < 0 } => EtcdErrorTexts.Compacted.Text,
-            _ when ModelWatcher.KeysOf(request).IsEmpty => "mvcc: watcher range is empty",
-            _ when request.WatchId != 0 && _watchers.ContainsKey(request.WatchId) =>
-                "mvcc: duplicate watch ID provided on the WatchStream",
-            _ when _watchers.Count >= WatchersMax => "too many watches",
-            _ => null,
-        };
+        _outlet.Send(response);
     }
 
-    private static string GoName(GrpcStatusCode status) =>
-        status is GrpcStatusCode.Cancelled ? "Canceled" : status.ToString();
-
-    private long TakeId(long wanted)
+    private void Send(WatchResponse response)
     {
-        if (wanted != 0)
+        if (response.Canceled)
         {
-            return wanted;
+            _watchers.Remove(response.WatchId);
+            _catchUp.Remove(response.WatchId);
         }
 
-        while (_watchers.ContainsKey(_nextId))
+        if (response.Events.Count == 0)
         {
-            _nextId++;
+            _outlet.Send(response);
         }
-
-        return _nextId++;
-    }
-
-    private void Cancel(long id)
-    {
-        // Unknown ids are passed over without a word.
-        if (_watchers.TryGetValue(id, out ModelWatcher? watcher))
+        else if (_watchers.TryGetValue(response.WatchId, out ModelWatcher? watcher))
         {
-            Remove(watcher);
-            Send(watcher, new WatchResponse { Header = Header(), WatchId = id, Canceled = true });
+            _outlet.SendEvents(watcher, response);
         }
     }
-
-    private void Remove(ModelWatcher watcher)
-    {
-        watcher.IsCanceled = true;
-        _watchers.Remove(watcher.Id);
-    }
-
-    private ResponseHeader Header() => _kernel.Header(Face, Face.Applied);
 }

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Deciding.Watcher;
-using ActorOrchestrator.Testing.Model.Store;
 using ActorOrchestrator.Tests.Hand;
 using FsCheck;
 using FsCheck.Fluent;
@@ -20,7 +19,7 @@ public sealed class PagePlanTests
         Prop.ForAll(runs.ToArbitrary(), run =>
         {
             (int keys, int size) = run;
-            var store = new ModelStore(new ModelLimits());
+            var store = new HandStore();
             for (int i = 0; i < keys; i++)
             {
                 Put(store, $"/app/k{i}", 10);
@@ -106,7 +105,7 @@ public sealed class PagePlanTests
         return plan.Next().Limit;
     }
 
-    private static void Put(ModelStore store, string key, int bytes) => store.Put(new PutRequest
+    private static void Put(HandStore store, string key, int bytes) => store.Put(new PutRequest
     {
         Key = ByteString.CopyFromUtf8(key),
         Value = ByteString.CopyFrom(new byte[bytes]),

@@ -114,7 +114,7 @@ public sealed class CommitLoopFailureTests
     [Fact]
     public void Without_another_lease_only_the_group_that_names_it_is_refused()
     {
-        _stand.Store.Grant(new LeaseGrantRequest { ID = 7, TTL = 10 }, () => 0);
+        _stand.Store.Grant(7);
         _stand.Put("/app/n/a", "1", lease: 7);
         _stand.Watch();
         _stand.Commit(Set("a"));
