@@ -64,7 +64,7 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
                 ServerLog.Repaired(options.Log, repair);
             }
 
-            parts.Network.Start(parts.Core);
+            Connect(parts, options.WhyAlone);
             listener = options.ListenClientUrls.Count == 0
                 ? null
                 : await EtcdListener.StartAsync(
@@ -110,6 +110,18 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
         await _core.StopAsync().ConfigureAwait(false);
         await _network.DisposeAsync().ConfigureAwait(false);
         await Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private static void Connect(ServerParts parts, string? whyAlone)
+    {
+        if (whyAlone is null)
+        {
+            parts.Network.Start(parts.Core);
+        }
+        else if (parts.Core.Standing is not Standing.OnlyVoter)
+        {
+            throw new ServerException("AO-SRV-7001", $"The data folder belongs to one of several members. {whyAlone}");
+        }
     }
 
     /// <summary>The ports that the server has told its clients before, in the order of its addresses.</summary>

@@ -139,6 +139,10 @@ public sealed class EtcdServerOptions
 
     /// <summary>Where the server says what it does.</summary>
     public ILogger Log { get; set; } = NullLogger.Instance;
+
+    /// <summary>Why the member must not talk to others, in sentences; null if it may. Then it opens no peer port,
+    /// refuses to add a member, and does not start in a cluster that has other voters.</summary>
+    internal string? WhyAlone { get; set; }
 }
 
 /// <summary>How a member with a new folder comes to its cluster.</summary>

@@ -23,6 +23,12 @@ internal sealed class MemberRules(
     /// <summary>Adds a voter or a learner.</summary>
     public (MemberChangeKind Kind, Member Member) Add(MemberAddRequest request, ulong id)
     {
+        if (options.WhyAlone is { } why)
+        {
+            throw new RefusedException(EtcdErrorTexts.Find(
+                GrpcStatusCode.FailedPrecondition, $"this server cannot have other members: {why}"));
+        }
+
         CheckUrls(request.PeerURLs, except: 0);
         Require(!members.All.ContainsKey(id) && !members.Removed.Contains(id), EtcdErrorTexts.MemberExists);
         Require(
@@ -112,4 +118,5 @@ internal sealed class MemberRules(
 /// <summary>What bounds changes of the members.</summary>
 /// <param name="IsStrict">Whether a change is refused that would leave no majority of running members.</param>
 /// <param name="MaxLearners">How many learners there may be.</param>
-internal sealed record Reconfiguration(bool IsStrict = true, int MaxLearners = 1);
+/// <param name="WhyAlone">Why no member may be added; null if one may.</param>
+internal sealed record Reconfiguration(bool IsStrict = true, int MaxLearners = 1, string? WhyAlone = null);

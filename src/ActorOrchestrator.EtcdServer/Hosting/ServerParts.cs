@@ -55,7 +55,7 @@ internal sealed record ServerParts(
             Founders = founding.Members,
             Self = Founding.Self(options, founding.Identity),
             Network = network,
-            Reconfiguration = new Reconfiguration(options.StrictReconfigCheck, options.MaxLearners),
+            Reconfiguration = new Reconfiguration(options.StrictReconfigCheck, options.MaxLearners, options.WhyAlone),
             Disk = options.DataDir is null ? null : new FileDisk(),
             Folder = options.DataDir ?? "",
             IsDurable = options.Durability is Durability.Fsync,
