@@ -96,7 +96,8 @@ internal static class Errors
             "AO-CLI-9104",
             "There is no existing data to start from.",
             "--initial-cluster-state is existing, which keeps a server that lost its data from starting empty.",
-            "Pass the right folder with --data-dir, or use --initial-cluster-state new to begin with an empty store."),
+            "Pass the right folder with --data-dir, name the members to join in --initial-cluster, or use "
+            + "--initial-cluster-state new to begin with an empty store."),
         new(
             "AO-CLI-9105",
             "The sample's MariaDB servers are not available.",

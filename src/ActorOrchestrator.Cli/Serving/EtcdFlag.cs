@@ -10,4 +10,7 @@ internal sealed record EtcdFlag(string Name, string? Value, string? What, Action
 {
     /// <summary>Whether it can stand without a value.</summary>
     public bool IsSwitch => Value is null;
+
+    /// <summary>Whether it counts only among several members.</summary>
+    public bool IsForPeers { get; init; }
 }

@@ -21,23 +21,26 @@ internal static class EtcdFlags
         new(
             "advertise-client-urls", "URL,…", "The URLs advertised to clients; the listen URLs by default.",
             (s, v) => s.AdvertisedUrls = Urls(v)),
-        new("listen-peer-urls", "URL,…", null, (_, v) => Urls(v)),
         new(
-            "initial-advertise-peer-urls", "URL,…", "Where other members would reach it.",
-            (s, v) => s.PeerUrls = Urls(v)),
-        new("initial-cluster", "NAME=URL",
-            "The initial members; only this one is allowed.", (s, v) => s.Cluster = Members(v)),
+            "listen-peer-urls", "URL,…", "Where other members are served; the advertised peer URLs by default.",
+            (s, v) => s.Cluster.ListenUrls = Endpoints(v)),
         new(
-            "initial-cluster-token", "TEXT", "Determines the ids of a new cluster; random by default.",
+            "initial-advertise-peer-urls", "URL,…", "Where other members reach it; its entry in --initial-cluster.",
+            (s, v) => s.Cluster.AdvertisedUrls = Urls(v)),
+        new(
+            "initial-cluster", "NAME=URL,…", "All members of the cluster; only this one by default.",
+            (s, v) => s.Cluster.Members = Members(v)),
+        new(
+            "initial-cluster-token", "TEXT", "Determines the ids of a new cluster; the same on all members.",
             (s, v) => s.Options.InitialClusterToken = Text(v)),
         new(
-            "initial-cluster-state", "STATE", "new, or existing to refuse to start without data.",
-            (s, v) => s.MustExist = OneOf(v, "new", "existing") == 1),
+            "initial-cluster-state", "STATE", "new founds a cluster; existing joins one after member add.",
+            (s, v) => s.Cluster.IsExisting = OneOf(v, "new", "existing") == 1),
         new(
-            "heartbeat-interval", "MS", "The interval between clock ticks; 100 by default.",
+            "heartbeat-interval", "MS", "The interval between the leader's heartbeats; 100 by default.",
             (s, v) => s.Options.HeartbeatInterval = TimeSpan.FromMilliseconds(Number(v, 10, 10_000))),
         new(
-            "election-timeout", "MS", "Leases live at least 1.5 times as long; 1000 by default.",
+            "election-timeout", "MS", "How long a leader may be silent; 1000 by default.",
             (s, v) => s.Options.ElectionTimeout = TimeSpan.FromMilliseconds(Number(v, 50, 50_000))),
         new(
             "snapshot-count", "N", "Minimum entries between snapshots; 10000 by default.",
@@ -94,7 +97,8 @@ internal static class EtcdFlags
     ];
 
     /// <summary>All flags.</summary>
-    public static ImmutableArray<EtcdFlag> All { get; } = [.. Known, .. ForeignFlags.Refused, .. ForeignFlags.Harmless];
+    public static ImmutableArray<EtcdFlag> All { get; } =
+        [.. Known, .. PeerFlags.All, .. ForeignFlags.Refused, .. ForeignFlags.Harmless];
 
     /// <summary>Finds one by its name with or without dashes, and with or without the word experimental.</summary>
     public static EtcdFlag? Find(string name)

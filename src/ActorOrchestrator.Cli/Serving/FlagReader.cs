@@ -124,7 +124,8 @@ internal sealed class FlagReader
         }
         catch (FormatException wrong)
         {
-            _setting.Errors.Add($"{said}={value} is invalid. {wrong.Message}");
+            List<string> faults = flag.IsForPeers ? _setting.Cluster.Obstacles : _setting.Errors;
+            faults.Add($"{said}={value} is invalid. {wrong.Message}");
         }
     }
 }

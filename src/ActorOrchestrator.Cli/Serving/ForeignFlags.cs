@@ -3,31 +3,29 @@ namespace ActorOrchestrator.Cli.Serving;
 /// <summary>Flags of etcd for what this server does not have, or does by itself.</summary>
 internal static class ForeignFlags
 {
+    private const string NoDiscovery = "Member discovery is not supported: pass --initial-cluster.";
+
     private static readonly ImmutableArray<string> Values =
     [
         "backend-batch-interval", "backend-batch-limit", "backend-bbolt-freelist-type", "bcrypt-cost",
-        "bootstrap-defrag-threshold-megabytes", "client-cert-file", "client-key-file",
-        "compact-hash-check-time", "compaction-batch-limit", "compaction-sleep-interval", "corrupt-check-time",
-        "discovery-fallback", "discovery-proxy", "discovery-srv-name", "distributed-tracing-address",
-        "distributed-tracing-instance-id", "distributed-tracing-sampling-rate", "distributed-tracing-service-name",
-        "downgrade-check-time", "feature-gates", "grpc-keepalive-interval", "grpc-keepalive-min-time",
-        "grpc-keepalive-timeout", "log-format", "log-level", "log-outputs", "log-package-levels",
-        "log-rotation-config-json", "logger", "max-concurrent-streams", "max-learners", "max-snapshots", "max-wals",
-        "metrics", "peer-cert-allowed-cn", "peer-cert-allowed-hostname", "peer-cert-file", "peer-client-cert-file",
-        "peer-client-key-file", "peer-crl-file", "peer-key-file", "peer-trusted-ca-file", "proxy-dial-timeout",
-        "proxy-failure-wait", "proxy-read-timeout", "proxy-refresh-interval", "proxy-write-timeout",
-        "raft-read-timeout", "raft-write-timeout", "self-signed-cert-validity", "snapshot-catchup-entries",
-        "v2-deprecation", "wait-cluster-ready-timeout", "wal-dir",
-        "warning-apply-duration", "warning-unary-request-duration",
+        "bootstrap-defrag-threshold-megabytes", "client-cert-file", "client-key-file", "compact-hash-check-time",
+        "compaction-batch-limit", "compaction-sleep-interval", "corrupt-check-time", "discovery-fallback",
+        "discovery-proxy", "discovery-srv-name", "distributed-tracing-address", "distributed-tracing-instance-id",
+        "distributed-tracing-sampling-rate", "distributed-tracing-service-name", "downgrade-check-time",
+        "feature-gates", "grpc-keepalive-interval", "grpc-keepalive-min-time", "grpc-keepalive-timeout", "log-format",
+        "log-level", "log-outputs", "log-package-levels", "log-rotation-config-json", "logger",
+        "max-concurrent-streams", "max-snapshots", "max-wals", "metrics", "proxy-dial-timeout", "proxy-failure-wait",
+        "proxy-read-timeout", "proxy-refresh-interval", "proxy-write-timeout", "raft-read-timeout",
+        "raft-write-timeout", "self-signed-cert-validity", "snapshot-catchup-entries", "v2-deprecation",
+        "wait-cluster-ready-timeout", "wal-dir", "warning-apply-duration", "warning-unary-request-duration",
     ];
 
     private static readonly ImmutableArray<string> Switches =
     [
         "compact-hash-check-enabled", "debug", "enable-distributed-tracing", "enable-grpc-gateway",
         "enable-lease-checkpoint", "enable-lease-checkpoint-persist", "enable-log-rotation", "enable-pprof",
-        "force-new-cluster", "initial-corrupt-check", "initial-election-tick-advance", "memory-mlock", "peer-auto-tls",
-        "peer-client-cert-auth", "peer-skip-client-san-verification", "pre-vote", "socket-reuse-address",
-        "socket-reuse-port", "stop-grpc-service-on-defrag", "strict-reconfig-check",
+        "initial-corrupt-check", "initial-election-tick-advance", "memory-mlock", "peer-skip-client-san-verification",
+        "pre-vote", "socket-reuse-address", "socket-reuse-port", "stop-grpc-service-on-defrag",
         "txn-mode-write-with-shared-buffer",
     ];
 
@@ -46,9 +44,9 @@ internal static class ForeignFlags
         Only("client-cert-allowed-hostname", "", "Names in client certificates are not checked."),
         Only("client-crl-file", "", "Certificate revocation lists are not supported."),
         Only("config-file", "", "Configuration files are not supported: pass the settings as flags."),
-        Only("discovery", "", "Member discovery is not supported yet."),
-        Only("discovery-endpoints", "", "Member discovery is not supported yet."),
-        Only("discovery-srv", "", "Member discovery is not supported yet."),
+        Only("discovery", "", NoDiscovery),
+        Only("discovery-endpoints", "", NoDiscovery),
+        Only("discovery-srv", "", NoDiscovery),
         OnlySwitchedOff("enable-v2", "The v2 API is not supported."),
         Only("enable-v2v3", "", "The v2 API is not supported."),
         new("listen-metrics-urls", "URL,…", null, (s, _) => s.Warnings.Add(
@@ -56,7 +54,8 @@ internal static class ForeignFlags
         Only("proxy", "off", "Proxy mode is not supported."),
     ];
 
-    private static EtcdFlag Only(string name, string allowed, string why) => new(name, "TEXT", null, (_, value) =>
+    /// <summary>A flag that is refused with any value but one.</summary>
+    public static EtcdFlag Only(string name, string allowed, string why) => new(name, "TEXT", null, (_, value) =>
     {
         if (!value.Equals(allowed, StringComparison.Ordinal))
         {
@@ -64,7 +63,8 @@ internal static class ForeignFlags
         }
     });
 
-    private static EtcdFlag OnlySwitchedOff(string name, string why) => new(name, null, null, (_, value) =>
+    /// <summary>A switch that is refused when it is on.</summary>
+    public static EtcdFlag OnlySwitchedOff(string name, string why) => new(name, null, null, (_, value) =>
     {
         if (FlagValues.Switch(value))
         {

@@ -1,8 +1,10 @@
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.EtcdServer.Hosting;
+using ActorOrchestrator.EtcdServer.Http;
 using ActorOrchestrator.EtcdServer.Storage;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorOrchestrator.Cli.Serving;
 
@@ -15,6 +17,7 @@ internal static class ServerProcess
     public const string Verb = "etcd";
 
     private const string Version = "--version";
+    private const string Removed = "AO-SRV-7007";
 
     /// <summary>Whether it is asked for. Its help is that of a verb.</summary>
     public static bool IsMeant(IReadOnlyList<string> words) =>
@@ -40,7 +43,8 @@ internal static class ServerProcess
             ServerSetting setting = FlagReader.Read(words, shell.VariablesOf(FlagReader.Variables));
             if (setting.Errors.Count > 0)
             {
-                throw new CliException("AO-CLI-9103", exit: ExitCodes.Usage, details: [.. setting.Errors]);
+                ImmutableArray<string> errors = [.. setting.Errors.Distinct(StringComparer.Ordinal)];
+                throw new CliException("AO-CLI-9103", exit: ExitCodes.Usage, details: errors);
             }
 
             await RunAsync(setting, shell, stop);
@@ -56,13 +60,16 @@ internal static class ServerProcess
         {
             var fault = Fault.Of(failure);
             shell.Error.Write(FaultText.Of(fault, OutputFormat.Table, shell.Screen));
-            return fault.Exit;
+
+            // As etcd: a service manager must not start a removed member again and again.
+            return fault.Code is Removed ? ExitCodes.Done : fault.Exit;
         }
     }
 
     private static async Task RunAsync(ServerSetting setting, Shell shell, CancellationToken stop)
     {
         var log = new LineLog(shell.Error, shell.Time);
+        CheckPeerCertificate(setting, shell.Time);
         setting.Warnings.ForEach(warning => log.Write(LogLevel.Warning, warning));
         EtcdServerOptions options = setting.Options;
         if (setting.IsDryRun)
@@ -82,6 +89,25 @@ internal static class ServerProcess
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
             log.Write(LogLevel.Information, $"{options.Name} is stopping.");
+        }
+    }
+
+    // Among several members the server refuses to start with such files; alone it does without them.
+    private static void CheckPeerCertificate(ServerSetting setting, TimeProvider time)
+    {
+        if (setting is not { Cluster.HasOthers: false, Options.PeerTls: { } tls })
+        {
+            return;
+        }
+
+        try
+        {
+            _ = new ServerCertificates(new(tls.CertFile, tls.KeyFile, tls.TrustedCaFile), time, NullLogger.Instance);
+        }
+        catch (ServerException unusable)
+        {
+            setting.Cluster.Obstacles.Add($"--peer-cert-file cannot be used. {unusable.Reason}");
+            setting.Cluster.StayAlone(setting);
         }
     }
 

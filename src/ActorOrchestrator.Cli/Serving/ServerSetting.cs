@@ -23,14 +23,11 @@ internal sealed class ServerSetting
     /// <summary>What clients are told to connect to.</summary>
     public ImmutableArray<string> AdvertisedUrls { get; set; } = [];
 
-    /// <summary>Where other members would reach this one; none if it was not said.</summary>
-    public ImmutableArray<string> PeerUrls { get; set; } = [];
+    /// <summary>The other members, and how they are talked to.</summary>
+    public ClusterSetting Cluster { get; } = new();
 
-    /// <summary>The members of a new cluster; none if it was not said.</summary>
-    public ImmutableArray<(string Name, string Url)> Cluster { get; set; } = [];
-
-    /// <summary>Whether it must not begin with an empty store.</summary>
-    public bool MustExist { get; set; }
+    /// <summary>Whether it must not begin with an empty store: there is no cluster that it could join.</summary>
+    public bool MustExist => Cluster is { IsExisting: true, HasOthers: false };
 
     /// <summary>How much history stays. What it means depends on the mode.</summary>
     public string? Retention { get; set; }
@@ -73,38 +70,24 @@ internal sealed class ServerSetting
             Warnings.Add("--unsafe-no-fsync: a power cut loses acknowledged writes.");
         }
 
-        CompleteCluster();
-        Options.Tls = Tls.Complete(Options.ListenClientUrls.Any(url => url.Tls), Warnings, Errors);
+        Cluster.Complete(this);
+        bool hasHttps = Options.ListenClientUrls.Any(url => url.Tls);
+        if (!hasHttps && (Tls.HasFiles || (Tls.IsRestricted && Options.PeerTls is null)))
+        {
+            Warnings.Add("Certificates need an https address, but --listen-client-urls has none.");
+        }
+
+        Options.Tls = hasHttps ? Tls.Complete(Errors) : null;
         CompleteCompaction();
     }
 
-    private static void Fill<T>(IList<T> list, ImmutableArray<T> items)
+    /// <summary>Replaces what a list of the options has.</summary>
+    public static void Fill<T>(IList<T> list, ImmutableArray<T> items)
     {
         list.Clear();
         foreach (T item in items)
         {
             list.Add(item);
-        }
-    }
-
-    private void CompleteCluster()
-    {
-        ImmutableArray<string> names = [.. Cluster.Select(member => member.Name).Distinct(StringComparer.Ordinal)];
-        if (names.Length > 1)
-        {
-            Errors.Add(
-                $"--initial-cluster has {names.Length} members: {string.Join(", ", names)}. This server cannot join "
-                + "others yet. Leave the others out, or start etcd itself for a multi-member cluster.");
-        }
-        else if (names is [var only] && !only.Equals(Options.Name, StringComparison.Ordinal))
-        {
-            Errors.Add($"--initial-cluster has the member {only}, but this one is {Options.Name}. Type --name {only}.");
-        }
-
-        PeerUrls = PeerUrls.IsEmpty ? [.. Cluster.Select(member => member.Url)] : PeerUrls;
-        if (!PeerUrls.IsEmpty)
-        {
-            Fill(Options.InitialAdvertisePeerUrls, PeerUrls);
         }
     }
 

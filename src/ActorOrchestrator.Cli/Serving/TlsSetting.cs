@@ -33,43 +33,44 @@ internal sealed class TlsSetting
     /// <summary>The ciphers that may be used; none if it was not said.</summary>
     public ImmutableArray<TlsCipherSuite> CipherSuites { get; set; } = [];
 
-    private bool IsSaid => CertFile is not null || KeyFile is not null || TrustedCaFile is not null || ClientCertAuth
-        || MinVersion is not null || MaxVersion is not null || !CipherSuites.IsEmpty;
+    /// <summary>Whether something was said of the certificates for clients.</summary>
+    public bool HasFiles => (CertFile ?? KeyFile ?? TrustedCaFile) is not null || ClientCertAuth;
 
-    /// <summary>Puts together what several flags say.</summary>
-    /// <param name="isNeeded">Whether an address has https.</param>
-    /// <param name="warnings">Takes what is not as somebody may think.</param>
+    /// <summary>Whether something was said of versions or ciphers.</summary>
+    public bool IsRestricted => (MinVersion ?? MaxVersion) is not null || !CipherSuites.IsEmpty;
+
+    /// <summary>Puts together what several flags say of clients.</summary>
     /// <param name="errors">Takes why the server cannot be started.</param>
-    /// <returns>Null without https, or if something is missing.</returns>
-    public EtcdServerTlsOptions? Complete(bool isNeeded, List<string> warnings, List<string> errors)
+    /// <returns>Null if something is missing.</returns>
+    public EtcdServerTlsOptions? Complete(List<string> errors)
     {
-        if (!isNeeded)
-        {
-            if (IsSaid)
-            {
-                warnings.Add("Certificates need an https address, but --listen-client-urls has none.");
-            }
-
-            return null;
-        }
-
         if (ClientCertAuth && TrustedCaFile is null)
         {
             errors.Add("--client-cert-auth needs --trusted-ca-file.");
         }
 
-        if (MinVersion is Newest && MaxVersion is not (null or Newest))
-        {
-            errors.Add($"--tls-min-version is above --tls-max-version. Type --tls-max-version {Newest}.");
-        }
-
+        EtcdServerTlsOptions options =
+            Restrict(new(CertFile ?? "", KeyFile ?? "", TrustedCaFile, ClientCertAuth), errors);
         if (CertFile is null || KeyFile is null)
         {
             errors.Add("Clients are served over https, which needs --cert-file and --key-file.");
             return null;
         }
 
-        return new EtcdServerTlsOptions(CertFile, KeyFile, TrustedCaFile, ClientCertAuth)
+        return options;
+    }
+
+    /// <summary>Adds versions and ciphers, which count for clients and for other members, as in etcd.</summary>
+    /// <param name="files">The certificates.</param>
+    /// <param name="errors">Takes why no connection could be made.</param>
+    public EtcdServerTlsOptions Restrict(EtcdServerTlsOptions files, List<string> errors)
+    {
+        if (MinVersion is Newest && MaxVersion is not (null or Newest))
+        {
+            errors.Add($"--tls-min-version is above --tls-max-version. Type --tls-max-version {Newest}.");
+        }
+
+        return files with
         {
             Versions = (MinVersion is Newest ? SslProtocols.None : SslProtocols.Tls12)
                 | (MaxVersion is null or Newest ? SslProtocols.Tls13 : SslProtocols.None),

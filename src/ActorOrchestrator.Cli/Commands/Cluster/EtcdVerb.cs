@@ -7,7 +7,7 @@ internal sealed class EtcdVerb : Verb
 {
     public EtcdVerb()
         : base(
-            ServerProcess.Verb, "Runs a single-member etcd until Ctrl+C; takes etcd's own flags.",
+            ServerProcess.Verb, "Runs a member of an etcd until Ctrl+C; takes etcd's own flags.",
             "ao etcd --name n1 --data-dir n1.etcd")
     {
         TreatUnmatchedTokensAsErrors = false;
