@@ -29,6 +29,9 @@ internal static class Limits
     /// </summary>
     public const int JsonDepth = 1_000;
 
+    /// <summary>Members of the etcd of <c>ao dev</c>: the largest cluster that etcd recommends.</summary>
+    public const int DevEtcdMembers = 7;
+
     /// <summary>How often etcd is started anew because somebody else took its port in the meantime.</summary>
     public const int PortClashes = 5;
 

@@ -10,12 +10,12 @@ internal sealed class DevCluster : IAsyncDisposable
 
     private readonly string _folder;
     private readonly KeyPrefix _root;
-    private readonly EtcdProcess? _etcd;
+    private readonly DevEtcd? _etcd;
     private readonly DirectoryInfo? _temporary;
     private int _capacity = 1;
 
     private DevCluster(
-        string folder, EtcdAddress address, KeyPrefix root, EtcdProcess? etcd, string data, DirectoryInfo? temporary)
+        string folder, EtcdAddress address, KeyPrefix root, DevEtcd? etcd, string data, DirectoryInfo? temporary)
     {
         (_folder, Address, _root, _etcd, Data, _temporary) = (folder, address, root, etcd, data, temporary);
         DevFolder.WriteEndpoints(folder, address);
@@ -34,6 +34,9 @@ internal sealed class DevCluster : IAsyncDisposable
 
     /// <summary>Its members.</summary>
     public ImmutableArray<NodeProcess> Nodes { get; private set; } = [];
+
+    /// <summary>The members of its own etcd, if that has several.</summary>
+    public ImmutableArray<EtcdProcess> EtcdMembers => _etcd is { Members: [_, _, ..] members } ? members : [];
 
     /// <summary>Starts etcd, unless there is one.</summary>
     /// <param name="setting">What is wanted.</param>
@@ -57,9 +60,9 @@ internal sealed class DevCluster : IAsyncDisposable
             // People expect the usual port; who runs it once needs none in particular.
             int port = !setting.IsOnce && FreePorts.IsFree(UsualPort) ? UsualPort : 0;
             string data = Path.Combine(all, "etcd");
-            ImmutableArray<string> program = setting.IsRealEtcd ? EtcdProcess.Real : EtcdProcess.Embedded;
-            EtcdProcess etcd = await EtcdProcess.StartAsync(program, data, port, time, stop);
-            return new DevCluster(folder, new EtcdAddress(etcd.Endpoint), root, etcd, all, temporary);
+            ImmutableArray<string> program = setting.IsRealEtcd ? DevEtcd.Real : DevEtcd.Embedded;
+            DevEtcd etcd = await DevEtcd.StartAsync(program, data, setting.EtcdMembers, port, time, stop);
+            return new DevCluster(folder, etcd.Address, root, etcd, all, temporary);
         }
         catch
         {
@@ -82,9 +85,13 @@ internal sealed class DevCluster : IAsyncDisposable
     public void Kill(string name) =>
         Nodes.FirstOrDefault(node => node.Name.Equals(name, StringComparison.Ordinal))?.Process.Kill();
 
-    /// <summary>Starts members again that have ended, with their names and data.</summary>
+    /// <inheritdoc cref="DevEtcd.Kill"/>
+    public void KillEtcd(string name) => _etcd?.Kill(name);
+
+    /// <summary>Starts members again that have ended, also those of etcd, with their names and data.</summary>
     public async Task RestartAsync(TimeProvider time)
     {
+        await (_etcd?.RestartAsync(time) ?? Task.CompletedTask);
         foreach (NodeProcess node in Nodes.Where(node => node.Process.ExitCode is not null))
         {
             await node.DisposeAsync();

@@ -15,6 +15,9 @@ internal sealed record DevSetting
     /// <summary>Whether the own one is the etcd that is installed, instead of the server that is in ao.</summary>
     public bool IsRealEtcd { get; init; }
 
+    /// <summary>How many members the own one has.</summary>
+    public int EtcdMembers { get; init; } = 1;
+
     /// <summary>Whether sources and target are MariaDB servers, instead of files.</summary>
     public bool HasDatabases { get; init; }
 

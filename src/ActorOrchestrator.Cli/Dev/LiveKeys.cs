@@ -1,3 +1,5 @@
+using ActorOrchestrator.Cli.Top;
+
 namespace ActorOrchestrator.Cli.Dev;
 
 /// <summary>Keys that people press while <c>ao dev</c> shows its cluster.</summary>
@@ -10,10 +12,10 @@ internal sealed class LiveKeys(Shell shell, DevCluster cluster)
     private Task<char>? _next;
 
     /// <summary>Waits for a moment, or until a key is pressed, and does what that means.</summary>
-    /// <param name="leader">Who leads; null if nobody does.</param>
+    /// <param name="view">What the screen shows.</param>
     /// <param name="stop">Ctrl+C.</param>
     /// <returns>Whether the cluster goes on.</returns>
-    public async Task<bool> WaitAsync(string? leader, CancellationToken stop)
+    public async Task<bool> WaitAsync(ClusterView view, CancellationToken stop)
     {
         // A key that was not pressed yet is waited for the next time, too: only one reader may have the keyboard.
         _next ??= shell.ReadKeyAsync(stop);
@@ -28,8 +30,11 @@ internal sealed class LiveKeys(Shell shell, DevCluster cluster)
         _next = null;
         switch (key)
         {
-            case 'k' when leader is not null:
-                cluster.Kill(leader);
+            case 'k' when view.Leader is { } leader:
+                cluster.Kill(leader.Member);
+                return true;
+            case 'e' when view.EtcdMembers.FirstOrDefault(member => member.Role is EtcdRole.Leads) is { } leader:
+                cluster.KillEtcd(leader.Name);
                 return true;
             case 'r':
                 await cluster.RestartAsync(shell.Time);

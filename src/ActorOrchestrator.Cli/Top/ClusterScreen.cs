@@ -28,6 +28,7 @@ internal static class ClusterScreen
         ImmutableArray<string> top =
         [
             .. Drawing.Lines(Head(cluster, width), screen),
+            .. cluster.EtcdMembers.IsEmpty ? [] : Drawing.Lines(Etcd(cluster.EtcdMembers), screen),
             .. Drawing.Lines(Progress(cluster, width), screen),
             "",
             .. Drawing.Lines(MemberTable.Of(cluster.Members, width), screen),
@@ -56,8 +57,26 @@ internal static class ClusterScreen
         };
         int running = cluster.Members.Count(member => member.Exit is null);
         string members = $" · {running} of {cluster.Members.Length} members running";
-        string etcd = $" · etcd {cluster.Etcd}";
+        string etcd = cluster.EtcdMembers.IsEmpty ? $" · etcd {cluster.Etcd}" : "";
         return line.Append(line.Length + members.Length + etcd.Length <= width ? members + etcd : members);
+    }
+
+    private static Paragraph Etcd(ImmutableArray<EtcdMemberView> members)
+    {
+        Paragraph line = new Paragraph().Append("etcd");
+        foreach (EtcdMemberView member in members)
+        {
+            Color color = member.Role switch
+            {
+                EtcdRole.Leads => Color.Green,
+                EtcdRole.Waits => Color.Olive,
+                EtcdRole.Ended => Color.Maroon,
+                _ => Color.Default,
+            };
+            line.Append($" · {member.Name} :{member.Port} ").Append(Values.Word(member.Role), new Style(color));
+        }
+
+        return line;
     }
 
     private static Paragraph Progress(ClusterView cluster, int width)
@@ -78,8 +97,9 @@ internal static class ClusterScreen
     private static Rows Keys(ClusterView cluster)
     {
         var keys = new Paragraph();
+        (string, string)[] etcd = cluster.EtcdMembers.IsEmpty ? [] : [("e", " etcd's · ")];
         foreach ((string key, string what) in (ReadOnlySpan<(string, string)>)
-            [("k", " kills the leader · "), ("r", " starts it again · "), ("q", " stops the cluster")])
+            [("k", " kills the leader · "), .. etcd, ("r", " starts it again · "), ("q", " stops the cluster")])
         {
             keys.Append(key, Drawing.Title).Append(what);
         }

@@ -9,6 +9,9 @@ internal sealed record ClusterView
     /// <summary>Where etcd answers.</summary>
     public required string Etcd { get; init; }
 
+    /// <summary>The members of etcd; none unless several were started here.</summary>
+    public ImmutableArray<EtcdMemberView> EtcdMembers { get; init; } = [];
+
     /// <summary>What people type to start this program.</summary>
     public string Tool { get; init; } = "ao";
 

@@ -100,6 +100,14 @@ public sealed class ClusterScreenTests
                 ],
                 Events = [.. working.Events, Event("n1", "Its process was terminated by signal 9.")],
             },
+            "three" => working with
+            {
+                EtcdMembers =
+                [
+                    new("e1", 2379, EtcdRole.Ended), new("e2", 40_112, EtcdRole.Leads),
+                    new("e3", 40_113, EtcdRole.Follows),
+                ],
+            },
             "done" => working with { Merge = Merge(waits: false) },
             _ => throw new ArgumentException($"Unknown moment {name}.", nameof(name)),
         };

@@ -23,6 +23,23 @@ internal static class RealTime
         }
     }
 
+    /// <summary>Asks again and again for something that must come, and that sends no signal.</summary>
+    /// <param name="isThere">Looks once.</param>
+    /// <param name="found">Says in the message what was there instead.</param>
+    public static async Task UntilAsync(Func<Task<bool>> isThere, Func<string> found)
+    {
+        using var patience = new CancellationTokenSource(Patience, Clock);
+        while (!await isThere())
+        {
+            if (patience.IsCancellationRequested)
+            {
+                throw new TimeoutException($"Still after {Patience}: {found()}");
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(100), Clock);
+        }
+    }
+
     /// <inheritdoc cref="Expect(Task, string)"/>
     public static async Task<T> Expect<T>(Task<T> signal, string what)
     {

@@ -21,6 +21,9 @@ internal sealed class DevVerb : Verb
         "--etcd", "real for the installed etcd, or the address of a running one; the built-in server by default.",
         "embedded|real|URL,…");
 
+    private readonly Option<long> _etcdMembers =
+        Number("--etcd-members", "Number of members of the etcd that is started: 1, 3, 5 or 7; 1 by default.");
+
     private readonly Option<string?> _databases = Value<string?>(
         "--databases", "Merges two temporary MariaDB servers into a third; by default, files are merged.", "mariadb");
 
@@ -42,7 +45,8 @@ internal sealed class DevVerb : Verb
     public DevVerb()
         : base("dev", "Starts a whole cluster on this machine, and shows it at work.", "ao dev --nodes 4")
     {
-        foreach (Option option in (ReadOnlySpan<Option>)[_nodes, _etcd, _with, _databases, _data, _pace, _rows, _once])
+        foreach (Option option in (ReadOnlySpan<Option>)
+            [_nodes, _etcd, _etcdMembers, _with, _databases, _data, _pace, _rows, _once])
         {
             Add(option);
         }
@@ -95,7 +99,7 @@ internal sealed class DevVerb : Verb
         ClusterView last;
         try
         {
-            last = await ShowAsync(call, setting, cluster, etcd, job, feed, stop);
+            last = await DevShow.RunAsync(call, setting, cluster, etcd, job, feed, stop);
         }
         finally
         {
@@ -131,70 +135,10 @@ internal sealed class DevVerb : Verb
         return faults.IsEmpty ? rows : throw new CliException("AO-CLI-9113", details: faults);
     }
 
-    /// <summary>Shows the cluster until Ctrl+C, or until all is done if that is enough.</summary>
-    /// <returns>How it was last.</returns>
-    private static async Task<ClusterView> ShowAsync(
-        Call call, DevSetting setting, DevCluster cluster, IEtcdClient etcd, IDevJob job, Task feed,
-        CancellationToken stop)
-    {
-        using var watch = new ClusterWatch(etcd, setting.Migration, call.Shell.Time);
-        using LiveScreen? screen = setting.IsOnce ? null : new LiveScreen(call.Shell);
-        var keys = new LiveKeys(call.Shell, cluster);
-        var steps = new ClusterSteps();
-        var history = new ClusterHistory();
-        var view = new ClusterView { Etcd = $"{cluster.Address}" };
-        try
-        {
-            while (!(setting.IsOnce && view.Merge.IsDone))
-            {
-                await (feed.IsFaulted ? feed : Task.CompletedTask);
-
-                // Asked before the look: what is fed by then is seen by it.
-                bool isFed = job.IsFed;
-                view = await watch.LookAsync(cluster.Address, cluster.Nodes, Limits.Look, stop);
-                MergeView merge = view.Merge with
-                {
-                    IsFed = isFed,
-                    EventsExpected = job.EventCount,
-                    ExpectedBySource = job.EventsBySource,
-                };
-                view = history.Add(view with { Merge = merge }, call.Shell.Time.GetUtcNow());
-                if (screen is not null)
-                {
-                    screen.Show(view with { Tool = cluster.Tool });
-                }
-                else
-                {
-                    steps.Next(view).ToList().ForEach(call.Progress);
-                }
-
-                if (setting.IsOnce && view.Merge.Faults is [_, ..] faults)
-                {
-                    throw new CliException("AO-CLI-9114", details: faults);
-                }
-
-                if (cluster.Nodes.All(node => node.Process.ExitCode is not null))
-                {
-                    throw new CliException("AO-CLI-9112", details: cluster.Nodes[0].Process.Log);
-                }
-
-                if (screen is null)
-                {
-                    await Task.Delay(Limits.LookPause, call.Shell.Time, stop);
-                }
-                else if (!await keys.WaitAsync(view.Leader?.Member, stop))
-                {
-                    break;
-                }
-            }
-        }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
-        {
-            // Ctrl+C: the screen is given back first, then the members are drained.
-        }
-
-        return view;
-    }
+    private static int EtcdMembers(long count, bool isOwn) =>
+        !isOwn ? throw new FormatException("--etcd-members needs --etcd embedded or real, not an address.")
+        : count is >= 1 and <= Limits.DevEtcdMembers && long.IsOddInteger(count) ? (int)count
+        : throw new FormatException($"--etcd-members is {count}. Allowed: 1, 3, 5 or 7.");
 
     private DevSetting Read(Call call)
     {
@@ -214,6 +158,8 @@ internal sealed class DevVerb : Verb
                     : throw new FormatException($"--nodes is {nodes}. Allowed: 1 to {Limits.DevMembers}."),
                 Etcd = etcd is null or Embedded or Real ? null : EtcdAddress.Parse(etcd),
                 IsRealEtcd = etcd is Real,
+                EtcdMembers = arguments.GetResult(_etcdMembers) is null ? 1
+                    : EtcdMembers(arguments.GetValue(_etcdMembers), isOwn: etcd is null or Embedded or Real),
                 HasDatabases = arguments.GetValue(_databases) is { } kind
                     && (kind is "mariadb" ? true : throw new FormatException("--databases must be mariadb.")),
                 Data = arguments.GetValue(_data) is { } data && JobFiles.AreIn(data)
