@@ -6,7 +6,8 @@ namespace ActorOrchestrator.Interop.Tests.Chaos;
 /// <summary>
 /// Goal: a client of three members goes on when the one it talks to is gone: reads are repeated elsewhere, writes are
 /// done once or reported, watches and sessions go on (etcd.md N1, N2, N4, X2; S9, S11).
-/// Method: one member after the other is killed under load and started again; leadership of raft is moved.
+/// Method: one member after the other is killed under load and started again; leadership of raft is moved. On a real
+/// etcd, and on the embedded one.
 /// </summary>
 public sealed class FailoverTests
 {
@@ -15,47 +16,42 @@ public sealed class FailoverTests
     // A member that lost its leader finds another one in some election time-outs, on a busy machine in some more.
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(20);
 
-    [Fact]
-    public async Task Each_member_may_go_and_come_back_under_load()
+    // Two members serve while the third starts, and should leave it some of the processor.
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(2);
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Each_member_may_go_and_come_back_under_load(bool isEmbedded)
     {
         using var unobserved = new UnobservedFailures();
-        ImmutableArray<ServerProcess> servers = await StartAsync();
-        try
+        await using (ServerCluster cluster = await StartAsync(isEmbedded))
         {
-            await using var writing = new WatchedClient(servers.Select(server => server.Endpoint));
-            await using var reading = new WatchedClient(servers.Select(server => server.Endpoint));
-            await RunAsync(servers, writing.Client, reading.Client);
-        }
-        finally
-        {
-            await StopAsync(servers);
+            await using var writing = new WatchedClient(cluster.Address.Endpoints);
+            await using var reading = new WatchedClient(cluster.Address.Endpoints);
+            await RunAsync(cluster.Members, writing.Client, reading.Client);
         }
 
         unobserved.AssertNone();
     }
 
-    [Fact]
-    public async Task The_leadership_of_raft_moves_and_no_acknowledged_write_is_lost()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_leadership_of_raft_moves_and_no_acknowledged_write_is_lost(bool isEmbedded)
     {
-        ImmutableArray<ServerProcess> servers = await StartAsync();
-        try
+        await using ServerCluster cluster = await StartAsync(isEmbedded);
+        await using var client = new WatchedClient(cluster.Address.Endpoints);
+        await using var load = new Load(client.Client, Prefix, writers: 4, Deadline, Pause);
+        for (int i = 0; i < 3; i++)
         {
-            await using var client = new WatchedClient(servers.Select(server => server.Endpoint));
-            await using var load = new Load(client.Client, Prefix, writers: 4, Deadline);
-            for (int i = 0; i < 3; i++)
-            {
-                await load.MoreAsync(20, Fate.Acknowledged);
-                await MoveLeaderAsync(client.Client, servers);
-            }
-
             await load.MoreAsync(20, Fate.Acknowledged);
-            await load.StopAsync();
-            History.AssertFates(load.Fates, await History.ReadAsync(client.Client, Prefix, from: 2));
+            await MoveLeaderAsync(client.Client, cluster.Members);
         }
-        finally
-        {
-            await StopAsync(servers);
-        }
+
+        await load.MoreAsync(20, Fate.Acknowledged);
+        await load.StopAsync();
+        History.AssertFates(load.Fates, await History.ReadAsync(client.Client, Prefix, from: 2));
     }
 
     private static async Task RunAsync(ImmutableArray<ServerProcess> servers, EtcdClient writing, EtcdClient reading)
@@ -64,7 +60,7 @@ public sealed class FailoverTests
         await using WatchReader reader = await WatchReader.OpenAsync(
             reading, new(KeyRange.Prefix(Prefix)) { StartRevision = from });
         EtcdSession session = await writing.Lease.OpenSessionAsync(new() { Ttl = TimeSpan.FromSeconds(60) });
-        await using var load = new Load(writing, Prefix, writers: 4, Deadline);
+        await using var load = new Load(writing, Prefix, writers: 4, Deadline, Pause);
         foreach (ServerProcess server in servers)
         {
             await load.MoreAsync(20, Fate.Acknowledged);
@@ -107,14 +103,6 @@ public sealed class FailoverTests
         Assert.Equal("AO-ETC-0590", failure.Code);
     }
 
-    private static Task<ImmutableArray<ServerProcess>> StartAsync() =>
-        ServerProcess.StartClusterAsync(new() { Members = 3, Election = TimeSpan.FromSeconds(1) });
-
-    private static async Task StopAsync(ImmutableArray<ServerProcess> servers)
-    {
-        foreach (ServerProcess server in servers)
-        {
-            await server.DisposeAsync();
-        }
-    }
+    private static Task<ServerCluster> StartAsync(bool isEmbedded) => ServerCluster.StartAsync(
+        ServerProcessOptions.ThreeEmbedded with { Binary = isEmbedded ? EtcdBinary.Embedded : EtcdBinary.First });
 }

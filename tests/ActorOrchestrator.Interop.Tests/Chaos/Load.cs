@@ -28,13 +28,25 @@ internal sealed class Load : IAsyncDisposable
     private readonly List<(Fate[] Fates, long At, TaskCompletionSource Reached)> _waiting = [];
     private readonly long[] _counts = new long[Enum.GetValues<Fate>().Length];
     private readonly Task[] _writers;
+    private readonly TimeSpan _pause;
+    private long? _lastAcknowledged;
 
     /// <param name="client">Puts through it.</param>
     /// <param name="prefix">Of the keys.</param>
     /// <param name="writers">How many put at the same time.</param>
     /// <param name="deadline">Of a put.</param>
-    public Load(IEtcdClient client, string prefix, int writers, TimeSpan deadline) =>
+    /// <param name="pause">After each put, so that a test that mostly waits leaves the processor to others.</param>
+    public Load(IEtcdClient client, string prefix, int writers, TimeSpan deadline, TimeSpan pause = default)
+    {
+        _pause = pause;
         _writers = [.. Enumerable.Range(0, writers).Select(i => WriteAsync(client, $"{prefix}{i}/", deadline))];
+    }
+
+    /// <summary>A pause that keeps a few writers at some hundred puts a second.</summary>
+    public static TimeSpan Gentle { get; } = TimeSpan.FromMilliseconds(10);
+
+    /// <summary>The longest time between two acknowledgements.</summary>
+    public TimeSpan LongestGap { get; private set; }
 
     /// <summary>What became of each value so far.</summary>
     public IReadOnlyDictionary<string, Fate> Fates => _fates;
@@ -74,6 +86,7 @@ internal sealed class Load : IAsyncDisposable
         {
             string value = $"{prefix}#{i}";
             Count(value, await PutAsync(client, $"{prefix}{i % KeysOfAWriter}", value, deadline));
+            await Task.Delay(_pause, RealTime.Clock);
         }
     }
 
@@ -98,6 +111,13 @@ internal sealed class Load : IAsyncDisposable
         lock (_gate)
         {
             _counts[(int)fate]++;
+            if (fate is Fate.Acknowledged)
+            {
+                long now = RealTime.Clock.GetTimestamp();
+                TimeSpan gap = RealTime.Clock.GetElapsedTime(_lastAcknowledged ?? now, now);
+                (LongestGap, _lastAcknowledged) = (gap > LongestGap ? gap : LongestGap, now);
+            }
+
             _waiting.RemoveAll(wait =>
                 wait.At <= wait.Fates.Sum(waited => _counts[(int)waited]) && wait.Reached.TrySetResult());
         }

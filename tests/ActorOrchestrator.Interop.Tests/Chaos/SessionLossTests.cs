@@ -47,18 +47,24 @@ public sealed class SessionLossTests
         (proxy.Up, proxy.Down).Pause();
     });
 
-    [Fact]
-    public Task The_server_is_killed_and_starts_again_without_the_session() => RunAsync(async (server, proxy) =>
-    {
-        proxy.Refuse();
-        await server.KillAsync();
-        await server.RestartAsync();
-    });
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public Task The_server_is_killed_and_starts_again_without_the_session(bool isThreeEmbedded) => RunAsync(
+        async (cluster, proxy) =>
+        {
+            proxy.Refuse();
+            await cluster.KillAsync();
+            await cluster.RestartAsync();
+        },
+        isThreeEmbedded ? ServerProcessOptions.ThreeEmbedded : null);
 
-    private static async Task RunAsync(Func<ServerProcess, TcpProxy, Task> breakIt)
+    private static async Task RunAsync(
+        Func<ServerCluster, TcpProxy, Task> breakIt, ServerProcessOptions? options = null)
     {
         using var unobserved = new UnobservedFailures();
-        await using ServerProcess server = await ServerProcess.StartAsync();
+        await using ServerCluster cluster = await ServerCluster.StartAsync(options ?? new());
+        ServerProcess server = cluster.Members[0];
         await using var proxy = new TcpProxy(server.ClientPort);
         await using (var quiet = new WatchedClient(server.Endpoint))
         await using (var client = new WatchedClient(proxy.Endpoint))
@@ -74,7 +80,7 @@ public sealed class SessionLossTests
             // What goes up from here on is a keep-alive: nothing else is open on the proxy.
             await RealTime.Expect(proxy.Up.AfterAsync(1), "a keep-alive");
             Assert.False(session.IsLost);
-            await breakIt(server, proxy);
+            await breakIt(cluster, proxy);
 
             Event gone = (await RealTime.Expect(reader.TakeAsync(1), "the expiry"))[0];
             long expiredAt = RealTime.Clock.GetTimestamp();

@@ -3,13 +3,19 @@ using ActorOrchestrator.Interop.Tests.Servers;
 namespace ActorOrchestrator.Interop.Tests.Chaos;
 
 /// <summary>On a real etcd.</summary>
-public sealed class WatchAndWriteTests : WatchAndWriteContract
+public sealed class WatchAndWriteTests : BrokenConnectionContract
 {
-    private protected override EtcdBinary Binary => EtcdBinary.First;
+    private protected override ServerProcessOptions Servers => new();
 }
 
 /// <summary>On the embedded server: it is killed under load, and nothing that it acknowledged is lost.</summary>
-public sealed class WatchAndWriteEmbeddedTests : WatchAndWriteContract
+public sealed class WatchAndWriteEmbeddedTests : BrokenConnectionContract
 {
-    private protected override EtcdBinary Binary => EtcdBinary.Embedded;
+    private protected override ServerProcessOptions Servers => new() { Binary = EtcdBinary.Embedded };
+}
+
+/// <summary>On one of three embedded members, which leads at first.</summary>
+public sealed class WatchAndWriteThreeMembersTests : WatchAndWriteContract
+{
+    private protected override ServerProcessOptions Servers => ServerProcessOptions.ThreeEmbedded;
 }

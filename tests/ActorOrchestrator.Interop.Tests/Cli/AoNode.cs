@@ -31,7 +31,7 @@ internal sealed class AoNode : IAsyncDisposable
     /// <param name="name">Its name.</param>
     /// <param name="options">More of <c>ao node</c>.</param>
     public static Task<AoNode> StartAsync(EtcdEndpoint etcd, string name, params string[] options) =>
-        StartAsync(etcd, name, ImmutableDictionary<string, string>.Empty, options);
+        StartAsync(new EtcdAddress(etcd), name, ImmutableDictionary<string, string>.Empty, options);
 
     /// <inheritdoc cref="StartAsync(EtcdEndpoint, string, string[])"/>
     /// <param name="etcd">Its store, or a proxy in front of it.</param>
@@ -39,7 +39,7 @@ internal sealed class AoNode : IAsyncDisposable
     /// <param name="environment">Variables of the process, such as ACTORORCHESTRATOR__WORK__SESSIONTTL.</param>
     /// <param name="options">More of <c>ao node</c>.</param>
     public static async Task<AoNode> StartAsync(
-        EtcdEndpoint etcd, string name, IReadOnlyDictionary<string, string> environment, params string[] options)
+        EtcdAddress etcd, string name, IReadOnlyDictionary<string, string> environment, params string[] options)
     {
         var process = ToolProcess.Start(
             Ao, ["node", "--name", name, "--endpoints", $"{etcd}", "--output", "plain", .. options],

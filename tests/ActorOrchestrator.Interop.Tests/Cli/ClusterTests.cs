@@ -8,6 +8,7 @@ namespace ActorOrchestrator.Interop.Tests.Cli;
 /// Goal: processes on one etcd are one cluster: one leads, the verbs of ao steer them, and a stop loses nothing.
 /// Method: the built program, as people start it, on a real etcd.
 /// </summary>
+[Collection(Lanes.Busy)]
 public sealed class ClusterTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-cluster-");
@@ -46,7 +47,7 @@ public sealed class ClusterTests : IDisposable
     [Fact]
     public async Task A_whole_cluster_merges_all_tables_and_ends()
     {
-        await using ToolProcess dev = Dev("--once --nodes 3 --rows 20 -o json");
+        await using ToolProcess dev = Dev("--once --etcd embedded --etcd-members 3 --nodes 3 --rows 20 -o json");
 
         // Dozens of DDLs, each agreed on by three processes: on a busy machine that takes its time.
         await dev.ExitAsync().WaitAsync(RealTime.Patience * 5, RealTime.Clock);

@@ -8,6 +8,7 @@ namespace ActorOrchestrator.Interop.Tests.Cli;
 /// Goal: <c>ao dev --databases mariadb</c> merges real servers, would notice a wrong row, and leaves nothing behind.
 /// Method: the built program, with a folder of its own for temporary files.
 /// </summary>
+[Collection(Lanes.Busy)]
 public sealed class DevDatabasesTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-");

@@ -9,7 +9,7 @@ public sealed class CallTests(EtcdServers servers) : CallContract, IClassFixture
 }
 
 /// <summary>Runs the contract on real servers.</summary>
-public sealed class AuthTests(EtcdServers servers) : AuthContract, IClassFixture<EtcdServers>
+public sealed class AuthTests(RestartedServers servers) : AuthContract, IClassFixture<RestartedServers>
 {
     protected override Task OnEtcdAsync(Func<EtcdUnderTest, Task> test) => servers.RunAsync(test);
 }

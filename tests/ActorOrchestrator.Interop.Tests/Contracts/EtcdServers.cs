@@ -14,6 +14,10 @@ public class EtcdServers : IAsyncLifetime
     /// <summary>Whether clients use gRPC for .NET, and the server is a real one.</summary>
     protected virtual bool UsesGrpc => false;
 
+    /// <summary>Whether a follower of three embedded members is tested too: with AO_LONG=1, by every contract.
+    /// </summary>
+    protected virtual bool HasThreeMembers => !UsesGrpc && Environment.GetEnvironmentVariable("AO_LONG") is "1";
+
     /// <summary>Runs a test on one server after the other.</summary>
     public async Task RunAsync(Func<EtcdUnderTest, Task> test)
     {
@@ -27,18 +31,28 @@ public class EtcdServers : IAsyncLifetime
             }
             catch (Exception failure) when (_servers.Count > 1)
             {
-                throw new InvalidOperationException($"On etcd {running.Version}: {failure.Message}", failure);
+                throw new InvalidOperationException(
+                    $"On etcd {running.Version}, {running.Cluster.Members.Length} members: {failure.Message}", failure);
             }
         }
     }
 
     public async Task InitializeAsync()
     {
-        foreach (EtcdBinary binary in UsesGrpc ? EtcdBinary.Real : EtcdBinary.All)
+        ServerProcessOptions[] all =
+        [
+            .. (UsesGrpc ? EtcdBinary.Real : EtcdBinary.All).Select(one => new ServerProcessOptions { Binary = one }),
+            .. HasThreeMembers ? [new() { Binary = EtcdBinary.Embedded, Members = 3 }] : (ServerProcessOptions[])[],
+        ];
+        foreach (ServerProcessOptions options in all)
         {
-            ServerProcess server = await ServerProcess.StartAsync(new() { Binary = binary });
+            ServerCluster cluster = await ServerCluster.StartAsync(options);
+            ServerProcess leader = await cluster.LeaderAsync();
+
+            // A follower has the longer way: it forwards what it cannot answer.
+            ServerProcess server = cluster.Members.FirstOrDefault(member => member != leader) ?? leader;
             var proxy = new TcpProxy(server.ClientPort);
-            var running = new Running(server, proxy, new Version());
+            var running = new Running(cluster, server, proxy, new Version());
             _servers.Add(running);
             await using var etcd = new RealEtcd(server, running.Version, proxy, "/", UsesGrpc);
             StatusResponse status = await etcd.Client.Maintenance.StatusAsync();
@@ -51,9 +65,15 @@ public class EtcdServers : IAsyncLifetime
         foreach (Running running in _servers)
         {
             await running.Proxy.DisposeAsync();
-            await running.Server.DisposeAsync();
+            await running.Cluster.DisposeAsync();
         }
     }
 
-    private sealed record Running(ServerProcess Server, TcpProxy Proxy, Version Version);
+    private sealed record Running(ServerCluster Cluster, ServerProcess Server, TcpProxy Proxy, Version Version);
+}
+
+/// <summary>For contracts that restart the server: they always run on three members too.</summary>
+public sealed class RestartedServers : EtcdServers
+{
+    protected override bool HasThreeMembers => true;
 }

@@ -9,6 +9,7 @@ public sealed class MaintenanceTests(EtcdServers servers) : MaintenanceContract,
 }
 
 /// <summary>Runs the contract on real servers.</summary>
+[Collection(Lanes.Busy)]
 public sealed class ClusterTests(EtcdServers servers) : ClusterContract, IClassFixture<EtcdServers>
 {
     protected override Task OnEtcdAsync(Func<EtcdUnderTest, Task> test) => servers.RunAsync(test);

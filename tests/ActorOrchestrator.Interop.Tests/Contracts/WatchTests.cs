@@ -15,7 +15,7 @@ public sealed class WatchHistoryTests(EtcdServers servers) : WatchHistoryContrac
 }
 
 /// <summary>Runs the contract on real servers.</summary>
-public sealed class WatchResumeTests(EtcdServers servers) : WatchResumeContract, IClassFixture<EtcdServers>
+public sealed class WatchResumeTests(RestartedServers servers) : WatchResumeContract, IClassFixture<RestartedServers>
 {
     protected override Task OnEtcdAsync(Func<EtcdUnderTest, Task> test) => servers.RunAsync(test);
 }

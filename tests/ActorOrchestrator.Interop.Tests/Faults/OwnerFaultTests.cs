@@ -10,6 +10,7 @@ namespace ActorOrchestrator.Interop.Tests.Faults;
 /// Method: three processes on a real etcd; the leader is killed, paused or stopped in the middle of the work, and the
 /// journal proves every write since the first revision.
 /// </summary>
+[Collection(Lanes.Work)]
 public sealed class OwnerFaultTests(ITestOutputHelper output)
 {
     [Fact]

@@ -1,33 +1,52 @@
 using ActorOrchestrator.Interop.Tests.Cli;
 using ActorOrchestrator.Interop.Tests.Net;
+using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Faults;
 
 /// <summary>
 /// Goal: members that cannot reach etcd know by themselves that they have lost their session, and come back with it
 /// (E3, E5; L8, L9).
-/// Method: processes on a real etcd that is killed and started again, or that one of them reaches through a proxy; the
-/// journal proves every write since the first revision.
+/// Method: processes on a real or embedded etcd that is killed and started again, or that one of them reaches through a
+/// proxy; the journal proves every write since the first revision.
 /// </summary>
+[Collection(Lanes.Work)]
 public sealed class StoreFaultTests
 {
-    [Fact]
-    public async Task When_etcd_is_killed_and_comes_back_so_do_all_members_and_the_work()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task When_etcd_is_killed_and_comes_back_so_do_all_members_and_the_work(bool isThreeEmbedded)
     {
-        await using WorkCluster cluster = await WorkCluster.StartAsync("a", "b", "c");
+        await using WorkCluster cluster = await WorkCluster.StartAsync(
+            isThreeEmbedded ? ServerProcessOptions.ThreeEmbedded : new(), "a", "b", "c");
         string old = await cluster.BeginAsync();
 
-        await cluster.Server.KillAsync();
+        await cluster.Store.KillAsync();
         foreach (AoNode node in cluster.Nodes)
         {
             await node.UntilAsync(status => status.SessionRemaining <= TimeSpan.Zero, $"{node.Name} has no session");
             Assert.False((await node.StatusAsync()).IsLeader);
         }
 
-        await cluster.Server.RestartAsync();
+        await cluster.Store.RestartAsync();
         await cluster.AddJobsAsync();
         await cluster.FinishAsync();
         await cluster.Journal.UntilAsync(() => cluster.Journal.Candidates == 3, $"all are back, after {old} led");
+    }
+
+    [Fact]
+    public async Task When_the_leader_of_three_embedded_members_is_killed_the_work_is_finished_without_it()
+    {
+        await using WorkCluster cluster = await WorkCluster.StartAsync(ServerProcessOptions.ThreeEmbedded, "a", "b");
+        ServerProcess leader = await cluster.Store.LeaderAsync();
+        await cluster.BeginAsync();
+
+        await leader.KillAsync();
+        await cluster.FinishAsync();
+
+        await leader.RestartAsync();
+        await cluster.Store.AssertEqualAsync();
     }
 
     [Theory]
@@ -36,9 +55,9 @@ public sealed class StoreFaultTests
     public async Task A_leader_that_is_cut_off_stops_by_itself_and_comes_back_as_a_member(bool isMute)
     {
         await using WorkCluster cluster = await WorkCluster.StartAsync();
-        await using var proxy = new TcpProxy(cluster.Server.ClientPort);
-        await cluster.AddNodesAsync(proxy.Endpoint, "far");
-        await cluster.AddNodesAsync(cluster.Server.Endpoint, "b", "c");
+        await using var proxy = new TcpProxy(cluster.Store.Members[0].ClientPort);
+        await cluster.AddNodesAsync(new EtcdAddress(proxy.Endpoint), "far");
+        await cluster.AddNodesAsync(cluster.Store.Address, "b", "c");
         Assert.Equal("far", await cluster.BeginAsync());
         long lease = cluster.Journal.LeaseOf("far");
 

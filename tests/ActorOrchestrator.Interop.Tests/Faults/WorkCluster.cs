@@ -18,10 +18,10 @@ internal sealed class WorkCluster : IAsyncDisposable
     private readonly List<AoNode> _nodes = [];
     private int _batches;
 
-    private WorkCluster(ServerProcess server, EtcdClient etcd, WorkJournal journal) =>
-        (Server, _etcd, Journal) = (server, etcd, journal);
+    private WorkCluster(ServerCluster store, EtcdClient etcd, WorkJournal journal) =>
+        (Store, _etcd, Journal) = (store, etcd, journal);
 
-    public ServerProcess Server { get; }
+    public ServerCluster Store { get; }
 
     public WorkJournal Journal { get; }
 
@@ -30,17 +30,20 @@ internal sealed class WorkCluster : IAsyncDisposable
     public AoNode this[string name] => _nodes.Single(node => node.Name.Equals(name, StringComparison.Ordinal));
 
     /// <summary>Starts etcd and members, of which one leads and all work.</summary>
-    public static async Task<WorkCluster> StartAsync(params string[] names)
+    public static Task<WorkCluster> StartAsync(params string[] names) => StartAsync(new ServerProcessOptions(), names);
+
+    /// <inheritdoc cref="StartAsync(string[])"/>
+    public static async Task<WorkCluster> StartAsync(ServerProcessOptions options, params string[] names)
     {
-        ServerProcess server = await ServerProcess.StartAsync();
-        var etcd = EtcdClient.Connect($"{server.Endpoint}");
-        var cluster = new WorkCluster(server, etcd, await WorkJournal.OpenAsync(etcd));
-        await cluster.AddNodesAsync(server.Endpoint, names);
+        ServerCluster store = await ServerCluster.StartAsync(options);
+        var etcd = EtcdClient.Connect($"{store.Address}");
+        var cluster = new WorkCluster(store, etcd, await WorkJournal.OpenAsync(etcd));
+        await cluster.AddNodesAsync(store.Address, names);
         return cluster;
     }
 
     /// <summary>Starts members, all at once, and waits until they stand in the election.</summary>
-    public async Task AddNodesAsync(EtcdEndpoint etcd, params string[] names)
+    public async Task AddNodesAsync(EtcdAddress etcd, params string[] names)
     {
         _nodes.AddRange(await Task.WhenAll(names.Select(
             name => AoNode.StartAsync(etcd, name, ShortSession, "--with", "work", "--pace", "100ms"))));
@@ -85,6 +88,6 @@ internal sealed class WorkCluster : IAsyncDisposable
 
         await Journal.DisposeAsync();
         await _etcd.DisposeAsync();
-        await Server.DisposeAsync();
+        await Store.DisposeAsync();
     }
 }

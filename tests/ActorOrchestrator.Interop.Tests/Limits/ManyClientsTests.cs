@@ -7,6 +7,7 @@ namespace ActorOrchestrator.Interop.Tests.Limits;
 /// meanwhile.
 /// Method: a real process; all of them are there at once.
 /// </summary>
+[Collection(Lanes.Busy)]
 public sealed class ManyClientsTests
 {
     private const int Connections = 1_000;

@@ -15,6 +15,7 @@ namespace ActorOrchestrator.Interop.Tests.Migration;
 /// Method: three masters and five workers as processes, on a real etcd and on ours; SIGKILL at random while three
 /// sources write; then every row is compared. <c>AO_CHAOS=120</c> kills for two minutes.
 /// </summary>
+[Collection(Lanes.Busy)]
 public sealed class MigrationChaosTests(ITestOutputHelper output) : IDisposable
 {
     private const int Masters = 3;
@@ -83,7 +84,7 @@ public sealed class MigrationChaosTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     private Task<AoNode> StartAsync(ServerProcess etcd, string name) => AoNode.StartAsync(
-        etcd.Endpoint, name, ShortSession, "--roles", name[0] is 'm' ? "owner" : "worker", "--data",
+        new EtcdAddress(etcd.Endpoint), name, ShortSession, "--roles", name[0] is 'm' ? "owner" : "worker", "--data",
         Path.Combine(_folder.FullName, "nodes"));
 
     private static async Task EndAsync(EtcdClient client)

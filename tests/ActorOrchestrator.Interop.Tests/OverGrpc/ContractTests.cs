@@ -74,6 +74,7 @@ public sealed class MaintenanceTests(GrpcServers servers) : MaintenanceContract,
     protected override Task OnEtcdAsync(Func<EtcdUnderTest, Task> test) => servers.RunAsync(test);
 }
 
+[Collection(Lanes.Busy)]
 public sealed class ClusterTests(GrpcServers servers) : ClusterContract, IClassFixture<GrpcServers>
 {
     protected override Task OnEtcdAsync(Func<EtcdUnderTest, Task> test) => servers.RunAsync(test);

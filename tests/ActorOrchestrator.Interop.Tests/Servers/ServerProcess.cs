@@ -12,21 +12,31 @@ internal sealed class ServerProcess : IAsyncDisposable
     private const string ClashLine = "address already in use";
 
     private readonly ServerProcessOptions _options;
-    private readonly string _name;
-    private readonly string _cluster;
+    private ImmutableArray<string> _clusterFlags = [];
     private ToolProcess? _process;
 
-    private ServerProcess(
-        ServerProcessOptions options, string name, string folder, string cluster, int clientPort, int peerPort)
+    private ServerProcess(ServerProcessOptions options, string name, int clientPort, int peerPort)
     {
         _options = options;
-        _name = name;
-        _cluster = cluster;
-        Folder = folder;
-        ClientPort = clientPort;
-        PeerPort = peerPort;
-        Tls = options.Tls ? new TlsFiles(folder) : null;
+        (Name, ClientPort, PeerPort, Flags) = (name, clientPort, peerPort, options.Flags);
+        PeerUrl = PeerUrlOf(options.AdvertisedPeerPort(peerPort));
+        Folder = Directory.CreateTempSubdirectory("ao-etcd-").FullName;
+        Tls = options.Tls ? new TlsFiles(Folder) : null;
     }
+
+    public string Name { get; }
+
+    /// <summary>Where other members reach it.</summary>
+    public string PeerUrl { get; }
+
+    /// <summary>Further flags of its next start.</summary>
+    public ImmutableArray<string> Flags { get; set; }
+
+    /// <summary>The process that was started last.</summary>
+    public ToolProcess Process => _process!;
+
+    /// <summary>Its data folder.</summary>
+    public string Data => Path.Combine(Folder, "data");
 
     public int ClientPort { get; }
 
@@ -77,6 +87,13 @@ internal sealed class ServerProcess : IAsyncDisposable
         }
     }
 
+    /// <summary>A member with ports and a folder that is not started yet.</summary>
+    public static ServerProcess Prepare(string name, ServerProcessOptions options)
+    {
+        ImmutableArray<int> ports = FreePorts.Take(2);
+        return new ServerProcess(options, name, ports[1], ports[0]);
+    }
+
     /// <summary>SIGKILL: the server says goodbye to nobody.</summary>
     public Task KillAsync() => _process!.KillAsync();
 
@@ -100,7 +117,6 @@ internal sealed class ServerProcess : IAsyncDisposable
     /// <summary>Starts it again on its ports and data, after it was killed if it still runs.</summary>
     public async Task RestartAsync()
     {
-        await _process!.DisposeAsync();
         for (int clash = 1; ; clash++)
         {
             try
@@ -111,9 +127,28 @@ internal sealed class ServerProcess : IAsyncDisposable
             catch (InvalidOperationException failure) when (
                 clash < PortClashesMax && failure.Message.Contains(ClashLine, StringComparison.OrdinalIgnoreCase))
             {
-                await _process.DisposeAsync();
+                // The next try may find the port free.
             }
         }
+    }
+
+    /// <summary>As <see cref="RestartAsync"/>, but does not wait until it serves.</summary>
+    public async Task LaunchAsync()
+    {
+        if (_process is not null)
+        {
+            await _process.DisposeAsync();
+        }
+
+        _process = ToolProcess.Start(Binary.Path, [.. Binary.Before, .. Arguments()]);
+    }
+
+    /// <summary>Starts a member that was added to a running cluster, and waits until it serves.</summary>
+    /// <param name="others">The members that the cluster has.</param>
+    public Task JoinAsync(params IEnumerable<ServerProcess> others)
+    {
+        _clusterFlags = [InitialCluster([.. others, this]), "--initial-cluster-state=existing"];
+        return RestartAsync();
     }
 
     public async ValueTask DisposeAsync()
@@ -128,26 +163,29 @@ internal sealed class ServerProcess : IAsyncDisposable
 
     private static ImmutableArray<ServerProcess> Make(ServerProcessOptions options)
     {
-        ImmutableArray<int> ports = FreePorts.Take(2 * options.Members);
-        int[] members = [.. Enumerable.Range(0, options.Members)];
-        string cluster = string.Join(',', members.Select(i => $"m{i}={PeerUrl(ports[2 * i])}"));
-        return [.. members.Select(i => new ServerProcess(
-            options, $"m{i}", Directory.CreateTempSubdirectory("ao-etcd-").FullName, cluster, ports[2 * i + 1],
-            ports[2 * i]))];
+        ImmutableArray<int> ports = options.Ports.IsEmpty ? FreePorts.Take(2 * options.Members) : options.Ports;
+        ServerProcess[] servers =
+        [
+            .. Enumerable.Range(0, options.Members)
+                .Select(i => new ServerProcess(options, $"m{i}", ports[2 * i + 1], ports[2 * i])),
+        ];
+        Array.ForEach(servers, server => server._clusterFlags = [InitialCluster(servers)]);
+        return [.. servers];
     }
 
-    private static string PeerUrl(int port) => $"http://{IPAddress.Loopback}:{port}";
+    private static string InitialCluster(IEnumerable<ServerProcess> members) =>
+        $"--initial-cluster={string.Join(',', members.Select(member => $"{member.Name}={member.PeerUrl}"))}";
+
+    private string PeerUrlOf(int port) => $"{(_options.PeerTls ? "https" : "http")}://{IPAddress.Loopback}:{port}";
 
     private Task RestoreAsync() => _options.Restore?.Invoke(
-    [
-        $"--name={_name}", $"--data-dir={Path.Combine(Folder, "data")}", $"--initial-cluster={_cluster}",
-        $"--initial-advertise-peer-urls={PeerUrl(PeerPort)}",
-    ]) ?? Task.CompletedTask;
+        [$"--name={Name}", $"--data-dir={Data}", .. _clusterFlags, $"--initial-advertise-peer-urls={PeerUrl}"])
+        ?? Task.CompletedTask;
 
     private async Task StartProcessAsync()
     {
-        _process = ToolProcess.Start(Binary.Path, [.. Binary.Before, .. Arguments()]);
-        await _process.LineAsync(line => line.Contains(ReadyLine, StringComparison.Ordinal), "etcd was ready");
+        await LaunchAsync();
+        await Process.LineAsync(line => line.Contains(ReadyLine, StringComparison.Ordinal), "etcd was ready");
     }
 
     private List<string> Arguments()
@@ -155,16 +193,16 @@ internal sealed class ServerProcess : IAsyncDisposable
         int election = (int)_options.Election.TotalMilliseconds;
         List<string> arguments =
         [
-            $"--name={_name}",
-            $"--data-dir={Path.Combine(Folder, "data")}",
+            $"--name={Name}",
+            $"--data-dir={Data}",
             $"--listen-client-urls={Endpoint}",
             $"--advertise-client-urls={Endpoint}",
-            $"--listen-peer-urls={PeerUrl(PeerPort)}",
-            $"--initial-advertise-peer-urls={PeerUrl(PeerPort)}",
-            .. _options.Restore is null ? [$"--initial-cluster={_cluster}"] : Array.Empty<string>(),
+            $"--listen-peer-urls={PeerUrlOf(PeerPort)}",
+            $"--initial-advertise-peer-urls={PeerUrl}",
+            .. _options.Restore is null ? _clusterFlags : [],
             $"--election-timeout={election}",
             $"--heartbeat-interval={election / 5}",
-            .. _options.Flags,
+            .. Flags,
         ];
         if (Tls is not null)
         {

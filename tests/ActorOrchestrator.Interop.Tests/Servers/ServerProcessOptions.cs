@@ -3,6 +3,10 @@ namespace ActorOrchestrator.Interop.Tests.Servers;
 /// <summary>How a server is started.</summary>
 internal sealed record ServerProcessOptions
 {
+    /// <summary>Three members of the embedded server.</summary>
+    public static ServerProcessOptions ThreeEmbedded { get; } =
+        new() { Binary = EtcdBinary.Embedded, Members = 3, Election = TimeSpan.FromSeconds(1) };
+
     /// <summary>The program.</summary>
     public EtcdBinary Binary { get; init; } = EtcdBinary.First;
 
@@ -28,4 +32,14 @@ internal sealed record ServerProcessOptions
 
     /// <summary>Members of the cluster.</summary>
     public int Members { get; init; } = 1;
+
+    /// <summary>Two for each member, first that for peers; none takes free ones.</summary>
+    public ImmutableArray<int> Ports { get; init; } = [];
+
+    /// <summary>Whether peer URLs have https; the certificates are in <see cref="Flags"/>.</summary>
+    public bool PeerTls { get; init; }
+
+    /// <summary>From the port where a member listens for peers to the one that it advertises: that of a proxy.
+    /// </summary>
+    public Func<int, int> AdvertisedPeerPort { get; init; } = port => port;
 }

@@ -16,7 +16,8 @@ internal sealed class TlsFiles
     /// <summary>Makes them and writes them into a folder.</summary>
     /// <param name="folder">Exists already.</param>
     /// <param name="clientName">Common name of the client's certificate.</param>
-    public TlsFiles(string folder, string clientName = "client")
+    /// <param name="peerNames">Common names of certificates for members, which accept and open connections.</param>
+    public TlsFiles(string folder, string clientName = "client", params string[] peerNames)
     {
         _folder = folder;
         DateTimeOffset now = RealTime.Clock.GetUtcNow();
@@ -26,8 +27,13 @@ internal sealed class TlsFiles
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, false));
         using X509Certificate2 authority = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(2));
         File.WriteAllText(CaFile, authority.ExportCertificatePem());
-        Issue(authority, "CN=server", [1], ServerAuthentication, ServerCertificate, ServerKey);
-        Issue(authority, $"CN={clientName}", [2], ClientAuthentication, ClientCertificate, ClientKey);
+        Issue(authority, "CN=server", [1], [ServerAuthentication], ServerCertificate, ServerKey);
+        Issue(authority, $"CN={clientName}", [2], [ClientAuthentication], ClientCertificate, ClientKey);
+        foreach ((int at, string name) in peerNames.Index())
+        {
+            string[] both = [ServerAuthentication, ClientAuthentication];
+            Issue(authority, $"CN={name}", [(byte)(3 + at)], both, PeerCertificate(name), PeerKey(name));
+        }
     }
 
     public string CaFile => Path.Combine(_folder, "ca.pem");
@@ -40,12 +46,17 @@ internal sealed class TlsFiles
 
     public string ClientKey => Path.Combine(_folder, "client.key");
 
+    public string PeerCertificate(string name) => Path.Combine(_folder, $"peer-{name}.pem");
+
+    public string PeerKey(string name) => Path.Combine(_folder, $"peer-{name}.key");
+
     private static void Issue(
-        X509Certificate2 authority, string subject, byte[] serial, string usage, string certificate, string key)
+        X509Certificate2 authority, string subject, byte[] serial, string[] usages, string certificate, string key)
     {
         using var keyPair = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest(subject, keyPair, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(usage)], false));
+        request.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension([.. usages.Select(usage => new Oid(usage))], false));
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(IPAddress.Loopback);
         names.AddDnsName("localhost");

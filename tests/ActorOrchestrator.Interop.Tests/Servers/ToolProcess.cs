@@ -52,6 +52,10 @@ internal sealed class ToolProcess : IAsyncDisposable
             RedirectStandardInput = true,
             UseShellExecute = false,
         };
+
+        // A program of .NET that lives for seconds spends a quarter of its processor time on compiling code again.
+        info.Environment["DOTNET_TieredPGO"] = "0";
+        info.Environment["DOTNET_TC_CallCountThreshold"] = "0x2000";
         foreach ((string name, string value) in environment ?? ImmutableDictionary<string, string>.Empty)
         {
             info.Environment[name] = value;

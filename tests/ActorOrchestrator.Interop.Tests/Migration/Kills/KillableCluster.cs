@@ -91,8 +91,8 @@ internal sealed class KillableCluster(EtcdEndpoint etcd) : IAsyncDisposable
         await StartAsync(name);
     }
 
-    private async Task StartAsync(string name) => _nodes[name] =
-        await AoNode.StartAsync(etcd, name, ShortSession, "--data", Path.Combine(_folder.FullName, name));
+    private async Task StartAsync(string name) => _nodes[name] = await AoNode.StartAsync(
+        new EtcdAddress(etcd), name, ShortSession, "--data", Path.Combine(_folder.FullName, name));
 
     private async Task<(int Exit, string Output)> RunAsync(params string[] words)
     {
