@@ -14,7 +14,7 @@ public class EtcdServers : IAsyncLifetime
     /// <summary>Whether clients use gRPC for .NET, and the server is a real one.</summary>
     protected virtual bool UsesGrpc => false;
 
-    /// <summary>Whether a follower of three embedded members is tested too: with AO_LONG=1, by every contract.
+    /// <summary>Whether a follower of three embedded members is tested too; by default only with AO_LONG=1.
     /// </summary>
     protected virtual bool HasThreeMembers => !UsesGrpc && Environment.GetEnvironmentVariable("AO_LONG") is "1";
 
@@ -76,4 +76,10 @@ public class EtcdServers : IAsyncLifetime
 public sealed class RestartedServers : EtcdServers
 {
     protected override bool HasThreeMembers => true;
+}
+
+/// <summary>For contracts that describe a cluster of one member.</summary>
+public sealed class SingleServers : EtcdServers
+{
+    protected override bool HasThreeMembers => false;
 }
