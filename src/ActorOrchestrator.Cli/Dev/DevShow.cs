@@ -74,5 +74,5 @@ internal static class DevShow
 
     private static async Task<ImmutableArray<EtcdMemberView>> EtcdMembersAsync(
         DevCluster cluster, IEtcdClient etcd, CancellationToken stop) =>
-        [.. await Task.WhenAll(cluster.EtcdMembers.Select(member => EtcdMemberView.OfAsync(etcd, member, stop)))];
+        [.. await Task.WhenAll(cluster.EtcdMembers.Select(member => EtcdLook.AtAsync(etcd, member, stop)))];
 }

@@ -1,5 +1,3 @@
-using ActorOrchestrator.Cli.Dev;
-
 namespace ActorOrchestrator.Cli.Top;
 
 /// <summary>What a member of etcd does.</summary>
@@ -22,30 +20,4 @@ internal enum EtcdRole
 /// <param name="Name">Its name.</param>
 /// <param name="Port">Where it serves clients.</param>
 /// <param name="Role">What it does.</param>
-internal sealed record EtcdMemberView(string Name, int Port, EtcdRole Role)
-{
-    /// <summary>Asks a member.</summary>
-    public static async Task<EtcdMemberView> OfAsync(IEtcdClient etcd, EtcdProcess member, CancellationToken stop) =>
-        new(member.Name, member.Endpoint.Port, await RoleAsync(etcd, member, stop));
-
-    private static async Task<EtcdRole> RoleAsync(IEtcdClient etcd, EtcdProcess member, CancellationToken stop)
-    {
-        if (member.Process.ExitCode is not null)
-        {
-            return EtcdRole.Ended;
-        }
-
-        try
-        {
-            StatusResponse status = await etcd.Maintenance.StatusAsync(
-                new() { Endpoint = member.Endpoint, Deadline = Limits.Look, Repeat = RepeatRule.Never }, stop);
-            return status.Leader == 0 ? EtcdRole.Waits
-                : status.Leader == status.Header.MemberId ? EtcdRole.Leads
-                : EtcdRole.Follows;
-        }
-        catch (EtcdException)
-        {
-            return EtcdRole.Waits; // It is shown so.
-        }
-    }
-}
+internal sealed record EtcdMemberView(string Name, int Port, EtcdRole Role);

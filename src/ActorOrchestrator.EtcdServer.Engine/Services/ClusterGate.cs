@@ -40,13 +40,13 @@ internal sealed class ClusterGate(MemberCore core)
     }
 
     /// <inheritdoc cref="MemberCore.CatchUpAsync"/>
-    /// <exception cref="OperationCanceledException">The caller of a write has gone: it is not proposed.</exception>
     public async ValueTask CatchUpAsync(IMessage? request, ServerCall call)
     {
         await core.CatchUpAsync().ConfigureAwait(false);
-        if (IsWrite(request))
+        if (IsWrite(request) && call.Cancelled.IsCancellationRequested)
         {
-            call.Cancelled.ThrowIfCancellationRequested();
+            // Its caller has gone, or this member stops. The error says that it was not proposed.
+            throw new RefusedException(EtcdErrorTexts.NoLeader);
         }
     }
 

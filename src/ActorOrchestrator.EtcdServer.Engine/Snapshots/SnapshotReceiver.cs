@@ -6,11 +6,15 @@ namespace ActorOrchestrator.EtcdServer.Snapshots;
 /// <summary>Takes the bytes of a snapshot and makes them a file of the folder. One thread at a time.</summary>
 internal sealed class SnapshotReceiver : IDisposable
 {
+    // The flushes of the log wait behind what the disk is writing: a whole snapshot would stop them for seconds.
+    private const int FlushedAtOnce = 4 << 20;
+
     private readonly IDisk _disk;
     private readonly string _folder;
     private readonly string _unfinished;
     private readonly IDiskFile _file;
     private long _length;
+    private long _flushed;
     private bool _isComplete;
 
     /// <summary>Begins a file.</summary>
@@ -33,6 +37,11 @@ internal sealed class SnapshotReceiver : IDisposable
         {
             _file.Write(bytes, _length);
             _length += bytes.Length;
+            if (_length - _flushed >= FlushedAtOnce)
+            {
+                _file.Flush();
+                _flushed = _length;
+            }
         }
         catch (Exception failed) when (StorageErrors.IsOfDisk(failed))
         {

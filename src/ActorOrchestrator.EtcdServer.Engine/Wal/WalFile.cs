@@ -9,6 +9,7 @@ namespace ActorOrchestrator.EtcdServer.Wal;
 internal sealed class WalFile : IDisposable
 {
     private const int RewrittenAtOnce = 256 << 10;
+    private const int ReservedUpTo = 64 << 10;
 
     private readonly IDiskFile _file;
     private readonly WalSegment _segment;
@@ -108,7 +109,9 @@ internal sealed class WalFile : IDisposable
         _file.Write(record.AsSpan(0, WalHeader.Bytes + body.Length), Position);
         Position += WalHeader.Bytes + body.Length;
         ArrayPool<byte>.Shared.Return(record);
-        if (Position > _length)
+
+        // For large records, writing every byte twice costs more than the metadata.
+        if (Position > _length && body.Length <= ReservedUpTo)
         {
             Reserve();
         }

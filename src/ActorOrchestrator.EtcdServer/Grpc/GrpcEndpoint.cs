@@ -50,7 +50,8 @@ internal sealed class GrpcEndpoint(
         }
         else if (stopping.IsCancellationRequested)
         {
-            Refuse(exchange, CallOutcome.Stopped);
+            // "server stopped" would leave open whether a write was applied. After this, clients try another member.
+            exchange.RefuseUnread();
         }
         else
         {

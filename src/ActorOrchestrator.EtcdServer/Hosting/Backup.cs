@@ -54,8 +54,7 @@ internal sealed record Backup(long Revision, long Changes)
         {
             return Fill(path, folder, options, stop);
         }
-        catch (Exception failed) when (
-            failed is not ServerException { Code: "AO-RFT-6010" } && Directory.Exists(created))
+        catch when (Directory.Exists(created))
         {
             // Half a folder would be refused by the next restore, or start as an empty member.
             Directory.Delete(created, recursive: true);

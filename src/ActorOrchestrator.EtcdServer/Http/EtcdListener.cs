@@ -95,7 +95,7 @@ internal sealed class EtcdListener : IAsyncDisposable
         return started;
     }
 
-    /// <summary>Serves no more. Calls that are under way end with "server stopped".</summary>
+    /// <summary>Serves no more. Proposed writes are answered; calls that wait end with "server stopped".</summary>
     /// <param name="deadline">Connections that are open after it are cut.</param>
     public Task StopAsync(TimeSpan deadline)
     {

@@ -15,6 +15,7 @@ namespace ActorOrchestrator.EtcdServer.Http;
 internal sealed class Exchange(TimeProvider time, CancellationToken stopping) : ICallAbort
 {
     private const string PlainText = "text/plain; charset=utf-8";
+    private const int RefusedStream = 0x7;
 
     private IFeatureCollection _features = null!;
     private IHttpRequestLifetimeFeature? _lifetime;
@@ -84,6 +85,9 @@ internal sealed class Exchange(TimeProvider time, CancellationToken stopping) : 
             rate.MinDataRate = null;
         }
     }
+
+    /// <summary>Tells a client of HTTP/2 that nothing of its request was done, so that it may send it again.</summary>
+    public void RefuseUnread() => _features.Get<IHttpResetFeature>()!.Reset(RefusedStream);
 
     /// <summary>Answers with a text.</summary>
     public Task AnswerAsync(int status, string text, string contentType = PlainText)

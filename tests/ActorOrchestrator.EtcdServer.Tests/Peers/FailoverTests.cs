@@ -1,3 +1,4 @@
+using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Peers;
 using ActorOrchestrator.Raft;
 
@@ -116,6 +117,23 @@ public sealed class FailoverTests
             leader.MendDisk();
             await put;
             Assert.Equal(term, other.Core.Progress.Term);
+        });
+
+    [Fact]
+    public void A_write_that_has_waited_for_a_leader_until_its_call_ended_is_refused_as_not_applied() =>
+        SimCluster.Run(async (cluster, _, one, _) =>
+        {
+            cluster.Isolate(one);
+            await cluster.UntilAsync(() => one.Core.Progress.Leader == 0);
+            var put = new PutRequest { Key = KeyRange.Single("a").Key };
+            var ended = new ServerCall { Cancelled = new CancellationToken(canceled: true) };
+            cluster.After(100, cluster.Heal);
+
+            var refused = await Assert.ThrowsAsync<RefusedException>(
+                async () => await one.Server.Entrance!.Services.CallAsync(EtcdMethods.Put, put, ended));
+
+            Assert.Equal(ErrorClass.Transient, refused.Error.Class);
+            Assert.Null(await one.Client.Kv.GetAsync("a"));
         });
 
     [Fact]

@@ -76,7 +76,7 @@ public sealed class DevEtcdTests : IDisposable
         EtcdMemberView[] seen = [];
         await RealTime.UntilAsync(
             async () => (seen = await Task.WhenAll(etcd.Members.Select(
-                member => EtcdMemberView.OfAsync(client, member, CancellationToken.None))))
+                member => EtcdLook.AtAsync(client, member, CancellationToken.None))))
                 .Select(member => member.Role).Order().SequenceEqual(roles),
             () => string.Join(", ", seen.AsEnumerable()));
     }

@@ -10,6 +10,7 @@ internal static class ServerBenchmarks
 
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan OneRound = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LongRound = TimeSpan.FromSeconds(20);
 
     /// <summary>Runs the groups that are named, all if none is; with <c>one</c> member, with <c>three</c>, or with
     /// both.</summary>
@@ -77,11 +78,14 @@ internal static class ServerBenchmarks
         Func<int, Task<int>> ofOurs = await load.Prepare(ours, seed).ConfigureAwait(false);
         await Burst.MeasureAsync(load.Clients, WarmUp / 4, ofReal).ConfigureAwait(false);
         await Burst.MeasureAsync(load.Clients, WarmUp, ofOurs).ConfigureAwait(false);
+
+        // A large store has pauses, of snapshots and of the garbage collector, that short rounds would leave out.
+        TimeSpan time = load.IsHeavy ? LongRound : OneRound;
         List<Burst> reals = [], own = [];
-        for (int round = 0; round < Rounds; round++)
+        for (int round = 0; round < (load.IsHeavy ? 1 : Rounds); round++)
         {
-            reals.Add(await Burst.MeasureAsync(load.Clients, OneRound, ofReal).ConfigureAwait(false));
-            own.Add(await Burst.MeasureAsync(load.Clients, OneRound, ofOurs).ConfigureAwait(false));
+            reals.Add(await Burst.MeasureAsync(load.Clients, time, ofReal).ConfigureAwait(false));
+            own.Add(await Burst.MeasureAsync(load.Clients, time, ofOurs).ConfigureAwait(false));
         }
 
         (Burst peer, Burst here) = (Burst.Median(reals), Burst.Median(own));
