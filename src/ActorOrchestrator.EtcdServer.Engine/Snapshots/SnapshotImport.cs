@@ -7,6 +7,9 @@ namespace ActorOrchestrator.EtcdServer.Snapshots;
 /// <summary>Makes a backup the data folder of a new member.</summary>
 internal static class SnapshotImport
 {
+    /// <summary>The code of the refusal of a folder that has something in it.</summary>
+    public const string NotEmpty = "AO-RFT-6010";
+
     /// <summary>Makes the folder. Each member of the new cluster does so from the same file.</summary>
     /// <param name="disk">Where both are.</param>
     /// <param name="file">What <see cref="SnapshotImage"/> has given out.</param>
@@ -43,7 +46,7 @@ internal static class SnapshotImport
     {
         if (!disk.List(folder).IsEmpty)
         {
-            throw new ServerException("AO-RFT-6010", $"{folder} is not empty.");
+            throw new ServerException(NotEmpty, $"{folder} is not empty.");
         }
     }
 

@@ -54,9 +54,11 @@ internal sealed record Backup(long Revision, long Changes)
         {
             return Fill(path, folder, options, stop);
         }
-        catch when (Directory.Exists(created))
+        catch (Exception failed) when (
+            failed is not ServerException { Code: SnapshotImport.NotEmpty } && Directory.Exists(created))
         {
-            // Half a folder would be refused by the next restore, or start as an empty member.
+            // Half a folder would be refused by the next restore, or start as an empty member. One that another
+            // process has filled since the first look is not ours to delete.
             Directory.Delete(created, recursive: true);
             throw;
         }
