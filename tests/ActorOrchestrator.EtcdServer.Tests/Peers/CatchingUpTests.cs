@@ -18,6 +18,7 @@ public sealed class CatchingUpTests
     {
         Func<int> parts = CountParts(cluster);
         one.CutPower();
+        await cluster.WaitAsync(1);
         await WriteAsync(leader, megabytes: 34);
 
         one.Server.Start();
