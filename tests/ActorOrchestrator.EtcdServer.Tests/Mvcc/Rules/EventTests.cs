@@ -1,5 +1,5 @@
-using KeyRange = ActorOrchestrator.EtcdServer.Mvcc.KeyRange;
 using static ActorOrchestrator.EtcdServer.Tests.Mvcc.Rules.Make;
+using KeyRange = ActorOrchestrator.EtcdServer.Mvcc.KeyRange;
 
 namespace ActorOrchestrator.EtcdServer.Tests.Mvcc.Rules;
 
