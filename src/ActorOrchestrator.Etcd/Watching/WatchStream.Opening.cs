@@ -77,15 +77,15 @@ internal sealed partial class WatchStream
                 new StatusRequest(),
                 new CallOptions { Endpoint = endpoint },
                 CancellationToken.None).ConfigureAwait(false);
+
+            // Before the readers hear of it: one of them may ask again at once.
+            attempt.IsAskingForStatus = false;
             OnStatus(attempt, status);
         }
         catch (Exception e) when (e is EtcdException or ObjectDisposedException)
         {
-            VersionUnknown(calls.Log, endpoint, e.Message);
-        }
-        finally
-        {
             attempt.IsAskingForStatus = false;
+            VersionUnknown(calls.Log, endpoint, e.Message);
         }
     }
 
