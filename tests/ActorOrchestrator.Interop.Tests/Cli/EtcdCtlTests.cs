@@ -135,7 +135,7 @@ public sealed partial class EtcdCtlTests
     private static string Masked(string text) => Columns.Replace(
         Different.Replace(LogLine.Replace(text, ""), "#"), " ");
 
-    [GeneratedRegex("[0-9a-f]{14,16}", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("[0-9a-f]{10,16}", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex LeaseId { get; }
 
     [GeneratedRegex(@"^\{""level"":.*$\n?", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
@@ -144,7 +144,7 @@ public sealed partial class EtcdCtlTests
     [GeneratedRegex(
         """
         (?<=(cluster_id|member_id|raft_term|hash)":)\d+|(?<=(ClusterID|MemberID|RaftTerm)"\ :\ )\d+
-        |\b[0-9a-f]{14,16}\b|(?<=ETCD_INITIAL_CLUSTER=).+
+        |\b[0-9a-f]{10,16}\b|(?<=ETCD_INITIAL_CLUSTER=).+
         |127\.0\.0\.1:\d+|\b3\.\d+\.\d+\b|[\d.]+\ ?[kM]?B\b|[\d.]+m?s\b|(?<=:\d+,\ )\d+$
         |(?<=false\ \|[\ ]+)\d+\ \|[\ ]+\d+\ \|[\ ]+\d+|(?<=false,\ )\d+,\ \d+,\ \d+
         """,

@@ -13,6 +13,9 @@ internal sealed partial class MembershipScript(ServerCluster cluster, ServerProc
     private const string Unhealthy = "unhealthy cluster";
     private const string NotInSync = "in sync with leader";
 
+    // etcd makes the id from the address and the second, and refuses that of a member that was removed.
+    private const string SameSecond = "member not found";
+
     private readonly ImmutableArray<ServerProcess> _founders = cluster.Members;
     private readonly List<(string Text, string Word)> _words = [];
     private readonly List<string> _lines = [];
@@ -82,7 +85,7 @@ internal sealed partial class MembershipScript(ServerCluster cluster, ServerProc
     /// <returns>The id of the new member.</returns>
     private async Task<string> AddAsync(string command, string word)
     {
-        string answer = await AskAsync(First, command, until: Unhealthy);
+        string answer = await AskAsync(First, command, Unhealthy, SameSecond);
         Assert.StartsWith("Member ", answer, StringComparison.Ordinal);
         string id = answer.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1];
         _words.Add((id, word));
@@ -94,19 +97,19 @@ internal sealed partial class MembershipScript(ServerCluster cluster, ServerProc
     }
 
     private async Task TypeAsync(ServerProcess member, string command, string? until = null) =>
-        Note(member, command, await AskAsync(member, command, until));
+        Note(member, command, await AskAsync(member, command, until is null ? [] : [until]));
 
     /// <param name="member">Is asked.</param>
     /// <param name="command">Of etcdctl.</param>
-    /// <param name="until">A refusal that passes by itself: the command is repeated until it is gone.</param>
-    private static async Task<string> AskAsync(ServerProcess member, string command, string? until)
+    /// <param name="until">Refusals that pass by themselves: the command is repeated until they are gone.</param>
+    private static async Task<string> AskAsync(ServerProcess member, string command, params string[] until)
     {
         string answer = "";
         await RealTime.UntilAsync(
             async () =>
             {
                 answer = await new EtcdCtl(member).TryAsync(command.Split(' '));
-                return until is null || !answer.Contains(until, StringComparison.Ordinal);
+                return !until.Any(refusal => answer.Contains(refusal, StringComparison.Ordinal));
             },
             () => answer);
         return answer;
