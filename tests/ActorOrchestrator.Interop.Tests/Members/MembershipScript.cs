@@ -13,8 +13,9 @@ internal sealed partial class MembershipScript(ServerCluster cluster, ServerProc
     private const string Unhealthy = "unhealthy cluster";
     private const string NotInSync = "in sync with leader";
 
-    // etcd makes the id from the address and the second, and refuses that of a member that was removed.
-    private const string SameSecond = "member not found";
+    // etcd makes the id from the address and the second, and refuses one that it has or has had.
+    private const string IdRemoved = "member not found";
+    private const string IdTaken = "member ID already exist";
 
     private readonly ImmutableArray<ServerProcess> _founders = cluster.Members;
     private readonly List<(string Text, string Word)> _words = [];
@@ -58,7 +59,7 @@ internal sealed partial class MembershipScript(ServerCluster cluster, ServerProc
         string add = $"member add m3 --peer-urls={added.PeerUrl}";
         string id = await AddAsync($"{add} --learner", "LEARNER");
         await TypeAsync(First, "member list");
-        await TypeAsync(First, add, until: Unhealthy);
+        await TypeAsync(First, add, Unhealthy, IdTaken);
         await TypeAsync(First, $"member promote {id}");
 
         await added.JoinAsync(_founders);
@@ -85,7 +86,7 @@ internal sealed partial class MembershipScript(ServerCluster cluster, ServerProc
     /// <returns>The id of the new member.</returns>
     private async Task<string> AddAsync(string command, string word)
     {
-        string answer = await AskAsync(First, command, Unhealthy, SameSecond);
+        string answer = await AskAsync(First, command, Unhealthy, IdRemoved);
         Assert.StartsWith("Member ", answer, StringComparison.Ordinal);
         string id = answer.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1];
         _words.Add((id, word));
@@ -96,8 +97,8 @@ internal sealed partial class MembershipScript(ServerCluster cluster, ServerProc
         return id;
     }
 
-    private async Task TypeAsync(ServerProcess member, string command, string? until = null) =>
-        Note(member, command, await AskAsync(member, command, until is null ? [] : [until]));
+    private async Task TypeAsync(ServerProcess member, string command, params string[] until) =>
+        Note(member, command, await AskAsync(member, command, until));
 
     /// <param name="member">Is asked.</param>
     /// <param name="command">Of etcdctl.</param>
