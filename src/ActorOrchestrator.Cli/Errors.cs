@@ -130,6 +130,11 @@ internal static class Errors
             "It needs manual intervention; the details say why.",
             "Start it without --once, and inspect it with `ao dm status` and `ao dm lock list`."),
         new(
+            "AO-CLI-9115",
+            "The dashboard cannot be started.",
+            "Its port is taken, or one of its settings is invalid.",
+            "Choose another port, or omit it to get a free one."),
+        new(
             "AO-CLI-9120",
             "etcd has no such member.",
             "No member of the cluster has this id or name.",
@@ -189,16 +194,6 @@ internal static class Errors
             "A member does not answer.",
             "Its key exists, but its API is unreachable: it may have just been killed, or be hanging.",
             "Retry in a few seconds: a dead member's key expires with its lease."),
-        new(
-            "AO-CLI-9202",
-            "There is no leader.",
-            "No member is campaigning, or the next one is just about to win.",
-            "Retry in a moment; `ao explain` says what each member waits for."),
-        new(
-            "AO-CLI-9203",
-            "Web pages may not change anything here.",
-            "The request has an Origin header, which browsers add when a page sends it.",
-            "Use ao, or a program that is not a browser."),
         new(
             "AO-CLI-9204",
             "There is no such member.",

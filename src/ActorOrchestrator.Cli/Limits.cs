@@ -50,8 +50,8 @@ internal static class Limits
     /// <summary>How long etcd may take to end by itself; then it is killed.</summary>
     public static readonly TimeSpan EtcdStop = TimeSpan.FromSeconds(10);
 
-    /// <summary>Events that a member remembers, for who comes later. More push the oldest out.</summary>
-    public const int EventsKept = 1_024;
+    /// <summary>Where the web page is served, unless the port is taken.</summary>
+    public const int DashboardPort = 7070;
 
     /// <summary>Members of <c>ao dev</c>: each is a process on this machine.</summary>
     public const int DevMembers = 16;
@@ -89,9 +89,6 @@ internal static class Limits
     /// <summary>The same when somebody shows another one, which may be new: who tries many does not make etcd busy.
     /// </summary>
     public static readonly TimeSpan TokenPause = TimeSpan.FromMilliseconds(100);
-
-    /// <summary>How long a stream of events may be silent: proxies close what is silent for a minute.</summary>
-    public static readonly TimeSpan StreamSilence = TimeSpan.FromSeconds(15);
 
     /// <summary>How long a member that was asked to end may take, then it is killed: draining is bounded by 30
     /// seconds.</summary>

@@ -28,6 +28,7 @@ internal static class CommandTree
             new DevVerb(),
             new NodeVerb(),
             new EtcdVerb(),
+            new DashboardVerb(),
             new StatusVerb(),
             new ExplainVerb(),
             new EventsVerb(),

@@ -42,7 +42,7 @@ internal sealed class ClusterClient(IEtcdClient etcd, Settings settings) : IAsyn
     public async Task<ImmutableArray<Said<NodeStatus>>> StatusAsync(string? name, CancellationToken stop)
     {
         ImmutableArray<Said<NodeStatus>> said =
-            await AskAsync(await FindAsync(name, stop), "/status", NodeJson.Default.NodeStatus, stop);
+            await AskAsync(await FindAsync(name, stop), "/status", ApiJson.Default.NodeStatus, stop);
         return said.Any(one => one.Value is not null) ? said : throw new CliException(said[0].Fault!);
     }
 

@@ -1,10 +1,7 @@
-using System.Net;
-using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using ActorOrchestrator.Cli.Nodes;
-using ActorOrchestrator.Cli.Nodes.Api;
+using ActorOrchestrator.Dashboard.Api;
 
 namespace ActorOrchestrator.Cli.Connecting;
 
@@ -14,8 +11,11 @@ namespace ActorOrchestrator.Cli.Connecting;
 internal sealed class NodeClient(TimeSpan timeout, ApiToken? token = null) : IDisposable
 {
     // Members are reached directly: a proxy of the environment does not know this machine's own ports.
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = timeout };
-    private volatile string? _shown;
+    private readonly HttpClient _http =
+        new(new TokenHandler(token) { InnerHandler = new SocketsHttpHandler { UseProxy = false } })
+        {
+            Timeout = timeout,
+        };
 
     /// <summary>Reads something.</summary>
     /// <param name="member">Whom to ask.</param>
@@ -29,7 +29,7 @@ internal sealed class NodeClient(TimeSpan timeout, ApiToken? token = null) : IDi
     /// <summary>Asks for something to be done.</summary>
     /// <exception cref="CliException">AO-CLI-9201: it does not answer; or what the member says.</exception>
     public Task<NodeAnswer> PostAsync(MemberInfo member, string path, CancellationToken stop) =>
-        SendAsync(member, HttpMethod.Post, path, NodeJson.Default.NodeAnswer, stop);
+        SendAsync(member, HttpMethod.Post, path, ApiJson.Default.NodeAnswer, stop);
 
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
@@ -37,14 +37,15 @@ internal sealed class NodeClient(TimeSpan timeout, ApiToken? token = null) : IDi
     private async Task<T> SendAsync<T>(
         MemberInfo member, HttpMethod method, string path, JsonTypeInfo<T> contract, CancellationToken stop)
     {
-        if (!Uri.TryCreate(member.Address + NodeApi.Root + path, UriKind.Absolute, out Uri? uri))
+        if (!Uri.TryCreate(member.Address + DashboardApi.Root + path, UriKind.Absolute, out Uri? uri))
         {
             throw Silent(member, "it has no API; only members that ao starts have one");
         }
 
         try
         {
-            using HttpResponseMessage response = await SendAsync(method, uri, stop);
+            using var request = new HttpRequestMessage(method, uri);
+            using HttpResponseMessage response = await _http.SendAsync(request, stop);
             if (!response.IsSuccessStatusCode)
             {
                 throw new CliException(await ReadFaultAsync(response, stop));
@@ -63,38 +64,10 @@ internal sealed class NodeClient(TimeSpan timeout, ApiToken? token = null) : IDi
         }
     }
 
-    /// <summary>Shows the token to those who ask for it, and then to all.</summary>
-    private async Task<HttpResponseMessage> SendAsync(HttpMethod method, Uri uri, CancellationToken stop)
-    {
-        string? shown = _shown;
-        HttpResponseMessage response = await SendAsync(method, uri, shown, stop);
-        if (response.StatusCode is not HttpStatusCode.Unauthorized || token is null)
-        {
-            return response;
-        }
-
-        _shown = await token.ReadAsync(stop);
-        if (_shown.Equals(shown, StringComparison.Ordinal))
-        {
-            return response;
-        }
-
-        response.Dispose();
-        return await SendAsync(method, uri, _shown, stop);
-    }
-
-    private async Task<HttpResponseMessage> SendAsync(
-        HttpMethod method, Uri uri, string? shown, CancellationToken stop)
-    {
-        using var request = new HttpRequestMessage(method, uri);
-        request.Headers.Authorization = shown is null ? null : new AuthenticationHeaderValue("Bearer", shown);
-        return await _http.SendAsync(request, stop);
-    }
-
     private static async Task<Fault> ReadFaultAsync(HttpResponseMessage response, CancellationToken stop)
     {
         NodeProblem? problem = response.Content.Headers.ContentType?.MediaType is "application/problem+json"
-            ? await response.Content.ReadFromJsonAsync(NodeJson.Default.NodeProblem, stop)
+            ? await response.Content.ReadFromJsonAsync(ApiJson.Default.NodeProblem, stop)
             : throw new HttpRequestException($"it answered with {(int)response.StatusCode}");
         int exit = problem!.Code is Fault.NoLeader ? ExitCodes.Unreachable : ExitCodes.Failed;
         return new Fault(problem.Code, problem.Title, problem.Cause, problem.Workaround, exit)

@@ -90,10 +90,10 @@ internal sealed class ClusterWatch(IEtcdClient etcd, MigrationOptions options, T
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, bound.Token);
         try
         {
-            NodeStatus status = await _client.GetAsync(member, "/status", NodeJson.Default.NodeStatus, either.Token);
+            NodeStatus status = await _client.GetAsync(member, "/status", ApiJson.Default.NodeStatus, either.Token);
             ImmutableArray<NodeEvent> events = await _client.GetAsync(
                 member, $"/events?after={_seen.GetValueOrDefault(member.Address)}",
-                NodeJson.Default.ImmutableArrayNodeEvent, either.Token);
+                ApiJson.Default.ImmutableArrayNodeEvent, either.Token);
             lock (_gate)
             {
                 _seen[member.Address] = events is [.., var last]

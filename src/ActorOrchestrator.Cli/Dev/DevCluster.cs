@@ -32,6 +32,9 @@ internal sealed class DevCluster : IAsyncDisposable
     /// <summary>What people type to start this program.</summary>
     public string Tool { get; }
 
+    /// <summary>The address of its web page; null for none.</summary>
+    public string? Dashboard { get; set; }
+
     /// <summary>Its members.</summary>
     public ImmutableArray<NodeProcess> Nodes { get; private set; } = [];
 

@@ -30,6 +30,15 @@ internal sealed record DevSetting
     /// <summary>Where everything keeps its data; null for a folder that is deleted afterwards.</summary>
     public string? Data { get; init; }
 
+    /// <summary>Whether the web page is served.</summary>
+    public bool HasDashboard { get; init; } = true;
+
+    /// <summary>Its port; null for the usual one, or a free one if that is taken.</summary>
+    public int? DashboardPort { get; init; }
+
+    /// <summary>Whether the page may change things.</summary>
+    public bool AllowsCommands { get; init; }
+
     /// <summary>Whether it ends by itself when all is merged.</summary>
     public required bool IsOnce { get; init; }
 

@@ -36,7 +36,13 @@ internal static class DevShow
                 view = history.Add(view with { Merge = merge }, call.Shell.Time.GetUtcNow());
                 if (screen is not null)
                 {
-                    view = view with { Tool = cluster.Tool, EtcdMembers = await EtcdMembersAsync(cluster, etcd, stop) };
+                    view = view with
+                    {
+                        Tool = cluster.Tool,
+                        Dashboard = cluster.Dashboard,
+                        HasPage = Dashboard.Api.PageRoutes.Absence is null,
+                        EtcdMembers = await EtcdMembersAsync(cluster, etcd, stop),
+                    };
                     screen.Show(view);
                 }
                 else

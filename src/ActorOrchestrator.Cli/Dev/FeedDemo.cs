@@ -2,6 +2,7 @@ using System.Text.Json;
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.Cli.Commands;
+using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Cli.Output;
 
 namespace ActorOrchestrator.Cli.Dev;
@@ -24,6 +25,7 @@ internal sealed class FeedDemo(Call call, DevCluster cluster, IEtcdClient etcd, 
         await using DevCluster cluster = await DevCluster.StartAsync(setting, call.Shell.Folder, time, stop);
         await using IEtcdClient etcd =
             call.Shell.Connect((call.Settings with { Endpoints = cluster.Address }).ClientOptions(time));
+        await using DashboardServer? page = await DevDashboard.StartAsync(call, setting, etcd, stop);
         cluster.StartNodes(setting.Nodes, 1, time);
         return await new FeedDemo(call, cluster, etcd, keys).ShowAsync(setting, stop);
     }

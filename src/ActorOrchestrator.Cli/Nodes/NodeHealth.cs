@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ActorOrchestrator.Cli.Output;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -37,3 +38,10 @@ internal sealed record NodeCheck(
         entry.Data.GetValueOrDefault("reason") as string ?? entry.Description,
         entry.Data.GetValueOrDefault("since") as DateTimeOffset?, entry.Duration);
 }
+
+/// <summary>Health in the JSON of the API.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    Converters = [typeof(SecondsConverter), typeof(WordConverter<HealthStatus>)])]
+[JsonSerializable(typeof(NodeHealth))]
+internal sealed partial class HealthJson : JsonSerializerContext;

@@ -1,19 +1,15 @@
-using System.Net;
 using System.Net.Sockets;
 using ActorOrchestrator.ChangeCapture;
-using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Cli.Nodes.Telemetry;
+using ActorOrchestrator.Dashboard;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Console;
 using WorkAssignment;
 
 namespace ActorOrchestrator.Cli.Nodes;
@@ -31,7 +27,7 @@ internal sealed class NodeHost : IAsyncDisposable
         Name = name;
         Address = address;
         Own = app.Services.GetRequiredService<IOrchestrator>();
-        _listening = ListenAsync(app.Services.GetRequiredService<EventLog>());
+        _listening = ListenAsync();
     }
 
     /// <summary>Its name among the members.</summary>
@@ -58,26 +54,14 @@ internal sealed class NodeHost : IAsyncDisposable
     public static async Task<NodeHost> StartAsync(
         NodeSetting setting, Func<ILogger, IEtcdClient> connect, TimeProvider time, CancellationToken stop)
     {
-        // Others read the address in the member key, which is written before the server of the host is started. So the
-        // port is taken here, and who calls too early waits instead of being refused.
-        var socket = new Socket(setting.Listen.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(setting.Listen);
-        socket.Listen();
-        var bound = (IPEndPoint)socket.LocalEndPoint!;
-        bool isEverywhere = bound.Address.Equals(IPAddress.Any) || bound.Address.Equals(IPAddress.IPv6Any);
         string name = setting.Name is "" ? $"{Environment.MachineName}-{Environment.ProcessId}" : setting.Name;
-        string address = $"http://{(isEverywhere ? $"{Environment.MachineName}:{bound.Port}" : bound)}";
-
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(
-            new WebApplicationOptions { EnvironmentName = Environments.Production });
-        builder.Configuration.Sources.Clear(); // What lies in the folder is for other programs.
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(bound));
-        builder.Services.Configure<SocketTransportOptions>(sockets => sockets.CreateBoundListenSocket = _ => socket);
-        AddLogging(builder.Logging, setting.IsVerbose);
+        (WebApplicationBuilder builder, string address) = WebHosts.Begin(
+            setting.Listen, RootOf(setting), setting.IsVerbose ? LogLevel.Debug : LogLevel.Information, time);
         NodeTelemetry.Add(builder, name, setting.Telemetry);
-        AddServices(builder.Services, setting with { Name = name }, address, connect, time);
+        AddServices(builder.Services, setting with { Name = name }, address, connect);
         WebApplication app = builder.Build();
         NodeApi.Map(app);
+        HealthRoutes.Map(app);
         app.MapPrometheusScrapingEndpoint();
 
         var node = new NodeHost(app, name, address);
@@ -95,26 +79,12 @@ internal sealed class NodeHost : IAsyncDisposable
         _over.Dispose();
     }
 
-    private static void AddLogging(ILoggingBuilder logging, bool isVerbose)
-    {
-        logging.ClearProviders();
-        logging.SetMinimumLevel(isVerbose ? LogLevel.Debug : LogLevel.Information);
-        logging.AddFilter("Microsoft", LogLevel.Warning);
-        logging.AddConsole(console => (console.FormatterName, console.LogToStandardErrorThreshold) =
-            (LineFormatter.Key, LogLevel.Trace));
-        logging.AddConsoleFormatter<LineFormatter, ConsoleFormatterOptions>();
-    }
-
     private static void AddServices(
-        IServiceCollection services, NodeSetting setting, string address, Func<ILogger, IEtcdClient> connect,
-        TimeProvider time)
+        IServiceCollection services, NodeSetting setting, string address, Func<ILogger, IEtcdClient> connect)
     {
-        services.AddSingleton(time);
         services.AddSingleton(provider => connect(provider.GetRequiredService<ILogger<EtcdClient>>()));
-        services.AddSingleton(new EventLog(setting.Name));
-        services.AddSingleton(provider => new Callers(
-            new ApiToken(provider.GetRequiredService<IEtcdClient>(), RootOf(setting)), setting.Listen.Address, time));
-        services.AddSingleton<IHostLifetime, NoLifetime>();
+        services.AddActorOrchestratorDashboard(o =>
+            (o.IsMemberOnly, o.ObeysPrograms, o.AllowCommands) = (!setting.HasDashboard, true, setting.AllowsCommands));
         _ = setting.Feeds is { } feeds
             ? services.AddChangeCapture(feeds.Cluster, o => o.AddKafka().Configure(Name))
             : services.AddActorOrchestrator(setting.Work is NodeWork.Migration ? "migration" : "work", o =>
@@ -151,13 +121,12 @@ internal sealed class NodeHost : IAsyncDisposable
             nameof(Worker), WorkKeys.Prefix, () => new Worker(setting.Name), ReactorScope.Member,
             worker => worker.TickInterval = setting.Pace);
 
-    private async Task ListenAsync(EventLog log)
+    private async Task ListenAsync()
     {
         try
         {
             await foreach (OrchestratorEvent happened in Own.EventsAsync(_over.Token))
             {
-                log.Take(happened);
                 HandOver.Take(happened);
             }
         }
@@ -165,13 +134,5 @@ internal sealed class NodeHost : IAsyncDisposable
         {
             // The host has ended.
         }
-    }
-
-    /// <summary>Signals are the tool's: it drains first, and stops the host afterwards.</summary>
-    private sealed class NoLifetime : IHostLifetime
-    {
-        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }
 }

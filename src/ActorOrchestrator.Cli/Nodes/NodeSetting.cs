@@ -37,6 +37,12 @@ internal sealed record NodeSetting
     /// <summary>How long it rests between steps of the sample WorkAssignment.</summary>
     public TimeSpan Pace { get; init; } = Limits.Pace;
 
+    /// <summary>Whether it serves the web page, and the API of the whole cluster.</summary>
+    public bool HasDashboard { get; init; }
+
+    /// <summary>Whether those may change things.</summary>
+    public bool AllowsCommands { get; init; }
+
     /// <summary>Whether it logs everything.</summary>
     public bool IsVerbose { get; init; }
 

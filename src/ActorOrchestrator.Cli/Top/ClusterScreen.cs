@@ -107,7 +107,10 @@ internal static class ClusterScreen
         string look = cluster.Merge.IsDone
             ? $"Merge complete. View it in another terminal:  {cluster.Tool} dm downstream tables orders"
             : $"In another terminal:  {cluster.Tool} dm status";
-        return new Rows((IRenderable[])[keys, new Text(look)]);
+        IRenderable[] page = cluster.Dashboard is not { } address ? []
+            : cluster.HasPage ? [new Paragraph().Append("In your browser:  ").Append(address, Drawing.Title)]
+            : [new Text("This build has no web page: install Node.js 20.19 or later, then build again.")];
+        return new Rows((IRenderable[])[keys, .. page, new Text(look)]);
     }
 
     private static string Event(NodeEvent told)

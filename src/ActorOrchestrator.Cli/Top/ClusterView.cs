@@ -15,6 +15,12 @@ internal sealed record ClusterView
     /// <summary>What people type to start this program.</summary>
     public string Tool { get; init; } = "ao";
 
+    /// <summary>The address of the web page; null for none.</summary>
+    public string? Dashboard { get; init; }
+
+    /// <summary>Whether this build has the page, or only its API.</summary>
+    public bool HasPage { get; init; } = true;
+
     /// <summary>The newest revision below the root.</summary>
     public long Revision { get; init; }
 

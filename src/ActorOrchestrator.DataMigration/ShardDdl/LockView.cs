@@ -1,3 +1,5 @@
+using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
+
 namespace ActorOrchestrator.DataMigration.ShardDdl;
 
 /// <summary>A lock as people see it, computed of the store alone: anybody can, without a leader.</summary>
@@ -13,6 +15,25 @@ internal sealed record LockView(LockId Id, ShardMode Mode, string State)
 
     /// <summary>The source of the owner; empty for none.</summary>
     public string Source { get; init; } = "";
+
+    /// <summary>Optimistic: the table that waits, as <c>`db`.`t`</c>; empty for none.</summary>
+    public string Table { get; init; } = "";
+
+    /// <summary>Whether sources or tables contradict each other.</summary>
+    public bool HasConflict { get; init; }
+
+    /// <summary>Pessimistic: its steps, as sentences.</summary>
+    public ImmutableArray<string> Steps { get; init; } = [];
+
+    /// <summary>Pessimistic: the step that it is at, from 1.</summary>
+    public int Step { get; init; }
+
+    /// <summary>Pessimistic: since when each source waits, of those that do.</summary>
+    public ImmutableDictionary<string, DateTimeOffset> Arrivals { get; init; } =
+        ImmutableDictionary<string, DateTimeOffset>.Empty;
+
+    /// <summary>Optimistic: its tables and their columns.</summary>
+    public LockGrid? Grid { get; init; }
 
     /// <summary>All sources that take part.</summary>
     public ImmutableArray<string> Sources { get; init; } = [];

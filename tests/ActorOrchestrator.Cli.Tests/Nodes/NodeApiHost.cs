@@ -4,10 +4,15 @@ using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Cli.Nodes.Api;
+using ActorOrchestrator.Dashboard;
+using ActorOrchestrator.Dashboard.Reading;
 using Akka.Actor;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace ActorOrchestrator.Cli.Tests.Nodes;
 
@@ -26,15 +31,18 @@ internal sealed class NodeApiHost : IAsyncDisposable
         };
     }
 
-    public EventLog Log => _app.Services.GetRequiredService<EventLog>();
+    public OwnMember Own => _app.Services.GetRequiredService<OwnMember>();
 
     public static async Task<NodeApiHost> StartAsync(
         Func<object, object> answer, Action<IHealthChecksBuilder>? checks = null, Callers? callers = null)
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.Services.AddSingleton<IOrchestrator>(new Answering(answer));
-        builder.Services.AddSingleton(new EventLog("n1"));
+        builder.Services.AddActorOrchestratorDashboard(o => (o.IsMemberOnly, o.ObeysPrograms) = (true, true));
+
+        // The orchestrator is the test's: none has to be found or started.
+        builder.Services.RemoveAll<IHostedService>().RemoveAll<IValidateOptions<DashboardOptions>>();
+        builder.Services.AddSingleton(new OwnMember(new Answering(answer), () => "n1", () => { }));
         builder.Services.AddSingleton(new EtcdClientOptions().Time);
         builder.Services.AddSingleton(callers ?? OnThisMachine());
         IHealthChecksBuilder health = builder.Services.AddHealthChecks();
@@ -42,6 +50,7 @@ internal sealed class NodeApiHost : IAsyncDisposable
         WebApplication app = builder.Build();
         app.Urls.Add("http://127.0.0.1:0");
         NodeApi.Map(app);
+        HealthRoutes.Map(app);
         await app.StartAsync();
         return new NodeApiHost(app);
     }

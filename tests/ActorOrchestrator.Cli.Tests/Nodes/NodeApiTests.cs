@@ -91,8 +91,8 @@ public sealed class NodeApiTests
         using var client = new NodeClient(Limits.Timeout, token);
 
         CliException refused = await Assert.ThrowsAsync<CliException>(
-            () => stranger.GetAsync(api.Member, "/status", NodeJson.Default.NodeStatus, default));
-        NodeStatus status = await client.GetAsync(api.Member, "/status", NodeJson.Default.NodeStatus, default);
+            () => stranger.GetAsync(api.Member, "/status", ApiJson.Default.NodeStatus, default));
+        NodeStatus status = await client.GetAsync(api.Member, "/status", ApiJson.Default.NodeStatus, default);
 
         Assert.Equal(("AO-CLI-9207", "n1"), (refused.Fault.Code, status.Member));
         Assert.Equal("Healthy", await (await api.GetAsync("/livez", accept: null)).Content.ReadAsStringAsync());
@@ -102,8 +102,8 @@ public sealed class NodeApiTests
     public async Task Who_comes_back_to_the_stream_gets_what_was_missed_and_what_comes()
     {
         await using NodeApiHost api = await NodeApiHost.StartAsync(Obey);
-        api.Log.Take(new OrchestratorEvent.SessionStarted("x", 1));
-        api.Log.Take(new OrchestratorEvent.TreeReady("Worker", 7));
+        api.Own.Take(new OrchestratorEvent.SessionStarted("x", 1));
+        api.Own.Take(new OrchestratorEvent.TreeReady("Worker", 7));
 
         using StreamReader stream = await api.StreamAsync(lastEventId: 1);
 
@@ -111,7 +111,7 @@ public sealed class NodeApiTests
         Assert.Equal("event: treeReady", await stream.ReadLineAsync());
         Assert.Contains("Worker has read its keys.", await stream.ReadLineAsync(), StringComparison.Ordinal);
         Assert.Equal("", await stream.ReadLineAsync());
-        api.Log.Take(new OrchestratorEvent.Migrated(0, 1));
+        api.Own.Take(new OrchestratorEvent.Migrated(0, 1));
         Assert.Equal("id: 3", await stream.ReadLineAsync());
     }
 
@@ -119,9 +119,9 @@ public sealed class NodeApiTests
     public async Task Who_has_missed_too_much_is_told_to_read_everything_anew()
     {
         await using NodeApiHost api = await NodeApiHost.StartAsync(Obey);
-        for (int i = 0; i < Limits.EventsKept + 2; i++)
+        for (int i = 0; i < Dashboard.Limits.EventsKept + 2; i++)
         {
-            api.Log.Take(new OrchestratorEvent.Migrated(i, i + 1));
+            api.Own.Take(new OrchestratorEvent.Migrated(i, i + 1));
         }
 
         using StreamReader stream = await api.StreamAsync(lastEventId: 1);

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Dev;
 using ActorOrchestrator.Cli.Grammar;
@@ -42,11 +43,16 @@ internal sealed class DevVerb : Verb
     private readonly Option<bool> _once =
         Flag("--once", "Exits once everything is merged and verified row by row. The default when not on a terminal.");
 
+    private readonly Option<string?> _dashboard = Value<string?>(
+        "--dashboard", "The port of the web page; 7070, or a free one, by default.", "PORT|off");
+
+    private readonly Option<bool> _commands = DashboardVerb.AllowCommands();
+
     public DevVerb()
         : base("dev", "Starts a whole cluster on this machine, and shows it at work.", "ao dev --nodes 4")
     {
         foreach (Option option in (ReadOnlySpan<Option>)
-            [_nodes, _etcd, _etcdMembers, _with, _databases, _data, _pace, _rows, _once])
+            [_nodes, _etcd, _etcdMembers, _with, _databases, _data, _pace, _rows, _once, _dashboard, _commands])
         {
             Add(option);
         }
@@ -85,6 +91,8 @@ internal sealed class DevVerb : Verb
         call.Progress($"etcd is at {cluster.Address}.");
         await using IEtcdClient etcd = call.Shell.Connect(
             (call.Settings with { Endpoints = cluster.Address }).ClientOptions(time));
+        await using DashboardServer? page = await DevDashboard.StartAsync(call, setting, etcd, stop);
+        cluster.Dashboard = page?.Address;
         IDevJob job = databases is null
             ? new MergeJob(cluster.Data, setting.Rows, time, setting.Migration)
             : new DatabaseJob(databases, cluster.Data, setting, time);
@@ -140,6 +148,10 @@ internal sealed class DevVerb : Verb
         : count is >= 1 and <= Limits.DevEtcdMembers && long.IsOddInteger(count) ? (int)count
         : throw new FormatException($"--etcd-members is {count}. Allowed: 1, 3, 5 or 7.");
 
+    private static int? PortOf(string? text) => text is null or "off" ? null
+        : ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ushort port) ? port
+        : throw new FormatException($"--dashboard is '{text}'. Allowed: a port, or off.");
+
     private DevSetting Read(Call call)
     {
         ParseResult arguments = call.Arguments;
@@ -169,6 +181,9 @@ internal sealed class DevVerb : Verb
                 Migration = isCapture ? new() : MigrationRoot.Required(call.Settings.Root),
                 Feeds = isCapture ? CaptureRoot.Required(call.Settings) : null,
                 IsOnce = isOnce,
+                HasDashboard = arguments.GetValue(_dashboard) is not "off",
+                DashboardPort = PortOf(arguments.GetValue(_dashboard)),
+                AllowsCommands = arguments.GetValue(_commands),
                 Pace = arguments.GetValue(_pace) is { } pace ? Durations.Parse(pace)
                     : isOnce ? Limits.FeedPace : Limits.LiveFeedPace,
                 Rows = arguments.GetResult(_rows) is null ? Limits.DevRows

@@ -54,7 +54,7 @@ internal sealed class EventsVerb : Verb
         {
             string path = $"/events?after={seen.GetValueOrDefault(member.Address)}";
             ImmutableArray<Said<ImmutableArray<NodeEvent>>> said =
-                await cluster.AskAsync([member], path, NodeJson.Default.ImmutableArrayNodeEvent, stop);
+                await cluster.AskAsync([member], path, ApiJson.Default.ImmutableArrayNodeEvent, stop);
             if (said[0] is { Fault: null, Value: [.., var last] told })
             {
                 seen[member.Address] = last.Id;

@@ -26,7 +26,7 @@ internal sealed class ExplainVerb : Verb
         string path = reactor is null ? "/explain" : $"/explain?reactor={Uri.EscapeDataString(reactor)}";
         await using ClusterClient cluster = call.ConnectCluster();
         ImmutableArray<Said<ImmutableArray<NodeExplanation>>> said = await cluster.AskAsync(
-            await cluster.FindAsync(name: null, stop), path, NodeJson.Default.ImmutableArrayNodeExplanation, stop);
+            await cluster.FindAsync(name: null, stop), path, ApiJson.Default.ImmutableArrayNodeExplanation, stop);
         if (said.All(one => one.Fault is not null))
         {
             throw new CliException(said[0].Fault!);

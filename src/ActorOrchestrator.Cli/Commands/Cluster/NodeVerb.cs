@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Net;
 using System.Net.Sockets;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Grammar;
@@ -34,14 +33,18 @@ internal sealed class NodeVerb : Verb
     private readonly Option<string?> _pace = Value<string?>(
         "--pace", "Pause between steps of its jobs; 50ms by default.", "TIME");
 
+    private readonly Option<bool> _dashboard =
+        Flag("--dashboard", "Also serves the web page and the API of the whole cluster, at the same address.");
+
+    private readonly Option<bool> _commands = DashboardVerb.AllowCommands();
     private readonly Option<bool> _verbose = Flag("--verbose", "Logs everything.");
     private readonly SecretKeyOption _secretKey = new();
 
     public NodeVerb()
         : base("node", "Runs one member of a cluster until Ctrl+C.", "ao node --name n4")
     {
-        foreach (Option option in
-            (ReadOnlySpan<Option>)[_name, _listen, _roles, _capacity, _data, _secretKey, _with, _pace, _verbose])
+        foreach (Option option in (ReadOnlySpan<Option>)
+            [_name, _listen, _roles, _capacity, _data, _secretKey, _with, _pace, _dashboard, _commands, _verbose])
         {
             Add(option);
         }
@@ -67,6 +70,12 @@ internal sealed class NodeVerb : Verb
         await using NodeHost node = await StartAsync(setting, call, stop);
         call.Print(Report.One(
             ("member", node.Name), ("address", node.Address), ("etcd", $"{call.Settings.Endpoints}")));
+        if (setting.HasDashboard)
+        {
+            call.Progress($"The dashboard is at {node.Address}/");
+            DashboardVerb.TellOfAbsence(call);
+        }
+
         using (var either = CancellationTokenSource.CreateLinkedTokenSource(stop, node.Stopping))
         {
             await Task.Delay(Timeout.InfiniteTimeSpan, call.Shell.Time, either.Token)
@@ -114,9 +123,7 @@ internal sealed class NodeVerb : Verb
             return setting with
             {
                 Name = arguments.GetValue(_name) ?? setting.Name,
-                Listen = arguments.GetValue(_listen) is not { } listen ? setting.Listen
-                    : IPEndPoint.TryParse(listen, out IPEndPoint? endpoint) ? endpoint
-                    : throw new FormatException($"'{listen}' is not an address with a port."),
+                Listen = arguments.GetValue(_listen) is { } listen ? WebHosts.ParseListen(listen) : setting.Listen,
                 Work = work,
                 Migration = work is NodeWork.Migration
                     ? MigrationRoot.Required(call.Settings.Root) with { SecretKey = _secretKey.Read(call) }
@@ -129,6 +136,11 @@ internal sealed class NodeVerb : Verb
                     : throw new FormatException("--capacity must be 1 to 1,000."),
                 Data = arguments.GetValue(_data) ?? setting.Data,
                 Pace = arguments.GetValue(_pace) is { } pace ? Durations.Parse(pace) : setting.Pace,
+                HasDashboard = arguments.GetValue(_dashboard),
+                AllowsCommands = arguments.GetValue(_commands)
+                    && (arguments.GetValue(_dashboard)
+                        ? true
+                        : throw new FormatException("--allow-commands needs --dashboard.")),
                 IsVerbose = arguments.GetValue(_verbose),
                 Telemetry = call.Shell.VariablesOf("OTEL_").ToImmutableDictionary(StringComparer.Ordinal),
             };

@@ -60,6 +60,6 @@ internal static class MemberRows
     }
 
     private static JsonNode? Document(Said<NodeStatus> said) => said.Value is { } status
-        ? JsonSerializer.SerializeToNode(status, NodeJson.Default.NodeStatus)
+        ? JsonSerializer.SerializeToNode(status, ApiJson.Default.NodeStatus)
         : new JsonObject { ["member"] = said.Member.Id, ["code"] = said.Fault!.Code, ["message"] = said.Fault.Message };
 }

@@ -17,7 +17,7 @@ internal sealed class LeaderHistory : Verb
     {
         await using ClusterClient cluster = call.ConnectCluster();
         ImmutableArray<Said<ImmutableArray<NodeEvent>>> said = await cluster.AskAsync(
-            await cluster.FindAsync(name: null, stop), "/events", NodeJson.Default.ImmutableArrayNodeEvent, stop);
+            await cluster.FindAsync(name: null, stop), "/events", ApiJson.Default.ImmutableArrayNodeEvent, stop);
         IEnumerable<NodeEvent> changes = said.Where(one => one.Fault is null).SelectMany(one => one.Value)
             .Where(told => told.Leader is not null);
 

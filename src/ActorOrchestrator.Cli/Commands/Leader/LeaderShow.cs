@@ -17,7 +17,7 @@ internal sealed class LeaderShow : Verb
     {
         await using ClusterClient cluster = call.ConnectCluster();
         ImmutableArray<Said<NodeLeader>> said = await cluster.AskAsync(
-            await cluster.FindAsync(name: null, stop), "/leader", NodeJson.Default.NodeLeader, stop);
+            await cluster.FindAsync(name: null, stop), "/leader", ApiJson.Default.NodeLeader, stop);
         NodeLeader leader = said.Select(one => one.Value).FirstOrDefault(one => one is not null)
             ?? throw new CliException(said[0].Fault!);
         return call.Print(Report.One(("member", leader.Member), ("term", leader.Term), ("address", leader.Address)));

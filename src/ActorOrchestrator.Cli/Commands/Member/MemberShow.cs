@@ -33,7 +33,7 @@ internal sealed class MemberShow : Verb
             ("reactors", string.Join(", ", status.Trees.Select(tree => $"{tree.Reactor} {Values.Word(tree.Phase)}"))))
             with
         {
-            Document = JsonSerializer.SerializeToNode(status, NodeJson.Default.NodeStatus),
+            Document = JsonSerializer.SerializeToNode(status, ApiJson.Default.NodeStatus),
         });
     }
 }

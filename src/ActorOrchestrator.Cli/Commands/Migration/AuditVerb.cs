@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Scheduling;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;

@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Commands;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Reading;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.ShardDdl;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;

@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Scheduling;
 

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Scheduling.Placing;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;

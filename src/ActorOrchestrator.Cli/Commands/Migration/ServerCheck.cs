@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.MySql.Checking;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;

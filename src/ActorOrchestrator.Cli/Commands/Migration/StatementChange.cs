@@ -86,7 +86,7 @@ internal sealed class StatementChange : ChangeVerb
     }
 
     private static SubtaskView SubtaskOf(MigrationPicture picture, string task, string source) =>
-        MigrationPicture.Find(picture.Task(task).Subtasks, one => one.Config.Source, source, "source");
+        Lookups.Find(picture.Task(task).Subtasks, one => one.Config.Source, source, "source");
 
     private static CliException Unclear(string problem) => CliException.Usage(
         "AO-CLI-9133", problem, "Select the statement with --position, as shown in the error in `ao dm status`.");

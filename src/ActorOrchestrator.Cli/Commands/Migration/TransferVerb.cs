@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Commands;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 

@@ -17,7 +17,7 @@ internal sealed class QuarantineList : Verb
     {
         await using ClusterClient cluster = call.ConnectCluster();
         ImmutableArray<Said<ImmutableArray<NodeQuarantine>>> said = await cluster.AskAsync(
-            await cluster.FindAsync(name: null, stop), "/quarantine", NodeJson.Default.ImmutableArrayNodeQuarantine,
+            await cluster.FindAsync(name: null, stop), "/quarantine", ApiJson.Default.ImmutableArrayNodeQuarantine,
             stop);
         if (said.All(one => one.Fault is not null))
         {

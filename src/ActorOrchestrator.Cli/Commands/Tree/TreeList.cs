@@ -64,7 +64,7 @@ internal sealed class TreeList : Verb
 
     private static JsonNode Document(string member, TreeStatus tree)
     {
-        JsonNode document = JsonSerializer.SerializeToNode(tree, NodeJson.Default.TreeStatus)!;
+        JsonNode document = JsonSerializer.SerializeToNode(tree, ApiJson.Default.TreeStatus)!;
         document["member"] = member;
         return document;
     }

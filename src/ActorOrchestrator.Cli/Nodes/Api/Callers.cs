@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using ActorOrchestrator.Cli.Connecting;
+using ActorOrchestrator.Dashboard.Api;
 using ActorOrchestrator.EtcdServer.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
@@ -31,7 +32,7 @@ internal sealed class Callers(ApiToken token, IPAddress listen, TimeProvider tim
         {
             // Anybody can buy a name and let it point to this machine: a browser would read for a page of that name.
             return Names.IsSafe(http.Request.Host.Host) ? null
-                : Answers.Problem("AO-CLI-9208", status: StatusCodes.Status421MisdirectedRequest);
+                : Answers.Problem(Catalogue.Get("AO-CLI-9208"), StatusCodes.Status421MisdirectedRequest);
         }
 
         try
@@ -50,7 +51,7 @@ internal sealed class Callers(ApiToken token, IPAddress listen, TimeProvider tim
         }
 
         http.Response.Headers.WWWAuthenticate = Scheme.TrimEnd();
-        return Answers.Problem("AO-CLI-9207", status: StatusCodes.Status401Unauthorized);
+        return Answers.Problem(Catalogue.Get("AO-CLI-9207"), StatusCodes.Status401Unauthorized);
     }
 
     private static string? Shown(HttpRequest request) =>

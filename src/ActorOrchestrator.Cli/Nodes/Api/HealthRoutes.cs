@@ -47,7 +47,7 @@ internal static class HealthRoutes
     }
 
     private static Task WriteJsonAsync(HttpContext http, NodeHealth health) =>
-        http.Response.WriteAsJsonAsync(health, NodeJson.Default.NodeHealth);
+        http.Response.WriteAsJsonAsync(health, HealthJson.Default.NodeHealth);
 
     private static Task WriteTableAsync(HttpContext http, NodeHealth health)
     {

@@ -33,8 +33,11 @@ internal static class LockMatrix
         ];
     }
 
-    private static string Cell(TableSchema? schema, string column) =>
-        schema?.Column(column) is { } found ? found.ToSql(schema.Charset)[(Quoted.Write(column).Length + 1)..] : "-";
+    /// <summary>A column in SQL, without its name; null if the schema lacks it.</summary>
+    public static string? Definition(TableSchema? schema, string column) =>
+        schema?.Column(column) is { } found ? found.ToSql(schema.Charset)[(Quoted.Write(column).Length + 1)..] : null;
+
+    private static string Cell(TableSchema? schema, string column) => Definition(schema, column) ?? "-";
 
     // A to Z, then with a number.
     private static string Letter(int index) =>

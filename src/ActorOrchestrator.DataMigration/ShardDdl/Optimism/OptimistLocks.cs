@@ -14,18 +14,32 @@ internal static class OptimistLocks
         ILookup<string, long> since = snapshot.All(keys.Reports).Select(entry => entry.Value)
             .Where(report => report.WaitsFor.Length > 0 && report.WaitsSince > 0)
             .ToLookup(report => report.WaitsFor, report => report.WaitsSince, StringComparer.Ordinal);
+        var schemas = new SchemaShelf();
         return
         [
-            .. from reading in new LockReader(keys, snapshot, new SchemaShelf()).Read()
+            .. from reading in new LockReader(keys, snapshot, schemas).Read()
                let began = since[$"{reading.Lock.Id}"].Order().Take(1).Select(DateTimeOffset.FromUnixTimeMilliseconds)
                    .Cast<DateTimeOffset?>().FirstOrDefault()
-               from row in View(reading, options)
+               from row in View(reading, schemas, options)
                select row with { Since = began, IsStuck = now - began > options.StuckAfter },
         ];
     }
 
-    private static LockView[] View(LockReading reading, MigrationOptions options)
+    private static LockView[] View(LockReading reading, SchemaShelf schemas, MigrationOptions options)
     {
+        KeyValuePair<ShardTableId, OptimistOperation>[] waiting =
+        [
+            .. from told in reading.Lock.Operations
+               where !reading.IsPending(told.Key) && told.Value.Stage
+                   is ConflictStage.Detected or ConflictStage.SkipAndWaitForRedirect or ConflictStage.Error
+               select told,
+        ];
+        var wanted = (
+            from told in waiting
+            join info in reading.Infos on told.Key equals info.Key
+            let change = ShardChange.Of(info.Value.Value, schemas)
+            where change.Flaw is null
+            select KeyValuePair.Create(told.Key, change.After[^1])).ToDictionary();
         ImmutableArray<ShardTableId> behind = reading.Lock.Remaining;
         var common = new LockView(reading.Lock.Id, ShardMode.Optimistic, Unlocking.Word(ConflictStage.None))
         {
@@ -33,15 +47,11 @@ internal static class OptimistLocks
             Unsynced = [.. behind.Select(table => table.Name)],
             Sources = [.. reading.Lock.Tables.Keys.Select(table => table.Source).Distinct(StringComparer.Ordinal)],
             Details = LockMatrix.Of(reading.Lock),
+            Grid = LockGrid.Of(reading.Lock, wanted),
         };
-        LockView[] waiting =
-        [
-            .. from told in reading.Lock.Operations
-               where !reading.IsPending(told.Key) && told.Value.Stage
-                   is ConflictStage.Detected or ConflictStage.SkipAndWaitForRedirect or ConflictStage.Error
-               select Row(common, reading, told.Key, told.Value),
-        ];
-        return waiting.Length > 0 ? waiting : [Whole(common, reading, options)];
+        return waiting.Length > 0
+            ? [.. waiting.Select(told => Row(common, reading, told.Key, told.Value))]
+            : [Whole(common, reading, options)];
     }
 
     private static LockView Row(
@@ -50,6 +60,8 @@ internal static class OptimistLocks
             State = Unlocking.Word(told.Stage),
             Owner = table.Name,
             Source = table.Source,
+            Table = $"{new TableName(table.Schema, table.Table)}",
+            HasConflict = told.Stage is ConflictStage.Detected or ConflictStage.Error,
             Ddls = DdlsOf(reading, table),
             Reason = told.Message,
             Advice = told.Stage is ConflictStage.SkipAndWaitForRedirect

@@ -18,13 +18,13 @@ internal sealed class LockTeller(PessimistLock round, DmKeys keys, Snapshot snap
 {
     public LockView Tell(MigrationOptions options, DateTimeOffset now)
     {
-        long[] waits =
-        [
-            .. round.Parts.Select(part => ReportOf(part.Source))
-                .Where(report => report?.WaitsFor.Equals(round.Id.ToString(), StringComparison.Ordinal) is true)
-                .Select(report => report?.WaitsSince ?? 0),
-        ];
-        DateTimeOffset? since = waits.Length is 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(waits.Min());
+        var arrivals = (
+            from part in round.Parts
+            let report = ReportOf(part.Source)
+            where report?.WaitsFor.Equals(round.Id.ToString(), StringComparison.Ordinal) is true
+            select KeyValuePair.Create(part.Source, DateTimeOffset.FromUnixTimeMilliseconds(report.WaitsSince)))
+            .ToImmutableDictionary(StringComparer.Ordinal);
+        DateTimeOffset? since = arrivals.IsEmpty ? null : arrivals.Values.Min();
         bool isStuck = now - since > options.StuckAfter;
         string[] missing = Missing();
         return new LockView(round.Id, ShardMode.Pessimistic, $"{round.State}".ToLowerInvariant())
@@ -40,6 +40,10 @@ internal sealed class LockTeller(PessimistLock round, DmKeys keys, Snapshot snap
             Reason = ReasonFor(missing),
             Suggestion = SuggestionFor(missing, isStuck),
             Details = PessimistSteps.Of(round),
+            HasConflict = round.State is PessimistState.Mismatch,
+            Steps = PessimistSteps.Texts(round),
+            Step = PessimistSteps.At(round),
+            Arrivals = arrivals,
         };
     }
 

@@ -5,14 +5,20 @@ namespace ActorOrchestrator.DataMigration.ShardDdl.Pessimism;
 /// <summary>The way of a lock, for people: which steps are done, and which one it is at.</summary>
 internal static class PessimistSteps
 {
-    public static ImmutableArray<string> Of(PessimistLock round)
+    /// <summary>The steps as lines, with numbers and marks.</summary>
+    public static ImmutableArray<string> Of(PessimistLock round) =>
+    [
+        .. Texts(round).Select((text, index) => string.Create(
+            CultureInfo.InvariantCulture, $"{index + 1} {Mark(index + 1, At(round)),-5} {text}")),
+    ];
+
+    public static ImmutableArray<string> Texts(PessimistLock round)
     {
-        int current = At(round);
         string owner = round.Owner is "" ? "one source" : round.Owner;
         string ready = round.Ready.IsEmpty ? "none" : NameList.Of(round.Ready);
         string[] done =
             [.. round.Parts.Where(part => part.IsDone && part != round.Execution).Select(part => part.Source)];
-        string[] steps =
+        return
         [
             "Tables of a source that reach the DDLs wait for the others.",
             $"A source whose tables have all reached them reports it. So far: {ready}.",
@@ -24,14 +30,10 @@ internal static class PessimistSteps
             $"They skip them, and continue. So far: {(done.Length is 0 ? "none" : NameList.Of(done))}.",
             "The leader deletes the lock.",
         ];
-        return
-        [
-            .. steps.Select((text, index) => string.Create(
-                CultureInfo.InvariantCulture, $"{index + 1} {Mark(index + 1, current),-5} {text}")),
-        ];
     }
 
-    private static int At(PessimistLock round) => round.State switch
+    /// <summary>The step that a lock is at, from 1.</summary>
+    public static int At(PessimistLock round) => round.State switch
     {
         _ when round.IsOver => 9,
         PessimistState.Skipping => round.Parts.Any(part => part.IsUnanswered) ? 7 : 8,

@@ -1,0 +1,76 @@
+using System.Net;
+using System.Net.Sockets;
+using ActorOrchestrator.Cli.Connecting;
+using ActorOrchestrator.Cli.Nodes.Api;
+using ActorOrchestrator.Dashboard;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Console;
+
+namespace ActorOrchestrator.Cli.Nodes;
+
+/// <summary>What the web servers of <c>ao node</c> and <c>ao dashboard</c> have in common.</summary>
+internal static class WebHosts
+{
+    /// <summary>Takes the port, and begins a host on it. Its container still needs an <see cref="IEtcdClient"/>.
+    /// </summary>
+    /// <param name="listen">Port 0 takes a free one.</param>
+    /// <param name="root">Below which the cluster keeps its token.</param>
+    /// <param name="level">What is logged.</param>
+    /// <param name="time">The clock.</param>
+    /// <returns>The host, and the address at which others reach it.</returns>
+    /// <exception cref="SocketException">The port is taken.</exception>
+    public static (WebApplicationBuilder Builder, string Address) Begin(
+        IPEndPoint listen, KeyPrefix root, LogLevel level, TimeProvider time)
+    {
+        // Others read the address in the member key, which is written before the server of the host is started. So the
+        // port is taken here, and who calls too early waits instead of being refused.
+        var socket = new Socket(listen.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(listen);
+        socket.Listen();
+        var bound = (IPEndPoint)socket.LocalEndPoint!;
+        bool isEverywhere = bound.Address.Equals(IPAddress.Any) || bound.Address.Equals(IPAddress.IPv6Any);
+
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(
+            new WebApplicationOptions { EnvironmentName = Environments.Production });
+        builder.Configuration.Sources.Clear(); // What lies in the folder is for other programs.
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(bound));
+        builder.Services.Configure<SocketTransportOptions>(sockets => sockets.CreateBoundListenSocket = _ => socket);
+        AddLogging(builder.Logging, level);
+        builder.Services.AddSingleton(time).AddSingleton<IHostLifetime, NoLifetime>();
+        builder.Services.AddSingleton(provider => new ApiToken(provider.GetRequiredService<IEtcdClient>(), root));
+        builder.Services.AddSingleton(provider =>
+            new Callers(provider.GetRequiredService<ApiToken>(), listen.Address, time));
+        builder.Services.AddHttpClient(DashboardOptions.HttpClientName)
+            .AddHttpMessageHandler(provider => new TokenHandler(provider.GetRequiredService<ApiToken>()));
+        return (builder, $"http://{(isEverywhere ? $"{Environment.MachineName}:{bound.Port}" : bound)}");
+    }
+
+    /// <summary>Reads the value of <c>--listen</c>.</summary>
+    /// <exception cref="FormatException">It is no address.</exception>
+    public static IPEndPoint ParseListen(string text) => IPEndPoint.TryParse(text, out IPEndPoint? endpoint)
+        ? endpoint
+        : throw new FormatException($"'{text}' is not an address with a port.");
+
+    private static void AddLogging(ILoggingBuilder logging, LogLevel level)
+    {
+        logging.ClearProviders();
+        logging.SetMinimumLevel(level);
+        logging.AddFilter("Microsoft", level > LogLevel.Warning ? level : LogLevel.Warning);
+        logging.AddConsole(console => (console.FormatterName, console.LogToStandardErrorThreshold) =
+            (LineFormatter.Key, LogLevel.Trace));
+        logging.AddConsoleFormatter<LineFormatter, ConsoleFormatterOptions>();
+    }
+
+    /// <summary>Signals are the tool's: it drains first, and stops the host afterwards.</summary>
+    private sealed class NoLifetime : IHostLifetime
+    {
+        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
+}

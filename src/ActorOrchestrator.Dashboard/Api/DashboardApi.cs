@@ -1,0 +1,133 @@
+using System.Diagnostics;
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.Dashboard.Api.Describing;
+using ActorOrchestrator.Dashboard.Api.Member;
+using ActorOrchestrator.Dashboard.Reading;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace ActorOrchestrator.Dashboard.Api;
+
+/// <summary>All routes. A handler returns a value of <see cref="ApiJson"/>, or throws what is wrong.</summary>
+internal static class DashboardApi
+{
+    /// <summary>Below which the API is.</summary>
+    public const string Root = "/api/v1";
+
+    /// <summary>Adds them to a group.</summary>
+    public static void Map(RouteGroupBuilder all, DashboardOptions options)
+    {
+        // The host's own OpenAPI document is not ours, and would describe these routes with its JSON options.
+        all.ExcludeFromDescription().AddEndpointFilter(Access.RefuseStrangersAsync);
+        RouteGroupBuilder api = all.MapGroup(Root);
+        api.AddEndpointFilter((context, next) => AnswerAsync(context, next, options));
+        if (options.Root is null)
+        {
+            RouteGroupBuilder own = api.MapGroup("").WithTags("This member").WithMetadata(new OfOwnMember());
+            StatusRoutes.Map(own);
+            LeaderRoutes.Map(own);
+            TreeRoutes.Map(own);
+        }
+
+        if (!options.IsMemberOnly)
+        {
+            ClusterRoutes.Map(api.MapGroup("").WithTags("Cluster"), options);
+            KeyRoutes.Map(api.MapGroup("/keys").WithTags("Keys"));
+            MigrationRoutes.Map(api.MapGroup("").WithTags("Migration"));
+            MigrationCommandRoutes.Map(api.MapGroup("").WithTags("Migration"));
+            FeedRoutes.Map(api.MapGroup("/changefeeds").WithTags("Changefeeds"));
+            StoreRoutes.Map(api.MapGroup("/store").WithTags("Store"));
+            PageRoutes.Map(all);
+        }
+
+        OpenApiDocument.Map(all, api);
+    }
+
+    /// <summary>A name from a path. The server leaves an escaped slash as it is.</summary>
+    public static string Name(string segment) => segment.Replace("%2F", "/", StringComparison.OrdinalIgnoreCase);
+
+    private static async ValueTask<object?> AnswerAsync(
+        EndpointFilterInvocationContext context, EndpointFilterDelegate next, DashboardOptions options)
+    {
+        HttpContext http = context.HttpContext;
+        http.Response.Headers.CacheControl = "no-store";
+        http.Response.Headers.XContentTypeOptions = "nosniff";
+        if (HttpMethods.IsGet(http.Request.Method))
+        {
+            return await CallAsync(context, next);
+        }
+
+        if (await Access.RefuseChangeAsync(http, options, http.GetEndpoint()?.Metadata.GetMetadata<OfOwnMember>() is not null)
+            is { } refusal)
+        {
+            return refusal;
+        }
+
+        // Each request has an activity of the server, which is not recorded unless the caller traces; then nothing
+        // below it is recorded either. A command starts a trace of its own. Reads do not: members are polled.
+        Activity.Current = Activity.Current is { Recorded: false } ? null : Activity.Current;
+        IResult result = await CallAsync(context, next);
+        if (result is not IValueHttpResult { Value: NodeAnswer { IsPreview: true } })
+        {
+            http.RequestServices.GetService<ClusterObserver>()?.Outdate();
+            LogCommand(http, (result as IStatusCodeHttpResult)?.StatusCode ?? StatusCodes.Status200OK);
+        }
+
+        return result;
+    }
+
+    private static async Task<IResult> CallAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+    {
+        try
+        {
+            // Filters run also when a parameter could not be bound; the handler then does not.
+            return context.HttpContext.Response.StatusCode is StatusCodes.Status400BadRequest
+                ? throw ApiException.Invalid("A parameter is missing or has the wrong type.")
+                : await next(context) switch
+                {
+                    IResult result => result,
+                    { } value => Answers.Of(value),
+                    null => throw new InvalidOperationException("A route has answered with null."),
+                };
+        }
+        catch (ApiException refused)
+        {
+            return Answers.Problem(refused.Code, refused.Message, refused.Status);
+        }
+        catch (FeedException refused)
+        {
+            return Answers.Problem(refused.Code, refused.Message);
+        }
+        catch (EtcdException failed)
+        {
+            return Answers.Problem(
+                failed.Code, failed.Message,
+                failed.Class is ErrorClass.Gone ? StatusCodes.Status410Gone : StatusCodes.Status503ServiceUnavailable);
+        }
+        catch (TimeoutException)
+        {
+            return Answers.Problem("AO-ORC-0105", status: StatusCodes.Status504GatewayTimeout);
+        }
+    }
+
+    private static void LogCommand(HttpContext http, int status)
+    {
+        ILogger log = http.RequestServices.GetRequiredService<ILoggerFactory>().CreateLogger(DashboardDefaults.LogName);
+        if (log.IsEnabled(LogLevel.Information))
+        {
+            string caller = CallerOf(http);
+            string path = http.Request.Path + http.Request.QueryString;
+            log.CommandAnswered(caller, http.Request.Method, path, status);
+        }
+    }
+
+    /// <summary>The user's name, or else the address that the request came from.</summary>
+    public static string CallerOf(HttpContext http) =>
+        http.User.Identity?.Name ?? http.Connection.RemoteIpAddress?.ToString() ?? "A local program";
+
+    /// <summary>Marks the routes of the member in this process.</summary>
+    private sealed record OfOwnMember;
+}

@@ -1,0 +1,38 @@
+namespace ActorOrchestrator.Dashboard.Api.Describing;
+
+/// <summary>What the parameters of routes mean. A name has one meaning in all of them.</summary>
+internal static class Parameters
+{
+    /// <returns>Null for an unknown name.</returns>
+    public static string? Meaning(string name) => name switch
+    {
+        "after" => "Only events behind this id. The header Last-Event-ID does the same for a stream.",
+        "code" => "Such as AO-API-9501.",
+        "dryRun" => "true says what would happen, and changes nothing.",
+        "endpoint" => "An endpoint of GET /store.",
+        "execute" => "Optimistic locks: true executes the DDLs, false skips them.",
+        "expect" => "Only if the key still has this mod revision; 0 for a key that must not exist.",
+        "feed" => "The name of a changefeed.",
+        "force" => "Pessimistic locks: true removes the lock even if no source executes the DDLs.",
+        "from" => "The value next of the answer before.",
+        "key" => @"A key. Write \\ for a backslash, and \xNN for a byte.",
+        "lock" => "The id of a lock.",
+        "member" => "The name of a member.",
+        "move" => "source=worker; can be repeated.",
+        "operation" => "The id of an operation.",
+        "order" => "What to do.",
+        "prefix" => "What the keys begin with; all that may be shown by default.",
+        "reactor" => "The name of a reactor.",
+        "reason" => "Why, for the log.",
+        "revision" => "The revision to read at; the newest by default.",
+        "since" => "Only what is later than this time.",
+        "source" => "The id of a source. When a pessimistic lock is unlocked, the one that executes the DDLs.",
+        "subject" => "Only entries about this, such as source:s1.",
+        "table" => "Optimistic locks: the waiting table, such as `db`.`t`.",
+        "task" => "The name of a task.",
+        "to" => "The id of a member of etcd.",
+        "what" => "The key or group to release, all by default; or the reason of a resignation or eviction.",
+        "worker" => "The name of a worker.",
+        _ => null,
+    };
+}

@@ -1,0 +1,50 @@
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.Dashboard.Reading;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace ActorOrchestrator.Dashboard.Api;
+
+/// <summary>The changefeeds.</summary>
+internal static class FeedRoutes
+{
+    public static void Map(RouteGroupBuilder feeds)
+    {
+        feeds.MapGet("", async ([AsParameters] ClusterCall call) => (await call.LookAsync()).Feeds.Fresh)
+            .WithSummary("All changefeeds, and how they are.");
+        feeds.MapPost("/{feed}/{order}", CommandAsync).WithSummary("Pauses, resumes or removes a changefeed.");
+    }
+
+    private static async Task<NodeAnswer> CommandAsync(
+        [AsParameters] ClusterCall call, string feed, Word<FeedOrder> order, bool? dryRun)
+    {
+        string name = ClusterCall.Find((await call.LookAsync()).Feeds.Fresh, one => one.Feed, feed, "changefeed").Feed;
+        Subject subject = await call.SubjectAsync();
+        var client = new FeedClient(subject.Etcd, subject.FeedCluster ?? "", call.Host.Time);
+        (string Effect, Func<Task> DoAsync) change = order.Value switch
+        {
+            FeedOrder.Pause => (
+                "stops after its current write. Resume it before the source deletes its log.",
+                () => client.PauseAsync(name, call.Aborted())),
+            FeedOrder.Resume => ("continues at its checkpoint.", () => client.ResumeAsync(name, null, call.Aborted())),
+            _ => (
+                "is removed with its checkpoint. What it has sent stays.",
+                () => client.RemoveAsync(name, call.Aborted())),
+        };
+        if (dryRun is true)
+        {
+            return NodeAnswer.Preview($"{name} {change.Effect}");
+        }
+
+        await change.DoAsync();
+        return new NodeAnswer("done", $"{name} {change.Effect}");
+    }
+
+    private enum FeedOrder
+    {
+        Pause,
+        Resume,
+        Remove,
+    }
+}

@@ -1,0 +1,45 @@
+using System.IO.Pipelines;
+using ActorOrchestrator.Dashboard.Api.Describing;
+using ActorOrchestrator.Dashboard.Reading;
+using ActorOrchestrator.Dashboard.Views;
+using Google.Protobuf;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace ActorOrchestrator.Dashboard.Api;
+
+/// <summary>The keys, with their history.</summary>
+internal static class KeyRoutes
+{
+    public static void Map(RouteGroupBuilder keys)
+    {
+        keys.MapGet("", async ([AsParameters] ClusterCall call, string? prefix, string? from) =>
+            await (await StoreAsync(call)).ListAsync(KeyText.Parse(prefix ?? ""), KeyText.Parse(from ?? ""), call.Aborted()))
+            .WithSummary("The keys and folders directly below a prefix, 200 at a time.");
+        keys.MapGet("/value", async ([AsParameters] ClusterCall call, string key, long? revision) =>
+            await (await StoreAsync(call)).HistoryAsync(KeyText.Parse(key), revision ?? 0, call.Aborted()))
+            .WithSummary("The value of a key and its earlier ones, 20 at a time.");
+        keys.MapPut("/value", async ([AsParameters] ClusterCall call, string key, long? expect, bool? dryRun) =>
+            await (await StoreAsync(call)).ChangeAsync(
+                KeyText.Parse(key), await BodyAsync(call), expect, dryRun is true, call.Aborted()))
+            .WithSummary("Puts the body of the request, up to 1 MiB, as the value. The key keeps its lease.")
+            .WithMetadata(new OpenApiDocument.TakesBytes());
+        keys.MapDelete("/value", async ([AsParameters] ClusterCall call, string key, long? expect, bool? dryRun) =>
+            await (await StoreAsync(call)).ChangeAsync(KeyText.Parse(key), null, expect, dryRun is true, call.Aborted()))
+            .WithSummary("Deletes one key.");
+    }
+
+    private static async Task<KeyStore> StoreAsync(ClusterCall call) => new(await call.SubjectAsync());
+
+    private static async Task<ByteString> BodyAsync(ClusterCall call)
+    {
+        PipeReader body = call.Http.Request.BodyReader;
+        ReadResult read = await body.ReadAtLeastAsync(Limits.ValuePutBytes + 1, call.Aborted());
+        ByteString? value = read.Buffer.Length > Limits.ValuePutBytes ? null
+            : UnsafeByteOperations.UnsafeWrap(System.Buffers.BuffersExtensions.ToArray(read.Buffer));
+        body.AdvanceTo(read.Buffer.End);
+        return value ?? throw new ApiException(
+            "AO-API-9504", "The value is larger than 1 MiB.", StatusCodes.Status413PayloadTooLarge);
+    }
+}

@@ -1,0 +1,68 @@
+using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Scheduling;
+using ActorOrchestrator.DataMigration.Scheduling.Placing;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace ActorOrchestrator.Dashboard.Api;
+
+/// <summary>What a migration cluster does, by its store alone: it needs no leader.</summary>
+internal static class MigrationRoutes
+{
+    public static void Map(RouteGroupBuilder api)
+    {
+        api.MapGet("/sources", async ([AsParameters] ClusterCall call) => (await call.MigrationAsync()).Sources)
+            .WithSummary("All sources, and their workers.");
+        api.MapGet("/sources/{source}/placement", PlacementAsync)
+            .WithSummary("Which workers may serve a source, and why others may not.");
+        api.MapGet("/workers", async ([AsParameters] ClusterCall call) =>
+            (await call.MigrationAsync()).Picture.View.Workers.Select(MigrationViews.Of).ToImmutableArray())
+            .WithSummary("All workers, and what they serve.");
+        api.MapGet("/rebalance", RebalanceAsync).WithSummary("The moves that would even out the load on workers.");
+        api.MapGet("/tasks", async ([AsParameters] ClusterCall call) => (await call.MigrationAsync()).Tasks)
+            .WithSummary("All tasks, with their subtasks.");
+        api.MapGet("/tasks/{task}/subtasks", async ([AsParameters] ClusterCall call, string task) =>
+            ClusterCall.Find((await call.MigrationAsync()).Tasks, one => one.Task, task, "task").Subtasks)
+            .WithSummary("The progress of one task on each source.");
+        api.MapGet("/locks", async ([AsParameters] ClusterCall call) => (await call.MigrationAsync()).Locks)
+            .WithSummary("Schema changes that wait, with their steps or their columns.");
+        api.MapGet("/operations", OperationsAsync).WithSummary("Commands that take several steps.");
+        api.MapGet("/journal", JournalAsync).WithSummary("The last 1,000 decisions of leaders, oldest first.");
+    }
+
+    private static async Task<ImmutableArray<PlacementInfo>> PlacementAsync([AsParameters] ClusterCall call, string source)
+    {
+        MigrationPicture now = (await call.MigrationAsync()).Picture;
+        SourceView found = ClusterCall.Find(now.View.Sources, one => one.Id, source, "source");
+        var board = new PlacementBoard(now.View, now.Options, now.Now);
+        return [.. Placement.Explain(board, found).Candidates.Select(MigrationViews.Of)];
+    }
+
+    private static async Task<ImmutableArray<MoveInfo>> RebalanceAsync([AsParameters] ClusterCall call)
+    {
+        MigrationPicture now = (await call.MigrationAsync()).Picture;
+        return
+        [
+            .. RebalancePlan.Of(now.View.Keys, now.View.Snapshot, now.Options, now.Now).Moves
+                .Select(move => new MoveInfo(move.Source, move.From, move.To)),
+        ];
+    }
+
+    private static async Task<ImmutableArray<OperationInfo>> OperationsAsync([AsParameters] ClusterCall call)
+    {
+        SchedulerView view = (await call.MigrationAsync()).Picture.View;
+        return [.. OperationView.Of(view.Keys, view.Snapshot).Select(MigrationViews.Of)];
+    }
+
+    private static async Task<ImmutableArray<JournalEntry>> JournalAsync(
+        [AsParameters] ClusterCall call, string? subject, DateTimeOffset? since)
+    {
+        SchedulerView view = (await call.MigrationAsync()).Picture.View;
+        IEnumerable<JournalView> all = JournalView.Of(view.Keys, view.Snapshot).Where(entry => !(entry.At <= since));
+        IEnumerable<JournalView> chosen = subject is null ? all
+            : all.SelectMany(entry => entry.Parts).Where(part => part.Subject.Equals(subject, StringComparison.Ordinal));
+        return [.. chosen.TakeLast(Limits.JournalListed).Select(MigrationViews.Of)];
+    }
+}

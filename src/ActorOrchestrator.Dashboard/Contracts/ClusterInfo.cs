@@ -1,0 +1,134 @@
+using System.ComponentModel;
+
+namespace ActorOrchestrator.Dashboard.Contracts;
+
+/// <summary>A cluster at one moment.</summary>
+internal sealed record ClusterInfo(
+    [Description("Below which the cluster has its keys.")] string Root,
+    [Description("The member that answers; null if the dashboard runs outside the cluster.")] string? ServedBy,
+    [Description("The clock of the process that answers.")] DateTimeOffset Now,
+    [Description("When etcd last answered; null if it never has.")] DateTimeOffset? ReadAt,
+    [Description("Why etcd did not answer the last time; null if it did.")] string? Failure,
+    [Description("The pause between two looks at the cluster.")] TimeSpan Interval,
+    long Revision,
+    bool AllowsCommands,
+    [Description("The current tenure; null if there is no leader.")] Tenure? Leader,
+    ImmutableArray<ClusterMember> Members,
+    [Description("What is not well, the worst first.")] ImmutableArray<Concern> Concerns,
+    [Description("Null if no migration cluster is shown.")] MigrationCounts? Migration,
+    [Description("The number of changefeeds; null if none are shown.")] int? Changefeeds);
+
+/// <summary>How much a migration cluster has.</summary>
+internal sealed record MigrationCounts(int Sources, int Workers, int Tasks, int Locks);
+
+/// <summary>A member, by its keys and by what it says.</summary>
+internal sealed record ClusterMember(
+    string Member,
+    [Description("Where it answers; empty if it publishes no address.")] string Address,
+    string Version,
+    [Description("When its session began.")] DateTimeOffset StartedAt,
+    [Description("0 for the leader, 1 for the next in line; null if it is not campaigning.")] int? Place,
+    [Description("Its session's lease, in hex.")] string Lease)
+{
+    [Description("Null if etcd did not tell.")]
+    public TimeSpan? LeaseRemaining { get; init; }
+
+    public TimeSpan? LeaseTtl { get; init; }
+
+    [Description("What it last said; null if it has never answered.")]
+    public NodeStatus? Status { get; init; }
+
+    [Description("When it said so.")]
+    public DateTimeOffset? StatusAt { get; init; }
+
+    [Description("Why it did not answer the last time; null if it did.")]
+    public string? Silence { get; init; }
+
+    public ImmutableArray<NodeQuarantine> Quarantine { get; init; } = [];
+}
+
+/// <summary>The time in which one member led.</summary>
+internal sealed record Tenure(
+    [Description("The revision at which it entered the election: larger for each leader.")] long Term,
+    string Member,
+    [Description("Null if it began before this process or any member could see it.")] DateTimeOffset? Since)
+{
+    [Description("Null while it lasts, or if its end was not seen.")]
+    public DateTimeOffset? Until { get; init; }
+
+    [Description("Null while it lasts.")]
+    public TenureEnding? Ending { get; init; }
+}
+
+/// <summary>Why a tenure ended.</summary>
+internal enum TenureEnding
+{
+    /// <summary>It ended before the election was watched.</summary>
+    Unknown,
+
+    /// <summary>The leader gave the leadership away.</summary>
+    Resigned,
+
+    /// <summary>Its lease expired or was revoked.</summary>
+    SessionLost,
+
+    /// <summary>Its key in the election was deleted while its session lived.</summary>
+    KeyDeleted,
+}
+
+/// <summary>Something that is not well.</summary>
+internal sealed record Concern(
+    Severity Severity, Area Area, [Description("The name of what it is about.")] string Subject, string Text)
+{
+    public string? Code { get; init; }
+
+    public DateTimeOffset? Since { get; init; }
+}
+
+/// <summary>How bad a concern is.</summary>
+internal enum Severity
+{
+    /// <summary>It needs a person.</summary>
+    Error,
+
+    /// <summary>It may heal by itself.</summary>
+    Warning,
+}
+
+/// <summary>What a concern is about.</summary>
+internal enum Area
+{
+    Store,
+    Election,
+    Member,
+    Source,
+    Task,
+    Lock,
+    Changefeed,
+}
+
+/// <summary>A point of the charts. A figure is null if it is not known.</summary>
+internal sealed record Sample(
+    DateTimeOffset At,
+    [Description("Ticks per second, of all members.")] double? Ticks,
+    [Description("Committed groups per second.")] double? Commits,
+    [Description("How many revisions the slowest reactor is behind.")] long? Lag,
+    [Description("Revisions of etcd per second.")] double? Writes,
+    [Description("Migrated rows per second.")] double? Rows,
+    [Description("The longest delay of a subtask.")] TimeSpan? TaskDelay,
+    [Description("Changes per second that feeds send.")] double? Changes,
+    [Description("The longest delay of a feed.")] TimeSpan? FeedDelay);
+
+/// <summary>What a member can be told to do.</summary>
+internal enum MemberOrder
+{
+    Resign,
+    Evict,
+    CancelEvict,
+    Drain,
+    Pause,
+    Resume,
+    Tick,
+    Resync,
+    Release,
+}

@@ -1,0 +1,130 @@
+using System.ComponentModel;
+using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Scheduling;
+using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
+
+namespace ActorOrchestrator.Dashboard.Contracts;
+
+/// <summary>A source of a migration.</summary>
+internal sealed record SourceInfo(
+    string Source,
+    string Flavor,
+    [Description("The address of its server, or its directory.")] string From,
+    SourceState State,
+    [Description("Why it is not served.")] string? Reason,
+    string? Worker,
+    ImmutableArray<string> Tasks,
+    [Description("What is wanted of its relay; null if it has none.")] Stage? Relay,
+    [Description("The last decision about it.")] JournalEntry? LastMove);
+
+/// <summary>A worker as a place for a source.</summary>
+internal sealed record PlacementInfo(
+    string Worker, bool MayServe, [Description("Its score, or why it may not.")] string Reason);
+
+/// <summary>A worker of a migration.</summary>
+internal sealed record WorkerInfo(
+    string Worker,
+    WorkerStage Stage,
+    ImmutableArray<string> Sources,
+    [Description("The sum of the weights of its sources.")] int Used,
+    int Capacity,
+    bool IsCordoned,
+    bool IsDraining,
+    [Description("The source whose log it copies.")] string? Relay);
+
+/// <summary>A move that evens out the load on workers.</summary>
+internal sealed record MoveInfo(string Source, string From, string To);
+
+/// <summary>A task of a migration.</summary>
+internal sealed record TaskInfo(
+    string Task,
+    TaskState State,
+    [Description("One word for the stages of its subtasks, or what is wrong.")] string Summary,
+    bool HasError,
+    TaskMode Mode,
+    ShardMode ShardMode,
+    [Description("The address of the target server, or its directory.")] string Target,
+    ImmutableArray<SubtaskInfo> Subtasks);
+
+/// <summary>The part of a task on one source.</summary>
+internal sealed record SubtaskInfo(
+    string Task,
+    string Source,
+    string? Worker,
+    Stage Stage,
+    [Description("dump, load or sync.")] string? Unit,
+    [Description("Where in the source's log.")] string? Position,
+    [Description("How much of what is known is done, 0 to 100.")] double? Percent,
+    [Description("The age of what was applied last.")] TimeSpan? Delay,
+    long Rows,
+    double RowsPerSecond,
+    [Description("The code of what stopped it.")] string? Code,
+    [Description("Why it makes no progress.")] string? Reason,
+    [Description("The lock that it waits for.")] string? Lock,
+    ImmutableArray<string> Warnings);
+
+/// <summary>A command of several steps.</summary>
+internal sealed record OperationInfo(
+    string Operation,
+    string Kind,
+    OperationState State,
+    string Step,
+    [Description("What it is about, such as source:s1.")] ImmutableArray<string> On,
+    DateTimeOffset StartedAt,
+    DateTimeOffset? EndedAt,
+    [Description("What has happened, oldest first.")] ImmutableArray<string> Notes,
+    string? Code,
+    string? Result);
+
+/// <summary>A decision of a migration's leader.</summary>
+internal sealed record JournalEntry(
+    string Id,
+    DateTimeOffset At,
+    [Description("The term of the leader that decided.")] long Term,
+    [Description("What it is about, such as source:s1.")] string Subject,
+    string Cause,
+    [Description("The alternatives, and why they were rejected.")] ImmutableArray<string> Explain);
+
+/// <summary>A schema change that is being coordinated.</summary>
+internal sealed record LockInfo(
+    string Lock,
+    string Task,
+    ShardMode Mode,
+    [Description("Pessimistic: waiting, executing, skipping, mismatch or residual. Optimistic: such as detected.")]
+    string State,
+    DateTimeOffset? Since,
+    bool IsStuck,
+    [Description("Whether sources or tables contradict each other.")] bool HasConflict,
+    [Description("The sources or tables that have not reached it.")] ImmutableArray<string> WaitsFor,
+    [Description("One for a pessimistic lock; one for each waiting table of an optimistic one.")]
+    ImmutableArray<LockWait> Waits,
+    [Description("Empty for an optimistic lock.")] ImmutableArray<LockStep> Steps,
+    [Description("Empty for an optimistic lock.")] ImmutableArray<LockSource> Sources,
+    [Description("Null for a pessimistic lock.")] LockGrid? Grid);
+
+/// <summary>What waits in a lock, and why.</summary>
+internal sealed record LockWait(
+    [Description("Pessimistic: the source that executes the DDLs. Optimistic: that of the table.")] string? Source,
+    [Description("Optimistic: the table that waits.")] string? Table,
+    ImmutableArray<string> Ddls,
+    string Reason,
+    string? Advice,
+    [Description("What to type if it does not resolve by itself.")] string? Command);
+
+/// <summary>One of the nine steps of a pessimistic lock.</summary>
+internal sealed record LockStep(
+    string Text, StepState State, [Description("When it began; null if that was not seen.")] DateTimeOffset? At);
+
+/// <summary>How far a step is.</summary>
+internal enum StepState
+{
+    Done,
+    Now,
+    Later,
+}
+
+/// <summary>A source in a pessimistic lock.</summary>
+internal sealed record LockSource(
+    string Source, bool HasArrived, [Description("Since when it waits.")] DateTimeOffset? Since);

@@ -1,0 +1,104 @@
+using ActorOrchestrator.Dashboard.Reading;
+using ActorOrchestrator.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace ActorOrchestrator.Dashboard;
+
+/// <summary>Runs what a dashboard does between requests, from the start of the host to its end.</summary>
+internal sealed class DashboardHost(IServiceProvider services, IOptions<DashboardOptions> options, ILoggerFactory logs)
+    : IHostedLifecycleService, IAsyncDisposable
+{
+    private readonly TaskCompletionSource<Subject> _subject = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly CancellationTokenSource _stop = new();
+    private readonly ILogger _log = logs.CreateLogger(DashboardDefaults.LogName);
+    private readonly List<Task> _running = [];
+
+    public TimeProvider Time { get; } = DashboardDefaults.ClockOf(services);
+
+    /// <summary>Known when the host has started.</summary>
+    public Task<Subject> Subject => _subject.Task;
+
+    /// <summary>Listens before the orchestrator starts, so that its first events are not missed.</summary>
+    public Task StartingAsync(CancellationToken cancellationToken)
+    {
+        if (Own() is { Orchestrator: not OrchestratorOfSystem } own)
+        {
+            Run(stop => ListenAsync(own, stop));
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StartedAsync(CancellationToken cancellationToken)
+    {
+        Subject subject = Subjects.Of(services, options.Value);
+        _subject.SetResult(subject);
+        if (Own() is { Orchestrator: OrchestratorOfSystem } own)
+        {
+            Run(stop => ListenAsync(own, stop));
+        }
+
+        if (!options.Value.IsMemberOnly)
+        {
+            ClusterObserver observer = services.GetRequiredService<ClusterObserver>();
+            var reader = new ClusterReader(
+                subject, services.GetRequiredService<MemberClient>(), options.Value.Interval, Time, _log);
+            Run(new ElectionWatch(subject, observer, Time, _log).RunAsync);
+            Run(stop => observer.RunAsync(reader.ReadAsync, stop));
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppedAsync(CancellationToken cancellationToken) => EndAsync();
+
+    /// <summary>The container may call it twice: this is a hosted service and a singleton.</summary>
+    public async ValueTask DisposeAsync() => await EndAsync();
+
+    private async Task EndAsync()
+    {
+        await _stop.CancelAsync();
+        _subject.TrySetCanceled(_stop.Token);
+        await Task.WhenAll(_running);
+    }
+
+    private OwnMember? Own() => options.Value.Root is null ? services.GetRequiredService<OwnMember>() : null;
+
+    private void Run(Func<CancellationToken, Task> work)
+    {
+        _running.Add(RunAsync());
+
+        async Task RunAsync()
+        {
+            try
+            {
+                await work(_stop.Token);
+            }
+            catch (Exception) when (_stop.IsCancellationRequested)
+            {
+                // The host has ended.
+            }
+            catch (Exception failed)
+            {
+                _log.ReadFailed("AO-API-9509", failed);
+            }
+        }
+    }
+
+    private static async Task ListenAsync(OwnMember own, CancellationToken stop)
+    {
+        await foreach (OrchestratorEvent happened in own.Orchestrator.EventsAsync(stop))
+        {
+            own.Take(happened);
+        }
+    }
+}

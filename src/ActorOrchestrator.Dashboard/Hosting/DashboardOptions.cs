@@ -1,0 +1,66 @@
+using ActorOrchestrator.DataMigration;
+
+namespace ActorOrchestrator.Dashboard;
+
+/// <summary>What a dashboard shows, and what it may change.</summary>
+/// <remarks>They are read from the section <c>ActorOrchestratorDashboard</c> of the host's configuration; what code sets
+/// goes first. All that is wrong with them is reported at once, when the dashboard is mapped.</remarks>
+public sealed class DashboardOptions
+{
+    /// <summary>The name of the section in the host's configuration.</summary>
+    public const string SectionName = "ActorOrchestratorDashboard";
+
+    /// <summary>The name of the <see cref="HttpClient"/> that calls other members. Configure it with
+    /// <c>AddHttpClient</c> if their dashboards require credentials.</summary>
+    public const string HttpClientName = "ActorOrchestrator.Dashboard";
+
+    /// <summary>Whether page and API may change anything: resign, pause, unlock, put a key.</summary>
+    /// <value>The default is false; such requests are then refused with AO-API-9501.</value>
+    public bool AllowCommands { get; set; }
+
+    /// <summary>An authorization policy of the host that a caller must also meet to change anything. It is evaluated
+    /// for <c>HttpContext.User</c>.</summary>
+    /// <value>The default is null: every caller who may see the dashboard.</value>
+    public string? CommandPolicy { get; set; }
+
+    /// <summary>The name of the orchestrator whose cluster is shown.</summary>
+    /// <value>The default is null: the only one of the host.</value>
+    public string? Orchestrator { get; set; }
+
+    /// <summary>Shows a cluster that this process is not a member of: its root, such as <c>/shop/</c>. The dashboard then
+    /// uses the container's <see cref="IEtcdClient"/>, and has no routes of an own member.</summary>
+    /// <value>The default is null: the cluster of <see cref="Orchestrator"/>.</value>
+    public string? Root { get; set; }
+
+    /// <summary>The migration cluster to show, with the options that its masters have.</summary>
+    /// <value>The default is null: the cluster NAME if the root is <c>/dm/NAME/</c>, else none.</value>
+    public MigrationOptions? Migration { get; set; }
+
+    /// <summary>The name of the cluster whose changefeeds are shown.</summary>
+    /// <value>The default is null: NAME if the root is <c>/cdc/NAME/</c>, else none.</value>
+    public string? FeedCluster { get; set; }
+
+    /// <summary>More prefixes whose keys are shown, besides those of the cluster. An empty text shows all of etcd.
+    /// </summary>
+    public IList<string> KeyPrefixes { get; } = [];
+
+    /// <summary>The path at which other members have their dashboard, below the address that each publishes.</summary>
+    /// <value>The default is null: the path at which this one is mapped.</value>
+    public string? MemberPath { get; set; }
+
+    /// <summary>The pause between two looks at the cluster. It grows if reading the keys is slow.</summary>
+    /// <value>The default is 1 second; 10 milliseconds to 1 minute.</value>
+    public TimeSpan Interval { get; set; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>Whether the cluster is polled from the start, so that charts have a past when the page is opened.
+    /// </summary>
+    /// <value>The default is false: from the first request until 15 minutes after the last.</value>
+    public bool AlwaysPoll { get; set; }
+
+    /// <summary>Only the routes of the own member, and no page: <c>ao node</c>.</summary>
+    internal bool IsMemberOnly { get; set; }
+
+    /// <summary>The own member takes commands of programs whatever <see cref="AllowCommands"/> is: <c>ao node</c>.
+    /// </summary>
+    internal bool ObeysPrograms { get; set; }
+}

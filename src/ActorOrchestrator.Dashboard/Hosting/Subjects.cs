@@ -1,0 +1,88 @@
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.Dashboard.Reading;
+using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.Hosting;
+using Google.Protobuf;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorOrchestrator.Dashboard;
+
+/// <summary>Finds out what a dashboard shows.</summary>
+internal static class Subjects
+{
+    /// <summary>The member of this process. Its orchestrator need not have started.</summary>
+    public static OwnMember OwnOf(IServiceProvider services, DashboardOptions options)
+    {
+        OrchestratorDirectory directory = services.GetRequiredService<OrchestratorDirectory>();
+        string? name = NameOf(directory, options);
+        return new OwnMember(
+            name is not null && directory.Names.Contains(name, StringComparer.Ordinal)
+                ? services.GetRequiredKeyedService<IOrchestrator>(name)
+                : new OrchestratorOfSystem(name, directory),
+            () => directory.Require(name).Setting.MemberId,
+            services.GetRequiredService<IHostApplicationLifetime>().StopApplication);
+    }
+
+    /// <summary>The cluster. An orchestrator has to have started.</summary>
+    public static Subject Of(IServiceProvider services, DashboardOptions options)
+    {
+        if (options.Root is { } root)
+        {
+            return Of(services.GetRequiredService<IEtcdClient>(), KeyPrefix.Of(root), new OrchestratorOptions(), options);
+        }
+
+        OrchestratorDirectory directory = services.GetRequiredService<OrchestratorDirectory>();
+        Running.Context.OrchestratorSetting setting = directory.Require(NameOf(directory, options)).Setting;
+        return Of(setting.Etcd, setting.Root, setting.Options, options) with
+        {
+            Own = services.GetRequiredService<OwnMember>(),
+        };
+    }
+
+    private static string? NameOf(OrchestratorDirectory directory, DashboardOptions options) =>
+        options.Orchestrator ?? directory.Names.FirstOrDefault();
+
+    private static Subject Of(IEtcdClient etcd, KeyPrefix root, OrchestratorOptions members, DashboardOptions options)
+    {
+        var reserved = new ReservedKeys(root, members.ReservedPath);
+        MigrationOptions? migration = options.Migration
+            ?? (ClusterOf(root, "/dm/") is { } name ? new MigrationOptions { Cluster = name } : null);
+        string? feeds = options.FeedCluster ?? ClusterOf(root, FeedKeys.Above);
+        string?[] wanted =
+        [
+            root.Text, .. members.Reactors.Select(reactor => reactor.Prefix.Text), .. options.KeyPrefixes,
+            migration is null ? null : DmKeys.Of(migration.Cluster).Root.Text,
+            feeds is null ? null : new FeedKeys(feeds).Root.Text,
+        ];
+        string[] prefixes = [.. wanted.OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+        return new Subject
+        {
+            Etcd = etcd,
+            Root = root,
+            ReservedPath = members.ReservedPath,
+            Election = KeyRange.Prefix($"{members.Election ?? reserved.Election}/"),
+            MembersPath = members.Members ?? reserved.Members,
+            Resigned = reserved.Resigned.Bytes,
+            Codec = members.MemberCodec,
+            Migration = migration,
+            FeedCluster = feeds,
+            KeyPrefixes =
+            [
+                .. prefixes.Where((prefix, index) =>
+                        !prefixes.Take(index).Any(outer => prefix.StartsWith(outer, StringComparison.Ordinal)))
+                    .Select(ByteString.CopyFromUtf8),
+            ],
+        };
+    }
+
+    /// <summary>The NAME of a root that is <paramref name="above"/> and NAME and a slash; else null.</summary>
+    private static string? ClusterOf(KeyPrefix root, string above) =>
+        root.Text.StartsWith(above, StringComparison.Ordinal) && root.Text[above.Length..] is [not '-', ..] rest
+        && rest[..^1] is { Length: > 0 and < 64 } name
+        && name.All(letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '-')
+            ? name
+            : null;
+}

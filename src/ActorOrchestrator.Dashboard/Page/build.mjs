@@ -1,0 +1,55 @@
+// Builds the page into ../obj/page. If the tools cannot be had, it leaves no page and still succeeds: the rest of the
+// project works without one. It is plain JavaScript, so that an old Node.js can read it.
+import { spawnSync } from 'node:child_process'
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+
+const output = '../obj/page'
+const lock = '../obj/page.lock'
+const installed = 'node_modules/.installed-lock.json'
+const lockAgeMax = 10 * 60 * 1000
+
+const [major, minor] = process.versions.node.split('.').map(Number)
+const run = (command) => spawnSync(command, { shell: true, encoding: 'utf8' })
+
+function withoutPage(why) {
+  rmSync(output, { recursive: true, force: true })
+  console.log(`build.mjs : warning : The web page is not built: ${why}`)
+  return 0
+}
+
+function build() {
+  if (major * 100 + minor < 2019) {
+    return withoutPage(`Node.js is ${process.versions.node}; it needs 20.19 or later.`)
+  }
+  if (!existsSync(installed) || !readFileSync(installed).equals(readFileSync('package-lock.json'))) {
+    const npm = run('npm ci --include=dev --ignore-scripts --no-audit --no-fund --fetch-retries=1 --loglevel=error')
+    if (npm.status !== 0) {
+      return withoutPage(`npm ci failed: ${npm.stderr.trim().split('\n').slice(0, 3).join(' ')}`)
+    }
+    copyFileSync('package-lock.json', installed)
+  }
+  const vite = run('node node_modules/vite/bin/vite.js build --logLevel warn')
+  process.stderr.write(vite.stdout + vite.stderr)
+  return vite.status ?? 1
+}
+
+// Several builds of the project can run at once, as they do when ao is packed for several runtimes.
+async function takeLock() {
+  mkdirSync('../obj', { recursive: true })
+  for (;;) {
+    try {
+      return mkdirSync(lock)
+    } catch (failure) {
+      if (failure.code !== 'EEXIST') throw failure
+      if (Date.now() - (statSync(lock, { throwIfNoEntry: false })?.mtimeMs ?? Date.now()) > lockAgeMax) {
+        rmSync(lock, { recursive: true, force: true })
+      }
+      await new Promise((resolve) => setTimeout(resolve, 200))
+    }
+  }
+}
+
+await takeLock()
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1))
+process.on('exit', () => rmSync(lock, { recursive: true, force: true }))
+process.exitCode = build()

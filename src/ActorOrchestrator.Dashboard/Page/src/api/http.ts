@@ -1,0 +1,62 @@
+import { signal } from '@preact/signals'
+import type { NodeProblem } from './types'
+
+const readTimeout = 15_000
+
+/** Whether the server asks for the cluster's token. */
+export const needsToken = signal(false)
+
+/** A request failed; `problem` is there if the API itself refused it. */
+export class ApiError extends Error {
+  constructor(
+    message: string,
+    readonly problem?: NodeProblem,
+  ) {
+    super(message)
+  }
+}
+
+export const errorOf = (thrown: unknown) =>
+  thrown instanceof ApiError ? thrown : new ApiError("The dashboard's server does not answer.")
+
+type Query = Record<string, string | number | boolean | string[] | null | undefined>
+
+/** A route with its parameters; those without a value are left out. */
+export function withQuery(path: string, query: Query) {
+  const parameters = new URLSearchParams()
+  for (const [name, values] of Object.entries(query)) {
+    for (const value of [values].flat()) if (value != null) parameters.append(name, `${value}`)
+  }
+  return parameters.size ? `${path}${path.includes('?') ? '&' : '?'}${parameters}` : path
+}
+
+/** A tag for routes: every name in it is escaped. */
+export const path = (parts: TemplateStringsArray, ...names: string[]) =>
+  String.raw(parts, ...names.map(encodeURIComponent))
+
+/** Sends a request to a URL relative to the page, and returns any answer. */
+export async function send(url: string, init: RequestInit = {}) {
+  const headers = new Headers(init.headers)
+  const token = sessionStorage.getItem('ao-token')
+  if (token) headers.set('Authorization', `Bearer ${token}`)
+  const response = await fetch(url, { ...init, headers, redirect: 'manual' })
+  if (response.status === 401 && response.headers.get('WWW-Authenticate') === 'Bearer') needsToken.value = true
+  return response
+}
+
+/** Calls a route below api/v1; throws an ApiError unless it succeeds. */
+export async function call<T>(route: string, init: RequestInit = {}): Promise<T> {
+  const response = await send(`api/v1/${route}`, init)
+  if (response.ok) return response.json()
+  if (response.headers.get('Content-Type')?.startsWith('application/problem+json')) {
+    const problem: NodeProblem = await response.json()
+    throw new ApiError(problem.title, problem)
+  }
+  throw new ApiError(
+    response.type === 'opaqueredirect' || response.status === 401
+      ? 'You are not signed in. Reload the page.'
+      : `The server answers with status ${response.status}.`,
+  )
+}
+
+export const read = <T>(route: string) => call<T>(route, { signal: AbortSignal.timeout(readTimeout) })

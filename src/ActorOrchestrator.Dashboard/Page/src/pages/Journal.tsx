@@ -1,0 +1,50 @@
+import { useLive } from '../api/live'
+import type { ClusterInfo, JournalEntry } from '../api/types'
+import { Card, Loaded } from '../parts/Card'
+import { Events } from '../parts/Events'
+import { utc } from '../parts/format'
+import { Table } from '../parts/Table'
+import { Clock } from '../parts/Time'
+
+export const Journal = ({ info }: { info: ClusterInfo }) => (
+  <>
+    {info.migration && <Decisions />}
+    <Card title="Events">
+      <Events />
+    </Card>
+  </>
+)
+
+const Decisions = () => (
+  <Card title="Decisions of leaders">
+    <Loaded live={useLive<JournalEntry[]>('journal', 2000)}>
+      {(entries) => (
+        <Table
+          label="Decisions"
+          rows={entries.toReversed()}
+          id={(entry) => entry.id}
+          empty="No leader has decided anything yet."
+          columns={[
+            { name: 'Time', value: (one) => utc(one.at), cell: (one) => <Clock at={one.at} /> },
+            { name: 'Term', value: (one) => one.term, cell: (one) => `${one.term}` },
+            { name: 'About', value: (one) => one.subject },
+            {
+              name: 'Decision',
+              kind: 'prose',
+              value: (one) => [one.cause, ...one.explain].join(' '),
+              cell: ({ cause, explain }) =>
+                explain.length ? (
+                  <details>
+                    <summary>{cause}</summary>
+                    <pre>{explain.join('\n')}</pre>
+                  </details>
+                ) : (
+                  cause
+                ),
+            },
+          ]}
+        />
+      )}
+    </Loaded>
+  </Card>
+)

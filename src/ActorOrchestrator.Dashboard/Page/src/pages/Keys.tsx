@@ -1,0 +1,96 @@
+import { withQuery } from '../api/http'
+import { useLive } from '../api/live'
+import type { ClusterInfo, KeyEntry, KeyFolder, KeyList } from '../api/types'
+import { Card, Empty, Loaded } from '../parts/Card'
+import { count } from '../parts/format'
+import { Table } from '../parts/Table'
+import { linkTo, linkWith, parameter } from '../shell/route'
+import { edit, KeyValue, keyPause } from './KeyValue'
+
+type Entry = KeyFolder | KeyEntry
+
+const nameOf = (entry: Entry) => ('key' in entry ? entry.key : entry.prefix)
+
+export function Keys({ info }: { info: ClusterInfo }) {
+  const prefix = parameter('prefix') ?? info.root
+  const key = parameter('key')
+  const list = useLive<KeyList>(withQuery('keys', { prefix, from: parameter('from') }), keyPause)
+  const folder = prefix.slice(0, prefix.lastIndexOf('/') + 1)
+  const crumbs = folder.match(/[^/]*\//g) ?? []
+  const go = (event: SubmitEvent) => {
+    event.preventDefault()
+    location.hash = linkTo('keys', { prefix: `${new FormData(event.target as HTMLFormElement).get('prefix')}` })
+  }
+  const create = info.allowsCommands && (
+    <button type="button" onClick={() => edit(folder)}>
+      New key
+    </button>
+  )
+
+  return (
+    <div class="columns keys-page">
+      <Card title="Browse" actions={create}>
+        <form class="row" key={prefix} onSubmit={go}>
+          <input name="prefix" aria-label="Prefix" defaultValue={prefix} spellcheck={false} />
+          <button type="submit">Go</button>
+        </form>
+        <nav class="crumbs" aria-label="Folders">
+          <a href={linkTo('keys', { prefix: '' })}>all</a>
+          {crumbs.map((crumb, index) => (
+            <a key={index} href={linkTo('keys', { prefix: crumbs.slice(0, index + 1).join('') })}>
+              {crumb}
+            </a>
+          ))}
+        </nav>
+        <Loaded live={list}>
+          {({ folders, keys, next }) => (
+            <>
+              <Table<Entry>
+                label="Keys"
+                rows={[...folders, ...keys]}
+                id={(entry) => `${'key' in entry} ${nameOf(entry)}`}
+                empty={
+                  <>
+                    No key begins with this prefix. Put one with <code>ao kv put KEY VALUE</code>.
+                  </>
+                }
+                columns={[
+                  { name: 'Name', kind: 'prose', value: nameOf, cell: (one) => <Link entry={one} folder={folder} /> },
+                  {
+                    name: 'Holds',
+                    kind: 'figure',
+                    value: (one) => ('keys' in one ? one.keys : null),
+                    cell: (one) => ('keys' in one ? count(one.keys, 'key') : one.lease && 'leased'),
+                  },
+                  { name: 'Revision', kind: 'figure', value: (one) => ('key' in one ? one.modRevision : null) },
+                ]}
+              />
+              {next && <a href={linkWith({ from: next })}>Next keys</a>}
+            </>
+          )}
+        </Loaded>
+      </Card>
+      {key === undefined ? (
+        <Card title="Value">
+          <Empty>Choose a key to see its value and its history.</Empty>
+        </Card>
+      ) : (
+        <KeyValue key={key} name={key} mayChange={info.allowsCommands} />
+      )}
+    </div>
+  )
+}
+
+const Link = ({ entry, folder }: { entry: Entry; folder: string }) => (
+  <a
+    class="mono"
+    aria-current={('key' in entry && entry.key === parameter('key')) || undefined}
+    href={
+      'key' in entry
+        ? linkWith({ key: entry.key, at: undefined, against: undefined, back: undefined })
+        : linkTo('keys', { prefix: entry.prefix })
+    }
+  >
+    {nameOf(entry).slice(folder.length) || nameOf(entry)}
+  </a>
+)

@@ -1,0 +1,25 @@
+import { path } from '../api/http'
+import { useOnce } from '../api/live'
+import type { AoError } from '../api/types'
+import { Facts, Loaded } from './Card'
+import { openDialog } from './Dialog'
+
+/** The code of an error; it opens its cause and workaround. */
+export const ErrorCode = ({ code }: { code: string | null }) =>
+  code ? (
+    <button type="button" class="code" onClick={() => openDialog(code, <Explanation code={code} />)}>
+      {code}
+    </button>
+  ) : null
+
+const Explanation = ({ code }: { code: string }) => (
+  <Loaded live={useOnce<AoError>(path`errors/${code}`)}>
+    {(line) => <Facts of={{ What: line.message, Why: line.cause, 'What to do': line.workaround }} />}
+  </Loaded>
+)
+
+/** What to do about an error, if the catalogue knows. */
+export function Workaround({ code }: { code: string }) {
+  const line = useOnce<AoError>(path`errors/${code}`).data
+  return line ? <span class="muted"> {line.workaround}</span> : null
+}

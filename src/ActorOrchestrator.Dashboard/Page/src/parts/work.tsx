@@ -1,0 +1,52 @@
+import type { ChangefeedInfo, FeedState, LockInfo, SubtaskInfo, TaskInfo } from '../api/types'
+import { number, words } from './format'
+import { Bar, Mark, type Tone } from './Mark'
+
+export const sum = <T,>(items: T[], of: (item: T) => number) => items.reduce((all, item) => all + of(item), 0)
+
+export function stageOf(subtask: SubtaskInfo): [Tone, string] {
+  if (subtask.code) return ['bad', 'failed']
+  if (subtask.lock && subtask.stage === 'running') return ['warn', 'waiting']
+  return [subtask.stage === 'running' || subtask.stage === 'finished' ? 'good' : 'idle', subtask.stage]
+}
+
+export function stateOf(task: TaskInfo): [Tone, string] {
+  if (task.hasError) return ['bad', 'failed']
+  if (task.state !== 'ready') return ['idle', task.state]
+  const stages = task.subtasks.map(stageOf)
+  return (
+    stages.find(([tone]) => tone === 'idle') ??
+    stages.find(([tone]) => tone === 'warn') ?? ['good', task.summary.toLowerCase()]
+  )
+}
+
+export const State = ({ of: [tone, word] }: { of: [Tone, string] }) => <Mark tone={tone}>{word}</Mark>
+
+/** The mean of subtasks; one that knows nothing counts as not begun. */
+export const percentOf = (subtasks: SubtaskInfo[]) =>
+  subtasks.some((one) => one.percent !== null) ? sum(subtasks, (one) => one.percent ?? 0) / subtasks.length : null
+
+export const Progress = ({ percent }: { percent: number | null }) =>
+  percent === null ? (
+    <span class="muted">unknown</span>
+  ) : (
+    <Bar part={percent / 100}>{number(Math.floor(percent))} %</Bar>
+  )
+
+const feedTones: Record<FeedState, Tone> = {
+  normal: 'good',
+  pending: 'warn',
+  warning: 'warn',
+  failed: 'bad',
+  stopped: 'idle',
+}
+
+export const FeedMark = ({ feed }: { feed: ChangefeedInfo }) => <Mark tone={feedTones[feed.state]}>{feed.state}</Mark>
+
+export function lockStateOf(lock: LockInfo): [Tone, string] {
+  const word = lock.hasConflict ? 'conflict' : lock.state === 'none' ? 'open' : words(lock.state)
+  return [
+    lock.isStuck || lock.hasConflict ? 'bad' : word === 'open' ? 'idle' : 'warn',
+    lock.isStuck ? `${word}, stuck` : word,
+  ]
+}

@@ -1,0 +1,97 @@
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Scheduling;
+using Microsoft.Extensions.Logging;
+
+namespace ActorOrchestrator.Dashboard.Reading;
+
+/// <summary>Takes one look at a cluster. A part that cannot be read keeps its last value, and says why.</summary>
+internal sealed class ClusterReader(
+    Subject subject, MemberClient client, TimeSpan interval, TimeProvider time, ILogger log)
+{
+    private readonly MemberReader _members = new(subject, client, time);
+    private readonly StoreReader _store = new(subject.Etcd, time);
+
+    /// <returns>The look, and the members' new events.</returns>
+    public async Task<(Look Look, ImmutableArray<NodeEvent> Events)> ReadAsync(Look before, CancellationToken stop)
+    {
+        long began = time.GetTimestamp();
+        long revision = before.Revision;
+        Task<Part<StoreInfo>> store = TryAsync(before.Store, bound => _store.ReadAsync(before.Store.Value, bound), stop);
+        Part<ImmutableArray<ClusterMember>> found = await TryAsync(
+            before.Members,
+            async bound =>
+            {
+                (ImmutableArray<ClusterMember> members, revision) = await _members.FindAsync(bound);
+                return members;
+            },
+            stop);
+
+        // The members are asked also while etcd is away: that is when their view matters most.
+        Task<(ImmutableArray<ClusterMember> Members, ImmutableArray<NodeEvent> Events)> asked =
+            _members.AskAsync(found.Value, before.Members.Value, stop);
+        Part<MigrationLook?> migration = subject.Migration is not { } options ? before.Migration
+            : found.Failure is not null ? before.Migration with { Failure = found.Failure }
+            : await TryAsync(before.Migration, bound => MigrationAsync(options, before, revision, bound), stop);
+        Part<ImmutableArray<ChangefeedInfo>> feeds = subject.FeedCluster is not { } cluster ? before.Feeds
+            : found.Failure is not null ? before.Feeds with { Failure = found.Failure }
+            : await TryAsync(before.Feeds, bound => FeedsAsync(cluster, bound), stop);
+        TimeSpan rest = found.Failure is null ? Limits.RestPerRead * time.GetElapsedTime(began) : interval;
+
+        (ImmutableArray<ClusterMember> told, ImmutableArray<NodeEvent> events) = await asked;
+        Part<StoreInfo> etcd = await store;
+        var look = new Look(time.GetUtcNow())
+        {
+            Revision = revision,
+            Members = found with { Value = told },
+            Store = etcd,
+            Migration = migration,
+            Feeds = feeds,
+            Pause = rest > interval ? rest : interval,
+        };
+        return (look, events);
+    }
+
+    private async Task<MigrationLook?> MigrationAsync(
+        MigrationOptions options, Look before, long revision, CancellationToken stop)
+    {
+        var keys = DmKeys.Of(options.Cluster);
+        SchedulerView view = before.Migration.Value?.Picture.View is { } old && old.Snapshot.Revision == revision
+            ? old
+            : SchedulerView.Of(keys, await Snapshot.ReadAsync(subject.Etcd, keys.Root, stop));
+        return MigrationViews.Of(new MigrationPicture(view, options, time.GetUtcNow()), before.Migration.Value);
+    }
+
+    private async Task<ImmutableArray<ChangefeedInfo>> FeedsAsync(string cluster, CancellationToken stop) =>
+        [.. (await new FeedClient(subject.Etcd, cluster, time).ListAsync(stop)).Select(MigrationViews.Of)];
+
+    private async Task<Part<T>> TryAsync<T>(Part<T> before, Func<CancellationToken, Task<T>> read, CancellationToken stop)
+    {
+        using var deadline = new CancellationTokenSource(Limits.PartWait, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, deadline.Token);
+        try
+        {
+            return new Part<T>(await read(either.Token), time.GetUtcNow());
+        }
+        catch (EtcdException failed)
+        {
+            return before with { Failure = new Failure(failed.Code, $"etcd cannot be read: {failed.Message}") };
+        }
+        catch (Exception failed) when (!stop.IsCancellationRequested)
+        {
+            // The application must not fall with its dashboard.
+            var failure = new Failure("AO-API-9509", deadline.IsCancellationRequested
+                ? FormattableString.Invariant($"Reading the keys took longer than {Limits.PartWait.TotalSeconds} s.")
+                : $"The keys cannot be shown: {failed.Message}");
+            if (failure != before.Failure)
+            {
+                log.ReadFailed(failure.Code, failed);
+            }
+
+            return before with { Failure = failure };
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using System.Collections.Concurrent;
+using ActorOrchestrator.Dashboard.Views;
+
+namespace ActorOrchestrator.Dashboard.Reading;
+
+/// <summary>Finds the members in etcd, and asks each how it is. Used by one look at a time.</summary>
+internal sealed class MemberReader(Subject subject, MemberClient client, TimeProvider time)
+{
+    /// <summary>The last event that was read of each member, and of which process.</summary>
+    private readonly ConcurrentDictionary<string, (int Process, long Id)> _seen = new(StringComparer.Ordinal);
+
+    /// <summary>The members by their keys, without what they say themselves.</summary>
+    public async Task<(ImmutableArray<ClusterMember> Members, long Revision)> FindAsync(CancellationToken stop)
+    {
+        var call = new CallOptions { Deadline = Limits.ReadWait };
+        TxnResponse read = await Txn.Of(Some(subject.Members), Some(subject.Election))
+            .CommitAsync(subject.Etcd.Kv, call, stop);
+        long[] queue = [.. read.Responses[1].ResponseRange.Kvs.OrderBy(one => one.CreateRevision).Select(one => one.Lease)];
+        ClusterMember[] members = await Task.WhenAll(read.Responses[0].ResponseRange.Kvs.Select(async pair =>
+        {
+            MemberInfo info = subject.MemberOf(pair);
+            LeaseTimeToLiveResponse lease =
+                await subject.Etcd.Lease.TimeToLiveAsync(pair.Lease, keys: false, call, stop);
+            return new ClusterMember(
+                info.Id ?? KeyText.Of(pair.Key), info.Address ?? "", info.Version ?? "", info.StartedAt,
+                Array.IndexOf(queue, pair.Lease) is >= 0 and var place ? place : null, KeyText.Hex(pair.Lease) ?? "")
+            {
+                LeaseRemaining = lease.TTL < 0 ? null : TimeSpan.FromSeconds(lease.TTL),
+                LeaseTtl = lease.TTL < 0 ? null : TimeSpan.FromSeconds(lease.GrantedTTL),
+            };
+        }));
+        return (
+            [.. members.DistinctBy(one => one.Member, StringComparer.Ordinal).OrderBy(one => one.Member, StringComparer.Ordinal)],
+            read.Header.Revision);
+
+        static RequestOp Some(KeyRange range) =>
+            Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, Limit = Limits.Members });
+    }
+
+    /// <summary>Asks them, all at once. One that does not answer keeps what it last said.</summary>
+    /// <returns>Them, and the events that they have not told before.</returns>
+    public async Task<(ImmutableArray<ClusterMember> Members, ImmutableArray<NodeEvent> Events)> AskAsync(
+        ImmutableArray<ClusterMember> members, ImmutableArray<ClusterMember> before, CancellationToken stop)
+    {
+        var old = before.ToDictionary(one => one.Member, StringComparer.Ordinal);
+        foreach (string gone in _seen.Keys.Except(members.Select(one => one.Member), StringComparer.Ordinal))
+        {
+            _seen.TryRemove(gone, out _);
+        }
+
+        (ClusterMember Member, ImmutableArray<NodeEvent> Events)[] told = await Task.WhenAll(members.Select(async one =>
+        {
+            try
+            {
+                return await AskAsync(one, stop);
+            }
+            catch (Exception silent) when (silent is ApiException or TimeoutException)
+            {
+                ClusterMember? last = old.GetValueOrDefault(one.Member);
+                return (one with { Status = last?.Status, StatusAt = last?.StatusAt, Silence = silent.Message.TrimEnd('.') }, []);
+            }
+        }));
+        return ([.. told.Select(one => one.Member)], [.. told.SelectMany(one => one.Events).OrderBy(one => one.At)]);
+    }
+
+    private async Task<(ClusterMember, ImmutableArray<NodeEvent>)> AskAsync(ClusterMember member, CancellationToken stop)
+    {
+        OwnMember? own = member.Member.Equals(subject.Own?.Name, StringComparison.Ordinal) ? subject.Own : null;
+        NodeStatus status = own is null
+            ? await client.GetAsync(member, "/status", ApiJson.Default.NodeStatus, stop)
+            : await own.StatusAsync(stop).WaitAsync(Limits.StatusWait, time, stop);
+        DateTimeOffset at = time.GetUtcNow();
+
+        // Behind a load balancer, or on the port of a member that has died, another one answers.
+        if (!member.Member.Equals(status.Member, StringComparison.Ordinal) || status.Trees.IsDefault)
+        {
+            throw new ApiException("AO-API-9505", $"{status.Member ?? "another program"} answers at its address");
+        }
+
+        ImmutableArray<NodeQuarantine> aside = status.Trees.All(tree => tree.Quarantined == 0) ? []
+            : own is null ? await client.GetAsync(member, "/quarantine", ApiJson.Default.ImmutableArrayNodeQuarantine, stop)
+            : await own.QuarantineAsync(stop).WaitAsync(Limits.StatusWait, time, stop);
+        long after = _seen.TryGetValue(member.Member, out (int Process, long Id) seen) && seen.Process == status.ProcessId
+            ? seen.Id
+            : 0;
+        ImmutableArray<NodeEvent> events = own?.Log.After(after).Events ?? await client.GetAsync(
+            member, FormattableString.Invariant($"/events?after={after}"), ApiJson.Default.ImmutableArrayNodeEvent, stop);
+        _seen[member.Member] = (status.ProcessId, events is [.., var last] ? last.Id : after);
+        return (member with { Status = status, StatusAt = at, Silence = null, Quarantine = aside }, events);
+    }
+}

@@ -1,0 +1,108 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Unicode;
+using ActorOrchestrator.ChangeCapture.Keys;
+
+namespace ActorOrchestrator.Dashboard.Views;
+
+/// <summary>Values of keys as the API shows them: without the secrets that it can recognize.</summary>
+internal static class KeyValues
+{
+    private const string Mask = "********";
+
+    /// <summary>Parts of the names of JSON properties whose texts are secrets, in letters alone.</summary>
+    private static readonly ImmutableArray<string> SecretWords =
+    [
+        "password", "passwd", "secret", "token", "authorization", "cookie", "apikey", "privatekey", "hashkey", "keypem",
+        "credential", "connectionstring",
+    ];
+
+    /// <summary>The same for the keys of migrations: all about TLS, which includes the client's key.</summary>
+    private static readonly ImmutableArray<string> OfMigrations = [.. SecretWords, "security"];
+
+    /// <summary>And of feeds: the address of a web hook often is its password.</summary>
+    private static readonly ImmutableArray<string> OfFeeds = [.. SecretWords, "url", "headers"];
+
+    public static KeyRevision Of(KeyValue pair)
+    {
+        ReadOnlySpan<byte> key = pair.Key.Span;
+        byte[]? masked = key.EndsWith("/api-token"u8) ? Encoding.UTF8.GetBytes(Mask) : Masked(
+            pair.Value.Span,
+            key.StartsWith("/dm/"u8) ? OfMigrations
+            : key.StartsWith(Encoding.UTF8.GetBytes(FeedKeys.Above)) ? OfFeeds
+            : SecretWords);
+        ReadOnlySpan<byte> value = masked is null ? pair.Value.Span : masked;
+        bool isBinary = !Utf8.IsValid(value) || value.Contains((byte)0);
+        int length = Math.Min(value.Length, Limits.ValueShownBytes);
+        while (!isBinary && length < value.Length && (value[length] & 0xC0) is 0x80)
+        {
+            length--; // Not in the middle of a letter.
+        }
+
+        return new KeyRevision(
+            pair.ModRevision, pair.Version, pair.Value.Length,
+            isBinary ? Convert.ToHexStringLower(value[..length]) : Encoding.UTF8.GetString(value[..length]),
+            isBinary, IsCut: length < value.Length, IsMasked: masked is not null);
+    }
+
+    /// <summary>Replaces all texts below properties with such names; every other byte stays.</summary>
+    /// <returns>Null if there is nothing to replace.</returns>
+    private static byte[]? Masked(ReadOnlySpan<byte> json, ImmutableArray<string> words)
+    {
+        int done = json.StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;
+        json = json[done..];
+        List<byte> masked = [];
+        done = 0;
+        foreach (Range secret in Secrets(json, words))
+        {
+            masked.AddRange(json[done..secret.Start]);
+            masked.AddRange(Encoding.UTF8.GetBytes(Mask));
+            done = secret.End.Value;
+        }
+
+        return done == 0 ? null : [.. masked, .. json[done..]];
+    }
+
+    private static List<Range> Secrets(ReadOnlySpan<byte> json, ImmutableArray<string> words)
+    {
+        var reader = new Utf8JsonReader(json, new JsonReaderOptions
+        {
+            AllowTrailingCommas = true,
+            AllowMultipleValues = true,
+            CommentHandling = JsonCommentHandling.Skip,
+        });
+        List<Range> found = [];
+        int? secretDepth = null;
+        try
+        {
+            while (reader.Read())
+            {
+                if (reader.TokenType is JsonTokenType.PropertyName && !(reader.CurrentDepth > secretDepth))
+                {
+                    secretDepth = IsSecret(Encoding.UTF8.GetString(reader.ValueSpan), words) ? reader.CurrentDepth : null;
+                }
+                else if (reader.CurrentDepth < secretDepth)
+                {
+                    secretDepth = null;
+                }
+                else if (reader is { TokenType: JsonTokenType.String, ValueSpan.IsEmpty: false } && secretDepth is not null)
+                {
+                    int start = (int)reader.TokenStartIndex + 1;
+                    found.Add(start..(start + reader.ValueSpan.Length));
+                }
+            }
+        }
+        catch (JsonException)
+        {
+            // It is not JSON, or only up to here; what was found so far is masked.
+        }
+
+        return found;
+    }
+
+    private static bool IsSecret(string name, ImmutableArray<string> words)
+    {
+        string letters = string.Concat(name.Where(char.IsAsciiLetter));
+        return words.Any(word => letters.Contains(word, StringComparison.OrdinalIgnoreCase));
+    }
+}

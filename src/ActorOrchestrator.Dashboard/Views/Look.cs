@@ -1,0 +1,50 @@
+using ActorOrchestrator.DataMigration.Commands;
+
+namespace ActorOrchestrator.Dashboard.Views;
+
+/// <summary>All that is known of a cluster at one moment.</summary>
+/// <param name="At">When the look ended.</param>
+internal sealed record Look(DateTimeOffset At)
+{
+    /// <summary>Of the whole store.</summary>
+    public long Revision { get; init; }
+
+    /// <summary>In the order of their names.</summary>
+    public Part<ImmutableArray<ClusterMember>> Members { get; init; } = new([]);
+
+    public Part<StoreInfo> Store { get; init; } = new(new StoreInfo([], []));
+
+    /// <summary>Its value is null if no migration cluster is shown, or before it was read.</summary>
+    public Part<MigrationLook?> Migration { get; init; } = new(null);
+
+    public Part<ImmutableArray<ChangefeedInfo>> Feeds { get; init; } = new([]);
+
+    /// <summary>How long to wait before the next look.</summary>
+    public TimeSpan Pause { get; init; }
+
+    /// <summary>After a long pause: the next look has nothing to be compared with.</summary>
+    public Look Forgotten() => new(At) { Members = new(Members.Value) };
+
+    public IEnumerable<SubtaskInfo> Subtasks => Migration.Value?.Tasks.SelectMany(task => task.Subtasks) ?? [];
+}
+
+/// <summary>Something that is read by itself, and can fail by itself.</summary>
+/// <param name="Value">As it was last read.</param>
+/// <param name="ReadAt">When; null if never.</param>
+/// <param name="Failure">Why the last try failed; null if it did not.</param>
+internal sealed record Part<T>(T Value, DateTimeOffset? ReadAt = null, Failure? Failure = null)
+{
+    /// <summary>The value, for a caller that would take an old one for new.</summary>
+    /// <exception cref="ApiException">The last try failed.</exception>
+    public T Fresh => Failure is null ? Value : throw new ApiException(Failure.Code, Failure.Text, status: 503);
+}
+
+/// <summary>Why something could not be read.</summary>
+internal sealed record Failure(string Code, string Text);
+
+/// <summary>A migration cluster at one moment.</summary>
+internal sealed record MigrationLook(
+    MigrationPicture Picture,
+    ImmutableArray<SourceInfo> Sources,
+    ImmutableArray<TaskInfo> Tasks,
+    ImmutableArray<LockInfo> Locks);

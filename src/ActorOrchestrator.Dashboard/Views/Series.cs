@@ -1,0 +1,94 @@
+namespace ActorOrchestrator.Dashboard.Views;
+
+/// <summary>The figures of the last looks, for charts. Thread-safe.</summary>
+internal sealed class Series
+{
+    private readonly Lock _gate = new();
+    private readonly Queue<Point> _points = new();
+
+    /// <summary>Adds a point. Rates are of the time between two looks.</summary>
+    public void Add(Look before, Look now)
+    {
+        double seconds = (now.At - before.At).TotalSeconds;
+        bool hasRevisions = now.Members.Failure is null && before.Members is { Failure: null, ReadAt: not null };
+        var point = new Point(
+            new Sample(
+                now.At, Rate(before, now, tree => tree.Ticks), Rate(before, now, tree => tree.Commits),
+                Answering(now).SelectMany(status => status.Trees).Max(tree => (long?)tree.Lag),
+                hasRevisions && seconds > 0 ? Math.Round(Math.Max(0, now.Revision - before.Revision) / seconds, 2) : null,
+                Rows: null, TaskDelay: null, Changes: null, FeedDelay: null),
+            [
+                .. from task in now.Migration is { Failure: null, Value: { } migration } ? migration.Tasks : []
+                   select new Flow(
+                       task.Task, task.Subtasks.Sum(one => one.RowsPerSecond), task.Subtasks.Max(one => one.Delay)),
+            ],
+            [
+                .. from feed in now.Feeds.Failure is null ? now.Feeds.Value : []
+                   select new Flow(feed.Feed, feed.ChangesPerSecond, feed.Delay),
+            ]);
+        lock (_gate)
+        {
+            _points.Enqueue(point);
+            if (_points.Count > Limits.SamplesKept)
+            {
+                _points.Dequeue();
+            }
+        }
+    }
+
+    /// <param name="since">Only later points; null for all.</param>
+    /// <param name="task">Whose rows and delay; null for those of all tasks.</param>
+    /// <param name="feed">Whose changes and delay; null for those of all feeds.</param>
+    public ImmutableArray<Sample> After(DateTimeOffset? since, string? task, string? feed)
+    {
+        lock (_gate)
+        {
+            return
+            [
+                .. from point in _points
+                   where since is null || point.Sample.At > since
+                   let rows = Sum(point.Tasks, task)
+                   let changes = Sum(point.Feeds, feed)
+                   select point.Sample with
+                   {
+                       Rows = rows.PerSecond,
+                       TaskDelay = rows.Delay,
+                       Changes = changes.PerSecond,
+                       FeedDelay = changes.Delay,
+                   },
+            ];
+        }
+    }
+
+    private static (double? PerSecond, TimeSpan? Delay) Sum(ImmutableArray<Flow> flows, string? name)
+    {
+        Flow[] chosen = [.. flows.Where(flow => name is null || flow.Name.Equals(name, StringComparison.Ordinal))];
+        return chosen is [] ? (null, null)
+            : (Math.Round(chosen.Sum(flow => flow.PerSecond), 2), chosen.Max(flow => flow.Delay));
+    }
+
+    private static IEnumerable<NodeStatus> Answering(Look look) =>
+        look.Members.Value.Where(member => member.Silence is null).Select(member => member.Status).OfType<NodeStatus>();
+
+    // By member and tree: a counter begins at 0 when its tree is rebuilt, and a member that leaves takes its own along.
+    private static double? Rate(Look before, Look now, Func<TreeStatus, long> counter)
+    {
+        double[] rates =
+        [
+            .. from member in now.Members.Value
+               join earlier in before.Members.Value on (member.Member, member.Lease)
+                   equals (earlier.Member, earlier.Lease)
+               let seconds = (member.StatusAt - earlier.StatusAt)?.TotalSeconds ?? 0
+               where seconds > 0
+               from tree in member.Status?.Trees ?? []
+               let old = (earlier.Status?.Trees ?? [])
+                   .Where(one => one.Reactor.Equals(tree.Reactor, StringComparison.Ordinal)).Sum(counter)
+               select (counter(tree) - (counter(tree) >= old ? old : 0)) / seconds,
+        ];
+        return rates is [] ? null : Math.Round(rates.Sum(), 2);
+    }
+
+    private sealed record Point(Sample Sample, ImmutableArray<Flow> Tasks, ImmutableArray<Flow> Feeds);
+
+    private readonly record struct Flow(string Name, double PerSecond, TimeSpan? Delay);
+}

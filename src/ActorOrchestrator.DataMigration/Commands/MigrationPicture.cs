@@ -1,0 +1,32 @@
+using ActorOrchestrator.DataMigration.Master;
+using ActorOrchestrator.DataMigration.Scheduling;
+using ActorOrchestrator.DataMigration.ShardDdl;
+using ActorOrchestrator.DataMigration.ShardDdl.Optimism;
+using ActorOrchestrator.DataMigration.ShardDdl.Pessimism;
+
+namespace ActorOrchestrator.DataMigration.Commands;
+
+/// <summary>A migration cluster at one moment, by its store alone.</summary>
+/// <param name="View">Sources and workers.</param>
+/// <param name="Options">Which cluster.</param>
+/// <param name="Now">The time.</param>
+internal sealed record MigrationPicture(SchedulerView View, MigrationOptions Options, DateTimeOffset Now)
+{
+    /// <summary>By name.</summary>
+    public ImmutableArray<SourceStatus> Sources => SourceStatus.Of(View);
+
+    /// <summary>By name.</summary>
+    public ImmutableArray<TaskView> Tasks => TaskView.Of(View, Now);
+
+    /// <summary>Of both modes, by id.</summary>
+    public ImmutableArray<LockView> Locks =>
+    [
+        .. PessimistLocks.View(View.Keys, View.Snapshot, Options, Now)
+            .Concat(OptimistLocks.View(View.Keys, View.Snapshot, Options, Now))
+            .OrderBy(one => one.Id.ToString(), StringComparer.Ordinal),
+    ];
+
+    /// <summary>What the leader would say to a command.</summary>
+    public Ruling? Rehearse(MigrationCommand command) => Rehearsal.Of(
+        command, MigrationExtensions.Components(), View.Keys, View.Snapshot, Options, Now);
+}

@@ -1,0 +1,90 @@
+using ActorOrchestrator.Tests.Hosting;
+using Microsoft.Playwright;
+
+namespace ActorOrchestrator.Dashboard.Tests.Pages;
+
+/// <summary>
+/// Goal: every page can be read by everybody, in light and dark, from a phone to 4K.
+/// Method: axe audits each in Chromium. Pictures go to artifacts/pages; <c>AO_REWRITE=1</c> renews those of the docs.
+/// </summary>
+public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
+    : IClassFixture<LookTests.BusyCluster>, IClassFixture<Browser>
+{
+    private static readonly bool IsRewriting = Environment.GetEnvironmentVariable("AO_REWRITE") is "1";
+
+    private static readonly ImmutableArray<(int Width, int Height, ColorScheme Scheme)> Screens =
+    [
+        (1280, 800, ColorScheme.Light), (1280, 800, ColorScheme.Dark), (360, 740, ColorScheme.Dark),
+        (360, 740, ColorScheme.Light), (3840, 2160, ColorScheme.Light),
+    ];
+
+    [Theory]
+    [InlineData("overview", "", "Its reactors wait for")]
+    [InlineData("election", "", "resigned")]
+    [InlineData("trees", "", "Why no tick?")]
+    [InlineData("keys", "?prefix=/shop/&key=/shop/settings", "Changes since")]
+    [InlineData("sources", "?source=east", "serves it")]
+    [InlineData("tasks", "", "waiting for lock")]
+    [InlineData("locks", "", "Merged table")]
+    [InlineData("changefeeds", "", "Durable up to")]
+    [InlineData("store", "", "Raft term")]
+    [InlineData("journal", "", "source:east")]
+    [InlineData("api", "", "/api/v1/locks")]
+    public async Task A_page_has_contrast_and_names_and_fits_its_window(string page, string query, string text)
+    {
+        await using Tab tab = await browser.OpenAsync(cluster.App, page + query);
+        await tab.ShowsAsync(text);
+        await Assertions.Expect(tab.Page.Locator(".loading")).ToHaveCountAsync(0);
+
+        List<string> faults = [];
+        foreach ((int width, int height, ColorScheme scheme) in Screens.Take(page is "overview" or "locks" ? 5 : 4))
+        {
+            string name = $"{page}-{width}-{scheme}".ToLowerInvariant();
+            await tab.Page.SetViewportSizeAsync(width, height);
+            await tab.Page.EmulateMediaAsync(new() { ColorScheme = scheme });
+            await tab.Page.ScreenshotAsync(new() { Path = Checkout.PathOf($"artifacts/pages/{name}.png"), FullPage = true });
+            faults.AddRange((await tab.AuditAsync()).Select(fault => $"{name}: {fault}"));
+            if (IsRewriting
+                && name is "overview-1280-light" or "locks-1280-light" or "election-1280-dark" or "trees-1280-dark")
+            {
+                File.Copy(Checkout.PathOf($"artifacts/pages/{name}.png"), Checkout.PathOf($"docs/images/dashboard-{page}.png"), true);
+            }
+        }
+
+        Assert.True(faults is [], string.Join('\n', faults));
+    }
+
+    /// <summary>Rows and keys keep coming, so that the charts have something to show.</summary>
+    public sealed class BusyCluster : SeededCluster, IAsyncLifetime
+    {
+        private readonly CancellationTokenSource _stop = new();
+        private Task _traffic = Task.CompletedTask;
+
+        async Task IAsyncLifetime.InitializeAsync()
+        {
+            await InitializeAsync();
+            _traffic = WriteAsync();
+            await Task.Delay(TimeSpan.FromSeconds(IsRewriting ? 20 : 0));
+            await Store.Etcd.Kv.DeleteAsync((await Store.LeaderAsync("/dm/default/")).Key.ToStringUtf8());
+            await App.UntilAsync("cluster/tenures", all => all.Rows("ending"), "resigned, keyDeleted, -");
+            await Task.Delay(TimeSpan.FromSeconds(IsRewriting ? 25 : 0));
+        }
+
+        async Task IAsyncLifetime.DisposeAsync()
+        {
+            await _stop.CancelAsync();
+            await _traffic;
+            await DisposeAsync();
+        }
+
+        private async Task WriteAsync()
+        {
+            for (int step = 0; !_stop.IsCancellationRequested; step++)
+            {
+                Shards.Insert("west", "orders", 30 + (int)(20 * Math.Sin(step / 12.0)));
+                await Store.Etcd.Kv.PutAsync("/shop/stock/tea", $"{step}");
+                await Task.Delay(250);
+            }
+        }
+    }
+}

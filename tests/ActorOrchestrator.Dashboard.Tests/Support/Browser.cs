@@ -1,0 +1,49 @@
+using Microsoft.Playwright;
+
+namespace ActorOrchestrator.Dashboard.Tests.Support;
+
+/// <summary>The Chromium that is installed, headless. It can resolve no name but that of this machine.</summary>
+public sealed class Browser : IAsyncLifetime
+{
+    private static readonly ImmutableArray<string> Names = ["chromium", "chromium-browser", "google-chrome"];
+
+    private IPlaywright _driver = null!;
+    private IBrowser _chromium = null!;
+
+    public async Task InitializeAsync()
+    {
+        string program = Environment.GetEnvironmentVariable("AO_CHROMIUM")
+            ?? (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
+                .SelectMany(folder => Names.Select(name => Path.Combine(folder, name))).FirstOrDefault(File.Exists)
+            ?? throw new FileNotFoundException("Chromium is missing: install it, or name its program in AO_CHROMIUM.");
+        Assertions.SetDefaultExpectTimeout(30_000);
+        _driver = await Playwright.CreateAsync();
+        _chromium = await _driver.Chromium.LaunchAsync(new()
+        {
+            ExecutablePath = program,
+            Args = ["--disable-gpu", "--disable-quic", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+        });
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _chromium.DisposeAsync();
+        _driver.Dispose();
+    }
+
+    /// <param name="app">Whose dashboard.</param>
+    /// <param name="page">What follows <c>#/</c>.</param>
+    internal async Task<Tab> OpenAsync(App app, string page)
+    {
+        IBrowserContext context = await _chromium.NewContextAsync(new()
+        {
+            ViewportSize = new() { Width = 1280, Height = 800 },
+            Permissions = ["clipboard-read", "clipboard-write"],
+            ReducedMotion = ReducedMotion.Reduce,
+            TimezoneId = "UTC",
+        });
+        var tab = new Tab(await context.NewPageAsync(), app.Address);
+        await tab.Page.GotoAsync($"{app.Address}/ao#/{page}");
+        return tab;
+    }
+}
