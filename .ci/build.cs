@@ -8,6 +8,7 @@ using System.Xml.Linq;
 // The one program behind build.sh, build.ps1 and .ci/run, so that they cannot drift apart.
 const string Solution = "ActorOrchestrator.sln";
 const string Ao = "src/ActorOrchestrator.Cli";
+const string Page = "src/ActorOrchestrator.Dashboard/Page";
 const string Results = "artifacts/test-results";
 const string Help = """
     usage: ./build.sh [target...]      targets run in the order given; without one: build
@@ -105,7 +106,7 @@ int BuildAo()
 {
     string stamp = Path.Combine(Ao, "obj", "built-from.txt");
     string sources = FingerprintOfSources();
-    if (File.Exists(program) && File.Exists(stamp) && File.ReadAllText(stamp) == sources)
+    if (File.Exists(program) && File.Exists(stamp) && File.ReadAllText(stamp) == sources && (HasPage() || !OnPath("node")))
     {
         return 0;
     }
@@ -119,9 +120,12 @@ int BuildAo()
     return exit;
 }
 
+// A build without the page is tried again once Node.js is there.
+bool HasPage() => File.Exists(Path.Combine(Page, "..", "obj", "page", "index.html"));
+
 string FingerprintOfSources()
 {
-    static IEnumerable<FileInfo> Below(DirectoryInfo folder) => folder.Name is "bin" or "obj"
+    static IEnumerable<FileInfo> Below(DirectoryInfo folder) => folder.Name is "bin" or "obj" or "node_modules"
         ? []
         : folder.EnumerateFiles().Concat(folder.EnumerateDirectories().SelectMany(Below));
     IEnumerable<string> files = new DirectoryInfo(".").EnumerateFiles()
@@ -172,7 +176,7 @@ int Test()
     return exit;
 }
 
-string[] LeftOut() => unit ? ["NeedsEtcd", "NeedsMariaDb", "NeedsMySql", "SlowTests"] : [];
+string[] LeftOut() => unit ? ["NeedsEtcd", "NeedsMariaDb", "NeedsMySql", "NeedsChromium", "SlowTests"] : [];
 
 int Pack() => Dotnet("pack", "src/Packages.proj", "-c", "Release", "--nologo", "-o", "artifacts/packages");
 
@@ -182,8 +186,17 @@ int Format()
     string[] verify = fix ? [] : ["--verify-no-changes"];
     return InTurn(
         () => Dotnet(["format", Solution, "--no-restore", .. verify]),
-        () => Dotnet(["format", "whitespace", ".ci", "--folder", .. verify]));
+        () => Dotnet(["format", "whitespace", ".ci", "--folder", .. verify]),
+        FormatPage);
 }
+
+// Types, lint and formatting of the page, with the tools that its build installs.
+int FormatPage() => !OnPath("node") ? Fail("The page cannot be checked: install Node.js 20.19 or later.") : InTurn(
+    () => Node("build.mjs"),
+    () => Node("node_modules/typescript/bin/tsc"),
+    () => Node(["node_modules/@biomejs/biome/bin/biome", "check", "--error-on-warnings", .. fix ? ["--write"] : (string[])[]]));
+
+int Node(params string[] arguments) => Wait(new ProcessStartInfo("node", arguments) { WorkingDirectory = Page }).Exit;
 
 // A test project says what it needs, such as <NeedsEtcd>true</NeedsEtcd>; nothing else is installed.
 bool IsNeeded(string need) => Projects("tests", need, LeftOut()) is not [];
@@ -196,8 +209,11 @@ string[] Missing() => [.. new (string Need, string Tool, string Package)[]
     {
         ("NeedsEtcd", "etcd", "etcd-server"), ("NeedsEtcd", "etcdctl", "etcd-client"),
         ("NeedsEtcd", "node", "nodejs"), ("NeedsEtcd", "npm", "npm"), ("NeedsMariaDb", "mariadbd", "mariadb-server"),
+        ("NeedsChromium", "chromium", "chromium"),
     }
-    .Where(e => !OnPath(e.Tool) && IsNeeded(e.Need)).Select(e => e.Package)];
+    .Where(e => !OnPath(e.Tool) && IsNeeded(e.Need))
+    .Where(e => e.Tool is not "chromium" || Environment.GetEnvironmentVariable("AO_CHROMIUM") is null)
+    .Select(e => e.Package)];
 
 bool HasMySql() => File.Exists(Path.Combine(mysql, "bin", "mysqld"));
 

@@ -36,13 +36,7 @@ internal static class DevShow
                 view = history.Add(view with { Merge = merge }, call.Shell.Time.GetUtcNow());
                 if (screen is not null)
                 {
-                    view = view with
-                    {
-                        Tool = cluster.Tool,
-                        Dashboard = cluster.Dashboard,
-                        HasPage = Dashboard.Api.PageRoutes.Absence is null,
-                        EtcdMembers = await EtcdMembersAsync(cluster, etcd, stop),
-                    };
+                    view = await ForScreenAsync(view, cluster, etcd, stop);
                     screen.Show(view);
                 }
                 else
@@ -78,7 +72,13 @@ internal static class DevShow
         return view;
     }
 
-    private static async Task<ImmutableArray<EtcdMemberView>> EtcdMembersAsync(
-        DevCluster cluster, IEtcdClient etcd, CancellationToken stop) =>
-        [.. await Task.WhenAll(cluster.EtcdMembers.Select(member => EtcdLook.AtAsync(etcd, member, stop)))];
+    private static async Task<ClusterView> ForScreenAsync(
+        ClusterView view, DevCluster cluster, IEtcdClient etcd, CancellationToken stop) => view with
+        {
+            Tool = cluster.Tool,
+            Dashboard = cluster.Dashboard,
+            HasPage = Dashboard.Api.PageRoutes.Absence is null,
+            EtcdMembers =
+                [.. await Task.WhenAll(cluster.EtcdMembers.Select(member => EtcdLook.AtAsync(etcd, member, stop)))],
+        };
 }

@@ -103,9 +103,13 @@ internal static class DashboardApi
         }
         catch (EtcdException failed)
         {
-            return Answers.Problem(
-                failed.Code, failed.Message,
-                failed.Class is ErrorClass.Gone ? StatusCodes.Status410Gone : StatusCodes.Status503ServiceUnavailable);
+            return Answers.Problem(failed.Code, failed.Message, failed switch
+            {
+                { Class: ErrorClass.Gone } => StatusCodes.Status410Gone,
+                { Status: GrpcStatusCode.InvalidArgument or GrpcStatusCode.OutOfRange } => StatusCodes.Status400BadRequest,
+                { Status: GrpcStatusCode.PermissionDenied } => StatusCodes.Status403Forbidden,
+                _ => StatusCodes.Status503ServiceUnavailable,
+            });
         }
         catch (TimeoutException)
         {

@@ -4,6 +4,7 @@ using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Master;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 using static ActorOrchestrator.Dashboard.Api.DashboardApi;
 
@@ -19,7 +20,7 @@ internal static class MigrationCommandRoutes
                 call, dryRun, new MigrationCommand.TransferSource(Name(source), worker),
                 $"Source {Name(source)} moves to {worker}; its tasks pause during the move."))
             .WithSummary("Moves a source to another worker.");
-        api.MapPost("/rebalance", ([AsParameters] ClusterCall call, string[] move, bool? dryRun) => AskAsync(
+        api.MapPost("/rebalance", ([AsParameters] ClusterCall call, [FromQuery] string[] move, bool? dryRun) => AskAsync(
                 call, dryRun, new MigrationCommand.Rebalance { Moves = [.. move] },
                 $"These sources move, one by one: {string.Join(", ", move).Replace("=", " to ", StringComparison.Ordinal)}."))
             .WithSummary("Carries out moves that GET /rebalance has proposed.");
@@ -46,7 +47,7 @@ internal static class MigrationCommandRoutes
         });
 
     private static Task<NodeAnswer> TaskAsync(
-        [AsParameters] ClusterCall call, string task, Word<TaskOrder> order, string[] source, bool? dryRun)
+        [AsParameters] ClusterCall call, string task, Word<TaskOrder> order, [FromQuery] string[] source, bool? dryRun)
     {
         string which = $"Task {Name(task)}{(source is [] ? "" : $" on {string.Join(", ", source)}")}";
         return order.Value switch

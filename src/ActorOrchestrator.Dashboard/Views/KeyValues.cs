@@ -49,10 +49,9 @@ internal static class KeyValues
     /// <returns>Null if there is nothing to replace.</returns>
     private static byte[]? Masked(ReadOnlySpan<byte> json, ImmutableArray<string> words)
     {
-        int done = json.StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;
-        json = json[done..];
+        json = json.StartsWith(Encoding.UTF8.Preamble) ? json[Encoding.UTF8.Preamble.Length..] : json;
         List<byte> masked = [];
-        done = 0;
+        int done = 0;
         foreach (Range secret in Secrets(json, words))
         {
             masked.AddRange(json[done..secret.Start]);
@@ -79,7 +78,7 @@ internal static class KeyValues
             {
                 if (reader.TokenType is JsonTokenType.PropertyName && !(reader.CurrentDepth > secretDepth))
                 {
-                    secretDepth = IsSecret(Encoding.UTF8.GetString(reader.ValueSpan), words) ? reader.CurrentDepth : null;
+                    secretDepth = IsSecret(reader.GetString() ?? "", words) ? reader.CurrentDepth : null;
                 }
                 else if (reader.CurrentDepth < secretDepth)
                 {
@@ -92,7 +91,7 @@ internal static class KeyValues
                 }
             }
         }
-        catch (JsonException)
+        catch (Exception other) when (other is JsonException or InvalidOperationException)
         {
             // It is not JSON, or only up to here; what was found so far is masked.
         }

@@ -74,7 +74,8 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
             && fields.Select(field => field.Key).SequenceEqual(known.Select(field => field.Key)) =>
             fields.SelectMany(field => Faults(field.Value, known[field.Key]!, document, $"{at}.{field.Key}")),
         JsonValue word when schema["enum"] is JsonArray words && words.Any(one => JsonNode.DeepEquals(one, word)) => [],
-        JsonValue one when TypeOf(schema) == (one.TryGetValue(out bool _) ? "boolean" : $"{one.GetValueKind()}".ToLowerInvariant()) => [],
+        JsonValue one when TypeOf(schema).Equals(
+            one.TryGetValue(out bool _) ? "boolean" : $"{one.GetValueKind()}", StringComparison.OrdinalIgnoreCase) => [],
         _ => [$"{at}: {value} is not {schema}"],
     };
 }

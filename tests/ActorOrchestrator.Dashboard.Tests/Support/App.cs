@@ -112,5 +112,5 @@ internal static class Json
 
     /// <summary>The only item of a list with such a field.</summary>
     public static JsonNode Where(this JsonNode? list, string field, string value) =>
-        Assert.Single(list!.AsArray(), item => $"{item![field]}" == value)!;
+        Assert.Single(list!.AsArray(), item => value.Equals($"{item![field]}", StringComparison.Ordinal))!;
 }

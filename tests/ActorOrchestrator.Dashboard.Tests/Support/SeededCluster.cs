@@ -80,7 +80,7 @@ public class SeededCluster : IAsyncLifetime
     private async Task StartTasksAsync()
     {
         var client = new MigrationClient(Store.Etcd);
-        await App.UntilAsync("workers", workers => workers.AsArray().Count(one => $"{one!["stage"]}" == "free"), 3);
+        await App.UntilAsync("workers", workers => workers.AsArray().Count(one => $"{one!["stage"]}" is "free"), 3);
         foreach (MigrationCommand command in Shards.Create())
         {
             Assert.IsType<MigrationReply.Accepted>(await client.AskAsync(command, TimeSpan.FromMinutes(1)));

@@ -78,7 +78,8 @@ function Feed({ feed }: { feed: ChangefeedInfo }) {
         of={{
           Capture: feed.capture ?? 'none',
           Delay: duration(feed.delay),
-          Changes: `${number(feed.changes)}, ${number(feed.changesPerSecond)} /s`,
+          Changes: number(feed.changes),
+          Rate: `${number(feed.changesPerSecond)} /s`,
           Snapshot:
             snapshot &&
             `${snapshot.table ?? 'waiting'}: ${count(snapshot.rows, 'row')}, ${count(snapshot.tablesLeft, 'table')} left`,

@@ -63,7 +63,7 @@ export function KeyValue({ name, mayChange }: { name: string; mayChange: boolean
     </>
   )
   return (
-    <Card title={<code>{name}</code>} actions={actions}>
+    <Card title={<code>{name}</code>} actions={actions} isDetail>
       <Loaded live={live}>{(history) => <History history={history} />}</Loaded>
     </Card>
   )

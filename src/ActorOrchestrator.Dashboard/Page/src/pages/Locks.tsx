@@ -6,6 +6,7 @@ import { Command } from '../parts/Command'
 import { Diff, type Line } from '../parts/Diff'
 import { count } from '../parts/format'
 import { Mark } from '../parts/Mark'
+import { Prose } from '../parts/Prose'
 import { Age, Clock } from '../parts/Time'
 import { lockStateOf, State } from '../parts/work'
 import { passes } from '../shell/route'
@@ -68,7 +69,7 @@ function Wait({ lock, wait }: { lock: LockInfo; wait: LockWait }) {
   return (
     <div class="wait">
       <p class={`notice ${lock.hasConflict ? 'bad' : 'warn'}`}>
-        {wait.reason} {wait.advice}
+        <Prose text={wait.reason} /> {wait.advice}
       </p>
       {wait.ddls.length > 0 && <pre>{wait.ddls.join(';\n')}</pre>}
       <div class="row">
@@ -179,7 +180,9 @@ const Matrix = ({ grid }: { grid: LockGrid }) => (
       (form, index) =>
         form.isWaiting && (
           <div key={index}>
-            <h3>{names(form.tables).join(', ')}: before and after</h3>
+            <h3>
+              <code>{names(form.tables).join(', ')}</code>: before and after
+            </h3>
             <Diff lines={changeOf(grid, index)} />
           </div>
         ),

@@ -7,6 +7,7 @@ import { Events } from '../parts/Events'
 import { count, duration, number } from '../parts/format'
 import { Mark } from '../parts/Mark'
 import { Lease, Role, roleOf, whyNoTick, whyUnknown } from '../parts/members'
+import { Prose } from '../parts/Prose'
 import { Table } from '../parts/Table'
 import { Age } from '../parts/Time'
 import { FeedMark, lockStateOf, Progress, percentOf, State, stateOf, sum } from '../parts/work'
@@ -86,7 +87,10 @@ const Concerns = ({ concerns }: { concerns: Concern[] }) => (
         <li key={index}>
           <Mark tone={one.severity === 'error' ? 'bad' : 'warn'}>{one.severity}</Mark>
           <span>
-            <a href={linkOf(one)}>{one.subject}</a> {one.text} <ErrorCode code={one.code} />{' '}
+            <a href={linkOf(one)}>
+              <Prose text={one.area === 'election' ? one.subject : `${one.area} ${one.subject}`} />
+            </a>
+            : <Prose text={one.text} /> <ErrorCode code={one.code} />{' '}
             {one.since && (
               <span class="muted nowrap">
                 for <Age of={one.since} />
@@ -215,7 +219,11 @@ const Locks = () => (
             {
               name: 'Lock',
               value: (one) => one.lock,
-              cell: (one) => <a href={linkTo('locks', { q: one.lock })}>{one.lock}</a>,
+              cell: (one) => (
+                <a href={linkTo('locks', { q: one.lock })}>
+                  <code>{one.lock}</code>
+                </a>
+              ),
             },
             { name: 'State', value: (one) => lockStateOf(one)[1], cell: (one) => <State of={lockStateOf(one)} /> },
             { name: 'Why', kind: 'prose', value: (one) => one.waits.map((wait) => wait.reason).join(' ') },

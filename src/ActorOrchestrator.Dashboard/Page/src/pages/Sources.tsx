@@ -17,7 +17,7 @@ export function Sources({ info }: { info: ClusterInfo }) {
       <Card title="Sources" actions={info.allowsCommands && <Rebalance />}>
         <Loaded live={sources}>{(all) => <SourceTable sources={all} />}</Loaded>
       </Card>
-      {chosen && <Placement source={chosen} />}
+      {chosen && <Placement key={chosen.source} source={chosen} />}
       <Workers info={info} />
     </>
   )
@@ -85,6 +85,7 @@ function Rebalance() {
 
 const Placement = ({ source }: { source: SourceInfo }) => (
   <Card
+    isDetail
     title={`Where ${source.source} can run`}
     note={<code class="muted">{source.from}</code>}
     actions={<a href={linkTo('journal', { q: `source:${source.source}` })}>Its history</a>}

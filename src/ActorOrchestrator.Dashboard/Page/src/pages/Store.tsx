@@ -5,7 +5,7 @@ import { Card, Facts, Loaded } from '../parts/Card'
 import { Charts } from '../parts/Chart'
 import { Command } from '../parts/Command'
 import { bytes, duration, number } from '../parts/format'
-import { Bar, Mark } from '../parts/Mark'
+import { Mark } from '../parts/Mark'
 import { Table } from '../parts/Table'
 import { passes } from '../shell/route'
 
@@ -76,11 +76,8 @@ function Endpoint({ of: { endpoint, status, failure }, store }: { of: StoreEndpo
             'Applied index': number(status.appliedIndex),
             Revision: number(status.revision),
             'Answers in': duration(status.took),
-            'Size in use': (
-              <Bar part={status.sizeInUseBytes / (status.sizeBytes || 1)}>
-                {bytes(status.sizeInUseBytes)} of {bytes(status.sizeBytes)}
-              </Bar>
-            ),
+            Size: bytes(status.sizeBytes),
+            'In use': bytes(status.sizeInUseBytes),
           }}
         />
       )}

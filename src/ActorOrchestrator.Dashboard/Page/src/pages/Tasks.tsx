@@ -7,6 +7,7 @@ import { Command } from '../parts/Command'
 import { ErrorCode, Workaround } from '../parts/ErrorCode'
 import { duration } from '../parts/format'
 import { Mark } from '../parts/Mark'
+import { Prose } from '../parts/Prose'
 import { Table } from '../parts/Table'
 import { Ago } from '../parts/Time'
 import { Progress, State, stageOf, stateOf } from '../parts/work'
@@ -102,7 +103,14 @@ const Where = ({ subtask: { unit, position, lock, code, reason, warnings } }: { 
     {unit} <code class="muted">{position}</code>
     {reason && (
       <div>
-        {lock && !code ? <a href={linkTo('locks', { q: lock })}>{reason}</a> : reason} <ErrorCode code={code} />
+        {lock && !code ? (
+          <a href={linkTo('locks', { q: lock })}>
+            <Prose text={reason} />
+          </a>
+        ) : (
+          <Prose text={reason} />
+        )}{' '}
+        <ErrorCode code={code} />
         {code && <Workaround code={code} />}
       </div>
     )}

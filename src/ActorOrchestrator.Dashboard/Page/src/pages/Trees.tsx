@@ -26,6 +26,7 @@ export function Trees({ info }: { info: ClusterInfo }) {
   const members = info.members.filter((one) =>
     passes(one.member, ...(one.status?.trees.map((tree) => tree.reactor) ?? [])),
   )
+  members.sort((a, b) => Number(b.place === 0) - Number(a.place === 0))
   return members.length ? (
     <div class="columns wide">
       {members.map((member) => (

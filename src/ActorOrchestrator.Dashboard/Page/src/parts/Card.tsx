@@ -8,11 +8,15 @@ interface CardProps {
   /** Beside the title. */
   note?: ComponentChildren
   actions?: ComponentChildren
+  /** Whether it shows what was just chosen elsewhere on the page; it then scrolls into view. */
+  isDetail?: boolean
   children?: ComponentChildren
 }
 
-export const Card = ({ title, note, actions, children }: CardProps) => (
-  <section class="card">
+const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' })
+
+export const Card = ({ title, note, actions, isDetail, children }: CardProps) => (
+  <section class="card" ref={isDetail ? reveal : undefined}>
     <div class="head">
       <h2>{title}</h2>
       {note}

@@ -29,7 +29,7 @@ export const Charts = ({ samples = [], show }: { samples?: Sample[]; show: Figur
 
 /** The next of 1, 2, 5, 10, 20 … */
 function ceiling(value: number) {
-  const scale = 10 ** Math.floor(Math.log10(Math.max(1, value)))
+  const scale = 10 ** Math.floor(Math.log10(value))
   return scale * ([1, 2, 5].find((step) => step * scale >= value) ?? 10)
 }
 
@@ -41,7 +41,7 @@ function Chart({ samples, figure }: { samples: Sample[]; figure: Figure }) {
   const points = all.filter((point) => end - point.at <= spanMax)
   const span = Math.max(spanMin, end - (points[0]?.at ?? 0))
   const peak = Math.max(0, ...points.map((point) => point.value ?? 0))
-  const top = ceiling(peak)
+  const top = ceiling(Math.max(5, peak))
   const x = (at: number) => 100 - (100 * (end - at)) / span
 
   // What was not measured is a gap, not a zero.

@@ -3,6 +3,7 @@ import { useOnce } from '../api/live'
 import type { AoError } from '../api/types'
 import { Facts, Loaded } from './Card'
 import { openDialog } from './Dialog'
+import { Prose } from './Prose'
 
 /** The code of an error; it opens its cause and workaround. */
 export const ErrorCode = ({ code }: { code: string | null }) =>
@@ -14,12 +15,17 @@ export const ErrorCode = ({ code }: { code: string | null }) =>
 
 const Explanation = ({ code }: { code: string }) => (
   <Loaded live={useOnce<AoError>(path`errors/${code}`)}>
-    {(line) => <Facts of={{ What: line.message, Why: line.cause, 'What to do': line.workaround }} />}
+    {(line) => <Facts of={{ What: line.message, Why: line.cause, 'What to do': <Prose text={line.workaround} /> }} />}
   </Loaded>
 )
 
 /** What to do about an error, if the catalogue knows. */
 export function Workaround({ code }: { code: string }) {
   const line = useOnce<AoError>(path`errors/${code}`).data
-  return line ? <span class="muted"> {line.workaround}</span> : null
+  return line ? (
+    <span class="muted">
+      {' '}
+      <Prose text={line.workaround} />
+    </span>
+  ) : null
 }

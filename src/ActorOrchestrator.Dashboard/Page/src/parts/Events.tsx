@@ -1,6 +1,7 @@
 import { events, isStreamOpen } from '../api/stream'
 import { ErrorCode } from './ErrorCode'
 import { utc, words } from './format'
+import { Prose } from './Prose'
 import { Table } from './Table'
 import { Clock } from './Time'
 
@@ -25,7 +26,7 @@ export const Events = ({ last }: { last?: number }) => (
           value: (event) => `${event.text} ${event.code ?? ''}`.trim(),
           cell: (event) => (
             <>
-              {event.text} <ErrorCode code={event.code} />
+              <Prose text={event.text} /> <ErrorCode code={event.code} />
             </>
           ),
         },

@@ -5,6 +5,7 @@ import { passes } from '../shell/route'
 import { Empty } from './Card'
 import { openDialog } from './Dialog'
 import { number } from './format'
+import { Prose } from './Prose'
 
 const rowsPerStep = 50
 
@@ -87,7 +88,11 @@ export function Table<T>({ label, rows, columns, id, empty, commands }: TablePro
             <tr key={id(row)}>
               {columns.map(({ name, kind, value, cell }) => {
                 const plain = value(row)
-                const shown = cell ? cell(row) : typeof plain === 'number' ? number(plain) : plain
+                const shown = cell
+                  ? cell(row)
+                  : typeof plain === 'number'
+                    ? number(plain)
+                    : plain && <Prose text={plain} />
                 return (
                   <td key={name} class={kind} data-label={name}>
                     {!!shown && <div>{shown}</div>}

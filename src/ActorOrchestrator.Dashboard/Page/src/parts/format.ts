@@ -29,7 +29,7 @@ export const utc = (time: string | number) => `${new Date(time).toISOString().re
 /** sessionLost becomes "session lost". */
 export const words = (name: string) => name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
-export const sentence = (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1).replace(/\.$/, '')}.`
+export const sentence = (text: string) => `${text.replace(/\.$/, '')}.`
 
 /** JSON on several lines; other text stays as it is. Numbers keep all their digits, which parsing would lose. */
 export function indented(text: string) {

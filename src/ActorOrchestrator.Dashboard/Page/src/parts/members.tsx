@@ -27,8 +27,9 @@ export const Lease = ({ member: { leaseRemaining: left, leaseTtl: all } }: { mem
 
 /** Why a reactor does not tick, as a sentence. */
 export function whyNoTick(tree: TreeStatus) {
-  if (tree.waitsFor) return sentence(tree.waitsFor)
-  if (tree.phase === 'idle') return tree.scope === 'owner' ? 'It runs on the leader only.' : 'It has no session.'
+  // What an idle reactor waits for can begin with a member's name, whose case must stay.
+  if (tree.phase === 'idle') return sentence(`Not running${tree.waitsFor && `: ${tree.waitsFor}`}`)
+  if (tree.waitsFor) return sentence(tree.waitsFor.charAt(0).toUpperCase() + tree.waitsFor.slice(1))
   return tree.phase === 'ready' ? 'It is ticking.' : `It is ${tree.phase}.`
 }
 

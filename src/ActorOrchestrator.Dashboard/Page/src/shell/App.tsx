@@ -18,7 +18,6 @@ export function App() {
   const shown = useRef(pageName.value)
   useEffect(() => {
     document.title = `${page?.title ?? 'Dashboard'} · ActorOrchestrator`
-    document.querySelector('nav [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' })
     if (shown.current !== pageName.value) heading.current?.focus()
     shown.current = pageName.value
   }, [page, pageName.value])

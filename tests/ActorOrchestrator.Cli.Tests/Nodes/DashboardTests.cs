@@ -1,0 +1,98 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using ActorOrchestrator.Cli.Nodes;
+using ActorOrchestrator.EtcdServer;
+
+namespace ActorOrchestrator.Cli.Tests.Nodes;
+
+/// <summary>
+/// Goal: <c>ao node</c> shows and changes no more than it is told to, and <c>ao dashboard</c> steers its members.
+/// Method: real hosts on free ports, with their etcd in this process.
+/// </summary>
+public sealed class DashboardTests : IAsyncLifetime
+{
+    private static readonly EtcdClientOptions Client = new() { Endpoints = { EtcdEndpoint.Parse("http://here:2379") } };
+
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private EmbeddedEtcd _etcd = null!;
+
+    public async Task InitializeAsync()
+    {
+        var options = new EtcdServerOptions { Durability = Durability.None };
+        options.ListenClientUrls.Clear();
+        _etcd = await EmbeddedEtcd.StartAsync(options);
+    }
+
+    public async Task DisposeAsync()
+    {
+        _http.Dispose();
+        await _etcd.DisposeAsync();
+    }
+
+    [Theory]
+    [InlineData(false, false, "404 404 200 403 404")]
+    [InlineData(true, false, "200 200 200 403 403")]
+    [InlineData(true, true, "200 200 200 200 200")]
+    public async Task A_member_obeys_programs_as_ever_and_its_page_only_if_that_is_allowed(
+        bool hasDashboard, bool allowsCommands, string answers)
+    {
+        await using NodeHost node = await StartAsync(new() { HasDashboard = hasDashboard, AllowsCommands = allowsCommands });
+
+        int[] found =
+        [
+            await StatusAsync(HttpMethod.Get, $"{node.Address}/"),
+            await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys"),
+            await StatusAsync(HttpMethod.Post, $"{node.Address}/api/v1/leader/cancel-evict"),
+            await StatusAsync(HttpMethod.Post, $"{node.Address}/api/v1/leader/cancel-evict", ("Origin", node.Address)),
+            await StatusAsync(HttpMethod.Put, $"{node.Address}/api/v1/keys/value?key={WorkAssignment.WorkKeys.Prefix}a"),
+        ];
+
+        Assert.Equal(answers, string.Join(' ', found));
+    }
+
+    [Fact]
+    public async Task The_page_loads_without_a_token_and_its_data_does_not()
+    {
+        await using NodeHost node = await StartAsync(new() { HasDashboard = true });
+
+        Assert.Equal(200, await StatusAsync(HttpMethod.Get, $"{node.Address}/", ("Authorization", "Bearer old")));
+        Assert.Equal(401, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys", ("Authorization", "Bearer old")));
+        Assert.Equal(421, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys", ("Host", "rebind.example")));
+    }
+
+    [Fact]
+    public async Task A_dashboard_outside_sees_and_commands_a_member_that_has_none()
+    {
+        await using NodeHost node = await StartAsync(new());
+        await using var etcd = new EtcdClient(Client, _etcd.OpenTransport());
+        var setting = new DashboardSetting(WorkAssignment.WorkKeys.Prefix)
+        {
+            Listen = new IPEndPoint(IPAddress.Loopback, 0),
+            AllowsCommands = true,
+        };
+        await using DashboardServer server = await DashboardServer.StartAsync(setting, etcd, Client.Time, default);
+        while (JsonNode.Parse(await _http.GetStringAsync($"{server.Address}api/v1/cluster"))!["members"]!.AsArray() is [])
+        {
+            await Task.Delay(Limits.EffectPause, Client.Time);
+        }
+
+        Assert.Equal(200, await StatusAsync(HttpMethod.Post, $"{server.Address}api/v1/cluster/members/n1/evict"));
+
+        Assert.True((await node.Own.AskAsync(new OrchestratorProtocol.GetStatus())).IsEvicted);
+        CliException taken = await Assert.ThrowsAsync<CliException>(() => DashboardServer.StartAsync(
+            setting with { Listen = IPEndPoint.Parse(new Uri(server.Address).Authority) }, etcd, Client.Time, default));
+        Assert.Equal("AO-CLI-9115", taken.Fault.Code);
+    }
+
+    private Task<NodeHost> StartAsync(NodeSetting setting) => NodeHost.StartAsync(
+        setting with { Name = "n1", Work = NodeWork.Jobs }, _ => new EtcdClient(Client, _etcd.OpenTransport()),
+        Client.Time, default);
+
+    private async Task<int> StatusAsync(HttpMethod method, string url, params (string Name, string Value)[] headers)
+    {
+        using var request = new HttpRequestMessage(method, url);
+        Array.ForEach(headers, header => request.Headers.Add(header.Name, header.Value));
+        using HttpResponseMessage response = await _http.SendAsync(request);
+        return (int)response.StatusCode;
+    }
+}
