@@ -8,7 +8,6 @@ using System.Xml.Linq;
 // The one program behind build.sh, build.ps1 and .ci/run, so that they cannot drift apart.
 const string Solution = "ActorOrchestrator.sln";
 const string Ao = "src/ActorOrchestrator.Cli";
-const string Page = "src/ActorOrchestrator.Dashboard/Page";
 const string Results = "artifacts/test-results";
 const string Help = """
     usage: ./build.sh [target...]      targets run in the order given; without one: build
@@ -83,9 +82,7 @@ using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, signa
 return InTurn([.. asked.DefaultIfEmpty("build").SelectMany(target => targets[target]).Distinct()]);
 
 int Restore() => Restoring(Solution);
-
 int Build() => Building(Solution);
-
 int Restoring(string what) => Timed("Restoring", "restore", what, "--nologo", "-v", "q");
 
 // Not dotnet build: its summary would stand above what ao or the tests print.
@@ -106,7 +103,8 @@ int BuildAo()
 {
     string stamp = Path.Combine(Ao, "obj", "built-from.txt");
     string sources = FingerprintOfSources();
-    if (File.Exists(program) && File.Exists(stamp) && File.ReadAllText(stamp) == sources && (HasPage() || !OnPath("node")))
+    bool canGainPage = OnPath("node") && !File.Exists("src/ActorOrchestrator.Dashboard/obj/page/index.html");
+    if (!canGainPage && File.Exists(program) && File.Exists(stamp) && File.ReadAllText(stamp) == sources)
     {
         return 0;
     }
@@ -119,9 +117,6 @@ int BuildAo()
 
     return exit;
 }
-
-// A build without the page is tried again once Node.js is there.
-bool HasPage() => File.Exists(Path.Combine(Page, "..", "obj", "page", "index.html"));
 
 string FingerprintOfSources()
 {
@@ -187,16 +182,9 @@ int Format()
     return InTurn(
         () => Dotnet(["format", Solution, "--no-restore", .. verify]),
         () => Dotnet(["format", "whitespace", ".ci", "--folder", .. verify]),
-        FormatPage);
+        () => OnPath("node") ? Start(["node", "src/ActorOrchestrator.Dashboard/Page/build.mjs", fix ? "--fix" : "--check"])
+            : Fail("The page cannot be checked: install Node.js 20.19 or later."));
 }
-
-// Types, lint and formatting of the page, with the tools that its build installs.
-int FormatPage() => !OnPath("node") ? Fail("The page cannot be checked: install Node.js 20.19 or later.") : InTurn(
-    () => Node("build.mjs"),
-    () => Node("node_modules/typescript/bin/tsc"),
-    () => Node(["node_modules/@biomejs/biome/bin/biome", "check", "--error-on-warnings", .. fix ? ["--write"] : (string[])[]]));
-
-int Node(params string[] arguments) => Wait(new ProcessStartInfo("node", arguments) { WorkingDirectory = Page }).Exit;
 
 // A test project says what it needs, such as <NeedsEtcd>true</NeedsEtcd>; nothing else is installed.
 bool IsNeeded(string need) => Projects("tests", need, LeftOut()) is not [];
@@ -209,11 +197,9 @@ string[] Missing() => [.. new (string Need, string Tool, string Package)[]
     {
         ("NeedsEtcd", "etcd", "etcd-server"), ("NeedsEtcd", "etcdctl", "etcd-client"),
         ("NeedsEtcd", "node", "nodejs"), ("NeedsEtcd", "npm", "npm"), ("NeedsMariaDb", "mariadbd", "mariadb-server"),
-        ("NeedsChromium", "chromium", "chromium"),
+        ("NeedsChromium", Environment.GetEnvironmentVariable("AO_CHROMIUM") ?? "chromium", "chromium"),
     }
-    .Where(e => !OnPath(e.Tool) && IsNeeded(e.Need))
-    .Where(e => e.Tool is not "chromium" || Environment.GetEnvironmentVariable("AO_CHROMIUM") is null)
-    .Select(e => e.Package)];
+    .Where(e => !OnPath(e.Tool) && IsNeeded(e.Need)).Select(e => e.Package)];
 
 bool HasMySql() => File.Exists(Path.Combine(mysql, "bin", "mysqld"));
 
@@ -237,7 +223,6 @@ string[] Projects(string folder, string wanted, params string[] unwanted)
 int InTurn(params Func<int>[] steps) => steps.Select(step => step()).FirstOrDefault(exit => exit != 0);
 
 int Dotnet(params string[] arguments) => Start([dotnet, .. arguments]);
-
 int Start(string[] command) => Wait(new ProcessStartInfo(command[0], command[1..])).Exit;
 
 (int Exit, string Output) Capture(params string[] arguments) =>

@@ -36,7 +36,8 @@ internal static class Access
     /// <param name="http">The request.</param>
     /// <param name="options">What is allowed.</param>
     /// <param name="isForOwnMember">Whether it is one of the commands that <c>ao</c> sends to a member.</param>
-    public static async Task<IResult?> RefuseChangeAsync(HttpContext http, DashboardOptions options, bool isForOwnMember)
+    public static async Task<IResult?> RefuseChangeAsync(
+        HttpContext http, DashboardOptions options, bool isForOwnMember)
     {
         bool isOfPage = http.Request.Headers.Origin.Count > 0;
         return !IsSameOrigin(http.Request) || (isOfPage && options.IsMemberOnly)

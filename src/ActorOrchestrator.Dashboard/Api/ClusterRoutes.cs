@@ -56,7 +56,8 @@ internal static class ClusterRoutes
         [AsParameters] ClusterCall call, MemberClient client, string member, Word<MemberOrder> order, string? reactor,
         string? what, bool? dryRun)
     {
-        ClusterMember target = ClusterCall.Find((await call.LookAsync()).Members.Value, one => one.Member, member, "member");
+        ClusterMember target =
+            ClusterCall.Find((await call.LookAsync()).Members.Value, one => one.Member, member, "member");
         var command = new MemberCommand(order.Value, reactor ?? "", what);
         if (command.NeedsReactor)
         {

@@ -60,8 +60,8 @@ internal static class DashboardApi
             return await CallAsync(context, next);
         }
 
-        if (await Access.RefuseChangeAsync(http, options, http.GetEndpoint()?.Metadata.GetMetadata<OfOwnMember>() is not null)
-            is { } refusal)
+        bool isForOwnMember = http.GetEndpoint()?.Metadata.GetMetadata<OfOwnMember>() is not null;
+        if (await Access.RefuseChangeAsync(http, options, isForOwnMember) is { } refusal)
         {
             return refusal;
         }
@@ -106,7 +106,8 @@ internal static class DashboardApi
             return Answers.Problem(failed.Code, failed.Message, failed switch
             {
                 { Class: ErrorClass.Gone } => StatusCodes.Status410Gone,
-                { Status: GrpcStatusCode.InvalidArgument or GrpcStatusCode.OutOfRange } => StatusCodes.Status400BadRequest,
+                { Status: GrpcStatusCode.InvalidArgument or GrpcStatusCode.OutOfRange } =>
+                    StatusCodes.Status400BadRequest,
                 { Status: GrpcStatusCode.PermissionDenied } => StatusCodes.Status403Forbidden,
                 _ => StatusCodes.Status503ServiceUnavailable,
             });

@@ -15,7 +15,8 @@ internal static class KeyRoutes
     public static void Map(RouteGroupBuilder keys)
     {
         keys.MapGet("", async ([AsParameters] ClusterCall call, string? prefix, string? from) =>
-            await (await StoreAsync(call)).ListAsync(KeyText.Parse(prefix ?? ""), KeyText.Parse(from ?? ""), call.Aborted()))
+            await (await StoreAsync(call))
+                .ListAsync(KeyText.Parse(prefix ?? ""), KeyText.Parse(from ?? ""), call.Aborted()))
             .WithSummary("The keys and folders directly below a prefix, 200 at a time.");
         keys.MapGet("/value", async ([AsParameters] ClusterCall call, string key, long? revision) =>
             await (await StoreAsync(call)).HistoryAsync(KeyText.Parse(key), revision ?? 0, call.Aborted()))
@@ -26,7 +27,8 @@ internal static class KeyRoutes
             .WithSummary("Puts the body of the request, up to 1 MiB, as the value. The key keeps its lease.")
             .WithMetadata(new OpenApiDocument.TakesBytes());
         keys.MapDelete("/value", async ([AsParameters] ClusterCall call, string key, long? expect, bool? dryRun) =>
-            await (await StoreAsync(call)).ChangeAsync(KeyText.Parse(key), null, expect, dryRun is true, call.Aborted()))
+            await (await StoreAsync(call))
+                .ChangeAsync(KeyText.Parse(key), null, expect, dryRun is true, call.Aborted()))
             .WithSummary("Deletes one key.");
     }
 

@@ -20,19 +20,23 @@ internal static class MigrationCommandRoutes
                 call, dryRun, new MigrationCommand.TransferSource(Name(source), worker),
                 $"Source {Name(source)} moves to {worker}; its tasks pause during the move."))
             .WithSummary("Moves a source to another worker.");
-        api.MapPost("/rebalance", ([AsParameters] ClusterCall call, [FromQuery] string[] move, bool? dryRun) => AskAsync(
-                call, dryRun, new MigrationCommand.Rebalance { Moves = [.. move] },
-                $"These sources move, one by one: {string.Join(", ", move).Replace("=", " to ", StringComparison.Ordinal)}."))
-            .WithSummary("Carries out moves that GET /rebalance has proposed.");
+        api.MapPost("/rebalance", RebalanceAsync).WithSummary("Carries out moves that GET /rebalance has proposed.");
         api.MapPost("/workers/{worker}/{order}", WorkerAsync).WithSummary("Cordons, uncordons or drains a worker.");
         api.MapPost("/tasks/{task}/{order}", TaskAsync).WithSummary("Pauses, resumes or stops a task.");
-        api.MapPost("/operations/{operation}/cancel", ([AsParameters] ClusterCall call, string operation, bool? dryRun) =>
-            AskAsync(
-                call, dryRun, new MigrationCommand.CancelOperation(Name(operation)),
-                $"Operation {Name(operation)} is cancelled."))
+        api.MapPost("/operations/{operation}/cancel", CancelAsync)
             .WithSummary("Ends an operation that is before its point of no return.");
         api.MapPost("/locks/{lock}/unlock", UnlockAsync).WithSummary("Decides a lock that does not resolve by itself.");
     }
+
+    private static Task<NodeAnswer> RebalanceAsync(
+        [AsParameters] ClusterCall call, [FromQuery] string[] move, bool? dryRun) => AskAsync(
+        call, dryRun, new MigrationCommand.Rebalance { Moves = [.. move] },
+        $"These sources move, one by one: {string.Join(", ", move).Replace("=", " to ", StringComparison.Ordinal)}.");
+
+    private static Task<NodeAnswer> CancelAsync([AsParameters] ClusterCall call, string operation, bool? dryRun) =>
+        AskAsync(
+            call, dryRun, new MigrationCommand.CancelOperation(Name(operation)),
+            $"Operation {Name(operation)} is cancelled.");
 
     private static Task<NodeAnswer> WorkerAsync(
         [AsParameters] ClusterCall call, string worker, Word<WorkerOrder> order, bool? dryRun) => AskAsync(
@@ -81,7 +85,8 @@ internal static class MigrationCommandRoutes
         LockWait wait = found.Waits.Where(one => (source ?? one.Source, table ?? one.Table) == (one.Source, one.Table))
             .ToArray() is [{ Table: not null } only] ? only
             : throw ApiException.Invalid("Name exactly one waiting table, by the parameters source and table.");
-        bool isExecuted = execute ?? throw ApiException.Invalid("An optimistic lock needs execute=true or execute=false.");
+        bool isExecuted =
+            execute ?? throw ApiException.Invalid("An optimistic lock needs execute=true or execute=false.");
         return await AskAsync(
             call, dryRun, command with { Source = wait.Source ?? "", Table = wait.Table ?? "", Execute = isExecuted },
             $"{wait.Table} of {wait.Source} {(isExecuted ? "executes" : "skips")} {string.Join("; ", wait.Ddls)}.");
@@ -109,7 +114,8 @@ internal static class MigrationCommandRoutes
             MigrationReply.Accepted { Operation: "" } done => new NodeAnswer("done", Lines(effect, done.Notes)),
             MigrationReply.Accepted begun => new NodeAnswer(
                 "started", Lines($"{effect} Operation {begun.Operation} is carrying it out.", begun.Notes)),
-            MigrationReply.Refused refused => throw new ApiException(refused.Code, Lines(refused.Message, refused.Details)),
+            MigrationReply.Refused refused =>
+                throw new ApiException(refused.Code, Lines(refused.Message, refused.Details)),
             var other => throw new InvalidOperationException($"Unexpected reply {other}."),
         };
     }

@@ -32,7 +32,8 @@ internal static class MigrationRoutes
         api.MapGet("/journal", JournalAsync).WithSummary("The last 1,000 decisions of leaders, oldest first.");
     }
 
-    private static async Task<ImmutableArray<PlacementInfo>> PlacementAsync([AsParameters] ClusterCall call, string source)
+    private static async Task<ImmutableArray<PlacementInfo>> PlacementAsync(
+        [AsParameters] ClusterCall call, string source)
     {
         MigrationPicture now = (await call.MigrationAsync()).Picture;
         SourceView found = ClusterCall.Find(now.View.Sources, one => one.Id, source, "source");
@@ -62,7 +63,8 @@ internal static class MigrationRoutes
         SchedulerView view = (await call.MigrationAsync()).Picture.View;
         IEnumerable<JournalView> all = JournalView.Of(view.Keys, view.Snapshot).Where(entry => !(entry.At <= since));
         IEnumerable<JournalView> chosen = subject is null ? all
-            : all.SelectMany(entry => entry.Parts).Where(part => part.Subject.Equals(subject, StringComparison.Ordinal));
+            : all.SelectMany(entry => entry.Parts)
+                .Where(part => part.Subject.Equals(subject, StringComparison.Ordinal));
         return [.. chosen.TakeLast(Limits.JournalListed).Select(MigrationViews.Of)];
     }
 }

@@ -58,7 +58,8 @@ internal static class PageRoutes
 
     private sealed class PageFile(string type, byte[] plain) : IResult
     {
-        private readonly EntityTagHeaderValue _tag = new($"\"{Convert.ToHexString(SHA256.HashData(plain), 0, 12)}\"", true);
+        private readonly EntityTagHeaderValue _tag =
+            new($"\"{Convert.ToHexString(SHA256.HashData(plain), 0, 12)}\"", true);
         private readonly Lazy<byte[]> _packed = new(() =>
         {
             using var packed = new MemoryStream();

@@ -36,10 +36,12 @@ internal static class StoreRoutes
         return new NodeAnswer("done", $"{target.Name} leads etcd.");
     }
 
-    private static async Task<NodeAnswer> DefragmentAsync([AsParameters] ClusterCall call, string endpoint, bool? dryRun)
+    private static async Task<NodeAnswer> DefragmentAsync(
+        [AsParameters] ClusterCall call, string endpoint, bool? dryRun)
     {
         IEtcdClient etcd = (await call.SubjectAsync()).Etcd;
-        EtcdEndpoint found = ClusterCall.Find(etcd.Status.Endpoints, one => $"{one.Endpoint}", endpoint, "endpoint").Endpoint;
+        EtcdEndpoint found =
+            ClusterCall.Find(etcd.Status.Endpoints, one => $"{one.Endpoint}", endpoint, "endpoint").Endpoint;
         if (dryRun is true)
         {
             return NodeAnswer.Preview($"{found} rewrites its data, and may serve no requests until it is done.");

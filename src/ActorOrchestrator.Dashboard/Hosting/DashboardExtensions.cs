@@ -39,12 +39,14 @@ public static class DashboardExtensions
     /// <exception cref="InvalidOperationException"><see cref="AddActorOrchestratorDashboard"/> was not called.
     /// </exception>
     /// <exception cref="OptionsValidationException">AO-API-9500: options are invalid; it lists all of them.</exception>
-    public static RouteGroupBuilder MapActorOrchestratorDashboard(this IEndpointRouteBuilder endpoints, string path = "/ao")
+    public static RouteGroupBuilder MapActorOrchestratorDashboard(
+        this IEndpointRouteBuilder endpoints, string path = "/ao")
     {
         ArgumentNullException.ThrowIfNull(endpoints);
         ArgumentNullException.ThrowIfNull(path);
-        MemberClient members = endpoints.ServiceProvider.GetService<MemberClient>() ?? throw new InvalidOperationException(
-            "The dashboard's services are missing. Call builder.Services.AddActorOrchestratorDashboard() first.");
+        MemberClient members = endpoints.ServiceProvider.GetService<MemberClient>()
+            ?? throw new InvalidOperationException(
+                "The dashboard's services are missing. Call builder.Services.AddActorOrchestratorDashboard() first.");
         DashboardOptions options = endpoints.ServiceProvider.GetRequiredService<IOptions<DashboardOptions>>().Value;
         string prefix = $"/{path.Trim('/')}".TrimEnd('/');
         members.Path = options.MemberPath?.TrimEnd('/') ?? prefix;
@@ -57,7 +59,8 @@ public static class DashboardExtensions
     {
         _ = OrchestratorDirectory.Of(services);
         services.AddOptions<DashboardOptions>().Configure<IConfiguration>((options, configuration) => configuration
-            .GetSection(DashboardOptions.SectionName).Bind(options, binder => binder.ErrorOnUnknownConfiguration = true));
+            .GetSection(DashboardOptions.SectionName)
+            .Bind(options, binder => binder.ErrorOnUnknownConfiguration = true));
         services.AddSingleton<IValidateOptions<DashboardOptions>, DashboardRules>();
 
         // Members are reached directly, and only at the address that they publish. The polling is not worth a log line.

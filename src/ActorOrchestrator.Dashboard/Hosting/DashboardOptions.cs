@@ -3,8 +3,8 @@ using ActorOrchestrator.DataMigration;
 namespace ActorOrchestrator.Dashboard;
 
 /// <summary>What a dashboard shows, and what it may change.</summary>
-/// <remarks>They are read from the section <c>ActorOrchestratorDashboard</c> of the host's configuration; what code sets
-/// goes first. All that is wrong with them is reported at once, when the dashboard is mapped.</remarks>
+/// <remarks>They are read from the section <c>ActorOrchestratorDashboard</c> of the host's configuration; what code
+/// sets goes first. All that is wrong with them is reported at once, when the dashboard is mapped.</remarks>
 public sealed class DashboardOptions
 {
     /// <summary>The name of the section in the host's configuration.</summary>
@@ -27,8 +27,8 @@ public sealed class DashboardOptions
     /// <value>The default is null: the only one of the host.</value>
     public string? Orchestrator { get; set; }
 
-    /// <summary>Shows a cluster that this process is not a member of: its root, such as <c>/shop/</c>. The dashboard then
-    /// uses the container's <see cref="IEtcdClient"/>, and has no routes of an own member.</summary>
+    /// <summary>Shows a cluster that this process is not a member of: its root, such as <c>/shop/</c>. The dashboard
+    /// then uses the container's <see cref="IEtcdClient"/>, and has no routes of an own member.</summary>
     /// <value>The default is null: the cluster of <see cref="Orchestrator"/>.</value>
     public string? Root { get; set; }
 

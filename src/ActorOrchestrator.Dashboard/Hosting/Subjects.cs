@@ -31,7 +31,8 @@ internal static class Subjects
     {
         if (options.Root is { } root)
         {
-            return Of(services.GetRequiredService<IEtcdClient>(), KeyPrefix.Of(root), new OrchestratorOptions(), options);
+            return Of(
+                services.GetRequiredService<IEtcdClient>(), KeyPrefix.Of(root), new OrchestratorOptions(), options);
         }
 
         OrchestratorDirectory directory = services.GetRequiredService<OrchestratorDirectory>();

@@ -1,20 +1,23 @@
 // Builds the page into ../obj/page. If the tools cannot be had, it leaves no page and still succeeds: the rest of the
 // project works without one. It is plain JavaScript, so that an old Node.js can read it.
+// With --check it also checks types, lint and formatting; --fix repairs what it can.
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 
 const output = '../obj/page'
 const lock = '../obj/page.lock'
 const installed = 'node_modules/.installed-lock.json'
 const lockAgeMax = 10 * 60 * 1000
 
+const mode = process.argv[2]
 const [major, minor] = process.versions.node.split('.').map(Number)
 const run = (command) => spawnSync(command, { shell: true, encoding: 'utf8' })
 
 function withoutPage(why) {
   rmSync(output, { recursive: true, force: true })
   console.log(`build.mjs : warning : The web page is not built: ${why}`)
-  return 0
+  return mode ? 1 : 0
 }
 
 function build() {
@@ -28,9 +31,15 @@ function build() {
     }
     copyFileSync('package-lock.json', installed)
   }
-  const vite = run('node node_modules/vite/bin/vite.js build --logLevel warn')
-  process.stderr.write(vite.stdout + vite.stderr)
-  return vite.status ?? 1
+  const biome = `@biomejs/biome/bin/biome check --error-on-warnings ${mode === '--fix' ? '--write' : ''}`
+  for (const tool of ['vite/bin/vite.js build --logLevel warn', ...(mode ? ['typescript/bin/tsc', biome] : [])]) {
+    const { status, stdout, stderr } = run(`node node_modules/${tool}`)
+    if (status !== 0) {
+      process.stderr.write(stdout + stderr)
+      return 1
+    }
+  }
+  return 0
 }
 
 // Several builds of the project can run at once, as they do when ao is packed for several runtimes.
@@ -49,6 +58,7 @@ async function takeLock() {
   }
 }
 
+process.chdir(fileURLToPath(new URL('.', import.meta.url)))
 await takeLock()
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1))
 process.on('exit', () => rmSync(lock, { recursive: true, force: true }))

@@ -20,7 +20,8 @@ internal sealed class ClusterReader(
     {
         long began = time.GetTimestamp();
         long revision = before.Revision;
-        Task<Part<StoreInfo>> store = TryAsync(before.Store, bound => _store.ReadAsync(before.Store.Value, bound), stop);
+        Task<Part<StoreInfo>> store =
+            TryAsync(before.Store, bound => _store.ReadAsync(before.Store.Value, bound), stop);
         Part<ImmutableArray<ClusterMember>> found = await TryAsync(
             before.Members,
             async bound =>
@@ -68,7 +69,8 @@ internal sealed class ClusterReader(
     private async Task<ImmutableArray<ChangefeedInfo>> FeedsAsync(string cluster, CancellationToken stop) =>
         [.. (await new FeedClient(subject.Etcd, cluster, time).ListAsync(stop)).Select(MigrationViews.Of)];
 
-    private async Task<Part<T>> TryAsync<T>(Part<T> before, Func<CancellationToken, Task<T>> read, CancellationToken stop)
+    private async Task<Part<T>> TryAsync<T>(
+        Part<T> before, Func<CancellationToken, Task<T>> read, CancellationToken stop)
     {
         using var deadline = new CancellationTokenSource(Limits.PartWait, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, deadline.Token);

@@ -49,7 +49,8 @@ internal sealed class KeyStore(Subject subject)
                 next = !isCut ? null : isFolder ? Below(name).End : ByteString.CopyFrom([.. name, 0]);
                 if (isFolder)
                 {
-                    folders.Add(new(KeyText.Of(name), isCut ? (await CountAsync(name, revision, stop)).Count : entry.Count()));
+                    long count = isCut ? (await CountAsync(name, revision, stop)).Count : entry.Count();
+                    folders.Add(new KeyFolder(KeyText.Of(name), count));
                 }
                 else
                 {
@@ -59,11 +60,13 @@ internal sealed class KeyStore(Subject subject)
             }
         }
 
-        return new KeyList(KeyText.Of(prefix), revision, [.. folders], [.. keys], next is null ? null : KeyText.Of(next));
+        return new KeyList(
+            KeyText.Of(prefix), revision, [.. folders], [.. keys], next is null ? null : KeyText.Of(next));
 
-        (ByteString, bool) EntryOf(KeyValue pair) => pair.Key.Span[prefix.Length..].IndexOf((byte)'/') is >= 0 and var at
-            ? (ByteString.CopyFrom(pair.Key.Span[..(prefix.Length + at + 1)]), true)
-            : (pair.Key, false);
+        (ByteString, bool) EntryOf(KeyValue pair) =>
+            pair.Key.Span[prefix.Length..].IndexOf((byte)'/') is >= 0 and var at
+                ? (ByteString.CopyFrom(pair.Key.Span[..(prefix.Length + at + 1)]), true)
+                : (pair.Key, false);
     }
 
     /// <summary>A key's values, back from a revision; 0 for now.</summary>
@@ -85,9 +88,11 @@ internal sealed class KeyStore(Subject subject)
             isCompacted = true;
         }
 
-        long ttl = newest.Lease == 0 ? -1 : (await subject.Etcd.Lease.TimeToLiveAsync(newest.Lease, false, Call, stop)).TTL;
+        long ttl =
+            newest.Lease == 0 ? -1 : (await subject.Etcd.Lease.TimeToLiveAsync(newest.Lease, false, Call, stop)).TTL;
         return new KeyHistory(
-            KeyText.Of(key), newest.CreateRevision, KeyText.Hex(newest.Lease), ttl < 0 ? null : TimeSpan.FromSeconds(ttl),
+            KeyText.Of(key), newest.CreateRevision, KeyText.Hex(newest.Lease),
+            ttl < 0 ? null : TimeSpan.FromSeconds(ttl),
             IsReserved(key), [.. values], values[^1] is { Version: > 1 } end && !isCompacted ? end.Revision - 1 : null,
             isCompacted);
     }

@@ -26,8 +26,8 @@ internal sealed class MemberClient(IHttpClientFactory clients, TimeProvider time
         ClusterMember member, HttpMethod method, string route, JsonTypeInfo<T> contract, TimeSpan wait,
         CancellationToken stop)
     {
-        if (!Uri.TryCreate(member.Address.TrimEnd('/') + Path + DashboardApi.Root + route, UriKind.Absolute, out Uri? uri)
-            || uri.Scheme is not ("http" or "https"))
+        string url = member.Address.TrimEnd('/') + Path + DashboardApi.Root + route;
+        if (!Uri.TryCreate(url, UriKind.Absolute, out Uri? uri) || uri.Scheme is not ("http" or "https"))
         {
             throw Silent("it publishes no HTTP address");
         }
@@ -40,24 +40,27 @@ internal sealed class MemberClient(IHttpClientFactory clients, TimeProvider time
         {
             using HttpResponseMessage response = await http.SendAsync(request, either.Token);
             return response.IsSuccessStatusCode
-                ? await response.Content.ReadFromJsonAsync(contract, either.Token) ?? throw Silent("its answer is empty")
+                ? await response.Content.ReadFromJsonAsync(contract, either.Token)
+                    ?? throw Silent("its answer is empty")
                 : throw await RefusalAsync(response, uri, either.Token);
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
             throw Silent(FormattableString.Invariant($"no answer within {wait.TotalSeconds} s"));
         }
-        catch (Exception failure) when (failure is HttpRequestException or IOException or EtcdException)
-        {
-            throw Silent(failure.Message.TrimEnd('.'));
-        }
         catch (JsonException)
         {
             throw Silent($"{uri} is not the API of a member");
         }
+        catch (Exception failure) when (failure is not (ApiException or OperationCanceledException))
+        {
+            // Handlers that the host adds to every client, such as those for resilience, throw types of their own.
+            throw Silent(failure.Message.TrimEnd('.'));
+        }
     }
 
-    private static async Task<ApiException> RefusalAsync(HttpResponseMessage response, Uri uri, CancellationToken stop) =>
+    private static async Task<ApiException> RefusalAsync(
+        HttpResponseMessage response, Uri uri, CancellationToken stop) =>
         response.Content.Headers.ContentType?.MediaType is Answers.ProblemType
         && await response.Content.ReadFromJsonAsync(ApiJson.Default.NodeProblem, stop) is { Code: not null } problem
             ? new ApiException(problem.Code, problem.Title)

@@ -15,7 +15,8 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
         var call = new CallOptions { Deadline = Limits.ReadWait };
         TxnResponse read = await Txn.Of(Some(subject.Members), Some(subject.Election))
             .CommitAsync(subject.Etcd.Kv, call, stop);
-        long[] queue = [.. read.Responses[1].ResponseRange.Kvs.OrderBy(one => one.CreateRevision).Select(one => one.Lease)];
+        long[] queue =
+            [.. read.Responses[1].ResponseRange.Kvs.OrderBy(one => one.CreateRevision).Select(one => one.Lease)];
         ClusterMember[] members = await Task.WhenAll(read.Responses[0].ResponseRange.Kvs.Select(async pair =>
         {
             MemberInfo info = subject.MemberOf(pair);
@@ -29,9 +30,8 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
                 LeaseTtl = lease.TTL < 0 ? null : TimeSpan.FromSeconds(lease.GrantedTTL),
             };
         }));
-        return (
-            [.. members.DistinctBy(one => one.Member, StringComparer.Ordinal).OrderBy(one => one.Member, StringComparer.Ordinal)],
-            read.Header.Revision);
+        IEnumerable<ClusterMember> distinct = members.DistinctBy(one => one.Member, StringComparer.Ordinal);
+        return ([.. distinct.OrderBy(one => one.Member, StringComparer.Ordinal)], read.Header.Revision);
 
         static RequestOp Some(KeyRange range) =>
             Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, Limit = Limits.Members });
@@ -54,16 +54,18 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
             {
                 return await AskAsync(one, stop);
             }
-            catch (Exception silent) when (silent is ApiException or TimeoutException)
+            catch (Exception silent) when (!stop.IsCancellationRequested)
             {
                 ClusterMember? last = old.GetValueOrDefault(one.Member);
-                return (one with { Status = last?.Status, StatusAt = last?.StatusAt, Silence = silent.Message.TrimEnd('.') }, []);
+                string why = silent.Message.TrimEnd('.');
+                return (one with { Status = last?.Status, StatusAt = last?.StatusAt, Silence = why }, []);
             }
         }));
         return ([.. told.Select(one => one.Member)], [.. told.SelectMany(one => one.Events).OrderBy(one => one.At)]);
     }
 
-    private async Task<(ClusterMember, ImmutableArray<NodeEvent>)> AskAsync(ClusterMember member, CancellationToken stop)
+    private async Task<(ClusterMember, ImmutableArray<NodeEvent>)> AskAsync(
+        ClusterMember member, CancellationToken stop)
     {
         OwnMember? own = member.Member.Equals(subject.Own?.Name, StringComparison.Ordinal) ? subject.Own : null;
         NodeStatus status = own is null
@@ -78,13 +80,14 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
         }
 
         ImmutableArray<NodeQuarantine> aside = status.Trees.All(tree => tree.Quarantined == 0) ? []
-            : own is null ? await client.GetAsync(member, "/quarantine", ApiJson.Default.ImmutableArrayNodeQuarantine, stop)
+            : own is null
+                ? await client.GetAsync(member, "/quarantine", ApiJson.Default.ImmutableArrayNodeQuarantine, stop)
             : await own.QuarantineAsync(stop).WaitAsync(Limits.StatusWait, time, stop);
-        long after = _seen.TryGetValue(member.Member, out (int Process, long Id) seen) && seen.Process == status.ProcessId
-            ? seen.Id
-            : 0;
+        (int process, long seen) = _seen.GetValueOrDefault(member.Member);
+        long after = process == status.ProcessId ? seen : 0;
         ImmutableArray<NodeEvent> events = own?.Log.After(after).Events ?? await client.GetAsync(
-            member, FormattableString.Invariant($"/events?after={after}"), ApiJson.Default.ImmutableArrayNodeEvent, stop);
+            member, FormattableString.Invariant($"/events?after={after}"), ApiJson.Default.ImmutableArrayNodeEvent,
+            stop);
         _seen[member.Member] = (status.ProcessId, events is [.., var last] ? last.Id : after);
         return (member with { Status = status, StatusAt = at, Silence = null, Quarantine = aside }, events);
     }

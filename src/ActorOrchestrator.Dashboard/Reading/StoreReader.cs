@@ -18,7 +18,8 @@ internal sealed class StoreReader(IEtcdClient etcd, TimeProvider time)
         try
         {
             MemberListResponse list =
-                await etcd.Cluster.MemberListAsync(linearizable: false, At(all[Array.IndexOf(endpoints, newest)]), stop);
+                await etcd.Cluster.MemberListAsync(
+                    linearizable: false, At(all[Array.IndexOf(endpoints, newest)]), stop);
             return new StoreInfo(
                 [
                     .. from member in list.Members.OrderBy(one => one.Name, StringComparer.Ordinal)

@@ -84,7 +84,8 @@ internal static class KeyValues
                 {
                     secretDepth = null;
                 }
-                else if (reader is { TokenType: JsonTokenType.String, ValueSpan.IsEmpty: false } && secretDepth is not null)
+                else if (reader is { TokenType: JsonTokenType.String, ValueSpan.IsEmpty: false }
+                    && secretDepth is not null)
                 {
                     int start = (int)reader.TokenStartIndex + 1;
                     found.Add(start..(start + reader.ValueSpan.Length));

@@ -10,12 +10,13 @@ internal sealed class Series
     public void Add(Look before, Look now)
     {
         double seconds = (now.At - before.At).TotalSeconds;
-        bool hasRevisions = now.Members.Failure is null && before.Members is { Failure: null, ReadAt: not null };
+        bool hasRevisions =
+            seconds > 0 && now.Members.Failure is null && before.Members is { Failure: null, ReadAt: not null };
         var point = new Point(
             new Sample(
                 now.At, Rate(before, now, tree => tree.Ticks), Rate(before, now, tree => tree.Commits),
                 Answering(now).SelectMany(status => status.Trees).Max(tree => (long?)tree.Lag),
-                hasRevisions && seconds > 0 ? Math.Round(Math.Max(0, now.Revision - before.Revision) / seconds, 2) : null,
+                hasRevisions ? Math.Round(Math.Max(0, now.Revision - before.Revision) / seconds, 2) : null,
                 Rows: null, TaskDelay: null, Changes: null, FeedDelay: null),
             [
                 .. from task in now.Migration is { Failure: null, Value: { } migration } ? migration.Tasks : []

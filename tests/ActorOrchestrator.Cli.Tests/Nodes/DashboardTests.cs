@@ -36,7 +36,8 @@ public sealed class DashboardTests : IAsyncLifetime
     public async Task A_member_obeys_programs_as_ever_and_its_page_only_if_that_is_allowed(
         bool hasDashboard, bool allowsCommands, string answers)
     {
-        await using NodeHost node = await StartAsync(new() { HasDashboard = hasDashboard, AllowsCommands = allowsCommands });
+        await using NodeHost node =
+            await StartAsync(new() { HasDashboard = hasDashboard, AllowsCommands = allowsCommands });
 
         int[] found =
         [
@@ -44,7 +45,8 @@ public sealed class DashboardTests : IAsyncLifetime
             await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys"),
             await StatusAsync(HttpMethod.Post, $"{node.Address}/api/v1/leader/cancel-evict"),
             await StatusAsync(HttpMethod.Post, $"{node.Address}/api/v1/leader/cancel-evict", ("Origin", node.Address)),
-            await StatusAsync(HttpMethod.Put, $"{node.Address}/api/v1/keys/value?key={WorkAssignment.WorkKeys.Prefix}a"),
+            await StatusAsync(
+                HttpMethod.Put, $"{node.Address}/api/v1/keys/value?key={WorkAssignment.WorkKeys.Prefix}a"),
         ];
 
         Assert.Equal(answers, string.Join(' ', found));
@@ -56,7 +58,8 @@ public sealed class DashboardTests : IAsyncLifetime
         await using NodeHost node = await StartAsync(new() { HasDashboard = true });
 
         Assert.Equal(200, await StatusAsync(HttpMethod.Get, $"{node.Address}/", ("Authorization", "Bearer old")));
-        Assert.Equal(401, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys", ("Authorization", "Bearer old")));
+        Assert.Equal(
+            401, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys", ("Authorization", "Bearer old")));
         Assert.Equal(421, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys", ("Host", "rebind.example")));
     }
 
@@ -71,7 +74,8 @@ public sealed class DashboardTests : IAsyncLifetime
             AllowsCommands = true,
         };
         await using DashboardServer server = await DashboardServer.StartAsync(setting, etcd, Client.Time, default);
-        while (JsonNode.Parse(await _http.GetStringAsync($"{server.Address}api/v1/cluster"))!["members"]!.AsArray() is [])
+        while (JsonNode.Parse(
+            await _http.GetStringAsync($"{server.Address}api/v1/cluster"))!["members"]!.AsArray() is [])
         {
             await Task.Delay(Limits.EffectPause, Client.Time);
         }

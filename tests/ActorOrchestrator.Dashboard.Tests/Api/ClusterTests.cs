@@ -32,12 +32,14 @@ public sealed class ClusterTests : IAsyncLifetime
 
         // One that begins to watch later learns the beginnings from the members, and claims no more.
         await using App late = await _store.WatchAsync("/shop/");
-        await late.UntilAsync("cluster/tenures", all => all.Rows("ending", "until"), "unknown -, unknown -, unknown -, - -");
+        await late.UntilAsync(
+            "cluster/tenures", all => all.Rows("ending", "until"), "unknown -, unknown -, unknown -, - -");
         await late.UntilAsync("cluster", all => all["leader"]?["since"] is not null, true);
 
         async Task<long> NextTermAsync(long before)
         {
-            await app.UntilAsync("status", own => (bool)own["isLeader"]! && (long?)own["leader"]?["term"] > before, true);
+            await app.UntilAsync(
+                "status", own => (bool)own["isLeader"]! && (long?)own["leader"]?["term"] > before, true);
             return (long)(await app.GetAsync("leader"))["term"]!;
         }
     }
@@ -47,12 +49,14 @@ public sealed class ClusterTests : IAsyncLifetime
     {
         await using App b = await _store.JoinAsync("b", o => o.AllowCommands = true);
         await using App app = await _store.WatchAsync("/shop/", o => o.AllowCommands = true);
-        await app.UntilAsync("cluster", all => $"{all["members"]!.AsArray().FirstOrDefault()?["status"]?["trees"]![0]!["phase"]}", "ready");
+        await app.UntilAsync("cluster", all =>
+            $"{all["members"]!.AsArray().FirstOrDefault()?["status"]?["trees"]![0]!["phase"]}", "ready");
 
         Assert.Equal("b hands over all its work, and its process ends.", await OrderAsync("drain?dryRun=true"));
         Assert.Equal("b campaigns again.", await b.PostAsync("leader/cancel-evict?dryRun=true"));
         Assert.Equal("It has stopped ticking.", await OrderAsync("pause?reactor=Idler"));
-        Assert.Equal("member b Idler is paused.", (await app.GetAsync("cluster"))["concerns"].Rows("area", "subject", "text"));
+        Assert.Equal(
+            "member b Idler is paused.", (await app.GetAsync("cluster"))["concerns"].Rows("area", "subject", "text"));
         Assert.Equal("It is ticking again.", await OrderAsync("resume?reactor=Idler"));
         Assert.Contains("tick", await OrderAsync("tick?reactor=Idler"), StringComparison.Ordinal);
         Assert.StartsWith("Resynced all keys", await OrderAsync("resync?reactor=Idler"), StringComparison.Ordinal);
@@ -77,8 +81,21 @@ public sealed class ClusterTests : IAsyncLifetime
 
         await a.UntilAsync(
             "cluster", all => all["members"].Rows("silence"),
-            $"-, it publishes no HTTP address, a answers at its address, {d.Address}/other/ao/api/v1/status answers with status 404");
+            "-, it publishes no HTTP address, a answers at its address, "
+            + $"{d.Address}/other/ao/api/v1/status answers with status 404");
         Assert.Equal("c, d", (await a.GetAsync("cluster"))["concerns"].Rows("subject"));
+    }
+
+    [Fact]
+    public async Task What_a_handler_of_the_host_throws_is_the_reason_of_a_silence()
+    {
+        await using App a = await _store.JoinAsync("a");
+        await using App app = await App.StartAsync((builder, _) => builder.Services
+            .AddSingleton(_store.Etcd).AddActorOrchestratorDashboard(o => (o.Root, o.AllowCommands) = ("/shop/", true))
+            .AddHttpClient(DashboardOptions.HttpClientName).AddHttpMessageHandler(() => new OpenCircuit()));
+
+        await app.UntilAsync("cluster", all => all["members"].Rows("silence"), "The circuit is open");
+        Assert.Equal("502 AO-API-9505", await app.TryAsync(HttpMethod.Post, "cluster/members/a/evict"));
     }
 
     [Fact]
@@ -112,17 +129,20 @@ public sealed class ClusterTests : IAsyncLifetime
         await using App app = await _store.WatchAsync("/shop/");
         StreamReader[] open = await Task.WhenAll(Enumerable.Range(0, Limits.Streams).Select(_ => OpenAsync(app, 0)));
 
-        Assert.Equal("429 AO-API-9508", await app.TryAsync(HttpMethod.Get, "cluster/events", ("Accept", "text/event-stream")));
+        Assert.Equal(
+            "429 AO-API-9508", await app.TryAsync(HttpMethod.Get, "cluster/events", ("Accept", "text/event-stream")));
         Array.ForEach(open, stream => stream.Dispose());
     }
 
     [Fact]
     public async Task The_leadership_of_etcd_is_moved_and_an_endpoint_is_defragmented()
     {
-        ImmutableArray<string> urls = [.. Interop.Tests.Servers.FreePorts.Take(4).Select(port => $"http://127.0.0.1:{port}")];
+        ImmutableArray<string> urls =
+            [.. Interop.Tests.Servers.FreePorts.Take(4).Select(port => $"http://127.0.0.1:{port}")];
         EmbeddedEtcd[] servers = await Task.WhenAll(Enumerable.Range(0, 2).Select(index =>
         {
-            var options = new EtcdServerOptions { Name = $"e{index}", DataDir = Path.Combine(_store.Folder, $"e{index}") };
+            var options =
+                new EtcdServerOptions { Name = $"e{index}", DataDir = Path.Combine(_store.Folder, $"e{index}") };
             options.ListenClientUrls.Clear();
             options.ListenClientUrls.Add(EtcdEndpoint.Parse(urls[index]));
             options.ListenPeerUrls.Clear();
@@ -137,7 +157,8 @@ public sealed class ClusterTests : IAsyncLifetime
         await using var etcd = EtcdClient.Connect($"{urls[0]},{urls[1]}");
         await using App app = await App.StartAsync((builder, _) => builder.Services.AddSingleton<IEtcdClient>(etcd)
             .AddActorOrchestratorDashboard(o => (o.Root, o.AllowCommands) = ("/shop/", true)));
-        await app.UntilAsync("store", store => store["members"].Rows("role").Contains("leader", StringComparison.Ordinal), true);
+        await app.UntilAsync(
+            "store", store => store["members"].Rows("role").Contains("leader", StringComparison.Ordinal), true);
         string follower = $"{(await app.GetAsync("store"))["members"].Where("role", "follower")["id"]}";
 
         await app.PostAsync($"store/move-leader?to={follower}");
@@ -154,5 +175,12 @@ public sealed class ClusterTests : IAsyncLifetime
         };
         HttpResponseMessage response = await app.Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
         return new StreamReader(await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync());
+    }
+
+    private sealed class OpenCircuit : DelegatingHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken) =>
+            throw new NotSupportedException("The circuit is open.");
     }
 }

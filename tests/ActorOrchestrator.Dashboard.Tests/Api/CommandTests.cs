@@ -14,12 +14,15 @@ public sealed class CommandTests(SeededCluster cluster) : IClassFixture<SeededCl
     public async Task A_task_is_paused_resumed_and_stopped_and_its_lock_is_forced()
     {
         string orders = Uri.EscapeDataString(SeededCluster.OrdersLock);
-        Assert.StartsWith("east executes ALTER TABLE", await App.PostAsync($"locks/{orders}/unlock?dryRun=true"), StringComparison.Ordinal);
+        Assert.StartsWith("east executes ALTER TABLE", await App.PostAsync($"locks/{orders}/unlock?dryRun=true"),
+            StringComparison.Ordinal);
         (await App.GetAsync("locks")).Where("task", "orders");
         await App.PostAsync($"locks/{orders}/unlock");
-        await App.UntilAsync("tasks/orders/subtasks", all => all.Rows("stage", "lock"), "running -, running -, running -");
+        await App.UntilAsync(
+            "tasks/orders/subtasks", all => all.Rows("stage", "lock"), "running -, running -, running -");
 
-        Assert.Equal("Task orders on west is paused until it is resumed.", await App.PostAsync("tasks/orders/pause?source=west"));
+        Assert.Equal("Task orders on west is paused until it is resumed.",
+            await App.PostAsync("tasks/orders/pause?source=west"));
         await App.UntilAsync("tasks/orders/subtasks", all => all.Rows("stage"), "running, running, paused");
         await App.PostAsync("tasks/orders/resume");
         await App.UntilAsync("tasks/orders/subtasks", all => all.Rows("stage"), "running, running, running");
@@ -35,31 +38,37 @@ public sealed class CommandTests(SeededCluster cluster) : IClassFixture<SeededCl
 
         Assert.Equal("400 AO-API-9504", await App.TryAsync(HttpMethod.Post, unlock));
         Assert.Equal("400 AO-API-9504", await App.TryAsync(HttpMethod.Post, $"{unlock}?execute=false&source=west"));
-        Assert.StartsWith("`shard`.`customers` of north skips ALTER", await App.PostAsync($"{unlock}?execute=false"), StringComparison.Ordinal);
+        Assert.StartsWith("`shard`.`customers` of north skips ALTER", await App.PostAsync($"{unlock}?execute=false"),
+            StringComparison.Ordinal);
         await App.UntilAsync("locks", all => all.AsArray().Any(one => (bool)one!["hasConflict"]!), false);
     }
 
     [Fact]
     public async Task Sources_are_moved_by_transfer_rebalance_and_drain()
     {
-        Assert.StartsWith("409 AO-SCH", await App.TryAsync(HttpMethod.Post, "sources/east/transfer?worker=none&dryRun=true"), StringComparison.Ordinal);
-        Assert.Contains("is carrying it out", await App.PostAsync("sources/east/transfer?worker=n2"), StringComparison.Ordinal);
+        Assert.StartsWith("409 AO-SCH", await App.TryAsync(
+            HttpMethod.Post, "sources/east/transfer?worker=none&dryRun=true"), StringComparison.Ordinal);
+        Assert.Contains(
+            "is carrying it out", await App.PostAsync("sources/east/transfer?worker=n2"), StringComparison.Ordinal);
         await SettledAsync("bound 0", "n1");
         JsonNode transfer = (await App.GetAsync("operations")).Where("kind", "transfer-source");
-        Assert.StartsWith("409", await App.TryAsync(HttpMethod.Post, $"operations/{transfer["operation"]}/cancel"), StringComparison.Ordinal);
+        Assert.StartsWith("409", await App.TryAsync(HttpMethod.Post, $"operations/{transfer["operation"]}/cancel"),
+            StringComparison.Ordinal);
 
         JsonNode move = Assert.Single((await App.GetAsync("rebalance")).AsArray())!;
         await App.PostAsync($"rebalance?move={move["source"]}={move["to"]}");
         await SettledAsync("bound 1", "n1");
 
         await App.PostAsync("workers/n3/cordon");
-        Assert.Equal("false false, false false, true false", (await App.GetAsync("workers")).Rows("isCordoned", "isDraining"));
+        Assert.Equal(
+            "false false, false false, true false", (await App.GetAsync("workers")).Rows("isCordoned", "isDraining"));
         Assert.False((bool)(await App.GetAsync("sources/east/placement")).Where("worker", "n3")["mayServe"]!);
         await App.PostAsync("workers/n3/drain");
         await SettledAsync("bound 0", "n3");
         await App.PostAsync("workers/n3/uncordon");
         Assert.Equal("false, false, false", (await App.GetAsync("workers")).Rows("isCordoned"));
-        Assert.All((await App.GetAsync("journal?subject=source:west")).AsArray(), one => Assert.Equal("source:west", $"{one!["subject"]}"));
+        Assert.All((await App.GetAsync("journal?subject=source:west")).AsArray(), one =>
+            Assert.Equal("source:west", $"{one!["subject"]}"));
 
         async Task SettledAsync(string load, string worker)
         {

@@ -6,7 +6,8 @@ namespace ActorOrchestrator.Dashboard.Tests.Api;
 
 /// <summary>
 /// Goal: the OpenAPI document tells the truth, and the page is compiled against it.
-/// Method: the answers of a seeded cluster are checked against its schemas; <c>AO_REWRITE=1</c> writes the page's types.
+/// Method: the answers of a seeded cluster are checked against its schemas; <c>AO_REWRITE=1</c> writes the page's
+/// types.
 /// </summary>
 public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededCluster>
 {
@@ -15,11 +16,13 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
     [Fact]
     public async Task The_types_of_the_page_are_those_of_the_document()
     {
-        var text = new StringBuilder("// Printed from openapi/v1.json by ContractTests; AO_REWRITE=1 writes it again.\n");
-        foreach ((string name, JsonNode? schema) in (await cluster.App.GetAsync(Document))["components"]!["schemas"]!.AsObject())
+        var text =
+            new StringBuilder("// Printed from openapi/v1.json by ContractTests; AO_REWRITE=1 writes it again.\n");
+        foreach ((string name,
+            JsonNode? schema) in (await cluster.App.GetAsync(Document))["components"]!["schemas"]!.AsObject())
         {
             text.Append(schema!["properties"] is JsonObject properties
-                ? $"\nexport interface {name} {{\n{string.Concat(properties.Select(one => $"  {one.Key}: {TypeOf(one.Value!)}\n"))}}}\n"
+                ? $"\nexport interface {name} {{\n{FieldsOf(properties)}}}\n"
                 : $"\nexport type {name} = {TypeOf(schema)}\n");
         }
 
@@ -31,14 +34,17 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
     {
         JsonNode document = await cluster.App.GetAsync(Document);
         (string Path, JsonNode Get)[] reads =
-            [.. document["paths"]!.AsObject().Where(path => path.Value!["get"] is not null).Select(path => (path.Key, path.Value!["get"]!))];
+            [.. document["paths"]!.AsObject().Where(path => path.Value!["get"] is not null)
+                .Select(path => (path.Key, path.Value!["get"]!))];
 
         Assert.Equal(25, reads.Length);
         foreach ((string path, JsonNode get) in reads)
         {
-            string filled = path.Replace("{source}", "east").Replace("{task}", "orders").Replace("{code}", "AO-API-9501");
+            string filled =
+                path.Replace("{source}", "east").Replace("{task}", "orders").Replace("{code}", "AO-API-9501");
             JsonNode answer = await cluster.App.GetAsync($"/ao{filled}?key=/shop/settings");
-            Assert.Empty(Faults(answer, get["responses"]!["200"]!["content"]!["application/json"]!["schema"]!, document, path));
+            Assert.Empty(
+                Faults(answer, get["responses"]!["200"]!["content"]!["application/json"]!["schema"]!, document, path));
         }
     }
 
@@ -46,15 +52,22 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
     public async Task Every_parameter_is_explained_and_every_change_has_a_preview()
     {
         JsonNode document = await cluster.App.GetAsync(Document);
-        KeyValuePair<string, JsonNode?>[] operations = [.. document["paths"]!.AsObject().SelectMany(path => path.Value!.AsObject())];
+        KeyValuePair<string, JsonNode?>[] operations =
+            [.. document["paths"]!.AsObject().SelectMany(path => path.Value!.AsObject())];
 
         Assert.Equal(operations.Length, operations.Select(one => $"{one.Value!["operationId"]}").Distinct().Count());
-        Assert.All(operations.SelectMany(one => one.Value!["parameters"]!.AsArray()), one => Assert.True(one!["description"] is not null, $"{one}"));
-        Assert.All(operations.Where(one => one.Key is not "get"), one => one.Value!["parameters"].Where("name", "dryRun"));
+        Assert.All(operations.SelectMany(one => one.Value!["parameters"]!.AsArray()), one =>
+            Assert.True(one!["description"] is not null, $"{one}"));
+        Assert.All(
+            operations.Where(one => one.Key is not "get"), one => one.Value!["parameters"].Where("name", "dryRun"));
         Assert.Equal(
             "member path true, order path true, reactor query false, what query false, dryRun query false",
-            document["paths"]!["/api/v1/cluster/members/{member}/{order}"]!["post"]!["parameters"].Rows("name", "in", "required"));
+            document["paths"]!["/api/v1/cluster/members/{member}/{order}"]!["post"]!["parameters"].Rows(
+                "name", "in", "required"));
     }
+
+    private static string FieldsOf(JsonObject properties) =>
+        string.Concat(properties.Select(one => $"  {one.Key}: {TypeOf(one.Value!)}\n"));
 
     private static string TypeOf(JsonNode schema) => schema switch
     {
@@ -65,17 +78,21 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
         _ => $"{schema["type"]}".Replace("integer", "number"),
     };
 
-    private static IEnumerable<string> Faults(JsonNode? value, JsonNode schema, JsonNode document, string at) => value switch
+    private static IEnumerable<string> Faults(JsonNode? value, JsonNode schema, JsonNode document, string at) =>
+        value switch
     {
-        _ when schema["$ref"] is not null => Faults(value, document["components"]!["schemas"]![TypeOf(schema)]!, document, at),
+        _ when schema["$ref"] is not null =>
+            Faults(value, document["components"]!["schemas"]![TypeOf(schema)]!, document, at),
         _ when schema["anyOf"] is JsonArray some => value is null ? [] : Faults(value, some[0]!, document, at),
-        JsonArray items when schema["items"] is { } item => items.SelectMany(one => Faults(one, item, document, at + "[]")),
+        JsonArray items when schema["items"] is { } item =>
+            items.SelectMany(one => Faults(one, item, document, at + "[]")),
         JsonObject fields when schema["properties"] is JsonObject known
             && fields.Select(field => field.Key).SequenceEqual(known.Select(field => field.Key)) =>
             fields.SelectMany(field => Faults(field.Value, known[field.Key]!, document, $"{at}.{field.Key}")),
         JsonValue word when schema["enum"] is JsonArray words && words.Any(one => JsonNode.DeepEquals(one, word)) => [],
         JsonValue one when TypeOf(schema).Equals(
-            one.TryGetValue(out bool _) ? "boolean" : $"{one.GetValueKind()}", StringComparison.OrdinalIgnoreCase) => [],
+            one.TryGetValue(out bool _) ? "boolean" : $"{one.GetValueKind()}",
+            StringComparison.OrdinalIgnoreCase) => [],
         _ => [$"{at}: {value} is not {schema}"],
     };
 }

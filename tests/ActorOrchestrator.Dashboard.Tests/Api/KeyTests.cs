@@ -31,7 +31,8 @@ public sealed class KeyTests : IAsyncLifetime
     public async Task Pages_of_a_listing_have_every_key_and_folder_once_and_large_folders_are_counted()
     {
         string[] names = [.. Enumerable.Range(0, 450).Select(number => $"/shop/k{number:000}")];
-        IEnumerable<string> inFolders = Enumerable.Range(0, 1_699).Select(number => $"/shop/{(number < 499 ? "a" : "k100")}/{number}");
+        IEnumerable<string> inFolders =
+            Enumerable.Range(0, 1_699).Select(number => $"/shop/{(number < 499 ? "a" : "k100")}/{number}");
         foreach (string[] some in names.Concat(inFolders).Append("/shop/b").Append("/shop0").Chunk(100))
         {
             await Txn.Of([.. some.Select(key => Op.Put(key, ""))]).CommitAsync(Kv);
@@ -69,7 +70,8 @@ public sealed class KeyTests : IAsyncLifetime
         Assert.Equal(20, newest["revisions"]!.AsArray().Count);
         Assert.Equal(("v5, v4, v3, v2, v1", null), (older["revisions"].Rows("value"), (long?)older["older"]));
         Assert.Equal(("v25, v24", true), (compacted["revisions"].Rows("value"), (bool)compacted["isCompacted"]!));
-        Assert.StartsWith("410", await _app.TryAsync(HttpMethod.Get, "keys/value?key=/shop/a&revision=2"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "410", await _app.TryAsync(HttpMethod.Get, "keys/value?key=/shop/a&revision=2"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -115,11 +117,13 @@ public sealed class KeyTests : IAsyncLifetime
     [Fact]
     public async Task A_value_of_one_mebibyte_is_put_and_a_larger_one_refused()
     {
-        Assert.Equal(HttpStatusCode.OK, (await _app.SendAsync(HttpMethod.Put, "keys/value?key=/shop/a", new byte[1 << 20])).Status);
+        Assert.Equal(HttpStatusCode.OK,
+            (await _app.SendAsync(HttpMethod.Put, "keys/value?key=/shop/a", new byte[1 << 20])).Status);
         Assert.Equal(
             HttpStatusCode.RequestEntityTooLarge,
             (await _app.SendAsync(HttpMethod.Put, "keys/value?key=/shop/a", new byte[(1 << 20) + 1])).Status);
-        Assert.Equal("1048576 true", (await _app.GetAsync("keys/value?key=/shop/a"))["revisions"].Rows("sizeBytes", "isCut"));
+        Assert.Equal(
+            "1048576 true", (await _app.GetAsync("keys/value?key=/shop/a"))["revisions"].Rows("sizeBytes", "isCut"));
     }
 
     [Fact]

@@ -66,9 +66,11 @@ public sealed class AccessTests : IAsyncLifetime
     public async Task Of_all_pages_only_its_own_may_change_something(string? origin, string? site, string answer)
     {
         await using App app = await StartAsync(o => o.AllowCommands = true);
-        (string Name, string Value)[] headers = [("Origin", origin is "own" ? app.Address : origin ?? ""), ("Sec-Fetch-Site", site ?? "")];
+        (string Name, string Value)[] headers =
+            [("Origin", origin is "own" ? app.Address : origin ?? ""), ("Sec-Fetch-Site", site ?? "")];
 
-        Assert.Equal(answer, await app.TryAsync(HttpMethod.Put, Put, [.. headers.Where(header => header.Value is not "")]));
+        Assert.Equal(
+            answer, await app.TryAsync(HttpMethod.Put, Put, [.. headers.Where(header => header.Value is not "")]));
         Assert.Equal(answer is "200", await _store.Etcd.Kv.GetAsync("/shop/a") is not null);
     }
 
@@ -85,7 +87,8 @@ public sealed class AccessTests : IAsyncLifetime
         }
 
         Assert.False((bool)(await app.SendAsync(HttpMethod.Get, "cluster", null, reader)).Answer["allowsCommands"]!);
-        Assert.True((bool)(await app.SendAsync(HttpMethod.Get, "cluster", null, operatorUser)).Answer["allowsCommands"]!);
+        Assert.True(
+            (bool)(await app.SendAsync(HttpMethod.Get, "cluster", null, operatorUser)).Answer["allowsCommands"]!);
         Assert.Equal("403 AO-API-9511", await app.TryAsync(HttpMethod.Put, Put, reader));
         Assert.Equal("200", await app.TryAsync(HttpMethod.Put, Put, operatorUser, ("X-Forwarded-For", "192.0.2.1")));
     }
@@ -114,7 +117,8 @@ public sealed class AccessTests : IAsyncLifetime
                             login.Response.Redirect(login.RedirectUri);
                             return Task.CompletedTask;
                         });
-                builder.Services.AddAuthorizationBuilder().AddPolicy("operators", policy => policy.RequireUserName("operator"));
+                builder.Services.AddAuthorizationBuilder()
+                    .AddPolicy("operators", policy => policy.RequireUserName("operator"));
             },
             (web, routes) =>
             {

@@ -26,8 +26,10 @@ public sealed class OptionsTests : IAsyncLifetime
         {
             builder.Configuration.AddInMemoryCollection(
             [
-                new("ActorOrchestratorDashboard:allowCommands", "True"), new("ActorOrchestratorDashboard:Orchestrator", "bank"),
-                new("ActorOrchestratorDashboard:KeyPrefixes:0", "/more/"), new("ActorOrchestratorDashboard:Migration:Cluster", "eu"),
+                new("ActorOrchestratorDashboard:allowCommands", "True"),
+                new("ActorOrchestratorDashboard:Orchestrator", "bank"),
+                new("ActorOrchestratorDashboard:KeyPrefixes:0", "/more/"),
+                new("ActorOrchestratorDashboard:Migration:Cluster", "eu"),
             ]);
             _store.Join(builder.Services, "a", address);
             builder.Services.AddActorOrchestrator("bank", o =>
@@ -38,8 +40,11 @@ public sealed class OptionsTests : IAsyncLifetime
         });
 
         await app.UntilAsync(
-            "cluster", all => $"{all["root"]} {all["leader"]?["member"]} {all["members"].Rows("member", "place")} {all["allowsCommands"]}",
-            "/bank/ b b 0 true");
+            "cluster",
+            all =>
+                $"{all["root"]} {all["leader"]?["member"]} {all["members"].Rows("member", "place")}",
+            "/bank/ b b 0");
+        Assert.True((bool)(await app.GetAsync("cluster"))["allowsCommands"]!);
         Assert.Equal("/bank/, /dm/eu/, /more/", (await app.GetAsync("keys"))["folders"].Rows("prefix"));
     }
 
@@ -47,7 +52,8 @@ public sealed class OptionsTests : IAsyncLifetime
     public async Task An_orchestrator_that_Akka_Hosting_adds_is_found()
     {
         await using App app = await App.StartAsync((builder, _) => builder.Services.AddAkka("system", akka =>
-            akka.WithOrchestrator<Store.Idler>("shop", KeyPrefix.Of("/shop/"), o => o.UseEtcd(_store.Address).MemberId = "a")));
+            akka.WithOrchestrator<Store.Idler>(
+                "shop", KeyPrefix.Of("/shop/"), o => o.UseEtcd(_store.Address).MemberId = "a")));
 
         await app.UntilAsync("cluster", all => $"{all["servedBy"]} {all["members"].Rows("place", "silence")}", "a 0 -");
     }
@@ -69,7 +75,8 @@ public sealed class OptionsTests : IAsyncLifetime
     public async Task A_misspelled_option_and_a_missing_line_are_named()
     {
         InvalidOperationException misspelled = await Assert.ThrowsAsync<InvalidOperationException>(() => App.StartAsync(
-            (builder, _) => builder.Configuration.AddInMemoryCollection([new("ActorOrchestratorDashboard:AllowComands", "true")])));
+            (builder, _) =>
+                builder.Configuration.AddInMemoryCollection([new("ActorOrchestratorDashboard:AllowComands", "true")])));
         await using WebApplication bare = WebApplication.CreateSlimBuilder().Build();
 
         Assert.Contains("AllowComands", misspelled.Message, StringComparison.Ordinal);

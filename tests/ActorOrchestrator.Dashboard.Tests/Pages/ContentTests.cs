@@ -16,7 +16,8 @@ public sealed class ContentTests(SeededCluster cluster, Browser browser)
     {
         await using Tab tab = await browser.OpenAsync(cluster.App, "");
 
-        await Expect(tab.Page.Locator(".tile")).ToContainTextAsync(["Leadern2for", "Members32 tasks · 2 feeds", "2 warnings"]);
+        await Expect(tab.Page.Locator(".tile"))
+            .ToContainTextAsync(["Leadern2for", "Members32 tasks · 2 feeds", "2 warnings"]);
         await Expect(tab.Rows("Members")).ToContainTextAsync(["n1place 2 in line", "n2leads", "n3next in line"]);
         await Expect(tab.Rows("Members").Nth(1)).ToContainTextAsync("dm-master Nothing has changed.");
         await Expect(tab.Rows("Tasks")).ToContainTextAsync(["customerswaiting100 %30", "orderswaiting"]);
@@ -37,7 +38,7 @@ public sealed class ContentTests(SeededCluster cluster, Browser browser)
         ILocator bars = tab.Page.Locator(".lane i");
         await Expect(bars).ToHaveClassAsync(["good", "lead"]);
         double[] edges = await bars.EvaluateAllAsync<double[]>(
-            "all => all.flatMap(bar => [parseFloat(bar.style.left), parseFloat(bar.style.left) + parseFloat(bar.style.width)])");
+            "all => all.flatMap(({ style: s }) => [parseFloat(s.left), parseFloat(s.left) + parseFloat(s.width)])");
         Assert.Equal(edges[1], edges[2], tolerance: 0.01);
         Assert.Equal(100, edges[3], tolerance: 0.01);
     }
@@ -78,11 +79,13 @@ public sealed class ContentTests(SeededCluster cluster, Browser browser)
         await Expect(tab.Page.Locator(".steps li")).ToHaveCountAsync(9);
         await Expect(tab.Page.Locator(".steps time")).ToHaveCountAsync(2);
         await Expect(tab.Page.Locator(".steps [aria-current]")).ToContainTextAsync("So far: east, north.");
-        await Expect(tab.Page.Locator(".arrivals li")).ToContainTextAsync(["westmissing", "eastarrivedwaits since", "northarrived"]);
+        await Expect(tab.Page.Locator(".arrivals li"))
+            .ToContainTextAsync(["westmissing", "eastarrivedwaits since", "northarrived"]);
         await Expect(tab.Page.Locator(".matrix")).ToHaveCountAsync(0);
 
         await tab.GoAsync("locks");
-        await Expect(tab.Page.Locator(".matrix td.conflict code")).ToHaveTextAsync(["INT DEFAULT 0", "VARCHAR(200) DEFAULT 'none'"]);
+        await Expect(tab.Page.Locator(".matrix td.conflict code"))
+            .ToHaveTextAsync(["INT DEFAULT 0", "VARCHAR(200) DEFAULT 'none'"]);
         await Expect(tab.Page.Locator(".diff ins")).ToHaveTextAsync("+ tier VARCHAR(200) DEFAULT 'none'");
         await tab.ShowsAsync("Column `tier` (type): INT and VARCHAR are incompatible.", "ao dm lock unlock");
     }
@@ -107,7 +110,8 @@ public sealed class ContentTests(SeededCluster cluster, Browser browser)
     {
         await using Tab tab = await browser.OpenAsync(cluster.App, "changefeeds");
 
-        await tab.ShowsAsync("Capturec1", "Changes3", "It waits for a capture with the sink index.", "ao node --with cdc");
+        await tab.ShowsAsync(
+            "Capturec1", "Changes3", "It waits for a capture with the sink index.", "ao node --with cdc");
     }
 
     [Fact]
@@ -133,7 +137,8 @@ public sealed class ContentTests(SeededCluster cluster, Browser browser)
         await Expect(tab.Page.Locator("h1:focus")).ToHaveTextAsync("Election");
 
         foreach (string page in (string[])
-            ["oOverview", "rActor trees", "kKeys", "tTasks", "lSchema locks", "cChangefeeds", "dStore", "jJournal", "aAPI", "eElection", "sSources"])
+            ["oOverview", "rActor trees", "kKeys", "tTasks", "lSchema locks", "cChangefeeds", "dStore", "jJournal",
+                "aAPI", "eElection", "sSources"])
         {
             await tab.PressAsync("g", page[..1]);
             await Expect(tab.Page.Locator("h1:focus")).ToHaveTextAsync(page[1..]);
@@ -169,7 +174,8 @@ public sealed class ContentTests(SeededCluster cluster, Browser browser)
     [Fact]
     public async Task The_script_is_at_most_100_kB_and_40_kB_as_it_is_sent()
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, "/ao/app.js") { Headers = { { "Accept-Encoding", "gzip" } } };
+        using var request =
+            new HttpRequestMessage(HttpMethod.Get, "/ao/app.js") { Headers = { { "Accept-Encoding", "gzip" } } };
         using HttpResponseMessage response = await cluster.App.Http.SendAsync(request);
         byte[] sent = await response.Content.ReadAsByteArrayAsync();
         using var script = new MemoryStream();
@@ -178,6 +184,7 @@ public sealed class ContentTests(SeededCluster cluster, Browser browser)
 
         Assert.InRange(script.Length, 10_000, 100_000);
         Assert.InRange(sent.Length, 1, 40_000);
-        Assert.Equal("304", await cluster.App.TryAsync(HttpMethod.Get, "/ao/app.js", ("If-None-Match", $"{response.Headers.ETag}")));
+        Assert.Equal("304",
+            await cluster.App.TryAsync(HttpMethod.Get, "/ao/app.js", ("If-None-Match", $"{response.Headers.ETag}")));
     }
 }

@@ -88,7 +88,8 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
         foreach ((string page, string command) in ((string, string)[])
         [
             ("overview", "ao node"), ("sources", "ao dm source add FILE"), ("tasks", "ao dm task start FILE"),
-            ("locks", "ao dm journal"), ("changefeeds", "ao feed apply FILE"), ("keys", "ao kv put"), ("trees", "ao node"),
+            ("locks", "ao dm journal"), ("changefeeds", "ao feed apply FILE"), ("keys", "ao kv put"),
+            ("trees", "ao node"),
         ])
         {
             await tab.GoAsync(page);

@@ -42,12 +42,14 @@ public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
             string name = $"{page}-{width}-{scheme}".ToLowerInvariant();
             await tab.Page.SetViewportSizeAsync(width, height);
             await tab.Page.EmulateMediaAsync(new() { ColorScheme = scheme });
-            await tab.Page.ScreenshotAsync(new() { Path = Checkout.PathOf($"artifacts/pages/{name}.png"), FullPage = true });
+            await tab.Page.ScreenshotAsync(
+                new() { Path = Checkout.PathOf($"artifacts/pages/{name}.png"), FullPage = true });
             faults.AddRange((await tab.AuditAsync()).Select(fault => $"{name}: {fault}"));
             if (IsRewriting
                 && name is "overview-1280-light" or "locks-1280-light" or "election-1280-dark" or "trees-1280-dark")
             {
-                File.Copy(Checkout.PathOf($"artifacts/pages/{name}.png"), Checkout.PathOf($"docs/images/dashboard-{page}.png"), true);
+                File.Copy(Checkout.PathOf($"artifacts/pages/{name}.png"),
+                    Checkout.PathOf($"docs/images/dashboard-{page}.png"), true);
             }
         }
 

@@ -17,7 +17,8 @@ public sealed class MemoryTests(SeededCluster cluster, Browser browser, ITestOut
         ["election", "trees", "tasks", "locks", "changefeeds", "sources", "store", "keys", "journal", "overview"];
 
     private static readonly int? Minutes =
-        int.TryParse(Environment.GetEnvironmentVariable("AO_SOAK_MINUTES"), CultureInfo.InvariantCulture, out int minutes)
+        int.TryParse(
+            Environment.GetEnvironmentVariable("AO_SOAK_MINUTES"), CultureInfo.InvariantCulture, out int minutes)
             ? minutes
             : null;
 
@@ -25,7 +26,8 @@ public sealed class MemoryTests(SeededCluster cluster, Browser browser, ITestOut
     public async Task A_page_that_stays_open_while_leaders_die_keeps_its_memory()
     {
         await using App app = await cluster.Store.WatchAsync(
-            "/dm/default/", o => (o.FeedCluster, o.Interval) = ("default", TimeSpan.FromMilliseconds(Minutes is null ? 25 : 1000)));
+            "/dm/default/",
+            o => (o.FeedCluster, o.Interval) = ("default", TimeSpan.FromMilliseconds(Minutes is null ? 25 : 1000)));
         await using Tab tab = await browser.OpenAsync(app, "overview");
         ICDPSession devTools = await tab.Page.Context.NewCDPSessionAsync(tab.Page);
         var stay = TimeSpan.FromSeconds(Minutes is null ? 0.3 : 6);
@@ -47,7 +49,8 @@ public sealed class MemoryTests(SeededCluster cluster, Browser browser, ITestOut
 
             await tab.ShowsAsync("Live", "Its reactors wait for");
             used.Add(await MeasureAsync(devTools));
-            output.WriteLine($"{round + 1}: {used[^1]}, {(await app.GetAsync("cluster/tenures")).AsArray().Count} tenures");
+            output.WriteLine(
+                $"{round + 1}: {used[^1]}, {(await app.GetAsync("cluster/tenures")).AsArray().Count} tenures");
         }
 
         // The least of several: a measurement can fall into the middle of a render.

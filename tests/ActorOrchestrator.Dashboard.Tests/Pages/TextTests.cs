@@ -37,7 +37,8 @@ public sealed class TextTests(TextTests.MarkupCluster cluster, Browser browser)
     [Theory]
     [InlineData("<img src=x onerror=alert(1)>", Markup, Markup)]
     [InlineData("javascript:alert(1)#?&%2F+ .", "  two\n lines ", "  two\n lines ")]
-    [InlineData("big", """{"id":12345678901234567890,"a":"x, \"{y}\": z","e":[]}""", "{\n  \"id\": 12345678901234567890,\n  \"a\": \"x, \\\"{y}\\\": z\",\n  \"e\": []\n}")]
+    [InlineData("big", """{"id":12345678901234567890,"a":"x, \"{y}\": z","e":[]}""",
+        "{\n  \"id\": 12345678901234567890,\n  \"a\": \"x, \\\"{y}\\\": z\",\n  \"e\": []\n}")]
     public async Task A_key_and_its_value_are_shown_as_they_are(string key, string value, string shown)
     {
         await cluster.Store.Etcd.Kv.PutAsync($"/shop/text/{key}", value);
@@ -70,7 +71,8 @@ public sealed class TextTests(TextTests.MarkupCluster cluster, Browser browser)
         await tab.Button("Copy as TSV : Keys").ClickAsync();
         await tab.ShowsAsync("Copied");
 
-        Assert.Contains("\n'=1+1\t", await tab.Page.EvaluateAsync<string>("navigator.clipboard.readText()"), StringComparison.Ordinal);
+        Assert.Contains("\n'=1+1\t", await tab.Page.EvaluateAsync<string>("navigator.clipboard.readText()"),
+            StringComparison.Ordinal);
     }
 
     public sealed class MarkupCluster : SeededCluster

@@ -75,7 +75,8 @@ internal sealed class App : IAsyncDisposable
     public async Task<(HttpStatusCode Status, JsonNode Answer)> SendAsync(
         HttpMethod method, string path, byte[]? body = null, params (string Name, string Value)[] headers)
     {
-        using var request = new HttpRequestMessage(method, path) { Content = body is null ? null : new ByteArrayContent(body) };
+        using var request =
+            new HttpRequestMessage(method, path) { Content = body is null ? null : new ByteArrayContent(body) };
         Array.ForEach(headers, header => request.Headers.Add(header.Name, header.Value));
         using HttpResponseMessage response = await Http.SendAsync(request);
         string text = await response.Content.ReadAsStringAsync();

@@ -43,7 +43,8 @@ public class SeededCluster : IAsyncLifetime
         foreach (string name in (string[])["n1", "n2", Third])
         {
             Nodes.Add(await StartNodeAsync(name));
-            await App.UntilAsync("cluster", all => all["members"]!.AsArray().Count(one => one!["place"] is not null), Nodes.Count);
+            await App.UntilAsync(
+                "cluster", all => all["members"]!.AsArray().Count(one => one!["place"] is not null), Nodes.Count);
         }
 
         await App.UntilAsync("status", status => (bool)status["isLeader"]!, true);
@@ -53,7 +54,8 @@ public class SeededCluster : IAsyncLifetime
         await Store.Etcd.Kv.PutAsync("/shop/settings", """{"currency":"EUR","shards":3,"open":true}""");
         await Store.Etcd.Kv.PutAsync("/shop/settings", """{"currency":"EUR","shards":4,"open":true}""");
         await Store.Etcd.Kv.PutAsync("/shop/stock/tea", "12");
-        await App.UntilAsync("changefeeds", feeds => feeds.Rows("feed", "state", "changes"), "audit normal 3, search pending 0");
+        await App.UntilAsync(
+            "changefeeds", feeds => feeds.Rows("feed", "state", "changes"), "audit normal 3, search pending 0");
     }
 
     public async Task DisposeAsync()
@@ -99,13 +101,15 @@ public class SeededCluster : IAsyncLifetime
         Shards.Alter("north", $"ALTER TABLE orders ADD COLUMN note VARCHAR(200) DEFAULT '{Default}'");
         Shards.Alter("north", $"ALTER TABLE customers ADD COLUMN `{Column}` VARCHAR(200) DEFAULT '{Default}'");
         await App.UntilAsync("locks", locks => locks.Rows("state"), "detected, waiting");
-        await App.UntilAsync("locks", locks => locks[1]!["sources"]!.AsArray().Count(one => one!["since"] is not null), 2);
+        await App.UntilAsync(
+            "locks", locks => locks[1]!["sources"]!.AsArray().Count(one => one!["since"] is not null), 2);
     }
 
     private async Task StartFeedsAsync()
     {
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Services.AddChangeCapture("default", o => o.UseEtcd(Store.Address).Configure(own => own.MemberId = "c1"));
+        builder.Services.AddChangeCapture(
+            "default", o => o.UseEtcd(Store.Address).Configure(own => own.MemberId = "c1"));
         _capture = builder.Build();
         await _capture.StartAsync();
         var feeds = new FeedClient(Store.Etcd);

@@ -6,6 +6,8 @@ namespace ActorOrchestrator.Dashboard.Tests.Support;
 /// <summary>Three sources of event logs, each with a shard of the tables orders and customers.</summary>
 internal sealed class Shards(string folder)
 {
+    private const string Rules = "route-rules: [all], block-allow-list: one";
+
     public static readonly ImmutableArray<string> Sources = ["east", "north", "west"];
 
     private readonly Lock _gate = new();
@@ -40,7 +42,7 @@ internal sealed class Shards(string folder)
             shard-mode: {{shardMode}}
             target-database: { kind: files, directory: ./merged }
             mysql-instances:
-            {{string.Join('\n', Sources.Select(id => $"  - {{ source-id: {id}, route-rules: [all], block-allow-list: one }}"))}}
+            {{string.Join('\n', Sources.Select(id => $"  - {{ source-id: {id}, {Rules} }}"))}}
             routes:
               all: { schema-pattern: shard, table-pattern: {{table}}, target-schema: shop, target-table: {{table}} }
             block-allow-list:
@@ -49,7 +51,8 @@ internal sealed class Shards(string folder)
         return new MigrationCommand.StartTask(MigrationFiles.ReadTask(file));
     }
 
-    public void Insert(string source, string table, int count) => Append(source, Enumerable.Range(0, count).Select(_ => new
+    public void Insert(string source, string table, int count) =>
+        Append(source, Enumerable.Range(0, count).Select(_ => new
     {
         table = $"shard.{table}",
         row = new { id = Interlocked.Increment(ref _rows) },
@@ -57,14 +60,16 @@ internal sealed class Shards(string folder)
     }));
 
     public void Alter(string source, string sql) =>
-        Append(source, [new { op = "ddl", schema = "shard", sql, ts = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() }]);
+        Append(
+            source, [new { op = "ddl", schema = "shard", sql, ts = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() }]);
 
     private void Append(string source, IEnumerable<object> events)
     {
         lock (_gate)
         {
             File.AppendAllLines(
-                Path.Combine(folder, source, "log", "000001.jsonl"), events.Select(one => JsonSerializer.Serialize(one)));
+                Path.Combine(folder, source, "log", "000001.jsonl"),
+                events.Select(one => JsonSerializer.Serialize(one)));
         }
     }
 }

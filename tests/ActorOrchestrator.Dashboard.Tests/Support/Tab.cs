@@ -4,8 +4,8 @@ using Microsoft.Playwright;
 
 namespace ActorOrchestrator.Dashboard.Tests.Support;
 
-/// <summary>An open page. When it is closed, it must have called no other host, thrown nothing, and broken no rule of its
-/// content security policy.</summary>
+/// <summary>An open page. When it is closed, it must have called no other host, thrown nothing, and broken no rule of
+/// its content security policy.</summary>
 internal sealed class Tab : IAsyncDisposable
 {
     private readonly ConcurrentQueue<string> _faults = new();
@@ -20,7 +20,8 @@ internal sealed class Tab : IAsyncDisposable
 
         // Chromium logs each refusal of the API, which tests provoke.
         page.Console += (_, line) => Note(
-            line.Type is "error" && !line.Text.StartsWith("Failed to load resource", StringComparison.Ordinal), line.Text);
+            line.Type is "error" && !line.Text.StartsWith("Failed to load resource", StringComparison.Ordinal),
+            line.Text);
     }
 
     public IPage Page { get; }
@@ -70,7 +71,7 @@ internal sealed class Tab : IAsyncDisposable
               const found = await axe.run({ preload: false, rules: { 'target-size': { enabled: true } } })
               const { scrollWidth, clientWidth } = document.documentElement
               return [
-                ...found.violations.flatMap(rule => rule.nodes.map(one => `${rule.id}: ${one.html} ${one.failureSummary}`)),
+                ...found.violations.flatMap(rule => rule.nodes.map(one => `${one.html} ${one.failureSummary}`)),
                 ...found.passes.some(rule => rule.id === 'color-contrast') ? [] : ['No contrast was measured.'],
                 ...scrollWidth > clientWidth ? [`The page is ${scrollWidth} px wide, the window ${clientWidth}.`] : [],
               ]

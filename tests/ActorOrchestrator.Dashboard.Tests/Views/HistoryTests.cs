@@ -38,7 +38,8 @@ public sealed class HistoryTests
 
         series.Add(At(0), At(1) with { Feeds = new([Feed("a", 10, 1), Feed("b", 5, 7)]) });
 
-        Assert.Equal([(15, 7), (10, 1), (null, null)], new[] { null, "a", "c" }.Select(name => series.After(null, null, name)[0])
+        Assert.Equal(
+            [(15, 7), (10, 1), (null, null)], new[] { null, "a", "c" }.Select(name => series.After(null, null, name)[0])
             .Select(sample => (sample.Changes, sample.FeedDelay?.TotalSeconds)));
 
         static ChangefeedInfo Feed(string name, long rate, int delay) => new(
@@ -59,7 +60,8 @@ public sealed class HistoryTests
         ImmutableArray<NodeEvent> news =
             News.Between(At(0), At(1, [.. Enumerable.Range(0, 150).Select(number => Member($"m{number}", 1, 0))]));
 
-        Assert.Equal((900, 200, 1_000), (series.After(null, null, null).Length, tenures.All.Length, tenures.Current?.Term));
+        Assert.Equal(
+            (900, 200, 1_000), (series.After(null, null, null).Length, tenures.All.Length, tenures.Current?.Term));
         Assert.Equal((101, "50 more changes happened at once."), (news.Length, news[^1].Text));
     }
 
@@ -70,7 +72,8 @@ public sealed class HistoryTests
         Look second = At(2, Member("a", 1, 0) with { Silence = "refused" });
 
         Assert.Empty(News.Between(new Look(Start), first));
-        Assert.Equal(["a does not answer: refused.", "b is gone."], News.Between(first, second).Select(told => told.Text));
+        Assert.Equal(
+            ["a does not answer: refused.", "b is gone."], News.Between(first, second).Select(told => told.Text));
         Assert.Empty(News.Between(second, second));
     }
 

@@ -11,15 +11,19 @@ public sealed class KeyValuesTests
 {
     [Theory]
     [InlineData("/a", """{"user":"u","password":"p\"q","n":1}""", """{"user":"u","password":"********","n":1}""")]
-    [InlineData("/a", "\uFEFF{\r\n \"DB_PassWord\" : \"p\", // note\r\n}", "{\r\n \"DB_PassWord\" : \"********\", // note\r\n}")]
+    [InlineData("/a", "\uFEFF{\r\n \"DB_PassWord\" : \"p\", // note\r\n}",
+        "{\r\n \"DB_PassWord\" : \"********\", // note\r\n}")]
     [InlineData("/a", """{"pass\u0077ord":"p"}""", """{"pass\u0077ord":"********"}""")]
-    [InlineData("/a", """[{"secrets":{"a":"1","b":["2"]},"c":"3"},"4"]""", """[{"secrets":{"a":"********","b":["********"]},"c":"3"},"4"]""")]
+    [InlineData("/a", """[{"secrets":{"a":"1","b":["2"]},"c":"3"},"4"]""",
+        """[{"secrets":{"a":"********","b":["********"]},"c":"3"},"4"]""")]
     [InlineData("/a", """[{"api-key":"1"},"2"]""", """[{"api-key":"********"},"2"]""")]
     [InlineData("/a", """{"token":"t","cut""", """{"token":"********","cut""")]
     [InlineData("/a", """{"token":7,"password":"","url":"u"}""", null)]
     [InlineData("/a", "password: p", null)]
-    [InlineData("/dm/x/source", """{"host":"h","security":{"key":"k"}}""", """{"host":"h","security":{"key":"********"}}""")]
-    [InlineData("/cdc/x/feed", """{"url":"u","headers":{"X":"y"},"sasl.password":"p"}""", """{"url":"********","headers":{"X":"********"},"sasl.password":"********"}""")]
+    [InlineData(
+        "/dm/x/source", """{"host":"h","security":{"key":"k"}}""", """{"host":"h","security":{"key":"********"}}""")]
+    [InlineData("/cdc/x/feed", """{"url":"u","headers":{"X":"y"},"sasl.password":"p"}""",
+        """{"url":"********","headers":{"X":"********"},"sasl.password":"********"}""")]
     [InlineData("/dm/x/__ao__/api-token", "0123", "********")]
     public void Secrets_are_masked_and_nothing_else_changes(string key, string value, string? masked)
     {

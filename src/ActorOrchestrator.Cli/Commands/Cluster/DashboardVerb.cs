@@ -23,7 +23,8 @@ internal sealed class DashboardVerb : Verb
         "--member-path", "Where members that are your own application map their dashboard, such as /ao.", "PATH");
 
     public DashboardVerb()
-        : base("dashboard", "Serves the web page of a running cluster until Ctrl+C.", "ao dashboard --allow-commands") =>
+        : base(
+            "dashboard", "Serves the web page of a running cluster until Ctrl+C.", "ao dashboard --allow-commands") =>
         Array.ForEach<Option>([_listen, _commands, _keys, _memberPath], Add);
 
     /// <summary>The flag of all verbs that serve the page.</summary>

@@ -64,7 +64,8 @@ internal static class OpenApiDocument
             content[EventStream.MediaType] = new JsonObject { ["schema"] = schemas.Of(typeof(string)) };
         }
 
-        IEnumerable<string> words = (route.RoutePattern.RawText ?? "").Split(['/', '{', '}', '-']).Where(word => word is not "");
+        IEnumerable<string> words =
+            (route.RoutePattern.RawText ?? "").Split(['/', '{', '}', '-']).Where(word => word is not "");
         var operation = new JsonObject
         {
             ["operationId"] = method + string.Concat(words.Select(word => char.ToUpperInvariant(word[0]) + word[1..])),

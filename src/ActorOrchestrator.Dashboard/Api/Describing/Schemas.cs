@@ -53,7 +53,9 @@ internal sealed class Schemas
                 schema = new JsonObject { ["anyOf"] = new JsonArray(schema, new JsonObject { ["type"] = "null" }) };
             }
 
-            if ((TextOf(property.AttributeProvider) ?? TextOf(property.AssociatedParameter?.AttributeProvider)) is { } text)
+            string? text =
+                TextOf(property.AttributeProvider) ?? TextOf(property.AssociatedParameter?.AttributeProvider);
+            if (text is not null)
             {
                 schema["description"] = text;
             }

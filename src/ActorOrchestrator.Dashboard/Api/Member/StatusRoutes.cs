@@ -40,7 +40,8 @@ internal static class StatusRoutes
     {
         ImmutableArray<TreeStatus> trees = (await own.StatusAsync(cancel)).Trees;
         TreeStatus knowing = trees.FirstOrDefault(tree => tree.Phase is TreePhase.Ready) ?? trees[0];
-        SnapshotIs reply = Granted<SnapshotIs>(await own.Orchestrator.AskAsync(new GetSnapshot(knowing.Reactor), cancel));
+        SnapshotIs reply =
+            Granted<SnapshotIs>(await own.Orchestrator.AskAsync(new GetSnapshot(knowing.Reactor), cancel));
         return
         [
             .. reply.Snapshot.Members.Select(member => new NodeMember(

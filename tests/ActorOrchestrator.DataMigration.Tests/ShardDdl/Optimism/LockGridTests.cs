@@ -17,7 +17,8 @@ public sealed class LockGridTests
 
         LockGrid grid = Assert.Single(world.Views).Grid!;
 
-        Assert.Equal([(1, false), (1, true), (2, false)], grid.Forms.Select(form => (form.Tables.Length, form.IsWaiting)));
+        Assert.Equal(
+            [(1, false), (1, true), (2, false)], grid.Forms.Select(form => (form.Tables.Length, form.IsWaiting)));
         Assert.Equal(["a: !INT, !DATETIME, - => INT"], Lines(grid));
     }
 
@@ -49,6 +50,7 @@ public sealed class LockGridTests
     private static IEnumerable<string> Lines(LockGrid grid) =>
         from row in grid.Rows.Skip(1)
         let cells = row.Cells.Select(cell =>
-            (cell.Mark is CellMark.Conflict ? "!" : cell.Mark is CellMark.Changed ? "*" : "") + (cell.Definition ?? "-"))
+            (cell.Mark is CellMark.Conflict ? "!" : cell.Mark is CellMark.Changed ? "*" : "") + (cell.Definition
+                ?? "-"))
         select $"{row.Column}: {string.Join(", ", cells)} => {row.Downstream ?? "-"}";
 }
