@@ -7,7 +7,7 @@ using System.Xml.Linq;
 
 // The one program behind build.sh, build.ps1 and .ci/run, so that they cannot drift apart.
 const string Solution = "ActorOrchestrator.sln";
-const string Ao = "src/ActorOrchestrator.Cli";
+const string Ao = "src/ActorOrchestrator.Cli", Dashboard = "src/ActorOrchestrator.Dashboard";
 const string Results = "artifacts/test-results";
 const string Help = """
     usage: ./build.sh [target...]      targets run in the order given; without one: build
@@ -36,7 +36,7 @@ List<string> asked = [];
 Dictionary<string, Func<int>[]> targets = new()
 {
     ["run"] = [BuildAo, Run],
-    ["test"] = [Restore, Build, Install, InstallMySql, Test],
+    ["test"] = [Install, InstallMySql, Restore, Build, Test],
     ["bench"] = [Restore, Bench],
     ["pack"] = [Pack],
     ["format"] = [Restore, Format],
@@ -103,7 +103,7 @@ int BuildAo()
 {
     string stamp = Path.Combine(Ao, "obj", "built-from.txt");
     string sources = FingerprintOfSources();
-    bool canGainPage = OnPath("node") && !File.Exists("src/ActorOrchestrator.Dashboard/obj/page/index.html");
+    bool canGainPage = OnPath("node") && !File.Exists($"{Dashboard}/obj/page/index.html");
     if (!canGainPage && File.Exists(program) && File.Exists(stamp) && File.ReadAllText(stamp) == sources)
     {
         return 0;
@@ -182,7 +182,7 @@ int Format()
     return InTurn(
         () => Dotnet(["format", Solution, "--no-restore", .. verify]),
         () => Dotnet(["format", "whitespace", ".ci", "--folder", .. verify]),
-        () => OnPath("node") ? Start(["node", "src/ActorOrchestrator.Dashboard/Page/build.mjs", fix ? "--fix" : "--check"])
+        () => OnPath("node") ? Start(["node", $"{Dashboard}/Page/build.mjs", fix ? "--fix" : "--check"])
             : Fail("The page cannot be checked: install Node.js 20.19 or later."));
 }
 

@@ -40,7 +40,7 @@ public sealed class ReadmeTests(PackedFeed feed)
         (string, string)[] login =
         [
             ("MYSQL_HOST", database.Host), ("MYSQL_TCP_PORT", $"{database.Port}"), ("MYSQL_USER", database.User),
-            ("MYSQL_PWD", database.Password),
+            ("MYSQL_PWD", database.Password), ("ASPNETCORE_URLS", "http://127.0.0.1:0"),
         ];
         string Run(string name) => feed.Open($"examples/{name}", login).RunUntil(
             "Application started", _ => { }, Path.Combine(folder, name, "bin", "Debug", "net10.0", name));

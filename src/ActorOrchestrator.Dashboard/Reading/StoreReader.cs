@@ -8,7 +8,8 @@ internal sealed class StoreReader(IEtcdClient etcd, TimeProvider time)
     /// <summary>Works without a quorum, as far as an endpoint answers.</summary>
     public async Task<StoreInfo> ReadAsync(StoreInfo before, CancellationToken stop)
     {
-        ImmutableArray<EtcdEndpoint> all = [.. etcd.Status.Endpoints.Select(one => one.Endpoint)];
+        ImmutableArray<EtcdEndpoint> all =
+            [.. etcd.Status.Endpoints.Select(one => one.Endpoint).OrderBy(one => $"{one}", StringComparer.Ordinal)];
         StoreEndpoint[] endpoints = await Task.WhenAll(all.Select(endpoint => AskAsync(endpoint, stop)));
         if (endpoints.MaxBy(one => one.Status?.Term ?? -1) is not { Status: { } status } newest)
         {

@@ -15,7 +15,8 @@ internal sealed class Series
         var point = new Point(
             new Sample(
                 now.At, Rate(before, now, tree => tree.Ticks), Rate(before, now, tree => tree.Commits),
-                Answering(now).SelectMany(status => status.Trees).Max(tree => (long?)tree.Lag),
+                Answering(now).SelectMany(status => status.Trees).Where(tree => tree.Phase is TreePhase.Ready)
+                    .Max(tree => (long?)tree.Lag),
                 hasRevisions ? Math.Round(Math.Max(0, now.Revision - before.Revision) / seconds, 2) : null,
                 Rows: null, TaskDelay: null, Changes: null, FeedDelay: null),
             [

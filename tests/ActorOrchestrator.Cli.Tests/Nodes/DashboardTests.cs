@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes;
+using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.EtcdServer;
 
 namespace ActorOrchestrator.Cli.Tests.Nodes;
@@ -86,6 +88,30 @@ public sealed class DashboardTests : IAsyncLifetime
         CliException taken = await Assert.ThrowsAsync<CliException>(() => DashboardServer.StartAsync(
             setting with { Listen = IPEndPoint.Parse(new Uri(server.Address).Authority) }, etcd, Client.Time, default));
         Assert.Equal("AO-CLI-9115", taken.Fault.Code);
+    }
+
+    [Fact]
+    public async Task A_dashboard_shows_the_token_to_a_member_that_wants_to_see_it()
+    {
+        var root = KeyPrefix.Of("/shop/");
+        await using var etcd = new EtcdClient(Client, _etcd.OpenTransport());
+        await using NodeApiHost api = await NodeApiHost.StartAsync(
+            _ => new OrchestratorStatus("shop", "n1", OrchestratorPhase.Running, "", default, false, null, false, []),
+            callers: new Callers(new ApiToken(etcd, root), IPAddress.Any, Client.Time));
+        await etcd.Kv.PutAsync("/shop/__ao__/member/n1", $$"""{"id":"n1","addr":"{{api.Member.Address}}"}""");
+        await using DashboardServer server = await DashboardServer.StartAsync(
+            new DashboardSetting(root) { Listen = new IPEndPoint(IPAddress.Loopback, 0) }, etcd, Client.Time, default);
+
+        JsonNode member;
+        int tries = 0;
+        do
+        {
+            await Task.Delay(Limits.EffectPause, Client.Time);
+            member = JsonNode.Parse(await _http.GetStringAsync($"{server.Address}api/v1/cluster"))!["members"]![0]!;
+        }
+        while (member["silence"] is not null && ++tries < 100);
+
+        Assert.Equal((null, "running"), ((string?)member["silence"], (string?)member["status"]?["phase"]));
     }
 
     private Task<NodeHost> StartAsync(NodeSetting setting) => NodeHost.StartAsync(

@@ -17,7 +17,7 @@ namespace ActorOrchestrator.Cli.Tests.Top;
 public sealed class PictureOfTheReadmeTests
 {
     private const int Columns = 96;
-    private const int Rows = 25;
+    private const int Rows = 26;
 
     private static readonly LockId Lock = new("orders", new TableName("shop", "orders"));
 
@@ -33,6 +33,7 @@ public sealed class PictureOfTheReadmeTests
     private static ClusterView Cluster() => new()
     {
         Etcd = "http://127.0.0.1:2379",
+        Dashboard = "http://127.0.0.1:7070/",
         Revision = 617,
         Leader = new NodeLeader("n1", "http://127.0.0.1:7001", 8),
         LeaderFor = TimeSpan.FromSeconds(23),

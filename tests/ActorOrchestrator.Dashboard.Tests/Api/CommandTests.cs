@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorOrchestrator.DataMigration;
 
 namespace ActorOrchestrator.Dashboard.Tests.Api;
 
@@ -89,6 +90,32 @@ public sealed class CommandTests(SeededCluster cluster) : IClassFixture<SeededCl
         await App.PostAsync("changefeeds/search/remove");
 
         Assert.Equal("audit", (await App.GetAsync("changefeeds")).Rows("feed"));
+    }
+
+    [Fact]
+    public async Task The_password_of_a_source_is_in_no_answer()
+    {
+        var server = new DatabaseServer("127.0.0.1", 1, "root")
+        {
+            Password = new Secret("hunter2"),
+            Security = new TlsSettings(Key: new Secret("hunter3")),
+        };
+        var source = new SourceConfig("db") { Flavor = "mysql", Enable = false, From = new() { Server = server } };
+        Assert.IsType<MigrationReply.Accepted>(
+            await new MigrationClient(cluster.Store.Etcd).AskAsync(new MigrationCommand.AddSource(source)));
+        await App.UntilAsync("sources", all => $"{all[0]!["from"]}", "127.0.0.1:1");
+        string[] holders =
+        [
+            .. from pair in (await cluster.Store.Etcd.Kv.GetAsync(KeyRange.Prefix("/dm/"))).Kvs
+               where pair.Value.ToStringUtf8().Contains("hunter", StringComparison.Ordinal)
+               select $"keys/value?key={Uri.EscapeDataString(pair.Key.ToStringUtf8())}",
+        ];
+
+        Assert.NotEmpty(holders);
+        foreach (string route in (string[])[.. holders, "sources", "journal", "operations", "cluster/events"])
+        {
+            Assert.DoesNotContain("hunter", $"{await App.GetAsync(route)}", StringComparison.Ordinal);
+        }
     }
 
     [Fact]

@@ -40,6 +40,22 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
     }
 
     [Fact]
+    public async Task What_another_member_has_quarantined_is_shown_with_its_reason_and_can_be_released()
+    {
+        await using App member = await _store.JoinAsync("a", o => o.AllowCommands = true);
+        await using App app = await _store.WatchAsync("/shop/", o => o.AllowCommands = true);
+        await using Tab tab = await browser.OpenAsync(app, "trees");
+
+        await _store.Etcd.Kv.PutAsync("/shop/stock/tea", "many");
+
+        await tab.ShowsAsync("The key /shop/stock/tea is quarantined", "1 quarantined");
+        Assert.Empty(await tab.AuditAsync());
+        await tab.Button("Release /shop/stock/tea at a").ClickAsync();
+        await tab.Button("Release").ClickAsync();
+        await Expect(tab.Dialog).ToContainTextAsync("1 will be retried.");
+    }
+
+    [Fact]
     public async Task A_key_is_edited_unless_it_has_changed_since_it_was_shown()
     {
         await _store.Etcd.Kv.PutAsync("/shop/tea", "1");

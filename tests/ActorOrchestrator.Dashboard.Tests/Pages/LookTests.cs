@@ -48,8 +48,13 @@ public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
             if (IsRewriting
                 && name is "overview-1280-light" or "locks-1280-light" or "election-1280-dark" or "trees-1280-dark")
             {
-                File.Copy(Checkout.PathOf($"artifacts/pages/{name}.png"),
-                    Checkout.PathOf($"docs/images/dashboard-{page}.png"), true);
+                await tab.Page.ScreenshotAsync(new()
+                {
+                    Path = Checkout.PathOf($"docs/images/dashboard-{page}.png"),
+                    FullPage = true,
+                    Clip =
+                        new() { Width = width, Height = page is "locks" ? 1_300 : page is "overview" ? 1_020 : height },
+                });
             }
         }
 

@@ -51,6 +51,20 @@ public sealed class TextTests(TextTests.MarkupCluster cluster, Browser browser)
     }
 
     [Fact]
+    public async Task The_error_of_a_subtask_comes_first_and_is_text()
+    {
+        cluster.Shards.Append("west", [new { op = "<img src=z>" }]);
+        await using Tab tab = await browser.OpenAsync(cluster.App, "tasks");
+
+        await Expect(tab.Rows("Subtasks of orders").First).ToContainTextAsync("westfailed");
+        await tab.ShowsAsync("<img src=z>", "AO-WRK-4212");
+        await tab.GoAsync("overview");
+
+        await tab.ShowsAsync("task orders: On west", "<img src=z>", "a person is needed");
+        await Expect(tab.Main.Locator("img, script")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
     public async Task A_command_reaches_a_member_whatever_its_name_holds()
     {
         await using Tab tab = await browser.OpenAsync(cluster.App, "trees");

@@ -12,6 +12,7 @@ public sealed class Browser : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
+        Assert.True(Dashboard.Api.PageRoutes.Absence is null, Dashboard.Api.PageRoutes.Absence);
         string program = Environment.GetEnvironmentVariable("AO_CHROMIUM")
             ?? (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
                 .SelectMany(folder => Names.Select(name => Path.Combine(folder, name))).FirstOrDefault(File.Exists)

@@ -63,7 +63,7 @@ internal sealed class Shards(string folder)
         Append(
             source, [new { op = "ddl", schema = "shard", sql, ts = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() }]);
 
-    private void Append(string source, IEnumerable<object> events)
+    public void Append(string source, IEnumerable<object> events)
     {
         lock (_gate)
         {

@@ -42,7 +42,8 @@ internal sealed class Store : IAsyncDisposable
     public async Task<KeyValue> LeaderAsync(string root) =>
         (await Etcd.Kv.GetAsync(KeyRange.Prefix($"{root}__ao__/owner/"))).Kvs.MinBy(key => key.CreateRevision)!;
 
-    /// <summary>A member of the cluster <c>/shop/</c>, whose one reactor does nothing.</summary>
+    /// <summary>A member of the cluster <c>/shop/</c>, whose one reactor only reads numbers below
+    /// <c>stock/</c>.</summary>
     public Task<App> JoinAsync(string name, Action<DashboardOptions>? configure = null) =>
         App.StartAsync((builder, address) =>
         {
@@ -76,6 +77,13 @@ internal sealed class Store : IAsyncDisposable
 
     internal sealed class Idler : IReactor
     {
-        public TickResult Tick(Snapshot snapshot, TickContext context) => TickResult.Commit([]);
+        private static readonly KeyFamily<string, long> Stock =
+            KeySchema.Under(KeyPrefix.Of("/shop/")).Table<string, long>("stock/{item}", Codec.Int64);
+
+        public TickResult Tick(Snapshot snapshot, TickContext context)
+        {
+            _ = snapshot.All(Stock).Count();
+            return TickResult.Commit([]);
+        }
     }
 }

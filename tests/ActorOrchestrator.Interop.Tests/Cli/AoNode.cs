@@ -1,5 +1,5 @@
 using ActorOrchestrator.Cli.Connecting;
-using ActorOrchestrator.Cli.Nodes;
+using ActorOrchestrator.Dashboard.Contracts;
 using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Cli;
@@ -51,7 +51,7 @@ internal sealed class AoNode : IAsyncDisposable
 
     /// <summary>How it is now.</summary>
     public Task<NodeStatus> StatusAsync() =>
-        _client.GetAsync(Member, "/status", NodeJson.Default.NodeStatus, CancellationToken.None);
+        _client.GetAsync(Member, "/status", ApiJson.Default.NodeStatus, CancellationToken.None);
 
     /// <summary>Asks how it is until it is as wanted.</summary>
     public async Task<NodeStatus> UntilAsync(Func<NodeStatus, bool> wanted, string what)

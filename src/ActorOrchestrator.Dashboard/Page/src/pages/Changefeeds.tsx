@@ -66,7 +66,7 @@ function Feed({ feed }: { feed: ChangefeedInfo }) {
       {feed.reason && (
         <p class={`notice ${state === 'failed' ? 'bad' : 'warn'}`}>
           {feed.reason} <ErrorCode code={feed.code} />
-          {feed.code && <Workaround code={feed.code} />}
+          {feed.code && <Workaround code={feed.code} after={feed.reason} />}
         </p>
       )}
       {feed.notes.map((note) => (

@@ -12,6 +12,7 @@ import { lockStateOf, State } from '../parts/work'
 import { passes } from '../shell/route'
 
 const locksShown = 20
+const sourcesShown = 10
 const namesShown = 3
 
 export const Locks = () => (
@@ -112,6 +113,7 @@ const Steps = ({ lock }: { lock: LockInfo }) => (
       <ul class="arrivals">
         {lock.sources
           .toSorted((a, b) => Number(a.hasArrived) - Number(b.hasArrived))
+          .slice(0, sourcesShown)
           .map(({ source, hasArrived, since }) => (
             <li key={source}>
               <b>{source}</b>
@@ -123,6 +125,7 @@ const Steps = ({ lock }: { lock: LockInfo }) => (
               )}
             </li>
           ))}
+        {lock.sources.length > sourcesShown && <li class="muted">and {lock.sources.length - sourcesShown} more</li>}
       </ul>
     </div>
   </div>

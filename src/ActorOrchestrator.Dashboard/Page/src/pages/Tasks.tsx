@@ -70,7 +70,7 @@ function Task({ task }: { task: TaskInfo }) {
     >
       <Table
         label={`Subtasks of ${task.task}`}
-        rows={task.subtasks}
+        rows={task.subtasks.toSorted((a, b) => Number(!a.code) - Number(!b.code))}
         id={(subtask) => subtask.source}
         empty="It has no subtasks."
         columns={[
@@ -111,7 +111,7 @@ const Where = ({ subtask: { unit, position, lock, code, reason, warnings } }: { 
           <Prose text={reason} />
         )}{' '}
         <ErrorCode code={code} />
-        {code && <Workaround code={code} />}
+        {code && <Workaround code={code} after={reason} />}
       </div>
     )}
     {warnings.map((warning) => (

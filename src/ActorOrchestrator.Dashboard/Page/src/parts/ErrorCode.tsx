@@ -19,10 +19,10 @@ const Explanation = ({ code }: { code: string }) => (
   </Loaded>
 )
 
-/** What to do about an error, if the catalogue knows. */
-export function Workaround({ code }: { code: string }) {
+/** What to do about an error, if the catalogue knows and the message before it has not said so. */
+export function Workaround({ code, after }: { code: string; after: string }) {
   const line = useOnce<AoError>(path`errors/${code}`).data
-  return line ? (
+  return line && !after.includes(line.workaround) ? (
     <span class="muted">
       {' '}
       <Prose text={line.workaround} />
