@@ -25,7 +25,9 @@ function build() {
     return withoutPage(`Node.js is ${process.versions.node}; it needs 20.19 or later.`)
   }
   if (!existsSync(installed) || !readFileSync(installed).equals(readFileSync('package-lock.json'))) {
-    const npm = run('npm ci --include=dev --ignore-scripts --no-audit --no-fund --fetch-retries=1 --loglevel=error')
+    const npm = run(
+      'npm ci --include=dev --ignore-scripts --no-audit --no-fund --fetch-retries=1 --fetch-timeout=60000',
+    )
     if (npm.status !== 0) {
       return withoutPage(`npm ci failed: ${npm.stderr.trim().split('\n').slice(0, 3).join(' ')}`)
     }

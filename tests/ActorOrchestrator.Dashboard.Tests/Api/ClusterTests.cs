@@ -55,8 +55,8 @@ public sealed class ClusterTests : IAsyncLifetime
         Assert.Equal("b hands over all its work, and its process ends.", await OrderAsync("drain?dryRun=true"));
         Assert.Equal("b campaigns again.", await b.PostAsync("leader/cancel-evict?dryRun=true"));
         Assert.Equal("It has stopped ticking.", await OrderAsync("pause?reactor=Idler"));
-        Assert.Equal(
-            "member b Idler is paused.", (await app.GetAsync("cluster"))["concerns"].Rows("area", "subject", "text"));
+        await app.UntilAsync(
+            "cluster", all => all["concerns"].Rows("area", "subject", "text"), "member b Idler is paused.");
         Assert.Equal("It is ticking again.", await OrderAsync("resume?reactor=Idler"));
         Assert.Contains("tick", await OrderAsync("tick?reactor=Idler"), StringComparison.Ordinal);
         Assert.StartsWith("Resynced all keys", await OrderAsync("resync?reactor=Idler"), StringComparison.Ordinal);

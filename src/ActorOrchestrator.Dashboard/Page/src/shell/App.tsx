@@ -1,4 +1,4 @@
-import { useEffect, useErrorBoundary, useRef } from 'preact/hooks'
+import { useErrorBoundary, useLayoutEffect, useRef } from 'preact/hooks'
 import { cluster, staleness } from '../api/cluster'
 import { needsToken } from '../api/http'
 import { refresh } from '../api/stream'
@@ -16,7 +16,9 @@ export function App() {
   const page = pagesOf(info).find((one) => one.name === pageName.value)
   const heading = useRef<HTMLHeadingElement>(null)
   const shown = useRef(pageName.value)
-  useEffect(() => {
+
+  // Before the next key is handled: later, it would take the focus from where that key has put it.
+  useLayoutEffect(() => {
     document.title = `${page?.title ?? 'Dashboard'} · ActorOrchestrator`
     if (shown.current !== pageName.value) heading.current?.focus()
     shown.current = pageName.value
