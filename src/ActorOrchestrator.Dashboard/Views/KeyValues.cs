@@ -17,20 +17,14 @@ internal static class KeyValues
         "credential", "connectionstring",
     ];
 
-    /// <summary>The same for the keys of migrations: all about TLS, which includes the client's key.</summary>
-    private static readonly ImmutableArray<string> OfMigrations = [.. SecretWords, "security"];
-
-    /// <summary>And of feeds: the address of a web hook often is its password.</summary>
+    /// <summary>The same for feeds: the address of a web hook often is its password.</summary>
     private static readonly ImmutableArray<string> OfFeeds = [.. SecretWords, "url", "headers"];
 
     public static KeyRevision Of(KeyValue pair)
     {
         ReadOnlySpan<byte> key = pair.Key.Span;
         byte[]? masked = key.EndsWith("/api-token"u8) ? Encoding.UTF8.GetBytes(Mask) : Masked(
-            pair.Value.Span,
-            key.StartsWith("/dm/"u8) ? OfMigrations
-            : key.StartsWith(Encoding.UTF8.GetBytes(FeedKeys.Above)) ? OfFeeds
-            : SecretWords);
+            pair.Value.Span, key.StartsWith(Encoding.UTF8.GetBytes(FeedKeys.Above)) ? OfFeeds : SecretWords);
         ReadOnlySpan<byte> value = masked is null ? pair.Value.Span : masked;
         bool isBinary = !Utf8.IsValid(value) || value.Contains((byte)0);
         int length = Math.Min(value.Length, Limits.ValueShownBytes);

@@ -80,19 +80,20 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
 
     private static IEnumerable<string> Faults(JsonNode? value, JsonNode schema, JsonNode document, string at) =>
         value switch
-    {
-        _ when schema["$ref"] is not null =>
-            Faults(value, document["components"]!["schemas"]![TypeOf(schema)]!, document, at),
-        _ when schema["anyOf"] is JsonArray some => value is null ? [] : Faults(value, some[0]!, document, at),
-        JsonArray items when schema["items"] is { } item =>
-            items.SelectMany(one => Faults(one, item, document, at + "[]")),
-        JsonObject fields when schema["properties"] is JsonObject known
-            && fields.Select(field => field.Key).SequenceEqual(known.Select(field => field.Key)) =>
-            fields.SelectMany(field => Faults(field.Value, known[field.Key]!, document, $"{at}.{field.Key}")),
-        JsonValue word when schema["enum"] is JsonArray words && words.Any(one => JsonNode.DeepEquals(one, word)) => [],
-        JsonValue one when TypeOf(schema).Equals(
-            one.TryGetValue(out bool _) ? "boolean" : $"{one.GetValueKind()}",
-            StringComparison.OrdinalIgnoreCase) => [],
-        _ => [$"{at}: {value} is not {schema}"],
-    };
+        {
+            _ when schema["$ref"] is not null =>
+                Faults(value, document["components"]!["schemas"]![TypeOf(schema)]!, document, at),
+            _ when schema["anyOf"] is JsonArray some => value is null ? [] : Faults(value, some[0]!, document, at),
+            JsonArray items when schema["items"] is { } item =>
+                items.SelectMany(one => Faults(one, item, document, at + "[]")),
+            JsonObject fields when schema["properties"] is JsonObject known
+                && fields.Select(field => field.Key).SequenceEqual(known.Select(field => field.Key)) =>
+                fields.SelectMany(field => Faults(field.Value, known[field.Key]!, document, $"{at}.{field.Key}")),
+            JsonValue word when schema["enum"] is JsonArray words
+                && words.Any(one => JsonNode.DeepEquals(one, word)) => [],
+            JsonValue one when TypeOf(schema).Equals(
+                one.TryGetValue(out bool _) ? "boolean" : $"{one.GetValueKind()}",
+                StringComparison.OrdinalIgnoreCase) => [],
+            _ => [$"{at}: {value} is not {schema}"],
+        };
 }

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: each page says what the cluster does, and all of it can be reached without a mouse.
 /// Method: Chromium on a seeded cluster that no test here changes.
 /// </summary>
-public sealed class ContentTests(SeededCluster cluster, Browser browser)
+public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
     : IClassFixture<SeededCluster>, IClassFixture<Browser>
 {
     [Fact]
@@ -112,18 +112,6 @@ public sealed class ContentTests(SeededCluster cluster, Browser browser)
 
         await tab.ShowsAsync(
             "Capturec1", "Changes3", "It waits for a capture with the sink index.", "ao node --with cdc");
-    }
-
-    [Fact]
-    public async Task A_route_can_be_tried_and_a_command_is_a_preview_unless_that_is_turned_off()
-    {
-        await using Tab tab = await browser.OpenAsync(cluster.App, "api?q=/tasks/{task}/{order}");
-
-        await tab.Page.Locator("summary").ClickAsync();
-        await tab.Page.Locator("[name=task]").FillAsync("orders");
-        await tab.Button("Send").ClickAsync();
-
-        await tab.ShowsAsync("tasks/orders/pause?dryRun=true", "\"outcome\": \"preview\"");
     }
 
     [Fact]

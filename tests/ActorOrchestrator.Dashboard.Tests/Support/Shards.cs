@@ -53,11 +53,11 @@ internal sealed class Shards(string folder)
 
     public void Insert(string source, string table, int count) =>
         Append(source, Enumerable.Range(0, count).Select(_ => new
-    {
-        table = $"shard.{table}",
-        row = new { id = Interlocked.Increment(ref _rows) },
-        ts = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
-    }));
+        {
+            table = $"shard.{table}",
+            row = new { id = Interlocked.Increment(ref _rows) },
+            ts = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
+        }));
 
     public void Alter(string source, string sql) =>
         Append(

@@ -21,7 +21,7 @@ public sealed class KeyValuesTests
     [InlineData("/a", """{"token":7,"password":"","url":"u"}""", null)]
     [InlineData("/a", "password: p", null)]
     [InlineData(
-        "/dm/x/source", """{"host":"h","security":{"key":"k"}}""", """{"host":"h","security":{"key":"********"}}""")]
+        "/dm/x/source", """{"host":"h","key":{"$secret":"k"}}""", """{"host":"h","key":{"$secret":"********"}}""")]
     [InlineData("/cdc/x/feed", """{"url":"u","headers":{"X":"y"},"sasl.password":"p"}""",
         """{"url":"********","headers":{"X":"********"},"sasl.password":"********"}""")]
     [InlineData("/dm/x/__ao__/api-token", "0123", "********")]

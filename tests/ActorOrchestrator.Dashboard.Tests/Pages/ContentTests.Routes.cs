@@ -1,0 +1,51 @@
+using Microsoft.Playwright;
+
+namespace ActorOrchestrator.Dashboard.Tests.Pages;
+
+/// <content>The page that tries routes.</content>
+public sealed partial class ContentTests
+{
+    [Fact]
+    public async Task Every_route_can_be_tried_and_a_command_is_a_preview_unless_that_is_turned_off()
+    {
+        Dictionary<string, string> values = new()
+        {
+            ["code"] = "AO-API-9501",
+            ["endpoint"] = cluster.Store.Address,
+            ["feed"] = "audit",
+            ["key"] = "/shop/settings",
+            ["lock"] = SeededCluster.OrdersLock,
+            ["member"] = "n2",
+            ["operation"] = "none",
+            ["reactor"] = "dm-worker",
+            ["source"] = "east",
+            ["task"] = "orders",
+            ["to"] = (await cluster.App.GetAsync("store"))["members"].Rows("id"),
+            ["worker"] = "n3",
+        };
+        await using Tab tab = await browser.OpenAsync(cluster.App, "api");
+        ILocator routes = tab.Page.Locator("details.route");
+        await Assertions.Expect(routes).ToHaveCountAsync(46);
+
+        List<string> refused = [];
+        foreach (ILocator route in await routes.AllAsync())
+        {
+            await route.Locator("summary").PressAsync("Enter");
+            foreach (ILocator field in await route.Locator("input[required]").AllAsync())
+            {
+                await field.FillAsync(values[(await field.GetAttributeAsync("name"))!]);
+            }
+
+            await route.Locator("button").PressAsync("Enter");
+            string answer = await route.Locator(".answer").InnerTextAsync();
+            string wanted = answer.StartsWith("GET", StringComparison.Ordinal) ? "\n200\n" : "\"outcome\": \"preview\"";
+            refused.AddRange(answer.Contains(wanted, StringComparison.Ordinal)
+                ? []
+                : [string.Join(' ', answer.Split("/api/v1/")[1].Split('\n').Take(2))]);
+        }
+
+        // There is no operation to cancel.
+        Assert.Equal(["operations/none/cancel?dryRun=true 409"], refused);
+        Assert.Equal("n1, n2", (await cluster.App.GetAsync("cluster/tenures")).Rows("member"));
+    }
+}
