@@ -51,7 +51,7 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
         await Expect(tab.Main.Locator("h2")).ToHaveTextAsync(["n2", "n1", "n3"]);
         await Expect(tab.Page.Locator(".pipeline")).ToHaveCountAsync(7);
         await Expect(tab.Page.Locator(".pipeline").First.Locator("b"))
-            .ToHaveTextAsync(["WatcherActor", "StateActor", "ReactorActor", "TxnActor"]);
+            .ToHaveTextAsync(["Watcher", "State", "Reactor", "Txn"]);
         await tab.ShowsAsync("Why no tick? Nothing has changed.", "Not running: n2 leads.");
     }
 

@@ -36,7 +36,7 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
         await tab.GoAsync("trees");
         await tab.Button("Pause Idler at b").ClickAsync();
         await tab.Button("Pause").ClickAsync();
-        await Expect(tab.Page.Locator(".holds")).ToContainTextAsync("ReactorActor");
+        await Expect(tab.Page.Locator(".holds b")).ToHaveTextAsync("Reactor");
     }
 
     [Fact]

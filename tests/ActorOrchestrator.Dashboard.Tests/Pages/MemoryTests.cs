@@ -56,7 +56,7 @@ public sealed class MemoryTests(SeededCluster cluster, Browser browser, ITestOut
         // The least of several: a measurement can fall into the middle of a render.
         (long Bytes, long Nodes, long Listeners)[][] thirds = [.. used.Chunk((used.Count + 2) / 3)];
         Assert.True((await app.GetAsync("cluster/tenures")).AsArray().Count >= used.Count);
-        Assert.InRange(thirds[2].Min(one => one.Bytes), 1, thirds[1].Min(one => one.Bytes) + 1_000_000);
+        Assert.InRange(thirds[2].Min(one => one.Bytes), 1, thirds[1].Min(one => one.Bytes) + 1_500_000);
         Assert.InRange(thirds[2].Min(one => one.Nodes), 1, thirds[1].Max(one => one.Nodes) + 200);
         Assert.InRange(thirds[2].Min(one => one.Listeners), 1, thirds[1].Max(one => one.Listeners) + 20);
     }

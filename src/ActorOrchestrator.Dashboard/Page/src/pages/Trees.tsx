@@ -131,7 +131,7 @@ function Tree({ member, tree }: { member: ClusterMember; tree: TreeStatus }) {
           <ol class="pipeline">
             {actors.map(([actor, first, second]) => (
               <li key={actor} class={holders[tree.waits] === actor ? 'holds' : undefined}>
-                <b>{actor}Actor</b>
+                <b title={`${actor}Actor`}>{actor}</b>
                 <span>{first}</span>
                 <span class="muted">{holders[tree.waits] === actor ? 'the tick waits here' : second}</span>
               </li>
