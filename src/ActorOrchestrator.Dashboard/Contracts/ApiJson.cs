@@ -17,7 +17,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
     [
         typeof(SecondsConverter), typeof(WordConverter<OrchestratorPhase>), typeof(WordConverter<TreePhase>),
         typeof(WordConverter<ReactorScope>), typeof(WordConverter<WaitReason>), typeof(WordConverter<TenureEnding>),
-        typeof(WordConverter<Severity>), typeof(WordConverter<Area>), typeof(WordConverter<MemberOrder>),
+        typeof(WordConverter<Severity>), typeof(WordConverter<Area>),
         typeof(WordConverter<SourceState>), typeof(WordConverter<Stage>), typeof(WordConverter<WorkerStage>),
         typeof(WordConverter<TaskState>), typeof(WordConverter<TaskMode>), typeof(WordConverter<ShardMode>),
         typeof(WordConverter<OperationState>), typeof(WordConverter<StepState>), typeof(WordConverter<CellMark>),
@@ -36,7 +36,6 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 [JsonSerializable(typeof(ClusterInfo))]
 [JsonSerializable(typeof(ImmutableArray<Tenure>))]
 [JsonSerializable(typeof(ImmutableArray<Sample>))]
-[JsonSerializable(typeof(MemberOrder))]
 [JsonSerializable(typeof(ImmutableArray<SourceInfo>))]
 [JsonSerializable(typeof(ImmutableArray<PlacementInfo>))]
 [JsonSerializable(typeof(ImmutableArray<WorkerInfo>))]

@@ -76,11 +76,7 @@ public sealed class DashboardTests : IAsyncLifetime
             AllowsCommands = true,
         };
         await using DashboardServer server = await DashboardServer.StartAsync(setting, etcd, Client.Time, default);
-        while (JsonNode.Parse(
-            await _http.GetStringAsync($"{server.Address}api/v1/cluster"))!["members"]!.AsArray() is [])
-        {
-            await Task.Delay(Limits.EffectPause, Client.Time);
-        }
+        await AnsweringMemberAsync(server);
 
         Assert.Equal(200, await StatusAsync(HttpMethod.Post, $"{server.Address}api/v1/cluster/members/n1/evict"));
 
@@ -102,16 +98,29 @@ public sealed class DashboardTests : IAsyncLifetime
         await using DashboardServer server = await DashboardServer.StartAsync(
             new DashboardSetting(root) { Listen = new IPEndPoint(IPAddress.Loopback, 0) }, etcd, Client.Time, default);
 
-        JsonNode member;
-        int tries = 0;
-        do
-        {
-            await Task.Delay(Limits.EffectPause, Client.Time);
-            member = JsonNode.Parse(await _http.GetStringAsync($"{server.Address}api/v1/cluster"))!["members"]![0]!;
-        }
-        while (member["silence"] is not null && ++tries < 100);
+        Assert.Equal("running", (string?)(await AnsweringMemberAsync(server))["status"]?["phase"]);
+    }
 
-        Assert.Equal((null, "running"), ((string?)member["silence"], (string?)member["status"]?["phase"]));
+    /// <summary>The first member, at the first look of the dashboard at which it answers.</summary>
+    private async Task<JsonNode> AnsweringMemberAsync(DashboardServer server)
+    {
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30), Client.Time);
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"{server.Address}api/v1/cluster/events");
+        request.Headers.Add("Accept", "text/event-stream");
+        using HttpResponseMessage stream = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+        using var lines = new StreamReader(await stream.Content.ReadAsStreamAsync());
+        while (await lines.ReadLineAsync(patience.Token) is { } line)
+        {
+            if (line is "event: look"
+                && JsonNode.Parse(await _http.GetStringAsync($"{server.Address}api/v1/cluster"))!["members"]!
+                    .AsArray() is [{ } member, ..]
+                && member["silence"] is null)
+            {
+                return member;
+            }
+        }
+
+        throw new EndOfStreamException("The dashboard has ended.");
     }
 
     private Task<NodeHost> StartAsync(NodeSetting setting) => NodeHost.StartAsync(

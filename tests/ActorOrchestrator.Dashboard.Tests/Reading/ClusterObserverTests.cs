@@ -49,9 +49,9 @@ public sealed class ClusterObserverTests : IAsyncLifetime
         TaskCompletionSource<long> unasked = await NextAsync();
         _clock.Now = Limits.Linger;
         unasked.SetResult(2);
-        await Task.Delay(300);
-        Assert.Equal(0, _begun.Reader.Count);
+        await _clock.ReadLate.Task.WaitAsync(TimeSpan.FromMinutes(1));
 
+        // Had it gone on polling, look 2 would be the answer.
         Task<Look> woken = _observer.LookAsync(default);
         (await NextAsync()).SetResult(3);
         Assert.Equal(3, (await woken).Revision);
@@ -83,6 +83,13 @@ public sealed class ClusterObserverTests : IAsyncLifetime
 
         public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-        public override long GetTimestamp() => Now.Ticks;
+        /// <summary>Completes when the observer looks at the moved clock, to decide whether it sleeps.</summary>
+        public TaskCompletionSource ReadLate { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public override long GetTimestamp()
+        {
+            _ = Now > TimeSpan.Zero && ReadLate.TrySetResult();
+            return Now.Ticks;
+        }
     }
 }
