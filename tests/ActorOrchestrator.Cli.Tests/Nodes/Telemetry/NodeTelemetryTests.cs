@@ -6,8 +6,11 @@ namespace ActorOrchestrator.Cli.Tests.Nodes.Telemetry;
 
 /// <summary>
 /// Goal: metrics and traces of a member reach Prometheus and a collector.
-/// Method: a real member, scraped over HTTP, and a collector in the test on a free port.
+/// Method: a real member, scraped over HTTP, and a collector in the test on a free port. OpenTelemetry hears every
+/// meter and trace of the process, also those of another test's member; so nothing runs beside these tests.
 /// </summary>
+[Collection(nameof(NodeTelemetryTests))]
+[CollectionDefinition(nameof(NodeTelemetryTests), DisableParallelization = true)]
 public sealed partial class NodeTelemetryTests
 {
     [Fact]
