@@ -19,6 +19,7 @@ internal static class MigrationBenchmarks
         new("event-log-sync", "one subtask", EventLogRow.RunAsync),
         new("file-target", "500,000 rows with random keys", FileTargetRow.RunAsync),
         new("idle", "1,000 sources to which nothing happens", IdleClusterRow.RunAsync),
+        new("dashboard", "what the page costs its server; the peer reads the keys", DashboardRow.RunAsync),
     ];
 
     /// <summary>Runs the rows that are named; all if none is.</summary>
