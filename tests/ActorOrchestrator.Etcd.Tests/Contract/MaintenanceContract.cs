@@ -12,6 +12,7 @@ public abstract class MaintenanceContract : EtcdContract
     [Fact]
     public Task The_status_tells_version_leader_and_progress_of_the_member() => OnEtcdAsync(async etcd =>
     {
+        ulong before = (await etcd.Client.Maintenance.StatusAsync()).RaftIndex;
         long put = (await etcd.Client.Kv.PutAsync(etcd.Name("a"), "1")).Header.Revision;
 
         StatusResponse status = await etcd.Client.Maintenance.StatusAsync();
@@ -21,9 +22,12 @@ public abstract class MaintenanceContract : EtcdContract
         Assert.Equal(status.Header.MemberId, status.Leader);
         Assert.Equal(status.Header.RaftTerm, status.RaftTerm);
         Assert.True(status.DbSize > 0 && status.DbSizeInUse > 0 && status.DbSizeInUse <= status.DbSize);
-        Assert.True(status.RaftIndex > 0 && status.RaftAppliedIndex == status.RaftIndex);
         Assert.False(status.IsLearner);
         Assert.Empty(status.Errors);
+
+        // etcd answers a put first, and then counts it as applied.
+        Assert.InRange(before, 1UL, status.RaftIndex - 1);
+        Assert.InRange(status.RaftAppliedIndex, before, status.RaftIndex);
     });
 
     [Fact]
