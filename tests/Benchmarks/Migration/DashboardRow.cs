@@ -87,7 +87,7 @@ internal static class DashboardRow
             }).ConfigureAwait(false);
             return [look, bare];
         }).ConfigureAwait(false);
-        return new Figure($"a look at {sources:N0} sources, each with a subtask", medians[0], "ms") { Peer = medians[1] }
-            .AtMost(sources / 10);
+        var figure = new Figure($"a look at {sources:N0} sources, each with a subtask", medians[0], "ms");
+        return figure.AtMost(sources / 10) with { Peer = medians[1] };
     }
 }
