@@ -31,7 +31,7 @@ internal sealed record Shell
     /// <summary>The screen behind <see cref="Out"/>.</summary>
     public Screen Screen { get; init; } = Screen.None;
 
-    /// <summary>Columns and lines of the terminal, which may change.</summary>
+    /// <summary>Columns and lines of the terminal, which may change; 0 if it does not tell.</summary>
     public Func<(int Width, int Height)> Size { get; init; } = () => (Limits.Columns, Limits.Lines);
 
     /// <summary>Whether a person looks at a terminal that can be drawn on.</summary>

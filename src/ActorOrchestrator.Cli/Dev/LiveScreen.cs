@@ -25,7 +25,8 @@ internal sealed class LiveScreen : IDisposable
     public void Show(ClusterView cluster)
     {
         (int width, int height) = _shell.Size();
-        ImmutableArray<string> lines = ClusterScreen.Draw(cluster, _shell.Screen with { Width = width }, height);
+        Screen screen = width > 0 ? _shell.Screen with { Width = width } : _shell.Screen;
+        ImmutableArray<string> lines = ClusterScreen.Draw(cluster, screen, height > 0 ? height : Limits.Lines);
         string picture = string.Join("\r\n", lines.Select(line => line + RestOfLine));
         if (!picture.Equals(_shown, StringComparison.Ordinal))
         {

@@ -40,6 +40,22 @@ public sealed class ClusterScreenTests
     }
 
     [Fact]
+    public void A_terminal_that_does_not_tell_its_size_is_taken_for_a_usual_one()
+    {
+        Assert.Equal(Shown(Limits.Columns, Limits.Lines), Shown(0, 0));
+
+        static string Shown(int width, int height)
+        {
+            using var text = new StringWriter();
+            var shell = new Shell { Out = text, Error = text, In = Stream.Null, Time = new EtcdClientOptions().Time };
+            using var screen =
+                new LiveScreen(shell with { Screen = Screen.Of(width, _ => null), Size = () => (width, height) });
+            screen.Show(Moment("working"));
+            return $"{text}";
+        }
+    }
+
+    [Fact]
     public void Without_a_screen_each_tenth_is_told_once_and_each_event()
     {
         var steps = new ClusterSteps();
