@@ -59,10 +59,11 @@ internal sealed class ClusterReader(
     private async Task<MigrationLook?> MigrationAsync(
         MigrationOptions options, Look before, long revision, CancellationToken stop)
     {
-        var keys = DmKeys.Of(options.Cluster);
-        SchedulerView view = before.Migration.Value?.Picture.View is { } old && old.Snapshot.Revision == revision
+        SchedulerView? old = before.Migration.Value?.Picture.View;
+        DmKeys keys = old?.Keys ?? DmKeys.Of(options.Cluster);
+        SchedulerView view = old?.Snapshot.Revision == revision
             ? old
-            : SchedulerView.Of(keys, await Snapshot.ReadAsync(subject.Etcd, keys.Root, stop));
+            : SchedulerView.Of(keys, await Snapshot.ReadAgainAsync(subject.Etcd, keys.Root, old?.Snapshot, stop));
         return MigrationViews.Of(new MigrationPicture(view, options, time.GetUtcNow()), before.Migration.Value);
     }
 

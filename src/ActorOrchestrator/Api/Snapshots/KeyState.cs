@@ -56,6 +56,11 @@ public sealed class KeyState
     internal static KeyState Of(KeyValue kv) =>
         new(new EtcdKey(kv.Key), kv.Value, kv.CreateRevision, kv.ModRevision, kv.Version, kv.Lease);
 
+    /// <summary>The revision alone does not say it: a store that was restored uses revisions again.</summary>
+    internal bool IsSameAs(KeyState other) => Value == other.Value
+        && (CreateRevision, ModRevision, Version, LeaseId)
+        == (other.CreateRevision, other.ModRevision, other.Version, other.LeaseId);
+
     /// <summary>The value as its codec reads it.</summary>
     internal Lookup<T> Read<T>(KeyForm<T> form)
     {

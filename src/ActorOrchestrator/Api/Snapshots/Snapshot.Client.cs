@@ -20,18 +20,26 @@ public sealed partial class Snapshot
     {
         ArgumentNullException.ThrowIfNull(etcd);
         ArgumentNullException.ThrowIfNull(prefix);
+        return ReadAgainAsync(etcd, prefix, earlier: null, cancellationToken);
+    }
+
+    /// <summary>The same for those who poll: what an earlier snapshot has decoded is not decoded again.</summary>
+    internal static Task<Snapshot> ReadAgainAsync(
+        IEtcdClient etcd, KeyPrefix prefix, Snapshot? earlier, CancellationToken stop)
+    {
         var own = new ReservedKeys(prefix, ReservedKeys.DefaultPath);
-        return ReadAsync(etcd, prefix, own, Codec.Json(MemberJson.Default.MemberInfo), cancellationToken);
+        return ReadAsync(etcd, prefix, own, Codec.Json(MemberJson.Default.MemberInfo), earlier, stop);
     }
 
     internal static async Task<Snapshot> ReadAsync(
-        IEtcdClient etcd, KeyPrefix prefix, ReservedKeys own, ICodec<MemberInfo> codec, CancellationToken stop)
+        IEtcdClient etcd, KeyPrefix prefix, ReservedKeys own, ICodec<MemberInfo> codec, Snapshot? earlier,
+        CancellationToken stop)
     {
         for (int attempt = 1; ; attempt++)
         {
             try
             {
-                return await ReadOnceAsync(etcd, prefix, own, codec, stop).ConfigureAwait(false);
+                return await ReadOnceAsync(etcd, prefix, own, codec, earlier, stop).ConfigureAwait(false);
             }
             catch (EtcdException compacted)
                 when (compacted.Class is ErrorClass.Gone && attempt < Limits.ListAttempts)
@@ -42,7 +50,8 @@ public sealed partial class Snapshot
     }
 
     private static async Task<Snapshot> ReadOnceAsync(
-        IEtcdClient etcd, KeyPrefix prefix, ReservedKeys own, ICodec<MemberInfo> codec, CancellationToken stop)
+        IEtcdClient etcd, KeyPrefix prefix, ReservedKeys own, ICodec<MemberInfo> codec, Snapshot? earlier,
+        CancellationToken stop)
     {
         var keys = new List<KeyState>();
         var members = new MemberBook(codec, TimeSpan.Zero);
@@ -57,7 +66,7 @@ public sealed partial class Snapshot
                 // A hold keeps an absent key occupied: users see it as absent.
                 if (!own.Has(state.Key) && !state.IsHold)
                 {
-                    keys.Add(state);
+                    keys.Add(earlier?.Find(state.Key) is { } known && known.IsSameAs(state) ? known : state);
                     continue;
                 }
 

@@ -35,7 +35,7 @@ internal static class SchemaClient
         while (gate.IsOpen)
         {
             Snapshot all = await Snapshot
-                .ReadAsync(setting.Etcd, setting.Root, setting.Reserved, setting.Options.MemberCodec, stop)
+                .ReadAsync(setting.Etcd, setting.Root, setting.Reserved, setting.Options.MemberCodec, null, stop)
                 .ConfigureAwait(false);
             if ((all.Reserved.Find(setting.Reserved.SchemaVersion) is { } version ? Parse(version.Value) : 0) != from)
             {

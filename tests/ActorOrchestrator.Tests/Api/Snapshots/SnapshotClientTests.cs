@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Tests.Api.Snapshots;
 public sealed class SnapshotClientTests
 {
     private static readonly KeyPrefix Root = KeyPrefix.Of("/a/");
-    private readonly ModelEtcd _etcd = new();
+    private ModelEtcd _etcd = new();
 
     [Fact]
     public void All_keys_of_the_prefix_are_read_however_many_pages_they_fill()
@@ -43,14 +43,50 @@ public sealed class SnapshotClientTests
         Assert.Null(read.Find(EtcdKey.Of("/a/held")));
     }
 
-    private Snapshot Read(Func<IEtcdClient, Task> prepare)
+    [Fact]
+    public void Reading_again_keeps_what_is_unchanged_and_nothing_else()
+    {
+        Snapshot earlier = Read(async etcd =>
+        {
+            await etcd.Kv.PutAsync("/a/kept", "1");
+            await etcd.Kv.PutAsync("/a/rewritten", "1");
+            await etcd.Kv.PutAsync("/a/deleted", "1");
+        });
+
+        Snapshot again = Read(
+            async etcd =>
+            {
+                await etcd.Kv.PutAsync("/a/rewritten", "1");
+                await etcd.Kv.DeleteAsync("/a/deleted");
+            },
+            earlier);
+
+        Assert.Equal(2, again.Count);
+        Assert.Same(earlier.Find(EtcdKey.Of("/a/kept")), again.Find(EtcdKey.Of("/a/kept")));
+        Assert.Equal(2, again.Find(EtcdKey.Of("/a/rewritten"))?.Version);
+    }
+
+    [Fact]
+    public void Reading_again_sees_another_value_at_the_same_revision_of_a_store_that_was_replaced()
+    {
+        Snapshot earlier = Read(async etcd => await etcd.Kv.PutAsync("/a/b", "old"));
+        _etcd = new ModelEtcd();
+
+        Snapshot again = Read(async etcd => await etcd.Kv.PutAsync("/a/b", "new"), earlier);
+
+        Assert.Equal((earlier.Revision, "new"), (again.Revision, again.Find(EtcdKey.Of("/a/b"))?.Value.ToStringUtf8()));
+    }
+
+    private Snapshot Read(Func<IEtcdClient, Task> prepare, Snapshot? earlier = null)
     {
         Snapshot? read = null;
         _etcd.Time.Run(async () =>
         {
             await using IEtcdClient etcd = _etcd.CreateClient("test");
             await prepare(etcd);
-            read = await Snapshot.ReadAsync(etcd, Root);
+            read = await (earlier is null
+                ? Snapshot.ReadAsync(etcd, Root)
+                : Snapshot.ReadAgainAsync(etcd, Root, earlier, CancellationToken.None));
         });
         return read!;
     }
