@@ -38,7 +38,7 @@ internal static class Errors
             "Add `--yes` to do it, or `--dry-run` to see what it would do."),
         new(
             "AO-CLI-9006",
-            "It was not confirmed.",
+            "The action was not confirmed.",
             "The answer to the prompt was not y.",
             "Nothing was changed. Repeat the command, and answer y."),
         new(
@@ -152,7 +152,7 @@ internal static class Errors
         new(
             "AO-CLI-9123",
             "The snapshot is already in etcd's own format.",
-            "Only a snapshot of the server in ao has to be exported.",
+            "Only a snapshot of ao's built-in server has to be exported.",
             "Restore it as it is, with `etcdutl snapshot restore`."),
         new(
             "AO-CLI-9124",
@@ -176,7 +176,7 @@ internal static class Errors
             "Type `list` after the noun to see all, or name the cluster with --cluster."),
         new(
             "AO-CLI-9132",
-            "This kind of downstream cannot be read.",
+            "This type of downstream cannot be read.",
             "Its target-database has kind: memory, or a custom connector; only its worker can access it.",
             "Use kind: files or a MySQL server to read it with ao."),
         new(
@@ -217,7 +217,7 @@ internal static class Errors
                 + "from `ao member token`."),
         new(
             "AO-CLI-9208",
-            "The member is not known by this name.",
+            "The member does not accept this host name.",
             "It only accepts local connections, but the request's Host header names another host, as happens when a "
                 + "web page tries to read data that is not meant for it.",
             "Use 127.0.0.1 or localhost, or send the token that `ao member token` shows."),

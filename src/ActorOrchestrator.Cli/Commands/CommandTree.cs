@@ -47,7 +47,7 @@ internal static class CommandTree
                 TreeList.List(), TreeList.Show(), TreeCommand.Pause(), TreeCommand.Resume(), TreeCommand.Tick(),
                 TreeCommand.Resync(),
             },
-            new Command("quarantine", "Keys and groups that are set aside because they keep failing.")
+            new Command("quarantine", "Keys and groups that are quarantined because they keep failing.")
             {
                 new QuarantineList(), new QuarantineRelease(),
             },

@@ -31,7 +31,7 @@ internal abstract class MemberCommand : Verb
     protected virtual CliException Nobody(ParseResult arguments) => new(Fault.NoLeader, exit: ExitCodes.Unreachable);
 
     /// <summary>Whether it has taken effect. Without another word it has when the member has answered.</summary>
-    /// <param name="before">How a member was that was asked.</param>
+    /// <param name="before">The member's status before the command.</param>
     /// <param name="now">How all members are that answer.</param>
     protected virtual bool HasHappened(NodeStatus before, ImmutableArray<NodeStatus> now) => true;
 

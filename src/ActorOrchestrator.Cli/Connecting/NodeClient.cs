@@ -39,7 +39,8 @@ internal sealed class NodeClient(TimeSpan timeout, ApiToken? token = null) : IDi
     {
         if (!Uri.TryCreate(member.Address + DashboardApi.Root + path, UriKind.Absolute, out Uri? uri))
         {
-            throw Silent(member, "it has no API; only members that ao starts have one");
+            throw Silent(member,
+                "it publishes no API address; an application needs the dashboard and OrchestratorOptions.Address");
         }
 
         try

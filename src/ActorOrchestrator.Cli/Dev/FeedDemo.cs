@@ -44,7 +44,7 @@ internal sealed class FeedDemo(Call call, DevCluster cluster, IEtcdClient etcd, 
             await WriteUntilAsync(feed => feed.Changes >= setting.Rows / 4 && feed.Capture is not null, stop);
         if (setting.Nodes > 1)
         {
-            call.Progress($"Killing {busy.Capture}. Another capture takes over when its session has ended.");
+            call.Progress($"Killing {busy.Capture}. Another capture takes over when the session expires.");
             cluster.Kill(busy.Capture!);
         }
 
@@ -52,7 +52,8 @@ internal sealed class FeedDemo(Call call, DevCluster cluster, IEtcdClient etcd, 
             && (setting.Nodes is 1 || !string.Equals(feed.Capture, busy.Capture, StringComparison.Ordinal)), stop);
         if (!setting.IsOnce)
         {
-            call.Progress($"Try `{cluster.Tool} feed show {Feed}` or `feed pause {Feed}` in this folder. Ctrl+C ends.");
+            call.Progress(
+                $"Try `{cluster.Tool} feed show {Feed}` or `feed pause {Feed}` in this folder. Press Ctrl+C to stop.");
             await WriteUntilAsync(_ => false, stop);
         }
 

@@ -15,17 +15,17 @@ internal static class EtcdFlags
             "The member's human-readable name; 'default' if omitted.", (s, v) => s.Options.Name = Text(v)),
         new("data-dir", "DIR", "The data folder; NAME.etcd by default.", (s, v) => s.Options.DataDir = Text(v)),
         new(
-            "listen-client-urls", "URL,…", "Where clients are served; http://localhost:2379 by default.",
+            "listen-client-urls", "URL,…", "The URLs to listen on for clients; http://localhost:2379 by default.",
             (s, v) => s.ClientUrls = Endpoints(v)),
         new("listen-client-http-urls", "URL,…", null, (s, v) => s.HttpUrls = Endpoints(v)),
         new(
             "advertise-client-urls", "URL,…", "The URLs advertised to clients; the listen URLs by default.",
             (s, v) => s.AdvertisedUrls = Urls(v)),
         new(
-            "listen-peer-urls", "URL,…", "Where other members are served; the advertised peer URLs by default.",
+            "listen-peer-urls", "URL,…", "The URLs to listen on for peers; the advertised peer URLs by default.",
             (s, v) => s.Cluster.ListenUrls = Endpoints(v)),
         new(
-            "initial-advertise-peer-urls", "URL,…", "Where other members reach it; its entry in --initial-cluster.",
+            "initial-advertise-peer-urls", "URL,…", "The URLs advertised to peers; its entry in --initial-cluster.",
             (s, v) => s.Cluster.AdvertisedUrls = Urls(v)),
         new(
             "initial-cluster", "NAME=URL,…", "All members of the cluster; only this one by default.",
@@ -34,7 +34,7 @@ internal static class EtcdFlags
             "initial-cluster-token", "TEXT", "Determines the ids of a new cluster; the same on all members.",
             (s, v) => s.Options.InitialClusterToken = Text(v)),
         new(
-            "initial-cluster-state", "STATE", "new founds a cluster; existing joins one after member add.",
+            "initial-cluster-state", "STATE", "new creates a cluster; existing joins one after member add.",
             (s, v) => s.Cluster.IsExisting = OneOf(v, "new", "existing") == 1),
         new(
             "heartbeat-interval", "MS", "The interval between the leader's heartbeats; 100 by default.",

@@ -21,10 +21,10 @@ internal static class PeerFlags
                 "peer-trusted-ca-file", "FILE", "PEM file with the members' CAs; members then need a certificate.",
                 (s, v) => s.Cluster.TrustedCaFile = FileOf(v)),
             new(
-                "peer-client-cert-auth", null, "Requires a certificate of those CAs from members that connect.",
+                "peer-client-cert-auth", null, "Requires connecting members to present a certificate from those CAs.",
                 (s, v) => s.Cluster.ClientCertAuth = Switch(v)),
             new(
-                "peer-cert-allowed-cn", "NAME,…", "Common names that their certificates may have; all by default.",
+                "peer-cert-allowed-cn", "NAME,…", "Common names allowed in peer certificates; all by default.",
                 (s, v) => s.Cluster.AllowedNames = [.. s.Cluster.AllowedNames, .. Names(v)]),
             new(
                 "strict-reconfig-check", null, "Refuses member changes that would lose the majority; on by default.",

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Commands.Cluster;
 internal sealed class DashboardVerb : Verb
 {
     private readonly Option<string?> _listen = Value<string?>(
-        "--listen", "Where it listens; 127.0.0.1:7070, or a free port, by default.", "ADDRESS:PORT");
+        "--listen", "The address to listen on; 127.0.0.1:7070, or a free port, by default.", "ADDRESS:PORT");
 
     private readonly Option<bool> _commands = AllowCommands();
 
@@ -20,7 +20,7 @@ internal sealed class DashboardVerb : Verb
     };
 
     private readonly Option<string?> _memberPath = Value<string?>(
-        "--member-path", "Where members that are your own application map their dashboard, such as /ao.", "PATH");
+        "--member-path", "The path at which your application's members map their dashboard, such as /ao.", "PATH");
 
     public DashboardVerb()
         : base(

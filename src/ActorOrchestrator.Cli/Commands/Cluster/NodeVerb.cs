@@ -17,7 +17,7 @@ internal sealed class NodeVerb : Verb
         Value<string?>("--name", "The member's name; derived from machine and process by default.", "NAME");
 
     private readonly Option<string?> _listen = Value<string?>(
-        "--listen", "Where its API listens; a free port of 127.0.0.1 by default.", "ADDRESS:PORT");
+        "--listen", "The address that its API listens on; a free port of 127.0.0.1 by default.", "ADDRESS:PORT");
 
     private readonly Option<string?> _roles = Value<string?>(
         "--roles", "Its roles in a migration: owner leads, worker serves sources; both by default.", "ROLE,…");
@@ -25,7 +25,7 @@ internal sealed class NodeVerb : Verb
     private readonly Option<long> _capacity = Number("--capacity", "How many sources it serves; 1 by default.");
 
     private readonly Option<string?> _data =
-        Value<string?>("--data", "Where it keeps its local files; ./ao-data by default.", "DIR");
+        Value<string?>("--data", "The folder for its local files; ./ao-data by default.", "DIR");
 
     private readonly Option<string?> _with = Value<string?>(
         "--with", "dm moves data; cdc runs feeds; work shares the jobs of the WorkAssignment sample.", "dm|cdc|work");

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Commands.Election;
 internal sealed class ElectionCampaign : Verb
 {
     private readonly Argument<string> _name = Required<string>("NAME", "The election.");
-    private readonly Argument<string> _value = Required<string>("VALUE", "What observers see.");
+    private readonly Argument<string> _value = Required<string>("VALUE", "The value that observers see.");
     private readonly Option<string> _ttl =
         Value<string>("--ttl", "How long others wait if this process dies; 10s by default.", "TIME");
 

@@ -9,7 +9,8 @@ internal sealed class ElectionObserve : Verb
     private readonly Argument<string> _name = Required<string>("NAME", "The election.");
 
     public ElectionObserve()
-        : base("observe", "Shows each leader, from now on until Ctrl+C.", "ao election observe /demo/election") =>
+        : base("observe",
+            "Shows the leader and each change of leader until Ctrl+C.", "ao election observe /demo/election") =>
         Add(_name);
 
     /// <inheritdoc/>

@@ -45,7 +45,7 @@ internal sealed class FeedApply : FeedVerb
                 new Row(feed.Name, !await client.ApplyAsync(feed, stop) ? "unchanged" : isNew ? "created" : "changed"));
         }
 
-        return call.Print(new Report(["feed", "result"], [.. results]) { Note = "`ao feed list` shows how they run." });
+        return call.Print(new Report(["feed", "result"], [.. results]) { Note = "`ao feed list` shows their status." });
     }
 
     private static IEnumerable<Row> Difference(string feed, JsonElement? old, JsonElement wanted)

@@ -55,7 +55,8 @@ internal sealed class FeedPause() : FeedCommand("pause", "Stops a feed at its ch
 internal sealed class FeedResume : FeedCommand
 {
     private readonly Option<bool> _now = Flag("--from-now", "Skips the changes up to now.");
-    private readonly Option<bool> _snapshot = Flag("--snapshot", "Skips them, and sends all rows again.");
+    private readonly Option<bool> _snapshot = Flag("--snapshot",
+        "Skips the changes up to now, and sends all rows again.");
     private readonly Option<string?> _from = Value<string?>("--from", "Continues after this position.", "GTIDS");
 
     public FeedResume()
@@ -75,7 +76,7 @@ internal sealed class FeedResume : FeedCommand
         FeedClient client, string feed, ParseResult arguments, CancellationToken stop)
     {
         await client.ResumeAsync(feed, StartOf(arguments), stop);
-        return $"continues. `ao feed show {feed}` tells how.";
+        return $"continues. `ao feed show {feed}` shows its status.";
     }
 
     private FeedStart? StartOf(ParseResult arguments) =>
@@ -105,7 +106,7 @@ internal sealed class FeedSnapshot : FeedCommand
         FeedClient client, string feed, ParseResult arguments, CancellationToken stop)
     {
         await client.SnapshotAsync(feed, arguments.GetRequiredValue(_tables), stop);
-        return $"sends these rows again. `ao feed show {feed}` tells how far it is.";
+        return $"sends these rows again. `ao feed show {feed}` shows the progress.";
     }
 }
 
@@ -120,6 +121,6 @@ internal sealed class FeedRemove() : FeedCommand("remove", "Removes a feed with 
         FeedClient client, string feed, ParseResult arguments, CancellationToken stop)
     {
         await client.RemoveAsync(feed, stop);
-        return "is removed. What it has sent stays.";
+        return "is removed. Messages already sent are kept.";
     }
 }

@@ -34,7 +34,7 @@ internal sealed class FeedShow : FeedVerb
     private readonly Argument<string> _feed = Required<string>("NAME", "The feed.");
 
     public FeedShow()
-        : base("show", "Shows how a feed is, and why; exits with 5 if it has failed.", "ao feed show shop") =>
+        : base("show", "Shows a feed's status; exits with 5 if it has failed.", "ao feed show shop") =>
             Add(_feed);
 
     /// <inheritdoc/>

@@ -11,7 +11,7 @@ internal sealed class FeedCheck : FeedVerb
     private readonly Argument<string> _file = Required<string>("FILE", "The feed.");
 
     public FeedCheck()
-        : base("check", "Connects to both ends of a feed, and lists all that is wrong.", "ao feed check shop.yaml") =>
+        : base("check", "Connects to a feed's source and sink, and lists all problems.", "ao feed check shop.yaml") =>
         Add(_file);
 
     /// <inheritdoc/>
@@ -31,7 +31,7 @@ internal sealed class FeedCheck : FeedVerb
 internal sealed class FeedTail : FeedVerb
 {
     private readonly Argument<string> _file = Required<string>("FILE", "The feed.");
-    private readonly Option<long> _count = Number("--count", "Ends after so many messages.");
+    private readonly Option<long> _count = Number("--count", "Exits after this many messages.");
 
     public FeedTail()
         : base("tail", "Prints the next messages of a feed, without sending them.", "ao feed tail shop.yaml -n 10")

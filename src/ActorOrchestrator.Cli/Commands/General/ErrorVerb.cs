@@ -10,7 +10,7 @@ internal sealed class ErrorVerb : Verb
         Optional<string?>("CODE", "Such as AO-ETC-0520, or only 0520; by default all are listed.");
 
     public ErrorVerb()
-        : base("error", "Explains a code: what, why, and what to do.", "ao error AO-ETC-0520") => Add(_code);
+        : base("error", "Explains an error code: its meaning, cause and remedy.", "ao error AO-ETC-0520") => Add(_code);
 
     /// <inheritdoc/>
     public override Task<int> RunAsync(Call call, CancellationToken stop) =>

@@ -10,7 +10,7 @@ internal sealed class VersionVerb : Verb
     private const string EtcdApi = "3.5";
 
     public VersionVerb()
-        : base("version", "Shows the version, what it was built with, and the protocols it speaks.", "ao version")
+        : base("version", "Shows the version, build details and supported protocols.", "ao version")
     {
     }
 

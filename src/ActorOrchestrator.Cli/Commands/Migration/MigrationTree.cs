@@ -10,11 +10,11 @@ internal static class MigrationTree
         "dm", "Migrates data from many sources into one downstream. The word dm is optional: ao source list.")
     {
         new MigrationStatusVerb(),
-        new Command("source", "Where data comes from.")
+        new Command("source", "The databases that data is migrated from.")
         {
             new SourceList(), new SourceShow(), SourceAdd.New(), SourceAdd.Update(), new SourceRemove(),
         },
-        new Command("task", "What is moved where.")
+        new Command("task", "Migration tasks: which tables are copied to which target.")
         {
             new TaskList(), new TaskCheckVerb(), TaskStart.New(), TaskStart.Update(), TaskStage.Pause(),
             TaskStage.Resume(), TaskStage.Stop(),
@@ -34,19 +34,19 @@ internal static class MigrationTree
         {
             new PlacementExplain(), new PlacementSet(),
         },
-        new Command("relay", "Copies of logs on the disks of workers.")
+        new Command("relay", "Relay logs: copies of source logs on the workers' disks.")
         {
             RelayChange.Start(), RelayChange.Stop(), RelayChange.Pause(), RelayChange.Resume(),
         },
-        new Command("downstream", "What has been moved.")
+        new Command("downstream", "The migrated data in the target.")
         {
             new DownstreamTables(), new DownstreamRows(), new DownstreamHistory(),
         },
-        new Command("schema", "Tables as tasks see them.")
+        new Command("schema", "The table schemas that tasks track.")
         {
             new SchemaGet(), new SchemaSet(),
         },
-        new Command("statement", "Statements that a subtask cannot get past.")
+        new Command("statement", "Statements that block a subtask.")
         {
             StatementChange.Skip(), StatementChange.Replace(), StatementChange.Revert(),
         },

@@ -15,14 +15,14 @@ internal sealed class PlacementSet : ChangeVerb
         Value<string?>("--pin", "The only worker that may serve it; \"\" for any.", "WORKER");
 
     private readonly Option<string[]> _require =
-        Value<string[]>("--require", "A label that its worker must have; \"\" for none.", "NAME=VALUE");
+        Value<string[]>("--require", "A label that the source's worker must have; \"\" for none.", "NAME=VALUE");
 
     private readonly Option<string[]> _avoid =
         Value<string[]>("--avoid", "A worker that must not serve it; \"\" for none.", "WORKER");
 
     public PlacementSet()
         : base(
-            "set", "Sets where a source may be served, from the next placement on.",
+            "set", "Sets which workers may serve a source; applies from its next placement.",
             "ao dm placement set east --pin n2")
     {
         Array.ForEach<Option>([_weight, _pin, _require, _avoid], Add);

@@ -13,7 +13,7 @@ internal sealed class SchemaGet : LookVerb
     private readonly Places _places;
 
     public SchemaGet()
-        : base("get", "Shows how a task sees the tables of a source.", "ao dm schema get orders east")
+        : base("get", "Shows the schemas that a task tracks for a source's tables.", "ao dm schema get orders east")
     {
         Add(_task);
         _places = new Places(

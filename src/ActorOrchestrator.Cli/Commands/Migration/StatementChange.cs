@@ -32,7 +32,7 @@ internal sealed class StatementChange : ChangeVerb
 
     /// <summary>Leaves it out.</summary>
     public static StatementChange Skip() => new(
-        "skip", "Skips a statement that a subtask cannot get past.", "ao dm statement skip orders -s east",
+        "skip", "Skips a statement that blocks a subtask.", "ao dm statement skip orders -s east",
         "is skipped");
 
     /// <summary>Reads another one.</summary>

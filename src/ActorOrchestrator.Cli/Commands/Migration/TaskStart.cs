@@ -12,7 +12,7 @@ internal sealed class TaskStart : ChangeVerb
     private readonly Option<bool> _anew = Flag("--remove-meta",
         "Starts from scratch, discarding checkpoints of earlier runs.");
     private readonly Option<bool> _unchecked = Flag("--no-check",
-        "Does not connect to the servers, as when only workers can reach them.");
+        "Does not connect to the servers; use it when only workers can reach them.");
     private readonly bool _isNew;
 
     private TaskStart(string name, string what, bool isNew)

@@ -13,7 +13,8 @@ internal sealed class TransferVerb : ChangeVerb
         : base(
             "transfer", "Moves a source to another worker; its tasks pause during the move.",
             "ao dm transfer east n2 --wait") =>
-        _places = new Places(this, Place.Source, new Place("WORKER", "A worker with room for it."));
+        _places = new Places(this, Place.Source, new Place("WORKER",
+            "The destination worker; it needs free capacity."));
 
     /// <inheritdoc/>
     protected override ImmutableArray<Change> Plan(MigrationPicture picture, Call call)

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Cli.Commands.Quarantine;
 internal sealed class QuarantineList : Verb
 {
     public QuarantineList()
-        : base("list", "Shows keys and groups that are set aside, and why.", "ao quarantine list")
+        : base("list", "Shows quarantined keys and groups, and the reasons.", "ao quarantine list")
     {
     }
 

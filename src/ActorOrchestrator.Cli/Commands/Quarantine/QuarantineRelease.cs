@@ -13,7 +13,7 @@ internal sealed class QuarantineRelease : MemberCommand
     private readonly Argument<string?> _what = Optional<string?>("NAME", "A key or a group; all by default.");
 
     public QuarantineRelease()
-        : base("release", "Retries keys and groups that were set aside.", "ao quarantine release Worker")
+        : base("release", "Retries quarantined keys and groups.", "ao quarantine release Worker")
     {
         Add(_reactor);
         Add(_what);

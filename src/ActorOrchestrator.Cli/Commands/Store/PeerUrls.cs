@@ -7,7 +7,7 @@ internal sealed class PeerUrls
 {
     private readonly Option<string> _urls = new("--peer-urls")
     {
-        Description = "Where the other members reach it.",
+        Description = "The URLs at which the other members reach it.",
         HelpName = "URL,…",
         Required = true,
     };

@@ -12,7 +12,7 @@ internal sealed class RestoredMember
         Text("--initial-cluster", "All members of the new cluster; each restores the same file.", "NAME=URL,…");
 
     private readonly Option<string?> _urls =
-        Text("--initial-advertise-peer-urls", "Where the other members reach this one.", "URL,…");
+        Text("--initial-advertise-peer-urls", "The URLs at which the other members reach this one.", "URL,…");
 
     private readonly Option<string?> _token =
         Text("--initial-cluster-token", "Determines the ids of the new cluster.", "TEXT");

@@ -62,7 +62,7 @@ internal sealed record SnapshotFile(long Bytes, uint Hash, bool IsOurs)
     /// <summary>The flag for a copy of etcd's database, as etcdutl has it.</summary>
     public static Option<bool> SkipHashCheck() => new("--skip-hash-check")
     {
-        Description = "Accepts a file of etcd without a valid digest, such as a copy of member/snap/db.",
+        Description = "Accepts an etcd file without a valid digest, such as a copy of member/snap/db.",
     };
 
     /// <summary>Reads all of a file, and compares its digest.</summary>

@@ -9,13 +9,13 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store snapshot export</c>.</summary>
 internal sealed class StoreSnapshotExport : Verb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "A snapshot of the server in ao.");
+    private readonly Argument<string> _file = Required<string>("FILE", "A snapshot of ao's built-in server.");
     private readonly Argument<string> _target = Required<string>("TARGET", "The file to create.");
     private readonly Option<string?> _password =
-        Value<string?>("--root-password-file", "Gives root the password in this file's first line.", "FILE");
+        Value<string?>("--root-password-file", "Sets root's password to the first line of this file.", "FILE");
 
     public StoreSnapshotExport()
-        : base("export", "Converts a snapshot into one that etcd itself restores.",
+        : base("export", "Converts a snapshot to a format that etcd itself can restore.",
             "ao store snapshot export backup.snap etcd.db")
     {
         Add(_file);

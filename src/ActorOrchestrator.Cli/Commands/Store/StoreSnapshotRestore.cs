@@ -10,7 +10,8 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store snapshot restore</c>.</summary>
 internal sealed class StoreSnapshotRestore : Verb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "A snapshot of the server in ao, or of etcd.");
+    private readonly Argument<string> _file = Required<string>("FILE",
+        "A snapshot of ao's built-in server, or of etcd.");
     private readonly RestoredMember _member;
     private readonly Option<bool> _skip = SnapshotFile.SkipHashCheck();
     private readonly Option<string> _folder = new("--data-dir")
