@@ -14,14 +14,14 @@ internal static class Errors
             "Retry in a moment; `ao explain` says what each member waits for."),
         new(
             "AO-CLI-9203",
-            "Other web pages may not change anything here.",
+            "Cross-origin requests may not change anything.",
             "The browser says that the request comes from another origin than the dashboard's.",
             "Use the dashboard's own page, ao, or a program that is not a browser."),
         new(
             "AO-API-9500",
             "The dashboard's options are invalid.",
             "A value is out of bounds, or there is no single orchestrator to show.",
-            "Follow the message; it lists all that is wrong."),
+            "Follow the message; it lists all problems."),
         new(
             "AO-API-9501",
             "Changes are turned off.",
@@ -30,18 +30,18 @@ internal static class Errors
         new(
             "AO-API-9502",
             "The dashboard only serves its own machine.",
-            "The application has not said who may see it, and the request came from another machine, through a proxy, "
-                + "or under a public host name.",
+            "The application has not configured authorization for it, and the request came from another machine, "
+                + "through a proxy, or under a public host name.",
             "Add .RequireAuthorization() to MapActorOrchestratorDashboard, or .AllowAnonymous() to serve everybody."),
         new(
             "AO-API-9503",
-            "It was not found.",
-            "The name is misspelled, or what it named has been removed.",
+            "Resource not found.",
+            "The name is misspelled, or the resource has been removed.",
             "Read the list again, and use a name from it."),
         new(
             "AO-API-9504",
             "The request is invalid.",
-            "A parameter is missing, or has a value that it cannot have.",
+            "A parameter is missing or has an invalid value.",
             "See openapi/v1.json for the parameters of each route."),
         new(
             "AO-API-9505",
@@ -51,7 +51,7 @@ internal static class Errors
                 + "process."),
         new(
             "AO-API-9506",
-            "The key is out of bounds for the dashboard.",
+            "The dashboard may not access this key.",
             "It is not below a prefix that the dashboard shows, or it is one of an orchestrator's own keys, which are "
                 + "never changed by hand.",
             "Add the prefix to DashboardOptions.KeyPrefixes or to `ao dashboard --keys`, or use `ao kv`."),
@@ -68,7 +68,7 @@ internal static class Errors
         new(
             "AO-API-9509",
             "The dashboard cannot read a part of the cluster.",
-            "A stored value has a form that it does not expect, or there are too many keys to read in 30 s.",
+            "A stored value has an unexpected format, or there are too many keys to read in 30 s.",
             "See the log of the process for the exception. The rest of the dashboard keeps working."),
         new(
             "AO-API-9510",
@@ -77,7 +77,7 @@ internal static class Errors
             "Install Node.js from nodejs.org, then build again."),
         new(
             "AO-API-9511",
-            "You may look, but not change anything.",
+            "You have read-only access.",
             "The caller does not meet the policy that DashboardOptions.CommandPolicy names.",
             "Sign in as a user who meets it."),
     ];

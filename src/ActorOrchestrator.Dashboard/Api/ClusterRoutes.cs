@@ -13,25 +13,25 @@ internal static class ClusterRoutes
     public static void Map(RouteGroupBuilder api, DashboardOptions options)
     {
         api.MapGet("/cluster", ([AsParameters] ClusterCall call) => ClusterAsync(call, options))
-            .WithSummary("The leader, all members with their reactors, and what is not well.");
+            .WithSummary("The leader, all members with their reactors, and current problems.");
         api.MapGet("/cluster/tenures", async ([AsParameters] ClusterCall call) =>
         {
             await call.LookAsync();
             return call.Observer.Tenures.All;
-        }).WithSummary("Who led when, and why it ended; the last 200.");
+        }).WithSummary("The last 200 leader terms, and why each ended.");
         api.MapGet("/cluster/series", async (
             [AsParameters] ClusterCall call, DateTimeOffset? since, string? task, string? feed) =>
         {
             await call.LookAsync();
             return call.Observer.Series.After(since, task, feed);
-        }).WithSummary("Rates and delays at each of the last 900 looks.");
+        }).WithSummary("Rates and lag at each of the last 900 polls.");
         api.MapGet("/cluster/events", async ([AsParameters] ClusterCall call, long? after) =>
         {
             await call.LookAsync();
             return new EventStream(call.Observer.Log, after ?? 0, () => _ = call.Observer.Want());
         }).WithSummary("The last 1,024 events of the whole cluster, as a list or a stream.");
         api.MapPost("/cluster/members/{member}/{order}", CommandAsync)
-            .WithSummary("Sends one of the commands of a member to any member.");
+            .WithSummary("Sends a member command to any member.");
         api.MapGet("/errors/{code}", (string code) =>
             ErrorIndex.Find(code.ToUpperInvariant()) ?? throw ApiException.Missing("error code", code))
             .WithSummary("The cause of an error, and what to do.");

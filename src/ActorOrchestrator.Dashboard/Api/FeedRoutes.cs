@@ -12,7 +12,7 @@ internal static class FeedRoutes
     public static void Map(RouteGroupBuilder feeds)
     {
         feeds.MapGet("", async ([AsParameters] ClusterCall call) => (await call.LookAsync()).Feeds.Fresh)
-            .WithSummary("All changefeeds, and how they are.");
+            .WithSummary("All changefeeds and their status.");
         feeds.MapPost("/{feed}/{order}", CommandAsync).WithSummary("Pauses, resumes or removes a changefeed.");
     }
 
@@ -29,7 +29,7 @@ internal static class FeedRoutes
                 () => client.PauseAsync(name, call.Aborted())),
             FeedOrder.Resume => ("continues at its checkpoint.", () => client.ResumeAsync(name, null, call.Aborted())),
             _ => (
-                "is removed with its checkpoint. What it has sent stays.",
+                "is removed with its checkpoint. Messages already sent are kept.",
                 () => client.RemoveAsync(name, call.Aborted())),
         };
         if (dryRun is true)

@@ -20,7 +20,7 @@ internal static class KeyRoutes
             .WithSummary("The keys and folders directly below a prefix, 200 at a time.");
         keys.MapGet("/value", async ([AsParameters] ClusterCall call, string key, long? revision) =>
             await (await StoreAsync(call)).HistoryAsync(KeyText.Parse(key), revision ?? 0, call.Aborted()))
-            .WithSummary("The value of a key and its earlier ones, 20 at a time.");
+            .WithSummary("The current and previous values of a key, 20 at a time.");
         keys.MapPut("/value", async ([AsParameters] ClusterCall call, string key, long? expect, bool? dryRun) =>
             await (await StoreAsync(call)).ChangeAsync(
                 KeyText.Parse(key), await BodyAsync(call), expect, dryRun is true, call.Aborted()))

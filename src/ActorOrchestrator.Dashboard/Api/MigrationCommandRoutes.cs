@@ -24,8 +24,8 @@ internal static class MigrationCommandRoutes
         api.MapPost("/workers/{worker}/{order}", WorkerAsync).WithSummary("Cordons, uncordons or drains a worker.");
         api.MapPost("/tasks/{task}/{order}", TaskAsync).WithSummary("Pauses, resumes or stops a task.");
         api.MapPost("/operations/{operation}/cancel", CancelAsync)
-            .WithSummary("Ends an operation that is before its point of no return.");
-        api.MapPost("/locks/{lock}/unlock", UnlockAsync).WithSummary("Decides a lock that does not resolve by itself.");
+            .WithSummary("Cancels an operation that has not passed its point of no return.");
+        api.MapPost("/locks/{lock}/unlock", UnlockAsync).WithSummary("Resolves a lock that is stuck.");
     }
 
     private static Task<NodeAnswer> RebalanceAsync(

@@ -4,17 +4,17 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 
 /// <summary>A cluster at one moment.</summary>
 internal sealed record ClusterInfo(
-    [Description("Below which the cluster has its keys.")] string Root,
+    [Description("The cluster's key prefix.")] string Root,
     [Description("The member that answers; null if the dashboard runs outside the cluster.")] string? ServedBy,
-    [Description("The clock of the process that answers.")] DateTimeOffset Now,
+    [Description("The current time on the responding process.")] DateTimeOffset Now,
     [Description("When etcd last answered; null if it never has.")] DateTimeOffset? ReadAt,
-    [Description("Why etcd did not answer the last time; null if it did.")] string? Failure,
-    [Description("The pause between two looks at the cluster.")] TimeSpan Interval,
+    [Description("Why the last request to etcd failed; null if it succeeded.")] string? Failure,
+    [Description("The interval between polls of the cluster.")] TimeSpan Interval,
     long Revision,
     bool AllowsCommands,
     [Description("The current tenure; null if there is no leader.")] Tenure? Leader,
     ImmutableArray<ClusterMember> Members,
-    [Description("What is not well, the worst first.")] ImmutableArray<Concern> Concerns,
+    [Description("Current problems, most severe first.")] ImmutableArray<Concern> Concerns,
     [Description("Null if no migration cluster is shown.")] MigrationCounts? Migration,
     [Description("The number of changefeeds; null if none are shown.")] int? Changefeeds);
 
@@ -24,24 +24,24 @@ internal sealed record MigrationCounts(int Sources, int Workers, int Tasks, int 
 /// <summary>A member, by its keys and by what it says.</summary>
 internal sealed record ClusterMember(
     string Member,
-    [Description("Where it answers; empty if it publishes no address.")] string Address,
+    [Description("The member's address; empty if it publishes none.")] string Address,
     string Version,
     [Description("When its session began.")] DateTimeOffset StartedAt,
     [Description("0 for the leader, 1 for the next in line; null if it is not campaigning.")] int? Place,
     [Description("Its session's lease, in hex.")] string Lease)
 {
-    [Description("Null if etcd did not tell.")]
+    [Description("Null if etcd did not report it.")]
     public TimeSpan? LeaseRemaining { get; init; }
 
     public TimeSpan? LeaseTtl { get; init; }
 
-    [Description("What it last said; null if it has never answered.")]
+    [Description("The last status it reported; null if it has never answered.")]
     public NodeStatus? Status { get; init; }
 
-    [Description("When it said so.")]
+    [Description("When it reported that status.")]
     public DateTimeOffset? StatusAt { get; init; }
 
-    [Description("Why it did not answer the last time; null if it did.")]
+    [Description("Why the last request to it failed; null if it succeeded.")]
     public string? Silence { get; init; }
 
     public ImmutableArray<NodeQuarantine> Quarantine { get; init; } = [];
@@ -53,10 +53,10 @@ internal sealed record Tenure(
     string Member,
     [Description("Null if it began before this process or any member could see it.")] DateTimeOffset? Since)
 {
-    [Description("Null while it lasts, or if its end was not seen.")]
+    [Description("Null until the tenure ends, or if its end was not observed.")]
     public DateTimeOffset? Until { get; init; }
 
-    [Description("Null while it lasts.")]
+    [Description("Null until the tenure ends.")]
     public TenureEnding? Ending { get; init; }
 }
 
@@ -78,7 +78,7 @@ internal enum TenureEnding
 
 /// <summary>Something that is not well.</summary>
 internal sealed record Concern(
-    Severity Severity, Area Area, [Description("The name of what it is about.")] string Subject, string Text)
+    Severity Severity, Area Area, [Description("The name of the affected object.")] string Subject, string Text)
 {
     public string? Code { get; init; }
 
@@ -110,14 +110,14 @@ internal enum Area
 /// <summary>A point of the charts. A figure is null if it is not known.</summary>
 internal sealed record Sample(
     DateTimeOffset At,
-    [Description("Ticks per second, of all members.")] double? Ticks,
+    [Description("Ticks per second, across all members.")] double? Ticks,
     [Description("Committed groups per second.")] double? Commits,
     [Description("How many revisions the slowest reactor is behind.")] long? Lag,
-    [Description("Revisions of etcd per second.")] double? Writes,
+    [Description("etcd revisions per second.")] double? Writes,
     [Description("Migrated rows per second.")] double? Rows,
-    [Description("The longest delay of a subtask.")] TimeSpan? TaskDelay,
+    [Description("The highest lag of any subtask.")] TimeSpan? TaskDelay,
     [Description("Changes per second that feeds send.")] double? Changes,
-    [Description("The longest delay of a feed.")] TimeSpan? FeedDelay);
+    [Description("The highest lag of any feed.")] TimeSpan? FeedDelay);
 
 /// <summary>What a member can be told to do.</summary>
 internal enum MemberOrder

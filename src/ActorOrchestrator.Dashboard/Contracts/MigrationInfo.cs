@@ -16,12 +16,12 @@ internal sealed record SourceInfo(
     [Description("Why it is not served.")] string? Reason,
     string? Worker,
     ImmutableArray<string> Tasks,
-    [Description("What is wanted of its relay; null if it has none.")] Stage? Relay,
-    [Description("The last decision about it.")] JournalEntry? LastMove);
+    [Description("The desired state of its relay; null if it has none.")] Stage? Relay,
+    [Description("The last scheduling decision about it.")] JournalEntry? LastMove);
 
 /// <summary>A worker as a place for a source.</summary>
 internal sealed record PlacementInfo(
-    string Worker, bool MayServe, [Description("Its score, or why it may not.")] string Reason);
+    string Worker, bool MayServe, [Description("The worker's score, or why it is not eligible.")] string Reason);
 
 /// <summary>A worker of a migration.</summary>
 internal sealed record WorkerInfo(
@@ -41,7 +41,7 @@ internal sealed record MoveInfo(string Source, string From, string To);
 internal sealed record TaskInfo(
     string Task,
     TaskState State,
-    [Description("One word for the stages of its subtasks, or what is wrong.")] string Summary,
+    [Description("A one-word summary of its subtasks' stages, or of the problem.")] string Summary,
     bool HasError,
     TaskMode Mode,
     ShardMode ShardMode,
@@ -55,12 +55,12 @@ internal sealed record SubtaskInfo(
     string? Worker,
     Stage Stage,
     [Description("dump, load or sync.")] string? Unit,
-    [Description("Where in the source's log.")] string? Position,
-    [Description("How much of what is known is done, 0 to 100.")] double? Percent,
-    [Description("The age of what was applied last.")] TimeSpan? Delay,
+    [Description("The position in the source's log.")] string? Position,
+    [Description("The percentage of known work that is done, 0 to 100.")] double? Percent,
+    [Description("The age of the last applied change.")] TimeSpan? Delay,
     long Rows,
     double RowsPerSecond,
-    [Description("The code of what stopped it.")] string? Code,
+    [Description("The code of the error that stopped it.")] string? Code,
     [Description("Why it makes no progress.")] string? Reason,
     [Description("The lock that it waits for.")] string? Lock,
     ImmutableArray<string> Warnings);
@@ -71,7 +71,7 @@ internal sealed record OperationInfo(
     string Kind,
     OperationState State,
     string Step,
-    [Description("What it is about, such as source:s1.")] ImmutableArray<string> On,
+    [Description("The subject, such as source:s1.")] ImmutableArray<string> On,
     DateTimeOffset StartedAt,
     DateTimeOffset? EndedAt,
     [Description("What has happened, oldest first.")] ImmutableArray<string> Notes,
@@ -83,7 +83,7 @@ internal sealed record JournalEntry(
     string Id,
     DateTimeOffset At,
     [Description("The term of the leader that decided.")] long Term,
-    [Description("What it is about, such as source:s1.")] string Subject,
+    [Description("The subject, such as source:s1.")] string Subject,
     string Cause,
     [Description("The alternatives, and why they were rejected.")] ImmutableArray<string> Explain);
 
@@ -106,12 +106,12 @@ internal sealed record LockInfo(
 
 /// <summary>What waits in a lock, and why.</summary>
 internal sealed record LockWait(
-    [Description("Pessimistic: the source that executes the DDLs. Optimistic: that of the table.")] string? Source,
+    [Description("Pessimistic: the source that executes the DDLs. Optimistic: the table's source.")] string? Source,
     [Description("Optimistic: the table that waits.")] string? Table,
     ImmutableArray<string> Ddls,
     string Reason,
     string? Advice,
-    [Description("What to type if it does not resolve by itself.")] string? Command);
+    [Description("The command to run if it does not resolve by itself.")] string? Command);
 
 /// <summary>One of the nine steps of a pessimistic lock.</summary>
 internal sealed record LockStep(
@@ -127,4 +127,4 @@ internal enum StepState
 
 /// <summary>A source in a pessimistic lock.</summary>
 internal sealed record LockSource(
-    string Source, bool HasArrived, [Description("Since when it waits.")] DateTimeOffset? Since);
+    string Source, bool HasArrived, [Description("When it began to wait.")] DateTimeOffset? Since);

@@ -21,7 +21,7 @@ internal enum StoreRole
 internal sealed record StoreEndpoint(
     string Endpoint,
     [Description("Null if it does not answer.")] StoreStatus? Status,
-    [Description("Why it does not answer.")] string? Failure);
+    [Description("The error, if it does not answer.")] string? Failure);
 
 /// <summary>What an endpoint of etcd says.</summary>
 internal sealed record StoreStatus(
@@ -34,7 +34,7 @@ internal sealed record StoreStatus(
     long AppliedIndex,
     long SizeBytes,
     long SizeInUseBytes,
-    [Description("How long the answer took.")] TimeSpan Took,
+    [Description("The response time.")] TimeSpan Took,
     [Description("Alarms and other errors.")] ImmutableArray<string> Errors);
 
 /// <summary>What is directly below a prefix. In keys, a backslash is doubled and other bytes than text are \xNN.
@@ -44,7 +44,7 @@ internal sealed record KeyList(
     long Revision,
     ImmutableArray<KeyFolder> Folders,
     ImmutableArray<KeyEntry> Keys,
-    [Description("Pass it as from to get the rest; null at the end.")] string? Next);
+    [Description("Pass this as the from parameter to get the next page; null on the last page.")] string? Next);
 
 /// <summary>Keys that agree up to a slash.</summary>
 internal sealed record KeyFolder(string Prefix, long Keys);
@@ -61,7 +61,7 @@ internal sealed record KeyHistory(
     TimeSpan? LeaseRemaining,
     [Description("Whether it is one of an orchestrator's own keys.")] bool IsReserved,
     [Description("The newest first.")] ImmutableArray<KeyRevision> Revisions,
-    [Description("Pass it as revision to get older ones; null if there are none.")] long? Older,
+    [Description("Pass this as the revision parameter to get older values; null if there are none.")] long? Older,
     [Description("Whether older values are gone because etcd has compacted them.")] bool IsCompacted);
 
 /// <summary>A value of a key.</summary>
@@ -71,7 +71,7 @@ internal sealed record KeyRevision(
     int SizeBytes,
     [Description("Text, or hex if it is binary.")] string Value,
     bool IsBinary,
-    [Description("Whether only its first 64 KiB are here.")] bool IsCut,
+    [Description("Whether it is truncated to its first 64 KiB.")] bool IsCut,
     [Description("Whether secrets in it are replaced by asterisks.")] bool IsMasked);
 
 /// <summary>A changefeed.</summary>
@@ -80,14 +80,14 @@ internal sealed record ChangefeedInfo(
     ChangeCapture.FeedState State,
     DateTimeOffset? Since,
     string? Code,
-    [Description("Why it is not normal.")] string? Reason,
+    [Description("Why its state is not normal.")] string? Reason,
     DateTimeOffset? NextTry,
     [Description("The member that runs it.")] string? Capture,
     [Description("The age of the oldest change that may be waiting.")] TimeSpan Delay,
     long Changes,
     long ChangesPerSecond,
-    [Description("Where it continues after a crash.")] string? Position,
+    [Description("The position that it resumes from after a crash.")] string? Position,
     [Description("Changes up to this timestamp are durable in the sink.")] string CheckpointTs,
     [Description("Changes up to this timestamp have been read.")] string ResolvedTs,
-    [Description("The snapshot under way.")] ChangeCapture.SnapshotProgress? Snapshot,
+    [Description("The snapshot in progress.")] ChangeCapture.SnapshotProgress? Snapshot,
     ImmutableArray<string> Notes);

@@ -18,7 +18,7 @@ public static class DashboardExtensions
 {
     /// <summary>Adds the services of the dashboard. A host has one; a second call only configures it further.</summary>
     /// <param name="services">The container.</param>
-    /// <param name="configure">Sets options; null keeps the defaults, which only read.</param>
+    /// <param name="configure">Sets options; null keeps the defaults, which are read-only.</param>
     public static IServiceCollection AddActorOrchestratorDashboard(
         this IServiceCollection services, Action<DashboardOptions>? configure = null)
     {

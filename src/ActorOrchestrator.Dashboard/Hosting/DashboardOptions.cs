@@ -3,8 +3,10 @@ using ActorOrchestrator.DataMigration;
 namespace ActorOrchestrator.Dashboard;
 
 /// <summary>What a dashboard shows, and what it may change.</summary>
-/// <remarks>They are read from the section <c>ActorOrchestratorDashboard</c> of the host's configuration; what code
-/// sets goes first. All that is wrong with them is reported at once, when the dashboard is mapped.</remarks>
+/// <remarks>
+/// They are read from the section <c>ActorOrchestratorDashboard</c> of the host's configuration; values set in code
+/// take precedence. All errors in them are reported together, when the dashboard is mapped.
+/// </remarks>
 public sealed class DashboardOptions
 {
     /// <summary>The name of the section in the host's configuration.</summary>
@@ -27,8 +29,10 @@ public sealed class DashboardOptions
     /// <value>The default is null: the only one of the host.</value>
     public string? Orchestrator { get; set; }
 
-    /// <summary>Shows a cluster that this process is not a member of: its root, such as <c>/shop/</c>. The dashboard
-    /// then uses the container's <see cref="IEtcdClient"/>, and has no routes of an own member.</summary>
+    /// <summary>
+    /// Shows a cluster that this process is not a member of: its root, such as <c>/shop/</c>. The dashboard then uses
+    /// the container's <see cref="IEtcdClient"/>, and has no routes for a local member.
+    /// </summary>
     /// <value>The default is null: the cluster of <see cref="Orchestrator"/>.</value>
     public string? Root { get; set; }
 
@@ -40,7 +44,8 @@ public sealed class DashboardOptions
     /// <value>The default is null: NAME if the root is <c>/cdc/NAME/</c>, else none.</value>
     public string? FeedCluster { get; set; }
 
-    /// <summary>More prefixes whose keys are shown, besides those of the cluster. An empty text shows all of etcd.
+    /// <summary>
+    /// More prefixes whose keys are shown, besides those of the cluster. An empty string shows all of etcd.
     /// </summary>
     public IList<string> KeyPrefixes { get; } = [];
 
@@ -48,11 +53,12 @@ public sealed class DashboardOptions
     /// <value>The default is null: the path at which this one is mapped.</value>
     public string? MemberPath { get; set; }
 
-    /// <summary>The pause between two looks at the cluster. It grows if reading the keys is slow.</summary>
+    /// <summary>The interval between polls of the cluster. It grows if reading the keys is slow.</summary>
     /// <value>The default is 1 second; 10 milliseconds to 1 minute.</value>
     public TimeSpan Interval { get; set; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Whether the cluster is polled from the start, so that charts have a past when the page is opened.
+    /// <summary>
+    /// Whether the cluster is polled from the start, so that charts have history when the page is opened.
     /// </summary>
     /// <value>The default is false: from the first request until 15 minutes after the last.</value>
     public bool AlwaysPoll { get; set; }

@@ -19,7 +19,7 @@ internal sealed class DashboardRules(IServiceProvider services) : IValidateOptio
             options.Interval >= Limits.IntervalMin && options.Interval <= Limits.IntervalMax ? null
                 : $"Interval is {options.Interval}. Allowed: 10 ms to 1 minute. For example: \"00:00:01\".",
             options.MemberPath is null or "" or ['/', ..] ? null
-                : $"MemberPath is \"{options.MemberPath}\". It begins with a slash. For example: \"/ao\".",
+                : $"MemberPath is \"{options.MemberPath}\". It must begin with a slash. For example: \"/ao\".",
             options.Root is null ? OfOrchestrator(options.Orchestrator) : OfRoot(options),
             Thrown(nameof(options.Migration), () => MigrationRules.Checked(options.Migration ?? new())),
             Thrown(nameof(options.FeedCluster), () => new FeedKeys(options.FeedCluster ?? "default")),

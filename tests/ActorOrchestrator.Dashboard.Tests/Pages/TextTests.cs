@@ -60,7 +60,7 @@ public sealed class TextTests(TextTests.MarkupCluster cluster, Browser browser)
         await tab.ShowsAsync("<img src=z>", "AO-WRK-4212");
         await tab.GoAsync("overview");
 
-        await tab.ShowsAsync("task orders: On west", "<img src=z>", "a person is needed");
+        await tab.ShowsAsync("task orders: On west", "<img src=z>", "action required");
         await Expect(tab.Main.Locator("img, script")).ToHaveCountAsync(0);
     }
 

@@ -16,10 +16,10 @@ internal static class LeaderRoutes
             await own.Orchestrator.AskAsync(new GetLeader(), cancel) is LeaderIs found
                 ? NodeLeader.Of(found.Leader)
                 : throw new ApiException("AO-CLI-9202", "There is no leader.", StatusCodes.Status404NotFound))
-            .WithSummary("Who leads, as this member sees it.");
+            .WithSummary("The current leader, as this member sees it.");
 
         leader.MapPost("/resign", ([AsParameters] OwnCall call, string? reason) =>
-            call.DoAsync(MemberOrder.Resign, detail: reason)).WithSummary("Gives the leadership away.");
+            call.DoAsync(MemberOrder.Resign, detail: reason)).WithSummary("Resigns the leadership.");
         leader.MapPost("/evict", ([AsParameters] OwnCall call, string? reason) =>
             call.DoAsync(MemberOrder.Evict, detail: reason)).WithSummary("Keeps this member out of the election.");
         leader.MapPost("/cancel-evict", ([AsParameters] OwnCall call) =>

@@ -13,13 +13,13 @@ internal static class StatusRoutes
     public static void Map(RouteGroupBuilder api)
     {
         api.MapGet("/status", (OwnMember own, CancellationToken cancel) => own.StatusAsync(cancel))
-            .WithSummary("How this member is.");
-        api.MapGet("/explain", ExplainAsync).WithSummary("What its reactors wait for.");
-        api.MapGet("/members", MembersAsync).WithSummary("The members that it sees.");
+            .WithSummary("The status of this member.");
+        api.MapGet("/explain", ExplainAsync).WithSummary("What this member's reactors are waiting for.");
+        api.MapGet("/members", MembersAsync).WithSummary("The members known to this member.");
         api.MapGet("/events", (OwnMember own, long? after) => new EventStream(own.Log, after ?? 0))
-            .WithSummary("Its last 1,024 events, as a list or a stream.");
+            .WithSummary("This member's last 1,024 events, as a list or a stream.");
         api.MapPost("/drain", ([AsParameters] OwnCall call) => call.DoAsync(MemberOrder.Drain))
-            .WithSummary("Hands its work over, and ends its process.");
+            .WithSummary("Hands over this member's work, and ends its process.");
     }
 
     private static async Task<ImmutableArray<NodeExplanation>> ExplainAsync(

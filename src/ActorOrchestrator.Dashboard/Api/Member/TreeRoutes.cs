@@ -14,12 +14,12 @@ internal static class TreeRoutes
         trees.MapGet("", async (OwnMember own, CancellationToken cancel) => (await own.StatusAsync(cancel)).Trees)
             .WithSummary("The reactors of this member.");
         api.MapGet("/quarantine", (OwnMember own, CancellationToken cancel) => own.QuarantineAsync(cancel))
-            .WithSummary("Keys and groups that are set aside.");
+            .WithSummary("Quarantined keys and groups.");
 
         trees.MapPost("/{reactor}/pause", ([AsParameters] OwnCall call, string reactor) =>
-            call.DoAsync(MemberOrder.Pause, reactor)).WithSummary("Stops the ticks of a reactor.");
+            call.DoAsync(MemberOrder.Pause, reactor)).WithSummary("Pauses a reactor's ticks.");
         trees.MapPost("/{reactor}/resume", ([AsParameters] OwnCall call, string reactor) =>
-            call.DoAsync(MemberOrder.Resume, reactor)).WithSummary("Lets a reactor tick again.");
+            call.DoAsync(MemberOrder.Resume, reactor)).WithSummary("Resumes a reactor's ticks.");
         trees.MapPost("/{reactor}/tick", ([AsParameters] OwnCall call, string reactor) =>
             call.DoAsync(MemberOrder.Tick, reactor)).WithSummary("Makes a reactor tick.");
         trees.MapPost("/{reactor}/resync", ([AsParameters] OwnCall call, string reactor) =>

@@ -31,7 +31,7 @@ export function Election({ info }: { info: ClusterInfo }) {
   ))
   return (
     <>
-      <Card title="Who led when" actions={choices}>
+      <Card title="Leader history" actions={choices}>
         <Loaded live={tenures}>{(all) => <Timeline tenures={all} members={info.members} />}</Loaded>
       </Card>
       <Card title="Queue">

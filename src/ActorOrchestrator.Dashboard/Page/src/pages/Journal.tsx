@@ -16,7 +16,7 @@ export const Journal = ({ info }: { info: ClusterInfo }) => (
 )
 
 const Decisions = () => (
-  <Card title="Decisions of leaders">
+  <Card title="Leader decisions">
     <Loaded live={useLive<JournalEntry[]>('journal', 2000)}>
       {(entries) => (
         <Table

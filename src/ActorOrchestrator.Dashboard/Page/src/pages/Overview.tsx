@@ -63,7 +63,7 @@ function Summary({ info: { leader, members, concerns, revision, migration, chang
         <span>Health</span>
         <b>{errors ? count(errors, 'error') : concerns.length ? count(concerns.length, 'warning') : 'All well'}</b>
         <span>
-          {errors ? 'a person is needed' : concerns.length ? 'may heal by itself' : 'nothing needs attention'}
+          {errors ? 'action required' : concerns.length ? 'may resolve by itself' : 'nothing needs attention'}
         </span>
       </div>
       <a class="tile" href={linkTo('store')}>

@@ -50,7 +50,7 @@ export const Store = () => (
 )
 
 function Endpoint({ of: { endpoint, status, failure }, store }: { of: StoreEndpoint; store: StoreInfo }) {
-  const errors = [failure, status?.leader === null && 'It knows no leader.', ...(status?.errors ?? [])].filter(Boolean)
+  const errors = [failure, status?.leader === null && 'It has no leader.', ...(status?.errors ?? [])].filter(Boolean)
   return (
     <Card
       title={<code>{endpoint}</code>}

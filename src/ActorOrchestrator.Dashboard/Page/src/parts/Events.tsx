@@ -9,7 +9,7 @@ import { Clock } from './Time'
 export const Events = ({ last }: { last?: number }) => (
   <>
     {!isStreamOpen.value && events.value.length > 0 && (
-      <p class="notice warn">The stream of events is lost. Newer ones follow when it is back.</p>
+      <p class="notice warn">The event stream is disconnected. New events appear when it reconnects.</p>
     )}
     <Table
       label="Events"

@@ -136,7 +136,7 @@ function TokenForm() {
     refresh()
   }
   return (
-    <Card title="This cluster asks for its token">
+    <Card title="This cluster requires a token">
       <p>
         Type <code>ao member token</code> to see it. It is kept until this tab is closed.
         {sessionStorage.getItem('ao-token') && ' The last one was refused.'}
