@@ -8,24 +8,25 @@ internal static class ClusterCatalogue
     [
         new(
             "AO-CLU-0200",
-            "An option of ActorOrchestrator.Cluster is invalid.",
+            "An ActorOrchestrator.Cluster option is invalid.",
             "A value is outside its bounds, a key is misspelled, or a part that it needs is not configured.",
             "Correct what the message names. hocon/cluster.conf lists all keys."),
         new(
             "AO-CLU-0201",
-            "etcd does not answer the actor system.",
+            "The actor system cannot reach etcd.",
             "etcd is down, has no leader, refuses the user, or the network is cut.",
             "Check etcd with `ao endpoint health`. Leases, formation and discovery continue when it answers."),
         new(
             "AO-CLU-0210",
             "A lease was lost.",
             "etcd did not answer before the local deadline, the process was paused, or the key was deleted.",
-            "Nothing: Akka stops the singleton or shard, and acquires the lease again. If it repeats, check etcd."),
+            "No action is needed: Akka stops the singleton or shard, and acquires the lease again. If it repeats, "
+                + "check etcd."),
         new(
             "AO-CLU-0211",
             "A lease could not be acquired or released.",
-            "etcd was silent for too long, or refused the request.",
-            "Check etcd, and that the user may write below the prefix of leases."),
+            "etcd did not respond in time, or refused the request.",
+            "Check etcd, and that the user may write below the lease prefix."),
         new(
             "AO-CLU-0212",
             "An actor has no fencing token.",
@@ -33,13 +34,13 @@ internal static class ClusterCatalogue
             "Pass EtcdLease.Singleton() to WithSingleton, or set LeaseImplementation = EtcdLease.Option for shards."),
         new(
             "AO-CLU-0213",
-            "This side of a split cluster has lost.",
-            "Another side could not reach this node, and told etcd first.",
+            "This node is on the losing side of a network partition.",
+            "Another side could not reach this node, and recorded that in etcd first.",
             "The node downs itself. Restart the process, and it joins the other side."),
         new(
             "AO-CLU-0220",
             "This node is waiting to join the cluster.",
-            "etcd lists members of which none answers, or lists none and this node may not found a cluster.",
+            "None of the members listed in etcd answers, or etcd lists none and this node may not create a cluster.",
             "Start the listed nodes at their addresses. If they are all gone for good, delete their keys as the "
             + "message says. With changing addresses, set akka.etcd.formation.member-ttl."),
         new(
@@ -49,14 +50,15 @@ internal static class ClusterCatalogue
             "The actor system terminates. Restart the process; if it repeats, read the log of the members."),
         new(
             "AO-CLU-0222",
-            "This node belongs to a cluster that etcd has given up.",
-            "Its member-ttl ran out, or its keys were deleted and another cluster was founded.",
-            "The node downs itself. Restart the process, and it joins the present cluster."),
+            "This node belongs to a cluster that is no longer registered in etcd.",
+            "Its member-ttl ran out, or its keys were deleted and another cluster was created.",
+            "The node downs itself. Restart the process, and it joins the current cluster."),
         new(
             "AO-CLU-0223",
             "A node stays listed after it has stopped.",
             "etcd did not answer during the shutdown.",
-            "Nothing, if a member remains or the node returns at the same address. Otherwise delete the key."),
+            "No action is needed if a member remains or the node returns at the same address. Otherwise delete the "
+                + "key."),
         new(
             "AO-CLU-0224",
             "Formation has failed unexpectedly.",
@@ -65,7 +67,7 @@ internal static class ClusterCatalogue
         new(
             "AO-CLU-0230",
             "A message cannot be sent to the leader.",
-            "It holds functions or a snapshot, concerns one member, is too large, or cannot be serialized.",
+            "It contains delegates or a snapshot, is specific to one member, is too large, or cannot be serialized.",
             "Send an input that the reactor acts on, or use the orchestrator of this process."),
         new(
             "AO-CLU-0231",
@@ -76,15 +78,15 @@ internal static class ClusterCatalogue
             "AO-CLU-0232",
             "The leader has not answered a command.",
             "It died or was cut off after the command was sent, or its answer cannot be sent.",
-            "The command may have been executed. Look before you repeat it."),
+            "The command may have been executed. Check its effect before you retry."),
         new(
             "AO-CLU-0233",
             "A command without a sender has failed.",
-            "It was told to an owner proxy, which had no actor to answer.",
-            "The message has the reply. Use Ask, or tell from an actor, to handle failures in code."),
+            "It was sent to an owner proxy with Tell, and there was no sender to reply to.",
+            "The log message contains the reply. Use Ask, or tell from an actor, to handle failures in code."),
         new(
             "AO-CLU-0240",
-            "A key of discovery is ignored.",
+            "A discovery key is ignored.",
             "Another program has written it below the prefix.",
             "Delete the key, or choose another akka.discovery.etcd.prefix."),
     ];

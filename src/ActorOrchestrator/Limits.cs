@@ -96,7 +96,7 @@ internal static class Limits
     /// <summary>Longest wait before a tree is built anew.</summary>
     public static readonly TimeSpan RebuildLast = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long nobody campaigns whose tree failed too often.</summary>
+    /// <summary>Campaign backoff after repeated tree failures.</summary>
     public static readonly TimeSpan TreeCooldown = TimeSpan.FromSeconds(60);
 
     /// <summary>How long the children of a stopped tree may take to find out what became of a lost answer.</summary>

@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.Cluster;
 
-/// <summary>How this node is found. What is null comes from <c>akka.discovery.etcd</c>.</summary>
+/// <summary>How this node is discovered. Null options are taken from <c>akka.discovery.etcd</c>.</summary>
 public sealed class EtcdDiscoveryOptions
 {
     /// <summary>Where services list their nodes in etcd.</summary>
@@ -16,14 +16,14 @@ public sealed class EtcdDiscoveryOptions
     public string? Host { get; set; }
 
     /// <summary>The port to publish; for ClusterBootstrap and ClusterClient, that of Akka.Management.</summary>
-    /// <value>The default is 0: this node only looks up. Up to 65,535.</value>
+    /// <value>The default is 0: this node does lookups but is not listed. Up to 65,535.</value>
     public int? Port { get; set; }
 
     /// <summary>A lookup with another port name does not find this node.</summary>
     /// <value>The default is empty, which matches all.</value>
     public string? PortName { get; set; }
 
-    /// <summary>How long etcd lists a silent node.</summary>
+    /// <summary>How long etcd keeps listing an unresponsive node.</summary>
     /// <value>The default is 10 seconds; 2 seconds to 1 hour, in whole seconds.</value>
     public TimeSpan? Ttl { get; set; }
 

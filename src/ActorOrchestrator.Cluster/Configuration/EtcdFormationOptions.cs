@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.Cluster;
 
-/// <summary>How nodes form a cluster. What is null comes from <c>akka.etcd.formation</c>.</summary>
+/// <summary>How nodes form a cluster. Null options are taken from <c>akka.etcd.formation</c>.</summary>
 public sealed class EtcdFormationOptions
 {
     /// <summary>The name of the cluster in etcd.</summary>
@@ -11,13 +11,15 @@ public sealed class EtcdFormationOptions
     /// <value>The default is <c>/akka/cluster</c>.</value>
     public string? Prefix { get; set; }
 
-    /// <summary>Whether this node may found the cluster if there is none.</summary>
+    /// <summary>Whether this node may create the cluster if there is none.</summary>
     /// <value>The default is true.</value>
     public bool? NewCluster { get; set; }
 
-    /// <summary>When etcd forgets a silent member, so that a cluster can form again after all its nodes have crashed
-    /// and come back at other addresses. In return, a member downs itself if it cannot reach etcd for about half as
-    /// long.</summary>
+    /// <summary>
+    /// The time after which etcd forgets an unresponsive member, so that a cluster can form again after all its nodes
+    /// have crashed and come back at other addresses. In return, a member downs itself if it cannot reach etcd for
+    /// about half as long.
+    /// </summary>
     /// <value>By default never; 5 seconds to 1 day, in whole seconds.</value>
     public TimeSpan? MemberTtl { get; set; }
 

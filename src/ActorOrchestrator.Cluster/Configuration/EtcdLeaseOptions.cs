@@ -1,9 +1,13 @@
 namespace ActorOrchestrator.Cluster;
 
-/// <summary>The lease of singletons and shards. What is null comes from <c>akka.coordination.lease.etcd</c>.</summary>
+/// <summary>
+/// The lease of singletons and shards. Null options are taken from <c>akka.coordination.lease.etcd</c>.
+/// </summary>
 public sealed class EtcdLeaseOptions
 {
-    /// <summary>Where leases lie in etcd. Clusters that share an etcd and a system name need one each.</summary>
+    /// <summary>
+    /// The key prefix of leases in etcd. Clusters that share an etcd and a system name need one each.
+    /// </summary>
     /// <value>The default is <c>/akka/lease</c>.</value>
     public string? Prefix { get; set; }
 

@@ -1,9 +1,13 @@
 namespace ActorOrchestrator.Cluster;
 
-/// <summary>How commands travel to a leader. What is null comes from <c>akka.etcd.owner-proxy</c>.</summary>
+/// <summary>
+/// How commands are forwarded to the leader. Null options are taken from <c>akka.etcd.owner-proxy</c>.
+/// </summary>
 public sealed class OwnerProxyOptions
 {
-    /// <summary>Commands that wait for a leader or for its answer; more are refused with AO-CLU-0231.</summary>
+    /// <summary>
+    /// The maximum number of commands waiting for a leader or for its answer; more are refused with AO-CLU-0231.
+    /// </summary>
     /// <value>The default is 1,000; 1 to 100,000.</value>
     public int? BufferSize { get; set; }
 

@@ -15,13 +15,13 @@ internal sealed class Instruments : IDisposable
         LeasesLost = _meter.CreateCounter<long>(
             "actororchestrator.cluster.leases.lost", "{lease}", "Leases that ended without a release.");
         AcquireDuration = _meter.CreateHistogram<double>(
-            "actororchestrator.cluster.acquire.duration", "s", "Time to an answer about a lease, by outcome.");
+            "actororchestrator.cluster.acquire.duration", "s", "Lease request latency, by outcome.");
         Splits = _meter.CreateCounter<long>(
             "actororchestrator.cluster.splits", "{split}", "Decisions of the split-brain resolver, by outcome.");
         Joining = _meter.CreateUpDownCounter<long>(
             "actororchestrator.cluster.joining", "1", "1 while this node waits to join.");
         Lookups = _meter.CreateCounter<long>(
-            "actororchestrator.cluster.lookups", "{lookup}", "Lookups of discovery, by outcome.");
+            "actororchestrator.cluster.lookups", "{lookup}", "Discovery lookups, by outcome.");
         OwnerPending = _meter.CreateUpDownCounter<long>(
             "actororchestrator.cluster.owner.pending", "{command}", "Commands that wait in an owner proxy.");
         OwnerCommands = _meter.CreateCounter<long>(

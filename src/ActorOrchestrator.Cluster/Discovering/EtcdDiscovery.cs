@@ -49,7 +49,9 @@ public sealed class EtcdDiscovery : ServiceDiscovery
 
     /// <summary>The nodes of a service, up to 10,000, in the order of their addresses. The protocol is ignored.
     /// </summary>
-    /// <exception cref="EtcdException">etcd has not answered in time. That is never an empty result.</exception>
+    /// <exception cref="EtcdException">
+    /// etcd has not answered in time. A timeout is never reported as an empty result.
+    /// </exception>
     public override async Task<Resolved> Lookup(Lookup lookup, TimeSpan resolveTimeout)
     {
         ArgumentNullException.ThrowIfNull(lookup);

@@ -95,7 +95,7 @@ internal sealed class RegistryClient(SharedClient shared, DiscoverySettings sett
         }
         catch (EtcdException failure)
         {
-            shared.Log.EtcdSilent("Discovery", $"{failure.Message} {OwnKey} ends with its lease.");
+            shared.Log.EtcdSilent("Discovery", $"{failure.Message} {OwnKey} expires with its lease.");
         }
     }
 

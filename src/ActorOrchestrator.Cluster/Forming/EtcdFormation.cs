@@ -8,8 +8,10 @@ using Akka.Cluster;
 namespace ActorOrchestrator.Cluster;
 
 /// <summary>Forms a cluster through etcd, without seed nodes and without a port of its own.</summary>
-/// <remarks>A node founds a cluster only if etcd lists no member, and members stay listed while etcd is away. So an
-/// outage never leads to a second cluster. Thread-safe.</remarks>
+/// <remarks>
+/// A node creates a cluster only if etcd lists no member, and members stay listed while etcd is unavailable. So an
+/// outage never leads to a second cluster. Thread-safe.
+/// </remarks>
 public sealed class EtcdFormation : IExtension
 {
     private readonly FormationService _service;
@@ -25,7 +27,8 @@ public sealed class EtcdFormation : IExtension
         var cluster = Akka.Cluster.Cluster.Get(system);
         if (!cluster.Settings.SeedNodes.IsEmpty)
         {
-            throw SettingsReader.Fault("akka.cluster.seed-nodes would form a cluster beside etcd's. Remove them.");
+            throw SettingsReader.Fault(
+                "akka.cluster.seed-nodes would form a cluster separate from the one in etcd. Remove them.");
         }
 
         var joined = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

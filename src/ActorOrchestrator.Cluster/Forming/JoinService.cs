@@ -22,7 +22,7 @@ internal sealed class JoinService(
     {
         string id = await EnterAsync(stop).ConfigureAwait(false);
         bool isFounder = id.Equals($"{cluster.Self}", StringComparison.Ordinal);
-        _reason = "it is listed in etcd, and waits for the welcome of a member.";
+        _reason = "it is listed in etcd, and is waiting for a member to accept it.";
         for (long began = shared.Time.GetTimestamp(); !cluster.Joined.IsCompleted;)
         {
             if (shared.Time.GetElapsedTime(began) >= settings.JoinTimeout)

@@ -5,8 +5,10 @@ using Akka.Hosting;
 namespace ActorOrchestrator.Cluster;
 
 /// <summary>Puts an actor system of Akka.Hosting on etcd.</summary>
-/// <remarks>Options that code sets outweigh HOCON. All that is wrong with them is reported at once, as AO-CLU-0200,
-/// when the actor system starts.</remarks>
+/// <remarks>
+/// Options set in code override HOCON. All errors in them are reported together, as AO-CLU-0200, when the actor system
+/// starts.
+/// </remarks>
 public static class AkkaEtcdExtensions
 {
     /// <summary>Chooses the etcd of leases, formation, discovery, and of orchestrators that choose none.</summary>
@@ -29,7 +31,8 @@ public static class AkkaEtcdExtensions
             builder,
             new EtcdChoice { Address = address is null ? null : EtcdAddress.Parse(address), Configure = configure });
 
-    /// <summary>Uses a client that the application has made, and disposes of after the actor system has terminated.
+    /// <summary>
+    /// Uses a client that the application has created, and must dispose after the actor system has terminated.
     /// </summary>
     public static AkkaConfigurationBuilder WithEtcd(this AkkaConfigurationBuilder builder, IEtcdClient client)
     {
@@ -49,7 +52,7 @@ public static class AkkaEtcdExtensions
             ("lease-operation-timeout", options.OperationTimeout), ("patience", options.Patience));
     }
 
-    /// <summary>Joins or founds the cluster through etcd, see <see cref="EtcdFormation"/>.</summary>
+    /// <summary>Joins or creates the cluster through etcd, see <see cref="EtcdFormation"/>.</summary>
     /// <remarks>The host starts without waiting for it. The health check <c>etcd-formation</c>, with the tag
     /// <c>ready</c>, says why the node has not joined yet.</remarks>
     public static AkkaConfigurationBuilder WithEtcdFormation(

@@ -53,7 +53,7 @@ public sealed class EtcdExtension : IExtension
     /// <summary>By the name of a lease, the token of its last hold.</summary>
     internal ConcurrentDictionary<string, FencingToken> Tokens { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The extension of an actor system; the first call makes it, and does not connect.</summary>
+    /// <summary>The extension of an actor system; the first call creates it, without connecting.</summary>
     /// <exception cref="ConfigurationException">AO-CLU-0200: no etcd is chosen, or options are invalid. The message has
     /// a line for each fault.</exception>
     public static EtcdExtension Get(ActorSystem system)

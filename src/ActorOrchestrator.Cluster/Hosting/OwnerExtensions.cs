@@ -13,18 +13,22 @@ public static class OwnerExtensions
     /// <summary>Adds an actor that passes commands of <see cref="OrchestratorProtocol"/> to the leader, over
     /// Akka.Remote: an <see cref="IRequiredActor{TActor}"/> of <see cref="OrchestratorOwner{TReactor}"/>.</summary>
     /// <remarks>
-    /// <para>Call it after <c>WithOrchestrator</c>, on every node that can lead. It needs <c>WithEtcd</c>, but no
-    /// cluster. Commands wait while there is no leader, and each is executed at most once.</para>
-    /// <para>What cannot travel is refused at once (AO-CLU-0230), what was not sent in time with AO-CLU-0231; if the
-    /// leader does not answer, the outcome is unknown (AO-CLU-0232). The reply is
+    /// <para>
+    /// Call it after <c>WithOrchestrator</c>, on every node that can lead. It needs <c>WithEtcd</c>, but no cluster.
+    /// Commands wait while there is no leader, and each is executed at most once.
+    /// </para>
+    /// <para>
+    /// A command that cannot be forwarded is refused immediately (AO-CLU-0230), and one that was not sent in time is
+    /// refused with AO-CLU-0231; if the leader does not answer, the outcome is unknown (AO-CLU-0232). The reply is
     /// <see cref="OrchestratorProtocol.Refused"/> or <see cref="OrchestratorProtocol.InputOutcomeUnknown"/> where the
-    /// command has it, and otherwise a <see cref="Status.Failure"/>, which <c>Ask</c> throws.</para>
+    /// command has it, and otherwise a <see cref="Status.Failure"/>, which <c>Ask</c> throws.
+    /// </para>
     /// </remarks>
     /// <typeparam name="TReactor">Tells the proxies of several orchestrators apart.</typeparam>
     /// <param name="builder">The builder of the actor system.</param>
     /// <param name="name">The name of the orchestrator.</param>
     /// <param name="configure">Options of this proxy.</param>
-    /// <exception cref="ArgumentException">The name cannot be that of an orchestrator.</exception>
+    /// <exception cref="ArgumentException">The name is not a valid orchestrator name.</exception>
     public static AkkaConfigurationBuilder WithOrchestratorOwner<TReactor>(
         this AkkaConfigurationBuilder builder, string name, Action<OwnerProxyOptions>? configure = null)
         where TReactor : class, IReactor

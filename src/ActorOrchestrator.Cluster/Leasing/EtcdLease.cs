@@ -50,8 +50,10 @@ public sealed class EtcdLease : Akka.Coordination.Lease
         LogSingletonIdentificationFailure = false,
     };
 
-    /// <summary>A split-brain resolver for which etcd decides, with the timings that have to fit it. Of the sides that
-    /// reach etcd, the larger one survives; while none does, all wait.</summary>
+    /// <summary>
+    /// A split-brain resolver that uses etcd as the arbiter, with matching timings. Of the sides that can reach etcd,
+    /// the larger one survives; while none can, all wait.
+    /// </summary>
     /// <remarks>A side that is cut off from etcd keeps running, so give every singleton and shard the lease.</remarks>
     /// <param name="stableAfter">How long a node has to be unreachable. The default is 7 seconds; 1 second to 1 hour.
     /// </param>
@@ -86,10 +88,11 @@ public sealed class EtcdLease : Akka.Coordination.Lease
     /// <inheritdoc cref="Acquire(Action{Exception})"/>
     public override Task<bool> Acquire() => Acquire(null);
 
-    /// <summary>Takes the lease if it is free. While etcd is silent, it waits.</summary>
+    /// <summary>Takes the lease if it is free. While etcd is unresponsive, it waits.</summary>
     /// <param name="leaseLostCallback">Called once, on the thread pool, if the lease ends without a release.</param>
     /// <returns>False only if another owner holds it, or if <see cref="Release"/> came in between.</returns>
-    /// <exception cref="LeaseTimeoutException">etcd was silent for the operation's timeout and the patience.
+    /// <exception cref="LeaseTimeoutException">
+    /// etcd did not respond within the operation timeout plus the configured patience.
     /// </exception>
     public override async Task<bool> Acquire(Action<Exception>? leaseLostCallback)
     {
@@ -115,10 +118,11 @@ public sealed class EtcdLease : Akka.Coordination.Lease
             leaseLostCallback(new LeaseException($"AO-CLU-0210  Lost the lease {Settings.LeaseName}: {end}."));
     }
 
-    /// <summary>Gives the lease back, and ends an acquisition that is waiting. It is not held from the call on.
+    /// <summary>
+    /// Releases the lease, and cancels a pending acquisition. The lease counts as not held as soon as this is called.
     /// </summary>
-    /// <returns>True, also if it was not held.</returns>
-    /// <exception cref="LeaseTimeoutException">etcd was silent. The key is deleted later, or expires.</exception>
+    /// <returns>True, even if it was not held.</returns>
+    /// <exception cref="LeaseTimeoutException">etcd did not respond. The key is deleted later, or expires.</exception>
     public override async Task<bool> Release()
     {
         try

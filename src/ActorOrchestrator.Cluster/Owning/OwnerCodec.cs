@@ -33,12 +33,12 @@ internal static class OwnerCodec
     {
         GetStatus or GetLeader or Explain or TickNow or SendInput or Resign or PauseTicks or ResumeTicks or Resync
             or GetQuarantine or ReleaseQuarantine => null,
-        Submit => "Submit holds functions, which cannot travel. Send an input that the reactor acts on, or use "
+        Submit => "Submit holds functions, which cannot be serialized. Send an input that the reactor acts on, or use "
             + "PutAsync, UpdateAsync and DeleteAsync of this node's IOrchestrator.",
         GetSnapshot or Subscribe or Unsubscribe or ReadyForSnapshot or Seen =>
             "Snapshots stay in their process. Read the keys with Snapshot.ReadAsync.",
         Evict or CancelEvict or Drain =>
-            $"{message.GetType().Name} is about one member. Send it to the orchestrator of that member.",
+            $"{message.GetType().Name} is specific to one member. Send it to the orchestrator of that member.",
         _ => $"{message.GetType().Name} is not a command of an orchestrator. Wrap it: new SendInput(message).",
     };
 

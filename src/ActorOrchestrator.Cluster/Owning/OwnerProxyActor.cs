@@ -154,7 +154,7 @@ internal sealed class OwnerProxyActor(OwnerSpec spec) : UntypedActor, IWithTimer
             foreach (Asked asked in _queue.Clear())
             {
                 spec.Shared.Instruments.OwnerPending.Add(-1);
-                Refuse(asked, NotSent(asked, $"the leader {_leader.Id} publishes no address of Akka.Remote"));
+                Refuse(asked, NotSent(asked, $"the leader {_leader.Id} publishes no Akka.Remote address"));
             }
         }
         else if (_leader is not null && Now >= _identifyAt)

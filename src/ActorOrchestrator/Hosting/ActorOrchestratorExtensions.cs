@@ -16,16 +16,21 @@ public static class ActorOrchestratorExtensions
     /// <summary>Adds an orchestrator. It starts with the host and hands its work over when the host stops.</summary>
     /// <remarks>
     /// <para>Uses the actor system of the application if that was added before; else it adds one.</para>
-    /// <para>Options that code has not set come from the environment, the section <c>ActorOrchestrator:{name}</c> of
-    /// the host's configuration, and the HOCON of the actor system. Everything that is wrong with them is reported at
-    /// once, when the host starts.</para>
-    /// <para>When the host stops, the work is handed over while other services stop. One that is added after the
-    /// orchestrator can still use it in
-    /// <see cref="Microsoft.Extensions.Hosting.IHostedLifecycleService.StoppingAsync"/>.</para>
+    /// <para>
+    /// Options that code has not set come from the environment, the section <c>ActorOrchestrator:{name}</c> of the
+    /// host's configuration, and the HOCON of the actor system. All errors in them are reported together, when the host
+    /// starts.
+    /// </para>
+    /// <para>
+    /// When the host stops, the work is handed over while other services stop. One that is added after the orchestrator
+    /// can still use it in <see cref="Microsoft.Extensions.Hosting.IHostedLifecycleService.StoppingAsync"/>.
+    /// </para>
     /// </remarks>
     /// <param name="services">The container.</param>
-    /// <param name="name">Letters, digits and hyphens. Several orchestrators can live in one process; then
-    /// <see cref="IOrchestrator"/> is asked for by name.</param>
+    /// <param name="name">
+    /// Letters, digits and hyphens. Several orchestrators can live in one process; then <see cref="IOrchestrator"/> is
+    /// resolved by name.
+    /// </param>
     /// <param name="configure">Chooses etcd and adds reactors.</param>
     /// <example><code>
     /// services.AddActorOrchestrator("shop", o => o

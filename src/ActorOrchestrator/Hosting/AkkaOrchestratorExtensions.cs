@@ -16,21 +16,26 @@ public static class AkkaOrchestratorExtensions
     /// <summary>Starts an orchestrator with the actor system. Its actor is an
     /// <see cref="IRequiredActor{TActor}"/> of <see cref="Orchestrator{TReactor}"/>.</summary>
     /// <remarks>
-    /// <para>Reactors and the etcd client come from the container, options that code has not set from the places that
-    /// <see cref="ActorOrchestratorExtensions.AddActorOrchestrator"/> names. What is wrong with them is reported at
-    /// once, when the actor system starts.</para>
-    /// <para>The checks <c>actororchestrator-{name}-live</c> and <c>actororchestrator-{name}-ready</c> are among those
-    /// of <c>AddHealthChecks</c>. <see cref="AddOrchestrators"/> makes the orchestrator an <see cref="IOrchestrator"/>
-    /// of the container.</para>
+    /// <para>
+    /// Reactors and the etcd client come from the container, options that code has not set from the places that
+    /// <see cref="ActorOrchestratorExtensions.AddActorOrchestrator"/> names. All errors in them are reported together,
+    /// when the actor system starts.
+    /// </para>
+    /// <para>
+    /// The checks <c>actororchestrator-{name}-live</c> and <c>actororchestrator-{name}-ready</c> are among those of
+    /// <c>AddHealthChecks</c>. <see cref="AddOrchestrators"/> makes the orchestrator an <see cref="IOrchestrator"/> of
+    /// the container.
+    /// </para>
     /// </remarks>
     /// <typeparam name="TReactor">The reactor that runs while this process leads; <paramref name="configure"/> can add
     /// more.</typeparam>
     /// <param name="builder">The builder of the actor system.</param>
     /// <param name="name">Letters, digits and hyphens; unique in the actor system.</param>
     /// <param name="prefix">The prefix that the reactor watches and writes under.</param>
-    /// <param name="configure">Chooses etcd, unless the actor system has one by <c>WithEtcd</c>, or the container.
+    /// <param name="configure">
+    /// Chooses etcd, unless the actor system (through <c>WithEtcd</c>) or the container already provides it.
     /// </param>
-    /// <param name="reactor">How the reactor runs.</param>
+    /// <param name="reactor">Configures the reactor's options.</param>
     /// <example><code>
     /// services.AddAkka("app", akka => akka.WithOrchestrator&lt;Restocker&gt;(
     ///     "shop", KeyPrefix.Of("/shop/"), o => o.UseEtcd("http://127.0.0.1:2379")));
@@ -95,8 +100,10 @@ public static class AkkaOrchestratorExtensions
 
     /// <summary>Makes the orchestrators that the actor system starts by <c>WithOrchestrator</c> available as
     /// <see cref="IOrchestrator"/>: without a name if there is one, else by its name.</summary>
-    /// <remarks>Services can be made with it at any time. Used before the actor system has started, it throws an
-    /// <see cref="InvalidOperationException"/> that says so.</remarks>
+    /// <remarks>
+    /// It can be injected at any time. Used before the actor system has started, it throws an
+    /// <see cref="InvalidOperationException"/> that says so.
+    /// </remarks>
     /// <param name="services">The container, to which <c>AddAkka</c> adds the actor system.</param>
     public static IServiceCollection AddOrchestrators(this IServiceCollection services)
     {

@@ -6,8 +6,10 @@ namespace ActorOrchestrator;
 /// <summary>Adds elections to a host whose programs need a leader and nothing else.</summary>
 public static class LeaderElectionExtensions
 {
-    /// <summary>Adds an election: of all processes that add it with the same etcd and name, one leads. The container
-    /// has its <see cref="ILeadership"/>, by its name too, and a <see cref="LeaderService"/> runs where the leader is.
+    /// <summary>
+    /// Adds an election: of all processes that add it with the same etcd and name, one leads. Its
+    /// <see cref="ILeadership"/> is registered in the container, also keyed by name, and a <see cref="LeaderService"/>
+    /// runs on the leader.
     /// </summary>
     /// <remarks>It is an orchestrator whose reactor does nothing, so everything that holds for
     /// <see cref="ActorOrchestratorExtensions.AddActorOrchestrator"/> holds for it: options, health checks, metrics.

@@ -7,16 +7,20 @@ namespace ActorOrchestrator;
 /// <summary>Adds the health of orchestrators to that of the host.</summary>
 public static class OrchestratorHealthExtensions
 {
-    /// <summary>Adds two checks for each orchestrator. <c>actororchestrator-{name}-live</c>, with the tag <c>live</c>,
-    /// fails when a new process would help; <c>actororchestrator-{name}-ready</c>, with the tag <c>ready</c>, fails
-    /// while the member cannot do its work.</summary>
+    /// <summary>
+    /// Adds two checks for each orchestrator. <c>actororchestrator-{name}-live</c>, with the tag <c>live</c>, fails
+    /// when restarting the process would help; <c>actororchestrator-{name}-ready</c>, with the tag <c>ready</c>, fails
+    /// while the member cannot do its work.
+    /// </summary>
     /// <remarks>
     /// <para>A result that is not healthy has <c>code</c>, <c>reason</c> and <c>since</c> in its data.</para>
     /// <para>Orchestrators that an actor system starts by <c>WithOrchestrator</c> have these checks already. The check
     /// <c>actororchestrator</c>, with the tag <c>ready</c>, fails until they have started.</para>
     /// </remarks>
-    /// <param name="builder">Of <c>AddHealthChecks</c>.</param>
-    /// <param name="names">Those that the actor system should start. Others are known.</param>
+    /// <param name="builder">The builder returned by <c>AddHealthChecks</c>.</param>
+    /// <param name="names">
+    /// The names of the orchestrators that the actor system is expected to start. Others are found automatically.
+    /// </param>
     public static IHealthChecksBuilder AddActorOrchestrator(this IHealthChecksBuilder builder, params string[] names)
     {
         ArgumentNullException.ThrowIfNull(builder);

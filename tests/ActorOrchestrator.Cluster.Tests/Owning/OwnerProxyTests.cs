@@ -69,7 +69,7 @@ public sealed class OwnerProxyTests : Scene
 
         Assert.All(refused, reply => Assert.Equal("AO-CLU-0230", Assert.IsType<Refused>(reply).Code));
         Assert.Contains("maximum-frame-size", $"{refused[2]}", StringComparison.Ordinal);
-        Assert.Contains("about one member", evict.Message, StringComparison.Ordinal);
+        Assert.Contains("specific to one member", evict.Message, StringComparison.Ordinal);
         Assert.Contains("new SendInput(message)", bare.Message, StringComparison.Ordinal);
     }
 
@@ -121,7 +121,7 @@ public sealed class OwnerProxyTests : Scene
         IActorRef owner = OwnerOf(await FrontAsync(proxy => proxy.Timeout = TimeSpan.FromMinutes(10)));
 
         Assert.EndsWith(
-            "the leader a publishes no address of Akka.Remote.",
+            "the leader a publishes no Akka.Remote address.",
             Assert.IsType<Refused>(await AskAsync(owner, new Explain())).Message);
     }
 

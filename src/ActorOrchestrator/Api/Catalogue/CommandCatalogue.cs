@@ -10,9 +10,9 @@ internal static class CommandCatalogue
         new(
             "AO-CFG-0001",
             "An option has a value that is not allowed.",
-            "It is out of range, has no unit, or does not fit another option; the message names the value, its place "
-                + "and the bounds.",
-            "Set what the message says; it lists all configuration errors at once."),
+            "It is out of range, has no unit, or does not fit another option; the message names the value, where it "
+                + "was set, and the allowed range.",
+            "Correct the values that the message names; it lists all configuration errors at once."),
         new(
             "AO-CFG-0002",
             "There is no such key.",
@@ -25,7 +25,7 @@ internal static class CommandCatalogue
             "Write it as the message shows, such as /orders/."),
         new(
             "AO-CFG-0004",
-            "A reactor's prefix lies in the part that belongs to the orchestrator.",
+            "A reactor's prefix is inside the orchestrator's reserved path.",
             "Below each prefix, the path __ao__ holds markers, members and candidates.",
             "Use another prefix, or set Advanced.ReservedPath if the name is taken."),
         new(
@@ -44,8 +44,8 @@ internal static class CommandCatalogue
             "A configuration file cannot be read.",
             "It does not exist, or is not HOCON as Akka.NET reads it: includes, optional substitutions and "
                 + "environment variables are not supported.",
-            "Correct the place that the message names; relative paths begin at the current folder, then at that of "
-                + "the program."),
+            "Correct what the message names. Relative paths are resolved from the current folder, then from the "
+                + "program's folder."),
         new(
             "AO-CFG-0008",
             "No etcd is chosen.",

@@ -11,12 +11,13 @@ internal static class MemberCatalogue
             "AO-CAM-1001",
             "A campaign has failed.",
             "etcd did not answer, or refuses the candidate key.",
-            "Nothing, if it happens occasionally: it is retried. Otherwise check the cause in the log line."),
+            "No action is needed if it happens occasionally: it is retried. Otherwise check the cause in the log "
+                + "line."),
         new(
             "AO-CAM-1002",
             "The leader key was deleted externally.",
             "An operator or another program has deleted it; the session is still alive.",
-            "Nothing: this process stops leading at once, and rejoins the election."),
+            "No action is needed: this process stops leading at once, and rejoins the election."),
         new(
             "AO-CAM-1004",
             "The leader could not resign.",
@@ -26,7 +27,8 @@ internal static class MemberCatalogue
             "AO-SES-1501",
             "The session is lost.",
             "etcd has ended the lease, the member key was deleted, or the lease was revoked.",
-            "Nothing: a new session follows. If it happens often, look at the load of etcd, or raise SessionTtl."),
+            "No action is needed: a new session follows. If it happens often, look at the load of etcd, or raise "
+                + "SessionTtl."),
         new(
             "AO-SES-1502",
             "The session can no longer be relied on.",

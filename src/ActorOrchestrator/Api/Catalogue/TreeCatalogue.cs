@@ -11,18 +11,18 @@ internal static class TreeCatalogue
             "AO-WAT-2001",
             "Resyncing all keys.",
             "The history that the watch needs was compacted, a revision did not arrive, or a resync was requested.",
-            "Nothing: the difference is worked out and nothing is lost. If it happens often, let etcd keep more "
-                + "history."),
+            "No action is needed: the difference is computed and nothing is lost. If it happens often, let etcd keep "
+                + "more history."),
         new(
             "AO-WAT-2002",
             "The watch was closed.",
             "The client or the server has ended it.",
-            "Nothing: another one is opened where the last one ended."),
+            "No action is needed: a new watch resumes where the last one ended."),
         new(
             "AO-WAT-2003",
             "Listing the keys had to restart.",
             "The revision was compacted while the keys were being listed.",
-            "Nothing, if it happens once. Otherwise compact less often, or raise PageKeys."),
+            "No action is needed if it happens once. Otherwise compact less often, or raise PageKeys."),
         new(
             "AO-WAT-2004",
             "The keys cannot be read.",
@@ -42,8 +42,8 @@ internal static class TreeCatalogue
             "AO-WAT-2007",
             "The watch is silent.",
             "The connection is dead, or the etcd member hangs or is cut off.",
-            "Nothing: the watch is reopened, then all keys are read again. If it persists, check that member's "
-                + "health."),
+            "No action is needed: the watch is reopened, then all keys are read again. If it persists, check that "
+                + "member's health."),
         new(
             "AO-WAT-2010",
             "Keys differed from the store without a watch event.",
@@ -67,7 +67,7 @@ internal static class TreeCatalogue
         new(
             "AO-REA-2501",
             "A tick was slow.",
-            "The reactor computes for a long time, or blocks, which it must not do.",
+            "The reactor takes a long time to compute, or blocks, which it must not do.",
             "Move waiting out of the reactor, keep results in a view, or raise SlowTick."),
         new(
             "AO-REA-2502",
@@ -83,8 +83,8 @@ internal static class TreeCatalogue
             "AO-REA-2504",
             "A tick returned too many groups.",
             "The reactor returned more than 10,000 groups. The first ones are taken; the others are rejected.",
-            "Nothing, if the reactor returns the rest in the next tick. Otherwise return only what has to change, "
-                + "the most urgent first."),
+            "No action is needed if the reactor returns the rest in the next tick. Otherwise return only what has to "
+                + "change, the most urgent first."),
         new(
             "AO-REA-2505",
             "A group has no usable name.",
@@ -94,7 +94,7 @@ internal static class TreeCatalogue
             "AO-TRE-2701",
             "A reactor tree is restarting.",
             "One of its actors has failed; the exception is in the log.",
-            "Nothing, if it happens once. Report the exception: this should not happen."),
+            "The tree restarts by itself. Report the exception: this should not happen."),
         new(
             "AO-TRE-2702",
             "A tree has failed too often.",
@@ -119,7 +119,7 @@ internal static class TreeCatalogue
             "AO-TRE-2706",
             "An actor of the application has ended.",
             "It threw, or stopped itself; Akka's own log line before it shows the exception.",
-            "Nothing, if it happens once: it is started again."),
+            "No action is needed if it happens once: it is started again."),
         new(
             "AO-TRE-2707",
             "An actor of the application has ended too often.",

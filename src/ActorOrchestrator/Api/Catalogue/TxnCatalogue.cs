@@ -9,14 +9,15 @@ internal static class TxnCatalogue
     [
         new(
             "AO-TXN-3001",
-            "A transaction has no answer.",
+            "A transaction got no response.",
             "The connection broke, or etcd was too slow.",
-            "Nothing: the transaction's marker tells whether it was applied, and it is never applied twice."),
+            "No action is needed: the transaction's marker tells whether it was applied, and it is never applied "
+                + "twice."),
         new(
             "AO-TXN-3002",
             "A transaction was not applied or was slow.",
             "etcd has no leader, is overloaded or slow.",
-            "Nothing: it is sent again. If it persists, check etcd's health and its disks."),
+            "No action is needed: it is sent again. If it persists, check etcd's health and its disks."),
         new(
             "AO-TXN-3003",
             "It is unknown whether a group is in the store.",
@@ -41,7 +42,7 @@ internal static class TxnCatalogue
             "AO-TXN-3007",
             "The tenure or session of the writer is over.",
             "Another member leads, or the session was lost, before the group was committed.",
-            "Nothing: the next leader decides on its own snapshot."),
+            "No action is needed: the next leader decides again, from its own snapshot."),
         new(
             "AO-TXN-3008",
             "Another process writes under this member's id.",
@@ -80,13 +81,13 @@ internal static class TxnCatalogue
         new(
             "AO-TXN-3015",
             "A group is quarantined.",
-            "A group of this name failed in a way that would repeat itself.",
+            "A group with this name failed in a way that would happen again.",
             "Repair the cause, which GetQuarantine shows, then send ReleaseQuarantine, or wait for the next try."),
         new(
             "AO-TXN-3016",
             "Work was abandoned after a timeout.",
             "The process or the leadership ended before all groups were committed.",
-            "Raise DrainTimeout, FinishTimeout or ResignDrain. The next leader decides on its own snapshot."),
+            "Raise DrainTimeout, FinishTimeout or ResignDrain. The next leader decides again, from its own snapshot."),
         new(
             "AO-TXN-3017",
             "A tree was stopped while it committed a group.",
@@ -112,6 +113,6 @@ internal static class TxnCatalogue
             "etcd denies all writes of this process.",
             "The password of its user was changed, or its permissions were revoked.",
             "Grant the user of the program write permission for the prefix, or start the program with the new "
-                + "password. A leader resigns, and the next one decides on its own snapshot."),
+                + "password. A leader resigns, and the next one decides again, from its own snapshot."),
     ];
 }

@@ -1,7 +1,7 @@
 namespace ActorOrchestrator;
 
-/// <summary>Something that can be asked of an orchestrator.</summary>
-/// <typeparam name="TReply">What all its answers are.</typeparam>
+/// <summary>A command that can be sent to an orchestrator.</summary>
+/// <typeparam name="TReply">The base type of all replies to the command.</typeparam>
 public interface ICommand<TReply> : ILocalMessage
     where TReply : class;
 

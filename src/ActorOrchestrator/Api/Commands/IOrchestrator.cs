@@ -16,16 +16,17 @@ public interface IOrchestrator
     /// <summary>Whether this process leads.</summary>
     ILeadership Leadership { get; }
 
-    /// <summary>The actor, for those who would rather tell than ask.</summary>
+    /// <summary>The orchestrator's actor, for use with Tell instead of Ask.</summary>
     IActorRef Ref { get; }
 
-    /// <summary>Asks something; see <see cref="OrchestratorProtocol"/>.</summary>
+    /// <summary>Sends a command and waits for the reply; see <see cref="OrchestratorProtocol"/>.</summary>
     /// <exception cref="TimeoutException">AO-ORC-0105: no answer in time. The command may still take
     /// effect.</exception>
     ValueTask<TReply> AskAsync<TReply>(ICommand<TReply> command, CancellationToken cancel = default)
         where TReply : class;
 
-    /// <summary>What happens from now on. A reader that lags by 1,024 events loses the oldest, and is
-    /// notified.</summary>
+    /// <summary>
+    /// Streams events from now on. A reader that lags by 1,024 events loses the oldest, and is notified.
+    /// </summary>
     IAsyncEnumerable<OrchestratorEvent> EventsAsync(CancellationToken cancel = default);
 }

@@ -7,7 +7,7 @@ public abstract record OrchestratorEvent : ILocalMessage
     {
     }
 
-    /// <summary>When, by the wall clock.</summary>
+    /// <summary>The wall-clock time of the event.</summary>
     public DateTimeOffset At { get; init; }
 
     /// <summary>The leader has changed, or there is none.</summary>
@@ -18,7 +18,7 @@ public abstract record OrchestratorEvent : ILocalMessage
     /// <summary>A session has begun.</summary>
     public sealed record SessionStarted(string Incarnation, long LeaseId) : OrchestratorEvent;
 
-    /// <summary>The session is over, and all that depended on it.</summary>
+    /// <summary>The session has ended, along with everything that depended on it.</summary>
     public sealed record SessionLost(string Code, string Reason) : OrchestratorEvent;
 
     /// <summary>A tree has read its keys.</summary>
@@ -39,8 +39,10 @@ public abstract record OrchestratorEvent : ILocalMessage
     /// <summary>A group is quarantined, because it would fail again.</summary>
     public sealed record GroupQuarantined(string Reactor, string Group, string Code, string Reason) : OrchestratorEvent;
 
-    /// <summary>A group is done. Those that had nothing to write are not reported; one that is refused at each tick is
-    /// reported once.</summary>
+    /// <summary>
+    /// A group has settled. Groups with nothing to write are not reported; a group that is refused on every tick is
+    /// reported once.
+    /// </summary>
     public sealed record GroupSettled(string Reactor, SettledGroup Group) : OrchestratorEvent;
 
     /// <summary>The member is handing over its work.</summary>

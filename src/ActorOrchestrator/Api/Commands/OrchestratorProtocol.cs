@@ -2,15 +2,17 @@ using System.Diagnostics;
 
 namespace ActorOrchestrator;
 
-/// <summary>What can be asked of an orchestrator, and all that it can answer.</summary>
-/// <remarks>Sent by <see cref="IOrchestrator.AskAsync"/>, or told to <see cref="IOrchestrator.Ref"/> by an actor, which
-/// then gets the answer. Where a reactor can be named, null means the only one.</remarks>
+/// <summary>The commands that an orchestrator accepts, and their replies.</summary>
+/// <remarks>
+/// Send them with <see cref="IOrchestrator.AskAsync"/>, or from an actor with Tell to <see cref="IOrchestrator.Ref"/>;
+/// the reply then goes to that actor. A null reactor name means the only reactor.
+/// </remarks>
 public static class OrchestratorProtocol
 {
     /// <summary>Asks for the status of the orchestrator and its reactors.</summary>
     public sealed record GetStatus : ICommand<OrchestratorStatus>;
 
-    /// <summary>Asks etcd who leads.</summary>
+    /// <summary>Reads the current leader from etcd.</summary>
     public sealed record GetLeader : ICommand<ILeaderReply>;
 
     /// <summary>Asks why a reactor does not tick.</summary>
@@ -30,7 +32,9 @@ public static class OrchestratorProtocol
 
     /// <summary>Commits groups as if the reactor had returned them. The reply comes when all are settled.</summary>
     /// <param name="Groups">1 to 256.</param>
-    /// <param name="Reactor">Whose prefix and fence; null is the one with the longest prefix that has all the keys.
+    /// <param name="Reactor">
+    /// The reactor whose prefix and fence apply; null selects the one with the longest prefix that contains all the
+    /// keys.
     /// </param>
     public sealed record Submit(ImmutableArray<PatchGroup> Groups, string? Reactor = null)
         : ICommand<ISubmitReply>, ITreeCommand
@@ -53,7 +57,7 @@ public static class OrchestratorProtocol
         public ActivityContext Trace { get; init; }
     }
 
-    /// <summary>Gives the leadership back: first the work is finished, then the key is deleted.</summary>
+    /// <summary>Resigns the leadership: finishes pending work, then deletes the leader key.</summary>
     public sealed record Resign(string Reason) : ICommand<IResignReply>;
 
     /// <summary>Resigns, and stays out of the election until <see cref="CancelEvict"/>.</summary>
@@ -63,8 +67,8 @@ public static class OrchestratorProtocol
     public sealed record CancelEvict : ICommand<EvictionCancelled>;
 
     /// <summary>Ends the work of this member for good.</summary>
-    /// <param name="Timeout">How long reactors may take; null is the option's.</param>
-    /// <param name="Force">Does not wait at all, also for a drain that runs.</param>
+    /// <param name="Timeout">How long reactors may take; null uses the configured drain timeout.</param>
+    /// <param name="Force">Stops without waiting, even if a drain is already in progress.</param>
     public sealed record Drain(TimeSpan? Timeout = null, bool Force = false) : ICommand<IDrainReply>;
 
     /// <summary>Pauses ticks. Pending groups are still committed.</summary>
@@ -79,14 +83,16 @@ public static class OrchestratorProtocol
     /// <summary>Asks what is quarantined.</summary>
     public sealed record GetQuarantine(string? Reactor = null) : ICommand<IQuarantineReply>, ITreeCommand;
 
-    /// <summary>Tries again what is quarantined.</summary>
+    /// <summary>Retries quarantined keys and groups.</summary>
     /// <param name="What">A key or the name of a group; null for all.</param>
     /// <param name="Reactor">The name of the reactor.</param>
     public sealed record ReleaseQuarantine(string? What = null, string? Reactor = null)
         : ICommand<IQuarantineReply>, ITreeCommand;
 
-    /// <summary>Sends the sender each new snapshot, until it ends or unsubscribes. The next one comes only after
-    /// <see cref="ReadyForSnapshot"/>, and is then the newest.</summary>
+    /// <summary>
+    /// Sends each new snapshot to the sender, until the sender terminates or unsubscribes. After each one, the sender
+    /// must send <see cref="ReadyForSnapshot"/> to receive the next, which is then the latest.
+    /// </summary>
     public sealed record Subscribe(string? Reactor = null) : ICommand<ISubscribeReply>, ITreeCommand;
 
     /// <summary>Ends a subscription of the sender.</summary>
@@ -98,17 +104,17 @@ public static class OrchestratorProtocol
     /// <summary>The older name of <see cref="ReadyForSnapshot"/>.</summary>
     public sealed record Seen(string? Reactor = null) : ITreeCommand;
 
-    /// <summary>A leader, as etcd has it.</summary>
+    /// <summary>The current leader according to etcd.</summary>
     public sealed record LeaderIs(LeaderInfo Leader) : ILeaderReply;
 
     /// <summary>There is no leader.</summary>
     public sealed record NoLeader : ILeaderReply;
 
     /// <summary>Why a reactor does not tick.</summary>
-    /// <param name="Reason">The first reason that holds.</param>
-    /// <param name="Text">The same in one sentence.</param>
-    /// <param name="Since">For how long it has been so.</param>
-    /// <param name="Until">When it ends if nothing happens; null if something has to happen.</param>
+    /// <param name="Reason">The first reason that applies.</param>
+    /// <param name="Text">The reason as a sentence.</param>
+    /// <param name="Since">How long this reason has applied.</param>
+    /// <param name="Until">When the wait ends by itself; null if it only ends on an event.</param>
     public sealed record Explanation(WaitReason Reason, string Text, TimeSpan Since, TimeSpan? Until) : IExplainReply;
 
     /// <summary>A snapshot.</summary>
@@ -135,17 +141,17 @@ public static class OrchestratorProtocol
     /// <param name="Message">Why the outcome is unknown.</param>
     public sealed record InputOutcomeUnknown(string Code, string Message) : IInputReply;
 
-    /// <summary>The leadership is given back.</summary>
+    /// <summary>The member has resigned.</summary>
     public sealed record Resigned : IResignReply;
 
     /// <summary>The leadership has ended with the lease, since etcd did not answer.</summary>
     public sealed record ResignedByExpiry : IResignReply;
 
-    /// <summary>There was no leadership to give back.</summary>
+    /// <summary>The member was not the leader.</summary>
     public sealed record NotLeader : IResignReply;
 
     /// <summary>The member stays out of the election.</summary>
-    /// <param name="Already">Whether it did before.</param>
+    /// <param name="Already">Whether it was already evicted.</param>
     public sealed record Evicted(bool Already) : ILocalMessage;
 
     /// <summary>The member may lead again.</summary>
@@ -155,7 +161,7 @@ public static class OrchestratorProtocol
     /// <summary>All work is done.</summary>
     public sealed record Drained(FinishReport Report) : IDrainReply;
 
-    /// <summary>Time ran out; what was left was given up.</summary>
+    /// <summary>The drain timed out; the remaining work was abandoned.</summary>
     public sealed record DrainTimedOut(FinishReport Report) : IDrainReply;
 
     /// <summary>Ticks are paused.</summary>
@@ -169,7 +175,7 @@ public static class OrchestratorProtocol
     /// <param name="Changes">How many keys were different.</param>
     public sealed record Resynced(long Revision, int Changes) : IResyncReply;
 
-    /// <summary>What is quarantined.</summary>
+    /// <summary>The quarantined keys and groups.</summary>
     public sealed record QuarantineIs(ImmutableArray<QuarantinedKey> Keys, ImmutableArray<QuarantinedGroup> Groups)
         : IQuarantineReply
     {
@@ -179,7 +185,7 @@ public static class OrchestratorProtocol
                 .Concat(Groups.Select(group => $"{group.Name}: {group.Code}  {group.Reason}")));
     }
 
-    /// <summary>What was quarantined is tried again.</summary>
+    /// <summary>The released keys and groups will be retried.</summary>
     public sealed record Released(int Count) : IQuarantineReply;
 
     /// <summary>Snapshots will come.</summary>
@@ -188,7 +194,7 @@ public static class OrchestratorProtocol
     /// <summary>No more snapshots will come.</summary>
     public sealed record Unsubscribed : ISubscribeReply;
 
-    /// <summary>It cannot be done.</summary>
+    /// <summary>The command was refused.</summary>
     /// <param name="Code">Such as AO-ORC-0101.</param>
     /// <param name="Message">Why, and what to do.</param>
     public sealed record Refused(string Code, string Message) : IExplainReply, ISnapshotReply, ITickReply, ISubmitReply,

@@ -3,11 +3,11 @@ namespace ActorOrchestrator;
 /// <summary>The status of an orchestrator at one moment.</summary>
 /// <param name="Name">The name of the orchestrator.</param>
 /// <param name="MemberId">The member id of this process.</param>
-/// <param name="Phase">What it does as a whole.</param>
+/// <param name="Phase">The overall state of the orchestrator.</param>
 /// <param name="Incarnation">The id of the session; empty if there is none.</param>
-/// <param name="SessionRemaining">How long the session may still be relied on without an answer of etcd.</param>
+/// <param name="SessionRemaining">How long the session may still be relied on without an answer from etcd.</param>
 /// <param name="IsLeader">Whether this process leads.</param>
-/// <param name="Leader">Who leads, as last seen; null if there is no leader.</param>
+/// <param name="Leader">The last known leader; null if there is no leader.</param>
 /// <param name="IsEvicted">Whether it stays out of the election.</param>
 /// <param name="Trees">The reactors that run or should run.</param>
 public sealed record OrchestratorStatus(
@@ -21,7 +21,7 @@ public sealed record OrchestratorStatus(
     bool IsEvicted,
     ImmutableArray<TreeStatus> Trees) : ILocalMessage
 {
-    /// <summary>For how long <see cref="Phase"/> has been the same.</summary>
+    /// <summary>How long <see cref="Phase"/> has been unchanged.</summary>
     public TimeSpan PhaseSince { get; init; }
 
     /// <summary>Current problems, besides those of the trees.</summary>
@@ -33,13 +33,13 @@ public sealed record OrchestratorStatus(
         + string.Concat(Troubles.Select(trouble => $"; {trouble}"));
 }
 
-/// <summary>What an orchestrator does as a whole.</summary>
+/// <summary>The overall state of an orchestrator.</summary>
 public enum OrchestratorPhase
 {
     /// <summary>It has no session yet.</summary>
     Starting,
 
-    /// <summary>Its session lives.</summary>
+    /// <summary>Its session is active.</summary>
     Running,
 
     /// <summary>Its session was lost, and the next one has to wait.</summary>
@@ -55,7 +55,7 @@ public enum OrchestratorPhase
 /// <summary>The status of one reactor's tree.</summary>
 /// <param name="Reactor">Its name.</param>
 /// <param name="Scope">When it runs.</param>
-/// <param name="Phase">What it does.</param>
+/// <param name="Phase">Its current state.</param>
 public sealed record TreeStatus(string Reactor, ReactorScope Scope, TreePhase Phase) : ILocalMessage
 {
     /// <summary>The revision of its snapshot.</summary>
@@ -92,7 +92,7 @@ public sealed record TreeStatus(string Reactor, ReactorScope Scope, TreePhase Ph
     /// <summary>Why it does not tick.</summary>
     public WaitReason Waits { get; init; }
 
-    /// <summary>The same in one sentence; empty if it ticks.</summary>
+    /// <summary>The reason as a sentence; empty if it is ticking.</summary>
     public string WaitsFor { get; init; } = "";
 
     /// <summary>For how long it has waited for the same reason.</summary>
@@ -109,10 +109,10 @@ public sealed record TreeStatus(string Reactor, ReactorScope Scope, TreePhase Ph
         $"{Reactor}: {Phase} at revision {Revision}" + string.Concat(Troubles.Select(trouble => $", {trouble}"));
 }
 
-/// <summary>What a tree does.</summary>
+/// <summary>The state of a tree.</summary>
 public enum TreePhase
 {
-    /// <summary>It is not wanted now: another member leads, or there is no session.</summary>
+    /// <summary>It should not run now: another member leads, or there is no session.</summary>
     Idle,
 
     /// <summary>It waits for the stored schema version.</summary>
@@ -121,7 +121,7 @@ public enum TreePhase
     /// <summary>It reads its keys.</summary>
     Starting,
 
-    /// <summary>It works.</summary>
+    /// <summary>It is running.</summary>
     Ready,
 
     /// <summary>It commits its last groups.</summary>
@@ -138,7 +138,7 @@ public enum TreePhase
 /// <param name="Code">Such as AO-WAT-2004.</param>
 /// <param name="Reason">A human-readable explanation.</param>
 /// <param name="IsFatal">Whether the member cannot do its work because of it.</param>
-/// <param name="Since">For how long.</param>
+/// <param name="Since">How long the problem has lasted.</param>
 public sealed record Trouble(string Code, string Reason, bool IsFatal, TimeSpan Since)
 {
     /// <summary>The code and the reason.</summary>
@@ -149,16 +149,16 @@ public sealed record Trouble(string Code, string Reason, bool IsFatal, TimeSpan 
 /// <param name="Name">Its name.</param>
 /// <param name="Code">Such as AO-TXN-3005.</param>
 /// <param name="Reason">A human-readable explanation.</param>
-/// <param name="TriedAgainIn">When one try is allowed, even if nothing changes.</param>
+/// <param name="TriedAgainIn">The time until it is retried once, even if nothing changes.</param>
 public sealed record QuarantinedGroup(string Name, string Code, string Reason, TimeSpan TriedAgainIn);
 
 /// <summary>The outcome of the groups of a tree, when it ends.</summary>
-/// <param name="Committed">In the store.</param>
-/// <param name="Unchanged">Nothing was to be written.</param>
-/// <param name="Aborted">Ended by themselves.</param>
-/// <param name="Rejected">Impossible.</param>
-/// <param name="Abandoned">Given up.</param>
-/// <param name="Undetermined">Outcome unknown.</param>
+/// <param name="Committed">Groups that were committed.</param>
+/// <param name="Unchanged">Groups that had nothing to write.</param>
+/// <param name="Aborted">Groups that aborted themselves.</param>
+/// <param name="Rejected">Groups that could never be committed.</param>
+/// <param name="Abandoned">Groups that were given up before they were committed.</param>
+/// <param name="Undetermined">Groups whose outcome is unknown.</param>
 public sealed record FinishReport(
     long Committed, long Unchanged, long Aborted, long Rejected, long Abandoned, long Undetermined)
 {

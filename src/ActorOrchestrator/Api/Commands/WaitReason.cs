@@ -1,6 +1,6 @@
 namespace ActorOrchestrator;
 
-/// <summary>Why a tree does not tick. The first that holds counts.</summary>
+/// <summary>Why a tree does not tick. The first reason that applies is reported.</summary>
 public enum WaitReason
 {
     /// <summary>It ticks.</summary>

@@ -5,13 +5,14 @@ using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator;
 
-/// <summary>Writes single keys through an orchestrator: a web request or a command line changes what a reactor works
-/// with.</summary>
+/// <summary>
+/// Writes single keys through an orchestrator, so that a web request or a command line can change a reactor's keys.
+/// </summary>
 /// <remarks>
-/// Every member can be asked. The leader commits the write for the reactor whose prefix has the key, so it is fenced
-/// like what the reactor decides itself; of several, the one with the longest prefix. Another member asks the leader
-/// through etcd, waits for half of <see cref="OrchestratorOptions.AskTimeout"/>, and then withdraws the write. A
-/// reactor itself returns what it wants to write from <see cref="IReactor.Tick"/>.
+/// Can be called on any member. The leader commits the write on behalf of the reactor whose prefix contains the key
+/// (the longest prefix, if there are several), so it is fenced like the reactor's own writes. Any other member forwards
+/// the write to the leader through etcd, waits for half of <see cref="OrchestratorOptions.AskTimeout"/>, and then
+/// withdraws it. A reactor itself returns its writes from <see cref="IReactor.Tick"/> instead.
 /// </remarks>
 /// <example>
 /// <code>
@@ -21,12 +22,12 @@ namespace ActorOrchestrator;
 /// </example>
 public static class WriteClient
 {
-    /// <summary>Writes a value, whatever the key had before.</summary>
+    /// <summary>Writes a value, regardless of the key's current value.</summary>
     /// <param name="orchestrator">The orchestrator whose reactor owns the key.</param>
     /// <param name="family">The kind of the key.</param>
     /// <param name="id">The id of the key.</param>
-    /// <param name="value">The value. What its codec throws is thrown here, and nothing is written.</param>
-    /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
+    /// <param name="value">The value. If its codec throws, the exception propagates and nothing is written.</param>
+    /// <param name="cancel">Stops waiting; the outcome of the write is then unknown.</param>
     /// <exception cref="ArgumentException">The id is empty as text.</exception>
     public static ValueTask<WriteResult> PutAsync<TId, T>(
         this IOrchestrator orchestrator, KeyFamily<TId, T> family, TId id, T value, CancellationToken cancel = default)
@@ -36,11 +37,11 @@ public static class WriteClient
         return orchestrator.PutAsync(family.At(id), value, cancel);
     }
 
-    /// <summary>Writes a value, whatever the key had before.</summary>
+    /// <summary>Writes a value, regardless of the key's current value.</summary>
     /// <param name="orchestrator">The orchestrator whose reactor owns the key.</param>
     /// <param name="key">The key.</param>
-    /// <param name="value">The value. What its codec throws is thrown here, and nothing is written.</param>
-    /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
+    /// <param name="value">The value. If its codec throws, the exception propagates and nothing is written.</param>
+    /// <param name="cancel">Stops waiting; the outcome of the write is then unknown.</param>
     public static ValueTask<WriteResult> PutAsync<T>(
         this IOrchestrator orchestrator, SingleKey<T> key, T value, CancellationToken cancel = default)
     {
@@ -74,10 +75,12 @@ public static class WriteClient
     /// <param name="orchestrator">The orchestrator whose reactor owns the key.</param>
     /// <param name="family">The kind of the key.</param>
     /// <param name="id">The id of the key.</param>
-    /// <param name="change">From the old value to the new one: <c>old => Patch.Set(old.OrElse(0) + 1)</c>. It is called
-    /// again when another writer was faster, maybe on another thread: it only computes. What it throws is thrown here,
-    /// and nothing is written. <see cref="Patch.Abort"/> is answered as <see cref="WriteResult.Refused"/>.</param>
-    /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
+    /// <param name="change">
+    /// Maps the old value to the new one: <c>old =&gt; Patch.Set(old.OrElse(0) + 1)</c>. It must be pure, because it is
+    /// called again after a conflict, possibly on another thread. If it throws, the exception propagates and nothing is
+    /// written. <see cref="Patch.Abort"/> results in <see cref="WriteResult.Refused"/>.
+    /// </param>
+    /// <param name="cancel">Stops waiting; the outcome of the write is then unknown.</param>
     /// <exception cref="ArgumentException">The id is empty as text.</exception>
     public static ValueTask<WriteResult> UpdateAsync<TId, T>(
         this IOrchestrator orchestrator, KeyFamily<TId, T> family, TId id, Func<Lookup<T>, PatchResult<T>> change,
@@ -91,7 +94,7 @@ public static class WriteClient
     /// <param name="orchestrator">The orchestrator whose reactor owns the key.</param>
     /// <param name="key">The key.</param>
     /// <param name="change">From the old value to the new one.</param>
-    /// <param name="cancel">Stops waiting: whether it is written is not known then.</param>
+    /// <param name="cancel">Stops waiting; the outcome of the write is then unknown.</param>
     /// <inheritdoc cref="UpdateAsync{TId, T}"/>
     public static async ValueTask<WriteResult> UpdateAsync<T>(
         this IOrchestrator orchestrator, SingleKey<T> key, Func<Lookup<T>, PatchResult<T>> change,

@@ -1,6 +1,6 @@
 namespace ActorOrchestrator;
 
-/// <summary>The outcome of a write that was asked of an orchestrator.</summary>
+/// <summary>The outcome of a write requested through an orchestrator.</summary>
 /// <example>
 /// <code>
 /// if (await orders.PutAsync(Orders, "7", order) is { IsDone: true })
@@ -36,8 +36,8 @@ public abstract record WriteResult
         public override string ToString() => $"{Code}  {Message}";
     }
 
-    /// <summary>It may have been written or not, or may still be: read the key before you repeat it.</summary>
-    /// <param name="Code">AO-ORC-0105, AO-TXN-3003, or what etcd could not answer.</param>
+    /// <summary>The write may have been applied, or may still be: read the key before you retry.</summary>
+    /// <param name="Code">AO-ORC-0105, AO-TXN-3003, or the code of the failed etcd request.</param>
     /// <param name="Message">Why it is not known.</param>
     public sealed record Unknown(string Code, string Message) : WriteResult
     {

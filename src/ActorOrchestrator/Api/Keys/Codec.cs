@@ -16,7 +16,7 @@ public static class Codec
     /// <summary>A whole number as decimal text.</summary>
     public static ICodec<long> Int64 { get; } = new Int64Codec();
 
-    /// <summary>A number with a fraction, as text that is read again as the same number, such as <c>0.1</c>.</summary>
+    /// <summary>A floating-point number as round-trippable text, such as <c>0.1</c>.</summary>
     public static ICodec<double> Double { get; } = new TextCodec<double>(
         value => value.ToString("R", CultureInfo.InvariantCulture),
         text => double.Parse(text, CultureInfo.InvariantCulture));
@@ -53,11 +53,12 @@ public static class Codec
                 : throw new FormatException($"{typeof(T).Name} has no '{text}'."));
 
     /// <summary>JSON without a generated contract: names in camel case, enumerations by their names.</summary>
-    /// <remarks>It uses reflection. A program that is trimmed or compiled ahead of time takes
-    /// <see cref="Json{T}(JsonTypeInfo{T})"/>. The JSON value <c>null</c> is malformed: an absent value is an absent
-    /// key.</remarks>
+    /// <remarks>
+    /// It uses reflection. Trimmed or AOT-compiled programs should use <see cref="Json{T}(JsonTypeInfo{T})"/>. The JSON
+    /// value <c>null</c> is malformed: an absent value is an absent key.
+    /// </remarks>
     /// <example><code>schema.Table&lt;string, Order&gt;("order/{id}", Codec.Json&lt;Order&gt;())</code></example>
-    /// <param name="options">Null for the usual ones.</param>
+    /// <param name="options">Null for the default options.</param>
     [RequiresUnreferencedCode("The members of the type must not be trimmed. Pass a generated contract instead.")]
     [RequiresDynamicCode("Code is generated at run time. Pass a generated contract instead.")]
     public static ICodec<T> Json<T>(JsonSerializerOptions? options = null) =>

@@ -2,12 +2,12 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator;
 
-/// <summary>A key as etcd has it: bytes, ordered as bytes.</summary>
+/// <summary>An etcd key: a sequence of bytes, in byte order.</summary>
 public readonly struct EtcdKey : IEquatable<EtcdKey>, IComparable<EtcdKey>
 {
     private readonly ByteString? _bytes;
 
-    /// <summary>Takes bytes as a key.</summary>
+    /// <summary>Creates a key from bytes.</summary>
     public EtcdKey(ByteString bytes)
     {
         ArgumentNullException.ThrowIfNull(bytes);
@@ -19,7 +19,7 @@ public readonly struct EtcdKey : IEquatable<EtcdKey>, IComparable<EtcdKey>
 
     internal ReadOnlySpan<byte> Span => Bytes.Span;
 
-    /// <summary>Takes a text as a key, in UTF-8.</summary>
+    /// <summary>Creates a key from a string, encoded as UTF-8.</summary>
     /// <exception cref="ArgumentException">It is empty, which etcd refuses.</exception>
     public static EtcdKey Of(string text)
     {

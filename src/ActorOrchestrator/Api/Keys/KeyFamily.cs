@@ -29,8 +29,10 @@ public sealed class KeyFamily<TId, T>
     public SingleKey<T> At(TId id) => new(_template.Format(TextOf(id)), Form);
 
     /// <summary>The id of a key.</summary>
-    /// <returns>Whether the key belongs to the family: it is the one that <see cref="At"/> makes of the id. So
-    /// <c>007</c> is not a key of a number.</returns>
+    /// <returns>
+    /// Whether the key belongs to the family: it must equal the key that <see cref="At"/> returns for the id. So
+    /// <c>007</c> is not a valid numeric id.
+    /// </returns>
     public bool TryParse(EtcdKey key, [System.Diagnostics.CodeAnalysis.MaybeNullWhen(false)] out TId id)
     {
         id = default;

@@ -5,8 +5,10 @@ namespace ActorOrchestrator;
 
 /// <summary>An id of several names, such as a worker and its source: each is a segment of the key.</summary>
 /// <remarks>
-/// <para>For families of a template such as <c>bound/{path*}</c>. What would be taken for something else in a name, a
-/// slash above all, is written as <c>%2F</c>. So keys of one worker have a prefix that no other worker has.</para>
+/// <para>
+/// For families of a template such as <c>bound/{path*}</c>. Reserved characters in a name are escaped, such as a slash
+/// as <c>%2F</c>, so the keys of each worker have a unique prefix.
+/// </para>
 /// <para>An id is a record struct whose <c>ToString</c> is <see cref="KeyPath.Join"/> of its names.</para>
 /// </remarks>
 /// <typeparam name="TSelf">The id itself.</typeparam>
@@ -16,7 +18,7 @@ public interface IKeyPath<TSelf> : ISpanParsable<TSelf>
     /// <summary>How many names it has.</summary>
     static abstract int Length { get; }
 
-    /// <summary>Makes an id of its names, which are as many as <see cref="Length"/> says.</summary>
+    /// <summary>Creates an id from exactly <see cref="Length"/> names.</summary>
     static abstract TSelf Of(ReadOnlySpan<string> names);
 
     /// <inheritdoc/>
@@ -45,7 +47,7 @@ public interface IKeyPath<TSelf> : ISpanParsable<TSelf>
 /// <summary>Writes and reads the names of an <see cref="IKeyPath{TSelf}"/>.</summary>
 public static class KeyPath
 {
-    /// <summary>The names as text, a slash between them.</summary>
+    /// <summary>Joins the names with slashes.</summary>
     public static string Join(params ReadOnlySpan<string> names)
     {
         var text = new System.Text.StringBuilder();

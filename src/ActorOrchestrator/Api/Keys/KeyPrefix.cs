@@ -3,8 +3,10 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator;
 
-/// <summary>A whole number of path segments that keys begin with. It ends in a slash, so that it never has the keys of
-/// a sibling: <c>/prod/</c> does not match <c>/prod2/a</c>.</summary>
+/// <summary>
+/// A key prefix made of whole path segments. It ends in a slash, so it never matches the keys of a sibling:
+/// <c>/prod/</c> does not match <c>/prod2/a</c>.
+/// </summary>
 public sealed record KeyPrefix
 {
     private readonly ByteString _bytes;
@@ -22,7 +24,7 @@ public sealed record KeyPrefix
     /// <summary>The keys below it, for requests.</summary>
     public KeyRange Range { get; }
 
-    /// <summary>Takes a path as a prefix.</summary>
+    /// <summary>Creates a prefix from a path.</summary>
     /// <param name="path">Such as <c>/orders/</c>. A missing slash at the end is added.</param>
     /// <exception cref="ArgumentException">It does not begin with a slash, has an empty segment or a control character.
     /// </exception>

@@ -3,7 +3,7 @@ using ActorOrchestrator.Api.Keys;
 namespace ActorOrchestrator;
 
 /// <summary>Names the kinds of keys below a prefix, with the types of their ids and values.</summary>
-/// <remarks>Made once, in a static field. Two families cannot have a key in common.</remarks>
+/// <remarks>Create it once, in a static field. Two families cannot have a key in common.</remarks>
 /// <example><code>
 /// static readonly KeySchema Shop = KeySchema.Under(KeyPrefix.Of("/shop/"));
 /// static readonly KeyFamily&lt;string, long&gt; Stock = Shop.Table&lt;string, long&gt;("stock/{item}", Codec.Int64);
@@ -15,7 +15,7 @@ public sealed class KeySchema
 
     private KeySchema(KeyPrefix prefix) => Prefix = prefix;
 
-    /// <summary>What all keys begin with.</summary>
+    /// <summary>The prefix of all its keys.</summary>
     public KeyPrefix Prefix { get; }
 
     /// <summary>Begins a schema.</summary>

@@ -1,14 +1,14 @@
 namespace ActorOrchestrator;
 
-/// <summary>Who deletes the keys of a kind. It decides how the absence of such a key can be guarded.</summary>
+/// <summary>Who may delete keys of this kind. It determines how the absence of such a key can be guarded.</summary>
 public enum KeyScope
 {
-    /// <summary>Orchestrators only, in transactions.</summary>
+    /// <summary>Deleted only by orchestrators, in transactions.</summary>
     Owned,
 
-    /// <summary>Anybody.</summary>
+    /// <summary>May be deleted by any client.</summary>
     Shared,
 
-    /// <summary>Leases that end.</summary>
+    /// <summary>Deleted when their lease ends.</summary>
     LeaseBound,
 }

@@ -3,15 +3,18 @@ namespace ActorOrchestrator;
 /// <summary>Whether this process leads. Thread-safe.</summary>
 public interface ILeadership
 {
-    /// <summary>Whether it leads now. Computed at each read: it is false at the instant at which the lease can no
-    /// longer be relied on, whatever the network says.</summary>
+    /// <summary>
+    /// Whether this process is the leader now. Computed on each read: it becomes false the moment the lease can no
+    /// longer be relied on, regardless of the network.
+    /// </summary>
     bool IsLeader { get; }
 
-    /// <summary>Proves the tenure; null unless this process leads. Whatever is done outside the store carries
-    /// it.</summary>
+    /// <summary>
+    /// The fencing token of the tenure; null unless this process leads. Pass it with every action outside the store.
+    /// </summary>
     FenceToken? Token { get; }
 
-    /// <summary>Who leads, as last seen; null if there is no leader.</summary>
+    /// <summary>The last known leader; null if there is no leader.</summary>
     LeaderInfo? Leader { get; }
 
     /// <summary>Fires when this process's tenure is over. Cancelled already when it does not lead.</summary>

@@ -3,15 +3,18 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorOrchestrator;
 
-/// <summary>A <see cref="BackgroundService"/> that runs in one process at a time: where the leader is.</summary>
+/// <summary>A <see cref="BackgroundService"/> that runs in one process at a time: the leader.</summary>
 /// <remarks>
 /// <para>
-/// <b>Handing over.</b> A leader that resigns, or whose host stops, gives the leadership back when the service has
-/// ended, or <see cref="OrchestratorOptions.ResignDrain"/> is over. A leader that has lost etcd cannot be waited for:
-/// another one may begin while the service still ends. What must never be done twice carries the token.
+/// <b>Handover.</b> A leader that resigns, or whose host stops, releases the leadership when the service has ended or
+/// <see cref="OrchestratorOptions.ResignDrain"/> has elapsed. A leader that has lost contact with etcd cannot be waited
+/// for: the next one may start while this service is still stopping. Use the fencing token for work that must never be
+/// done twice.
 /// </para>
-/// <para><b>Failure.</b> What <see cref="LeadAsync"/> throws stops the host, as with every background service, and
-/// another process leads.</para>
+/// <para>
+/// <b>Failure.</b> An exception from <see cref="LeadAsync"/> stops the host, as with any background service, and
+/// another process takes over.
+/// </para>
 /// </remarks>
 /// <example>
 /// <code>
@@ -28,7 +31,9 @@ public abstract class LeaderService : BackgroundService
 {
     private readonly ILeadership _leadership;
 
-    /// <param name="leadership">Of the orchestrator or election whose leader it runs at.</param>
+    /// <param name="leadership">
+    /// The leadership of the orchestrator or election that decides where the service runs.
+    /// </param>
     protected LeaderService(ILeadership leadership)
     {
         ArgumentNullException.ThrowIfNull(leadership);
@@ -37,9 +42,11 @@ public abstract class LeaderService : BackgroundService
 
     /// <summary>Does the work of the leader. Called once for each tenure, and never while an earlier call runs.
     /// </summary>
-    /// <param name="token">Proves the tenure: it grows from leader to leader.</param>
-    /// <param name="over">Fires when the process does not lead any more, or is to hand over. Returning before is fine:
-    /// the process remains the leader.</param>
+    /// <param name="token">The fencing token of the tenure; it increases from leader to leader.</param>
+    /// <param name="over">
+    /// Fires when the process is no longer the leader, or should hand over. Returning earlier is fine: the process
+    /// remains the leader.
+    /// </param>
     protected abstract Task LeadAsync(FenceToken token, CancellationToken over);
 
     /// <inheritdoc/>

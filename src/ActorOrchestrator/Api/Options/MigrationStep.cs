@@ -3,8 +3,8 @@ namespace ActorOrchestrator;
 /// <summary>One step that brings stored keys towards a newer version.</summary>
 /// <param name="To">The version that is reached when all steps of this number are done.</param>
 /// <param name="Migrate">
-/// What is to be changed, given all keys below the root. Committed as one transaction together with the progress, so
-/// that each step happens exactly once, whoever leads and whenever he crashes. It must fit into a transaction: split
-/// what is larger into several steps.
+/// Computes the changes from all keys below the root. They are committed in one transaction with the progress marker,
+/// so each step runs exactly once, even across crashes and leader changes. The changes must fit in one transaction:
+/// split larger ones into several steps.
 /// </param>
 public sealed record MigrationStep(int To, Func<Snapshot, ImmutableArray<PatchGroup>> Migrate);

@@ -20,7 +20,7 @@ public sealed partial class OrchestratorOptions
     /// <summary>Whether the client ends with the orchestrator.</summary>
     internal bool OwnsEtcd { get; private set; }
 
-    /// <summary>Uses an etcd that runs somewhere.</summary>
+    /// <summary>Uses an external etcd.</summary>
     /// <param name="address">Such as <c>http://db1:2379,http://db2:2379</c>.</param>
     /// <param name="configure">Changes the options of the client.</param>
     /// <exception cref="FormatException">It is not an address.</exception>
@@ -41,7 +41,7 @@ public sealed partial class OrchestratorOptions
             "The container has no embedded etcd. Type services.AddEmbeddedEtcd(\"data\") before the orchestrator."),
         configure);
 
-    /// <summary>Uses a client that the application has made, and disposes of itself.</summary>
+    /// <summary>Uses a client that the application has created and is responsible for disposing.</summary>
     public OrchestratorOptions UseEtcd(IEtcdClient client)
     {
         ArgumentNullException.ThrowIfNull(client);
@@ -50,12 +50,16 @@ public sealed partial class OrchestratorOptions
         return this;
     }
 
-    /// <summary>Takes what code has not set from a HOCON file, below <c>actororchestrator.{name}</c>. All keys are
-    /// listed in <c>hocon/reference.conf</c>.</summary>
-    /// <remarks>All other places outweigh files: code, variables such as
-    /// <c>ACTORORCHESTRATOR__ORDERS__SESSIONTTL=10s</c>, the configuration of the host, and the HOCON of the actor
-    /// system. A later file outweighs an earlier one.</remarks>
-    /// <param name="path">From the current folder, or from that of the program.</param>
+    /// <summary>
+    /// Reads options that are not set in code from a HOCON file, below <c>actororchestrator.{name}</c>. All keys are
+    /// listed in <c>hocon/reference.conf</c>.
+    /// </summary>
+    /// <remarks>
+    /// Files have the lowest precedence, below code, variables such as
+    /// <c>ACTORORCHESTRATOR__ORDERS__SESSIONTTL=10s</c>, the host's configuration, and the actor system's HOCON. A
+    /// later file overrides an earlier one.
+    /// </remarks>
+    /// <param name="path">Relative to the current folder, or to the program's folder.</param>
     public OrchestratorOptions WithHocon(string path)
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
@@ -63,11 +67,11 @@ public sealed partial class OrchestratorOptions
         return this;
     }
 
-    /// <summary>Adds a reactor, which the container makes.</summary>
-    /// <typeparam name="TReactor">Its name is that of the reactor.</typeparam>
+    /// <summary>Adds a reactor that is created by the dependency injection container.</summary>
+    /// <typeparam name="TReactor">The type of the reactor; its name becomes the reactor's name.</typeparam>
     /// <param name="prefix">The prefix that it watches and writes under.</param>
     /// <param name="scope">When it runs.</param>
-    /// <param name="configure">How it runs.</param>
+    /// <param name="configure">Configures the reactor's options.</param>
     /// <example><code>
     /// o.AddReactor&lt;Restocker&gt;(KeyPrefix.Of("/shop/"), configure: r => r.TickInterval = TimeSpan.FromSeconds(1));
     /// </code></example>
@@ -82,9 +86,9 @@ public sealed partial class OrchestratorOptions
     /// <summary>Adds a reactor.</summary>
     /// <param name="name">Unique in the orchestrator.</param>
     /// <param name="prefix">The prefix that it watches and writes under.</param>
-    /// <param name="make">Makes a new one for each tenure.</param>
+    /// <param name="make">Creates a new instance for each tenure.</param>
     /// <param name="scope">When it runs.</param>
-    /// <param name="configure">How it runs.</param>
+    /// <param name="configure">Configures the reactor's options.</param>
     public OrchestratorOptions AddReactor(
         string name, KeyPrefix prefix, Func<IReactor> make, ReactorScope scope = ReactorScope.Owner,
         Action<ReactorOptions>? configure = null)
@@ -96,9 +100,9 @@ public sealed partial class OrchestratorOptions
     /// <inheritdoc cref="AddReactor(string, KeyPrefix, Func{IReactor}, ReactorScope, Action{ReactorOptions})"/>
     /// <param name="name">Unique in the orchestrator.</param>
     /// <param name="prefix">The prefix that it watches and writes under.</param>
-    /// <param name="make">Makes a new one for each tenure, from the container if there is one.</param>
+    /// <param name="make">Creates a new instance for each tenure, using the container if there is one.</param>
     /// <param name="scope">When it runs.</param>
-    /// <param name="configure">How it runs.</param>
+    /// <param name="configure">Configures the reactor's options.</param>
     public OrchestratorOptions AddReactor(
         string name, KeyPrefix prefix, Func<IServiceProvider?, IReactor> make, ReactorScope scope = ReactorScope.Owner,
         Action<ReactorOptions>? configure = null)
@@ -107,13 +111,14 @@ public sealed partial class OrchestratorOptions
         return Add(name, prefix, scope, configure, make);
     }
 
-    /// <summary>Places an actor of the application below the orchestrator. It is told every
-    /// <see cref="OrchestratorEvent"/>, and can answer its sender with the commands of
-    /// <see cref="OrchestratorProtocol"/>.</summary>
+    /// <summary>
+    /// Runs an application actor under the orchestrator. It receives every <see cref="OrchestratorEvent"/>, and can
+    /// answer its sender with the commands of <see cref="OrchestratorProtocol"/>.
+    /// </summary>
     /// <remarks>When it fails or stops, it is started again after 1 second, doubling to 30. After 5 times in 5 minutes
     /// it stays off, and the orchestrator counts as not alive.</remarks>
     /// <param name="name">Unique in the orchestrator.</param>
-    /// <param name="make">Makes its Props, from the container if there is one.</param>
+    /// <param name="make">Creates its Props, using the container if there is one.</param>
     public OrchestratorOptions AddActor(string name, Func<IServiceProvider?, Props> make)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
@@ -146,9 +151,11 @@ public sealed partial class OrchestratorOptions
         return this;
     }
 
-    /// <summary>Tells all reactors that are added afterwards which keys there are. Keys below its prefix that have
-    /// another form are kept in the snapshot, counted in <see cref="TreeStatus.UnknownKeys"/>, and logged when they
-    /// appear (Debug): a newer program may have written them.</summary>
+    /// <summary>
+    /// Declares the known keys for all reactors that are added afterwards. Keys below its prefix that match no template
+    /// are kept in the snapshot, counted in <see cref="TreeStatus.UnknownKeys"/>, and logged when they appear (Debug):
+    /// a newer program may have written them.
+    /// </summary>
     public OrchestratorOptions AddSchema(KeySchema schema)
     {
         ArgumentNullException.ThrowIfNull(schema);

@@ -8,7 +8,7 @@ namespace ActorOrchestrator;
 /// <remarks>Checked before the first actor starts: all errors are reported at once.</remarks>
 public sealed partial class OrchestratorOptions
 {
-    /// <summary>The options that few programs need. Their keys in configuration have no such level.</summary>
+    /// <summary>Options that few programs need. Their configuration keys are not nested under "advanced".</summary>
     public AdvancedOrchestratorOptions Advanced => field ??= new(this);
 
     /// <summary>The prefix under which the orchestrator keeps what its members share: candidates, members, schema
@@ -37,7 +37,9 @@ public sealed partial class OrchestratorOptions
     /// characters.</value>
     public string MemberId { get; set => field = Sources.ByCode(value); } = "";
 
-    /// <summary>Where others reach this process; members and observers of the election see it.</summary>
+    /// <summary>
+    /// The address at which others reach this process; visible to members and to observers of the election.
+    /// </summary>
     /// <value>The default is empty.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public string Address { get; set => field = Sources.ByCode(value); } = "";
@@ -70,7 +72,7 @@ public sealed partial class OrchestratorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int CampaignBurst { get; set => field = Sources.ByCode(value); } = 2;
 
-    /// <summary>How long a new leader waits when the old one has not resigned, but its key was deleted.</summary>
+    /// <summary>How long a new leader waits if the old leader's key was deleted without a resignation.</summary>
     /// <value>The default is 0; 0 to <see cref="SessionTtl"/>. Failover after a crash takes that much longer.</value>
     [Allowed("0s", "session-ttl")]
     [EditorBrowsable(EditorBrowsableState.Never)]

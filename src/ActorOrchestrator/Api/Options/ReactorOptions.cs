@@ -6,7 +6,7 @@ namespace ActorOrchestrator;
 /// <summary>How one reactor is run. The HOCON key of an option is its name in kebab case.</summary>
 public sealed class ReactorOptions
 {
-    /// <summary>The options that few programs need. Their keys in configuration have no such level.</summary>
+    /// <summary>Options that few programs need. Their configuration keys are not nested under "advanced".</summary>
     public AdvancedReactorOptions Advanced => field ??= new(this);
 
     /// <summary>The minimum time between ticks while keys change.</summary>
@@ -55,7 +55,10 @@ public sealed class ReactorOptions
     public bool WriteIdentical { get; set => field = Sources.ByCode(value); }
 
     /// <summary>The maximum number of operations of a transaction, in each of its three lists.</summary>
-    /// <value>The default is 128, inclusive, as the server's own; 8 to 10,000. Not above the server's.</value>
+    /// <value>
+    /// The default is 128, inclusive, the same as the server's default; 8 to 10,000. Must not exceed the server's
+    /// limit.
+    /// </value>
     [Allowed("8", "10000")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int MaxOps { get; set => field = Sources.ByCode(value); } = 128;
@@ -66,14 +69,18 @@ public sealed class ReactorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int MaxRequestBytes { get; set => field = Sources.ByCode(value); } = 1_310_720;
 
-    /// <summary>How many folders below the prefix make the shard of a key. A delete is treated as a conflict by groups
-    /// that create a key in the same shard.</summary>
+    /// <summary>
+    /// How many path segments below the prefix determine a key's shard. A delete conflicts with groups that create a
+    /// key in the same shard.
+    /// </summary>
     /// <value>The default is 2; 0 to 8.</value>
     [Allowed("0", "8")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int ShardSegments { get; set => field = Sources.ByCode(value); } = 2;
 
-    /// <summary>Keys of the first page of a list; the size then follows <see cref="PageBytes"/>.</summary>
+    /// <summary>
+    /// The number of keys in the first page of a listing; later pages are sized by <see cref="PageBytes"/>.
+    /// </summary>
     /// <value>The default is 20,000; 1 to 1,000,000.</value>
     [Allowed("1", "1000000")]
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -155,8 +162,10 @@ public enum ReactorFault
     /// <summary>It is retried with increasing delays, up to once a minute.</summary>
     Backoff,
 
-    /// <summary>The leader resigns, and does not take part in the election for a minute: another member may have a
-    /// healthy one. A reactor that runs without leading is retried with increasing delays.</summary>
+    /// <summary>
+    /// The leader resigns, and does not take part in the election for a minute: another member may have a healthy
+    /// instance of the reactor. A reactor that runs without leading is retried with increasing delays.
+    /// </summary>
     Resign,
 
     /// <summary>The tree is stopped until the process is started again.</summary>
@@ -173,13 +182,13 @@ public enum OnFinished
     Stop,
 }
 
-/// <summary>When a reactor runs, and what its transactions prove.</summary>
+/// <summary>When a reactor runs, and how its transactions are fenced.</summary>
 public enum ReactorScope
 {
-    /// <summary>While this process leads; its transactions prove the tenure.</summary>
+    /// <summary>Runs while this process leads; its transactions are fenced by the leader key.</summary>
     Owner,
 
-    /// <summary>While the session lives; its transactions prove the member key.</summary>
+    /// <summary>Runs while the session is active; its transactions are fenced by the member key.</summary>
     Member,
 
     /// <summary>Always; its transactions are not fenced. Also named <c>ReactorScope.Unfenced</c>.</summary>

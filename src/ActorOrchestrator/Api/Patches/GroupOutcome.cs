@@ -7,13 +7,13 @@ public abstract record GroupOutcome
     {
     }
 
-    /// <summary>It is in the store, all of it, at one revision.</summary>
+    /// <summary>The whole group was committed, at one revision.</summary>
     /// <param name="Revision">The revision.</param>
     /// <param name="Attempts">How often it was evaluated.</param>
     public sealed record Committed(long Revision, int Attempts) : GroupOutcome;
 
     /// <summary>There was nothing to write.</summary>
-    /// <param name="Revision">The revision of the snapshot in which all was as wanted.</param>
+    /// <param name="Revision">The revision of the snapshot that already had the desired state.</param>
     public sealed record Unchanged(long Revision) : GroupOutcome;
 
     /// <summary>The group aborted itself, or one of its patches threw.</summary>
@@ -31,7 +31,9 @@ public abstract record GroupOutcome
         public bool IsForbidden { get; init; }
     }
 
-    /// <summary>It was given up before it was committed: the tenure ended, time ran out. Nothing of it is in the store.
+    /// <summary>
+    /// The group was given up before it was committed, because the tenure ended or time ran out. None of it was
+    /// written.
     /// </summary>
     /// <param name="Code">Such as AO-TXN-3007.</param>
     /// <param name="Reason">A human-readable explanation.</param>

@@ -2,7 +2,9 @@ namespace ActorOrchestrator;
 
 /// <summary>Reads other keys inside a patch, at the same base, with what earlier patches of the attempt have written.
 /// </summary>
-/// <remarks>What is read is guarded from <see cref="Isolation.ReadWriteSet"/> on. Valid only during the call.</remarks>
+/// <remarks>
+/// Reads are guarded at <see cref="Isolation.ReadWriteSet"/> and above. The scope is valid only during the call.
+/// </remarks>
 public interface IPatchScope
 {
     /// <summary>The revision of the snapshot that the group is evaluated on.</summary>
@@ -19,8 +21,9 @@ public interface IPatchScope
     Lookup<T> Get<T>(SingleKey<T> key);
 
     /// <summary>All ids of a family with their values, in the order of keys.</summary>
-    /// <exception cref="InvalidOperationException">AO-TXN-3012: only <see cref="Isolation.SerializablePrefix"/> guards
-    /// what is not there.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// AO-TXN-3012: only <see cref="Isolation.SerializablePrefix"/> guards against new keys.
+    /// </exception>
     IEnumerable<KeyValuePair<TId, T>> All<TId, T>(KeyFamily<TId, T> family)
         where TId : notnull, ISpanParsable<TId>;
 }

@@ -3,8 +3,10 @@ namespace ActorOrchestrator;
 /// <summary>Which concurrent changes conflict with a group.</summary>
 public enum Isolation
 {
-    /// <summary>Changes of the keys that it writes, and of those that it requires. What it only reads may change at the
-    /// same moment (write skew).</summary>
+    /// <summary>
+    /// Changes to the keys that the group writes or requires. Keys that it only reads may change concurrently (write
+    /// skew).
+    /// </summary>
     WriteSet,
 
     /// <summary>Also changes of every key that it reads.</summary>
@@ -19,10 +21,11 @@ public enum Isolation
 /// again.</summary>
 public enum AbsenceGuard
 {
-    /// <summary>Deletes by orchestrators are noticed. Costs nothing, but a delete nearby is treated as a
-    /// conflict.</summary>
+    /// <summary>
+    /// Detects deletes by orchestrators. Costs nothing extra, but a delete of a nearby key counts as a conflict.
+    /// </summary>
     Epoch,
 
-    /// <summary>Deletes by anybody are noticed, also by leases that end. Costs a second transaction.</summary>
+    /// <summary>Detects deletes by any client, and by lease expiry. Costs a second transaction.</summary>
     Hold,
 }

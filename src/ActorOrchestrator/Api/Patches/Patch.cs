@@ -16,7 +16,7 @@ public static class Patch
 
     /// <summary>Writes a value.</summary>
     /// <param name="value">The value.</param>
-    /// <param name="lease">The lease that the key ends with.</param>
+    /// <param name="lease">The lease to attach the key to.</param>
     public static PatchResult<T> Set<T>(T value, LeaseBinding lease = LeaseBinding.Keep) =>
         new PatchResult<T>.Set(value, lease);
 
@@ -81,7 +81,7 @@ public abstract record PatchResult<T>
 
     /// <summary>Writes a value.</summary>
     /// <param name="Value">The value.</param>
-    /// <param name="Lease">The lease that the key ends with.</param>
+    /// <param name="Lease">The lease to attach the key to.</param>
     public sealed record Set(T Value, LeaseBinding Lease) : PatchResult<T>;
 
     /// <summary>Writes nothing.</summary>
@@ -89,13 +89,13 @@ public abstract record PatchResult<T>
     public sealed record Other(PatchEnd End) : PatchResult<T>;
 }
 
-/// <summary>Which lease a written key ends with.</summary>
+/// <summary>Which lease a written key is attached to.</summary>
 public enum LeaseBinding
 {
-    /// <summary>The one that it has; a new key has none.</summary>
+    /// <summary>The key keeps its current lease; a new key has none.</summary>
     Keep,
 
-    /// <summary>The session's: the key vanishes with the process that wrote it.</summary>
+    /// <summary>The session's lease: the key is deleted when the session of the writing process ends.</summary>
     Session,
 
     /// <summary>None.</summary>

@@ -5,8 +5,8 @@ namespace ActorOrchestrator;
 
 /// <summary>Patches that are committed together or not at all. Immutable: each call returns a new group.</summary>
 /// <remarks>
-/// A patch is a function of its key's old value. It is pure, since it runs again on newer values when another writer
-/// was faster, and it sees what the patches before it have written.
+/// A patch is a function of its key's old value. It must be pure, because it runs again on newer values after a
+/// conflict. It sees the writes of the patches before it.
 /// </remarks>
 /// <example><code>
 /// PatchGroup sale = PatchGroup.Named("sell/tea")
@@ -43,8 +43,9 @@ public sealed record PatchGroup
         return new PatchGroup(name);
     }
 
-    /// <summary>Requires something of a key without writing it. The store proves it when the group is
-    /// committed.</summary>
+    /// <summary>
+    /// Adds a precondition on a key without writing it. The store verifies it when the group is committed.
+    /// </summary>
     public PatchGroup Require<T>(SingleKey<T> key, Func<Lookup<T>, Requirement> check)
     {
         ArgumentNullException.ThrowIfNull(key);
@@ -62,16 +63,16 @@ public sealed record PatchGroup
 
     /// <summary>Changes a key.</summary>
     /// <param name="key">The key.</param>
-    /// <param name="patch">From the old value to what becomes of it.</param>
+    /// <param name="patch">Maps the old value to the result for the key.</param>
     public PatchGroup Mutate<T>(SingleKey<T> key, Func<Lookup<T>, PatchResult<T>> patch)
     {
         ArgumentNullException.ThrowIfNull(patch);
         return Mutate(key, (old, _) => patch(old));
     }
 
-    /// <summary>Changes a key, looking at others.</summary>
+    /// <summary>Changes a key, with read access to other keys.</summary>
     /// <param name="key">The key.</param>
-    /// <param name="patch">From the old value to what becomes of it; the scope reads other keys.</param>
+    /// <param name="patch">Maps the old value to the result for the key; the scope reads other keys.</param>
     public PatchGroup Mutate<T>(SingleKey<T> key, Func<Lookup<T>, IPatchScope, PatchResult<T>> patch)
     {
         ArgumentNullException.ThrowIfNull(key);
@@ -96,7 +97,7 @@ public sealed record PatchGroup
         return Mutate(family.At(id), patch);
     }
 
-    /// <summary>Changes a key of no family, as bytes.</summary>
+    /// <summary>Changes a key that belongs to no family, as raw bytes.</summary>
     public PatchGroup MutateRaw(EtcdKey key, Func<KeyState?, PatchResult<ReadOnlyMemory<byte>>> patch)
     {
         ArgumentNullException.ThrowIfNull(patch);
@@ -104,11 +105,15 @@ public sealed record PatchGroup
         return Mutate(raw, old => patch((old as Lookup<ReadOnlyMemory<byte>>.Found)?.State));
     }
 
-    /// <summary>Does something outside the store because this group was committed: a job that the group has claimed is
-    /// started, and one that another member was faster to claim is not.</summary>
-    /// <param name="act">Called once, on the thread of the tree: it must not wait. Never called unless the outcome is
-    /// <see cref="GroupOutcome.Committed"/>, nor after the tenure has ended. It is lost if the process dies before;
-    /// what must not be lost belongs in the store.</param>
+    /// <summary>
+    /// Runs a side effect after this group is committed. For example, it starts a job only if this group claimed it
+    /// before another member did.
+    /// </summary>
+    /// <param name="act">
+    /// Called once, on the tree's thread, so it must not block. Called only if the outcome is
+    /// <see cref="GroupOutcome.Committed"/>, and never after the tenure has ended. It is lost if the process dies
+    /// first; keep anything that must survive in the store.
+    /// </param>
     public PatchGroup Then(Action act)
     {
         ArgumentNullException.ThrowIfNull(act);
@@ -117,7 +122,7 @@ public sealed record PatchGroup
 
     /// <summary>Overrides the reactor's isolation options for this group.</summary>
     /// <param name="isolation">Which concurrent changes conflict with the group.</param>
-    /// <param name="absence">How absence is proved; null is the level's own way.</param>
+    /// <param name="absence">How absence is proved; null uses the default of the isolation level.</param>
     /// <param name="guardPrefix">For <see cref="Isolation.SerializablePrefix"/>: the prefix under which nothing may
     /// change; null is the reactor's whole prefix.</param>
     public PatchGroup With(Isolation isolation, AbsenceGuard? absence = null, KeyPrefix? guardPrefix = null) =>

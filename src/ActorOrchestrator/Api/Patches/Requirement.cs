@@ -1,6 +1,6 @@
 namespace ActorOrchestrator;
 
-/// <summary>The result of checking a key. The store proves it again when the group is committed.</summary>
+/// <summary>The result of checking a key. The store verifies it again when the group is committed.</summary>
 /// <param name="Kind">The kind of result.</param>
 /// <param name="Code">For an abort: an error code defined by the application.</param>
 /// <param name="Reason">For an abort or a retry: a human-readable explanation.</param>

@@ -1,19 +1,21 @@
 namespace ActorOrchestrator;
 
-/// <summary>All that a user has to write: what should change, given what is there.</summary>
+/// <summary>
+/// The interface that an application implements: given the current state, it decides what should change.
+/// </summary>
 /// <remarks>
 /// <para>
-/// <b>Who calls.</b> The tree of this reactor, one call at a time, never on two threads at once, and never while a
-/// patch of an earlier call is pending. A new instance is made for each tenure, and after a call that threw. The one of
-/// the first tenure is made when the process starts, so that a missing dependency is found then.
+/// <b>Threading.</b> The reactor's tree makes one call at a time, never on two threads at once, and never while a patch
+/// from an earlier call is pending. A new instance is created for each tenure, and after a call that threw. The first
+/// instance is created at process start, so that a missing dependency is found early.
 /// </para>
 /// <para>
-/// <b>What it may do.</b> Compute. No I/O, no waiting, no clock and no randomness of its own: the same snapshot and the
-/// same context give the same answer. Both may be kept.
+/// <b>Purity.</b> A reactor only computes: no I/O, no blocking, and no clock or randomness of its own. The same
+/// snapshot and context must give the same result. It may keep references to both.
 /// </para>
 /// <para>
-/// <b>On failure.</b> What it throws is caught: nothing is committed, and it is called again after 1 second, then with
-/// increasing delays. A failure that is expected is better reported as <see cref="TickResult.Faulted"/>.
+/// <b>Failure.</b> Exceptions are caught: nothing is committed, and the reactor is called again after 1 second, then
+/// with increasing delays. Report an expected failure as <see cref="TickResult.Faulted"/> instead.
 /// </para>
 /// </remarks>
 /// <example><code>
@@ -27,7 +29,9 @@ namespace ActorOrchestrator;
 public interface IReactor
 {
     /// <summary>Decides what to change.</summary>
-    /// <param name="snapshot">All keys of the prefix at one revision, with all that this tree has committed.</param>
+    /// <param name="snapshot">
+    /// All keys of the prefix at one revision, including everything that this tree has committed.
+    /// </param>
     /// <param name="context">Everything that is not in the snapshot.</param>
     TickResult Tick(Snapshot snapshot, TickContext context);
 }

@@ -3,22 +3,21 @@ using ActorOrchestrator.Api.Reactors;
 
 namespace ActorOrchestrator;
 
-/// <summary>A reactor that looks at one key at a time: at those that have changed, and at those that wanted to be
-/// looked at again. So the cost of a tick depends on the changes, not on the number of keys.</summary>
+/// <summary>
+/// A reactor that reconciles one key at a time: those that have changed, and those that were requeued. The cost of a
+/// tick therefore depends on the number of changes, not on the number of keys.
+/// </summary>
 /// <remarks>
 /// <para>
-/// <b>One key delays no other.</b> A key whose group was refused, or whose <see cref="Reconcile"/> threw, is looked at
-/// again when it changes, or after a pause that grows from a second to a minute. What was thrown is in the log, in the
-/// events and in the quarantine, by the name <c>{reactor}/{id}</c>.
+/// <b>Keys do not delay each other.</b> A key whose group was refused, or whose <see cref="Reconcile"/> threw, is
+/// retried when it changes, or after a backoff that grows from a second to a minute. The exception appears in the log,
+/// the events and the quarantine under the name <c>{reactor}/{id}</c>.
 /// </para>
 /// <para>
-/// <b>When it ticks.</b> On changes and when a key is due; without either once a minute, unless
-/// <see cref="ReactorOptions.IdleTickInterval"/> says something else. All that holds for <see cref="IReactor"/> holds
-/// here: it computes, and does nothing else.
+/// <b>When it ticks.</b> On changes and when a key is due; otherwise once a minute, unless
+/// <see cref="ReactorOptions.IdleTickInterval"/> is set. The rules of <see cref="IReactor"/> apply: it only computes.
 /// </para>
-/// <para>
-/// <b>When the process stops.</b> It waits for keys that are due within a second, and for no others.
-/// </para>
+/// <para><b>When the process stops.</b> It waits only for keys that are due within a second.</para>
 /// </remarks>
 /// <example>
 /// <code>
@@ -43,15 +42,19 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
     private ImmutableHashSet<(string Id, long Registered)> _members = [];
     private bool _isWarm;
 
-    /// <param name="keys">The keys that it looks at. Others can lead to them, see <see cref="Affected"/>.</param>
+    /// <param name="keys">
+    /// The keys to reconcile. Changes to other keys can trigger them too, see <see cref="Affected"/>.
+    /// </param>
     protected KeyReactor(KeyFamily<TId, TValue> keys)
     {
         ArgumentNullException.ThrowIfNull(keys);
         _keys = keys;
     }
 
-    /// <summary>Whether all keys are looked at when a member comes or goes. One that comes back under its old name has
-    /// done both.</summary>
+    /// <summary>
+    /// Whether all keys are reconciled when a member joins or leaves. A member that returns under its old name counts
+    /// as having left and joined.
+    /// </summary>
     /// <value>The default is false.</value>
     protected virtual bool FollowsMembers => false;
 

@@ -8,8 +8,9 @@ namespace ActorOrchestrator;
 /// <param name="Now">The wall clock, to be compared with times in the store.</param>
 public sealed record TickContext(long Tick, TickReasons Reasons, DateTimeOffset Now)
 {
-    /// <summary>Proves the tenure. What is done outside the store must carry it. Null for trees without a
-    /// fence.</summary>
+    /// <summary>
+    /// The fencing token of the tenure. Pass it with every action outside the store. Null for unfenced trees.
+    /// </summary>
     public FenceToken? Fence { get; init; }
 
     /// <summary>Whether the process is stopping: a member's reactor is handing over its work. It has finished when it
@@ -17,7 +18,7 @@ public sealed record TickContext(long Tick, TickReasons Reasons, DateTimeOffset 
     /// <see cref="TickResult.Continue.RequeueAfter"/>.</summary>
     public bool Draining { get; init; }
 
-    /// <summary>What was sent to the reactor since the last tick, in its order.</summary>
+    /// <summary>The inputs sent to the reactor since the last tick, in order.</summary>
     public ImmutableArray<object> Inputs { get; init; } = [];
 
     /// <summary>The outcome of the groups since the last tick.</summary>
@@ -53,7 +54,7 @@ public enum TickReasons
     /// <summary>The interval for ticks without changes has passed.</summary>
     Timer = 4,
 
-    /// <summary>The last tick wanted to be called again.</summary>
+    /// <summary>The previous tick requested another one.</summary>
     Requeue = 8,
 
     /// <summary>Something was sent to the reactor.</summary>
@@ -68,7 +69,7 @@ public enum TickReasons
 
 /// <summary>A group that is done.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="Outcome">The outcome of it.</param>
+/// <param name="Outcome">Its outcome.</param>
 public sealed record SettledGroup(string Name, GroupOutcome Outcome)
 {
     /// <summary>Such as <c>order/17: rejected, AO-TXN-3014  the key …</c>.</summary>

@@ -26,11 +26,13 @@ public abstract record TickResult
     public sealed record Continue(ImmutableArray<PatchGroup> Groups) : TickResult
     {
         /// <summary>Ticks again after this time, even if nothing changes.</summary>
-        /// <value>The default is null: no. 1 millisecond to 24 hours.</value>
+        /// <value>The default is null: no requeue. 1 millisecond to 24 hours.</value>
         public TimeSpan? RequeueAfter { get; init; }
 
-        /// <summary>Done once each, after every group has settled, while the tree may still write: even if groups were
-        /// refused. What depends on one group is its <see cref="PatchGroup.Then"/>.</summary>
+        /// <summary>
+        /// Side effects that run once each, after all groups have settled and while the tree may still write, even if
+        /// groups were refused. For an effect that depends on one group, use <see cref="PatchGroup.Then"/>.
+        /// </summary>
         public ImmutableArray<Effect> Effects { get; init; } = [];
 
         /// <summary>The names of the groups.</summary>
@@ -38,14 +40,14 @@ public abstract record TickResult
     }
 
     /// <summary>Commits the last groups, and ends. A leader then resigns.</summary>
-    /// <param name="Groups">Committed through any number of conflicts before the tree finishes.</param>
+    /// <param name="Groups">Retried through any number of conflicts, and committed before the tree finishes.</param>
     public sealed record Finished(ImmutableArray<PatchGroup> Groups) : TickResult
     {
         /// <summary>The names of the last groups.</summary>
         public override string ToString() => $"commit {TextOf(Groups)}, and finish";
     }
 
-    /// <summary>Cannot decide now. Nothing is committed; the next tick comes after a pause that grows.</summary>
+    /// <summary>Cannot decide now. Nothing is committed; the next tick comes after an increasing backoff.</summary>
     /// <param name="Code">An error code defined by the application.</param>
     /// <param name="Reason">A human-readable explanation.</param>
     public sealed record Faulted(string Code, string Reason) : TickResult;
@@ -54,7 +56,9 @@ public abstract record TickResult
         ListText.Of(groups.IsDefault ? [] : groups.Select(group => group?.Name ?? "null"));
 }
 
-/// <summary>Something to be done outside the store because of a decision, such as telling an actor.</summary>
-/// <param name="Act">Called once, on the thread of the tree: it must not wait. It is lost if the process dies before;
-/// what must not be lost belongs in the store.</param>
+/// <summary>A side effect of a decision outside the store, such as sending a message to an actor.</summary>
+/// <param name="Act">
+/// Called once, on the tree's thread, so it must not block. It is lost if the process dies first; keep anything that
+/// must survive in the store.
+/// </param>
 public sealed record Effect(Action Act);

@@ -3,8 +3,8 @@ using ActorOrchestrator.Api.Snapshots;
 
 namespace ActorOrchestrator;
 
-/// <summary>What has changed since the snapshot of the tick before: each key once, in the order of keys.</summary>
-/// <remarks>What went back to what it was is left out. In the first tick every key is new.</remarks>
+/// <summary>The keys that have changed since the previous tick's snapshot: each key once, in key order.</summary>
+/// <remarks>Keys that changed back to their previous state are omitted. In the first tick every key is new.</remarks>
 public sealed class ChangeSet : IReadOnlyCollection<KeyChange>
 {
     private readonly KeyMap? _initial;

@@ -1,6 +1,6 @@
 namespace ActorOrchestrator;
 
-/// <summary>Something that is computed from all keys, and kept up to date change by change.</summary>
+/// <summary>A value that is derived from all keys, and updated incrementally with each change.</summary>
 /// <remarks>
 /// Immutable: <see cref="Apply"/> returns the next one. It is called for each change in the order of revisions, on one
 /// thread, and again from the beginning after a rebuild. If it throws, the view is rebuilt once, then disabled until

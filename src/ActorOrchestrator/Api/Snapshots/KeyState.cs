@@ -4,19 +4,19 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator;
 
-/// <summary>A key that is there, as it was at one revision.</summary>
-/// <remarks>Immutable. Its value is read into a type once, on first use, however many snapshots have it.</remarks>
+/// <summary>An existing key, as of one revision.</summary>
+/// <remarks>Its value is decoded once, on first use, however many snapshots share it.</remarks>
 public sealed class KeyState
 {
     private volatile object? _read;
 
-    /// <summary>Makes one.</summary>
+    /// <summary>Creates the state of a key.</summary>
     /// <param name="key">The key.</param>
-    /// <param name="value">Its value; empty is a value, too.</param>
+    /// <param name="value">Its value; may be empty.</param>
     /// <param name="createRevision">When it was created.</param>
     /// <param name="modRevision">When it was last written.</param>
     /// <param name="version">How often it was written since its creation.</param>
-    /// <param name="leaseId">The lease that it ends with; 0 for none.</param>
+    /// <param name="leaseId">The lease that it is attached to; 0 for none.</param>
     public KeyState(
         EtcdKey key, ByteString value, long createRevision, long modRevision, long version = 1, long leaseId = 0)
     {
@@ -44,7 +44,7 @@ public sealed class KeyState
     /// <summary>How often it was written since its creation.</summary>
     public long Version { get; }
 
-    /// <summary>The lease that it ends with; 0 for none.</summary>
+    /// <summary>The lease that it is attached to; 0 for none.</summary>
     public long LeaseId { get; }
 
     /// <summary>What the values of holds begin with; no user's value may.</summary>

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace ActorOrchestrator;
 
-/// <summary>What a typed read finds. A value that cannot be read is never taken for an absent one.</summary>
+/// <summary>The result of a typed read. A malformed value is never mistaken for an absent one.</summary>
 /// <typeparam name="T">The value.</typeparam>
 public abstract record Lookup<T>
 {
@@ -22,7 +22,7 @@ public abstract record Lookup<T>
         return this is Found;
     }
 
-    /// <summary>The value, or something else if the key is absent.</summary>
+    /// <summary>The value, or the given fallback if the key is absent.</summary>
     /// <exception cref="MalformedKeyException">The value cannot be read. In a patch it ends the group.</exception>
     public T OrElse(T fallback) => this switch
     {
@@ -45,7 +45,7 @@ public abstract record Lookup<T>
 
     /// <summary>The key is there, but its value cannot be read. It is in quarantine until it changes.</summary>
     /// <param name="Code">AO-STA-2401.</param>
-    /// <param name="Reason">What the codec said.</param>
+    /// <param name="Reason">The codec's error message.</param>
     /// <param name="State">Its revisions and bytes.</param>
     public sealed record Malformed(string Code, string Reason, KeyState State) : Lookup<T>;
 }

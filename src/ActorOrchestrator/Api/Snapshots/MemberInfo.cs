@@ -4,7 +4,7 @@ namespace ActorOrchestrator;
 
 /// <summary>What a member publishes about itself, in its member key and in its place in the election.</summary>
 /// <param name="Id">Its name.</param>
-/// <param name="Address">Where others reach it; empty if nowhere.</param>
+/// <param name="Address">The address at which others reach it; empty if it has none.</param>
 /// <param name="Version">The version of the program.</param>
 /// <param name="Incarnation">New for each session.</param>
 /// <param name="StartedAt">When the session began, by the member's own clock.</param>
@@ -25,7 +25,9 @@ public sealed record MemberInfo(
 /// <summary>A member that is registered.</summary>
 /// <param name="Info">What it publishes about itself.</param>
 /// <param name="CreateRevision">When it registered: its identity.</param>
-/// <param name="IsLeaving">Whether its key has vanished a moment ago. It counts as gone when the tree drops it.</param>
+/// <param name="IsLeaving">
+/// Whether its key has just disappeared. The member counts as gone once the tree drops it.
+/// </param>
 public sealed record RegisteredMember(MemberInfo Info, long CreateRevision, bool IsLeaving)
 {
     /// <summary>Its name.</summary>

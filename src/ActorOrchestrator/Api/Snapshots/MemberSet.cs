@@ -17,7 +17,7 @@ public sealed class MemberSet : IReadOnlyCollection<RegisteredMember>
     internal static MemberSet Empty { get; } =
         new(ImmutableSortedDictionary.Create<string, RegisteredMember>(StringComparer.Ordinal));
 
-    /// <summary>The member of a name; null if there is none.</summary>
+    /// <summary>The member with the given name; null if there is none.</summary>
     public RegisteredMember? Find(string id) => _members.GetValueOrDefault(id);
 
     /// <inheritdoc/>

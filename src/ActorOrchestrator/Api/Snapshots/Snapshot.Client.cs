@@ -10,10 +10,12 @@ public sealed partial class Snapshot
 {
     /// <summary>Reads all keys of a prefix as they are now.</summary>
     /// <param name="etcd">The store.</param>
-    /// <param name="prefix">What the keys begin with: that of the reactor that they belong to.</param>
+    /// <param name="prefix">The key prefix: that of the reactor that owns the keys.</param>
     /// <param name="cancellationToken">Cancels the read.</param>
-    /// <returns>A snapshot as a reactor gets it, but without views and changes. Keys of an orchestrator are left out;
-    /// its members are not, if it keeps them where they are by default.</returns>
+    /// <returns>
+    /// A snapshot as a reactor gets it, but without views and changes. The orchestrator's own keys are omitted; its
+    /// members are included if they are stored at the default location.
+    /// </returns>
     /// <exception cref="EtcdException">The store refused, or was not reached.</exception>
     public static Task<Snapshot> ReadAsync(
         IEtcdClient etcd, KeyPrefix prefix, CancellationToken cancellationToken = default)

@@ -22,7 +22,7 @@ public sealed partial class Snapshot
         _views = views;
     }
 
-    /// <summary>What all its keys begin with.</summary>
+    /// <summary>The prefix of all its keys.</summary>
     public KeyPrefix Prefix { get; }
 
     /// <summary>The revision of the store that it shows.</summary>
@@ -31,7 +31,7 @@ public sealed partial class Snapshot
     /// <summary>How many keys it has.</summary>
     public int Count => Keys.Count;
 
-    /// <summary>What is different from the snapshot of the tick before.</summary>
+    /// <summary>The changes since the previous tick's snapshot.</summary>
     public ChangeSet Changes { get; }
 
     /// <summary>The members that are registered below this prefix.</summary>
@@ -51,7 +51,7 @@ public sealed partial class Snapshot
     /// <summary>What typed reads of this snapshot could not read.</summary>
     internal MalformedReads Malformed { get; } = new();
 
-    /// <summary>A key as it is stored, of whatever kind.</summary>
+    /// <summary>Finds the raw state of a key of any kind.</summary>
     /// <returns>Null if it is absent.</returns>
     public KeyState? Find(EtcdKey key) => Keys.Find(key);
 
@@ -129,6 +129,6 @@ public sealed partial class Snapshot
 /// else.</summary>
 /// <param name="Key">The key.</param>
 /// <param name="Code">Such as AO-STA-2401.</param>
-/// <param name="Reason">What the codec said.</param>
+/// <param name="Reason">The codec's error message.</param>
 /// <param name="ModRevision">The revision of the value that cannot be read.</param>
 public sealed record QuarantinedKey(EtcdKey Key, string Code, string Reason, long ModRevision);
