@@ -1,8 +1,8 @@
 namespace ActorOrchestrator.Etcd.Protocol;
 
-/// <summary>Where a cluster of etcd answers: one endpoint or several, which are members of the same cluster.</summary>
+/// <summary>The address of an etcd cluster: one endpoint or several, which are members of the same cluster.</summary>
 /// <remarks>
-/// <para>The one type that a server in the process and its clients have in common. It cannot change.</para>
+/// <para>The only type that an in-process server and its clients share. Immutable.</para>
 /// </remarks>
 public sealed class EtcdAddress : IEquatable<EtcdAddress>
 {
@@ -10,7 +10,7 @@ public sealed class EtcdAddress : IEquatable<EtcdAddress>
 
     /// <summary>Makes an address.</summary>
     /// <param name="endpoints">At least one, and none twice; the order is kept.</param>
-    /// <exception cref="ArgumentException">There is none, or one twice.</exception>
+    /// <exception cref="ArgumentException">The list is empty, or has a duplicate.</exception>
     public EtcdAddress(params ImmutableArray<EtcdEndpoint> endpoints)
     {
         if (FaultOf(endpoints) is { } fault)
@@ -27,7 +27,9 @@ public sealed class EtcdAddress : IEquatable<EtcdAddress>
     /// <summary>Reads an address.</summary>
     /// <param name="text">Endpoints with commas between them, such as <c>http://db1:2379,http://db2:2379</c>; each as
     /// <see cref="EtcdEndpoint.Parse"/> takes it.</param>
-    /// <exception cref="FormatException">It is none; the message says why, what is allowed, what to type.</exception>
+    /// <exception cref="FormatException">
+    /// The text is not an address; the message says why, and what is allowed.
+    /// </exception>
     public static EtcdAddress Parse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);

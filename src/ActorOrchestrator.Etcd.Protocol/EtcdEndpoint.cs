@@ -30,7 +30,9 @@ public sealed record EtcdEndpoint(string Host, int Port, bool Tls)
     /// <summary>Reads an endpoint.</summary>
     /// <param name="text">Such as <c>http://127.0.0.1:2379</c>, <c>https://[::1]:2379</c> or <c>db1</c>: without a
     /// scheme it is <c>http</c>, without a port <see cref="DefaultPort"/>.</param>
-    /// <exception cref="FormatException">It is none; the message says why, what is allowed, what to type.</exception>
+    /// <exception cref="FormatException">
+    /// The text is not an address; the message says why, and what is allowed.
+    /// </exception>
     public static EtcdEndpoint Parse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);

@@ -1,25 +1,27 @@
 namespace ActorOrchestrator.Etcd;
 
-/// <summary>What one call does differently from the rest.</summary>
+/// <summary>Per-call overrides of the client's options.</summary>
 public readonly record struct CallOptions
 {
-    /// <summary>How long all tries together may take.</summary>
-    /// <value>Null is <see cref="EtcdClientOptions.CallDeadline"/>, 5 seconds by default; streams have none.
-    /// <see cref="Timeout.InfiniteTimeSpan"/> waits for ever.</value>
+    /// <summary>The time limit for the call, including all retries.</summary>
+    /// <value>
+    /// Null means <see cref="EtcdClientOptions.CallDeadline"/>, 5 seconds by default; streams have none.
+    /// <see cref="Timeout.InfiniteTimeSpan"/> waits for ever.
+    /// </value>
     public TimeSpan? Deadline { get; init; }
 
-    /// <summary>Reads what the asked member has, without asking the others: faster, and perhaps old.</summary>
-    /// <remarks>For the extension methods; a <see cref="RangeRequest"/> says it by itself.</remarks>
+    /// <summary>Reads from the contacted member without consulting a quorum: faster, but possibly stale.</summary>
+    /// <remarks>Applies to the extension methods; a <see cref="RangeRequest"/> has its own field for this.</remarks>
     public bool Serializable { get; init; }
 
-    /// <summary>Ends the call when etcd has no leader, instead of waiting for one.</summary>
-    /// <value>Null is true for watches, keep-alives and elections, and false for the others.</value>
+    /// <summary>Fails the call when etcd has no leader, instead of waiting for one.</summary>
+    /// <value>Null means true for watches, keep-alives and elections, and false for the others.</value>
     public bool? RequireLeader { get; init; }
 
-    /// <summary>The one endpoint to ask; null asks the current one.</summary>
+    /// <summary>The endpoint to send the call to; null uses the current one.</summary>
     public EtcdEndpoint? Endpoint { get; init; }
 
-    /// <summary>Which failed calls the client repeats by itself.</summary>
+    /// <summary>Which failed calls the client retries automatically.</summary>
     /// <value>The default is <see cref="RepeatRule.WhenSafe"/>.</value>
     public RepeatRule Repeat { get; init; }
 
@@ -27,15 +29,17 @@ public readonly record struct CallOptions
     public string? Token { get; init; }
 }
 
-/// <summary>Which failed calls the client repeats by itself.</summary>
+/// <summary>Which failed calls the client retries automatically.</summary>
 public enum RepeatRule
 {
-    /// <summary>Those that were not applied, and reads.</summary>
+    /// <summary>Retries reads, and calls that are known not to have been applied.</summary>
     WhenSafe,
 
-    /// <summary>None.</summary>
+    /// <summary>Never retries.</summary>
     Never,
 
-    /// <summary>Also those that may have been applied: the caller vouches that twice is as good as once.</summary>
+    /// <summary>
+    /// Also retries calls that may have been applied: the caller guarantees that they are idempotent.
+    /// </summary>
     Idempotent,
 }

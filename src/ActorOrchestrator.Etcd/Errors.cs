@@ -13,7 +13,7 @@ internal static class Errors
             "Correct the values that the message names; it lists all errors at once."),
         new(
             "AO-ETC-0543",
-            "This is not the store that answered before.",
+            "The etcd store has been replaced or restored.",
             "The cluster id has changed, or a linearizable answer has a lower revision than an earlier one: etcd was "
                 + "restored from a backup, or the endpoints belong to several clusters.",
             "Check the endpoints. After a restore, reload everything that was cached before it."),
@@ -26,17 +26,18 @@ internal static class Errors
             "AO-ETC-0640",
             "The stream that keeps leases alive was lost.",
             "The member was stopped, or the network cut the connection.",
-            "Nothing: another stream is opened. Sessions are lost only if no member answers before their deadline."),
+            "No action is needed: another stream is opened. Sessions are lost only if no member answers before their "
+                + "deadline."),
         new(
             "AO-ETC-0641",
             "An endpoint does not answer keep-alives.",
             "The member hangs, or has no leader.",
-            "Nothing: another endpoint is asked. Check the health of the one that the message names."),
+            "Another endpoint is tried automatically. Check the health of the one that the message names."),
         new(
             "AO-ETC-0642",
             "A lease was not revoked.",
             "etcd did not answer while the session was closing.",
-            "Nothing: its keys live until the lease expires, which is when others can take over."),
+            "No action is needed: its keys live until the lease expires, which is when others can take over."),
         new(
             "AO-ETC-0643",
             "A Lost callback threw an exception.",
@@ -46,7 +47,8 @@ internal static class Errors
             "AO-ETC-0644",
             "A candidate key was not deleted.",
             "etcd did not answer after a campaign was abandoned.",
-            "Nothing: the key stays in the queue until its lease expires, and delays those behind it until then."),
+            "No action is needed: the key stays in the queue until its lease expires, and delays those behind it until "
+                + "then."),
         new(
             "AO-ETC-0645",
             "A candidate key cannot be watched.",

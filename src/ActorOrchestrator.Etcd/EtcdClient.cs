@@ -18,18 +18,18 @@ public sealed class EtcdClient : IEtcdClient
     private readonly EndpointRefresh? _refresh;
     private int _disposed;
 
-    /// <summary>Makes a client. Nothing is sent before the first call.</summary>
+    /// <summary>Creates a client. Nothing is sent before the first call.</summary>
     /// <param name="options">Read now; changing them later has no effect.</param>
-    /// <exception cref="EtcdOptionsException">The options cannot be right; the message has all errors.</exception>
+    /// <exception cref="EtcdOptionsException">The options are invalid; the message lists all errors.</exception>
     public EtcdClient(EtcdClientOptions options)
         : this(options, Checked(options) ? new H2Transport(H2TransportOptions.From(options)) : null!)
     {
     }
 
-    /// <summary>Makes a client on a transport of its own.</summary>
+    /// <summary>Creates a client that uses the given transport.</summary>
     /// <param name="options">Read now; changing them later has no effect.</param>
-    /// <param name="transport">Belongs to the client from now on, which disposes it.</param>
-    /// <exception cref="EtcdOptionsException">The options cannot be right; the message has all errors.</exception>
+    /// <param name="transport">The client takes ownership of the transport and disposes it.</param>
+    /// <exception cref="EtcdOptionsException">The options are invalid; the message lists all errors.</exception>
     public EtcdClient(EtcdClientOptions options, IEtcdTransport transport)
     {
         ArgumentNullException.ThrowIfNull(transport);
@@ -73,9 +73,9 @@ public sealed class EtcdClient : IEtcdClient
     /// <inheritdoc/>
     public EtcdClientStatus Status => _calls.Status();
 
-    /// <summary>A client of the given endpoints, with the defaults.</summary>
+    /// <summary>Creates a client for the given endpoints, with default options.</summary>
     /// <param name="endpoints">Such as <c>http://127.0.0.1:2379</c>; several are separated by commas.</param>
-    /// <exception cref="FormatException">An endpoint cannot be read.</exception>
+    /// <exception cref="FormatException">An endpoint cannot be parsed.</exception>
     public static EtcdClient Connect(string endpoints)
     {
         var options = new EtcdClientOptions();

@@ -4,31 +4,31 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorOrchestrator.Etcd;
 
-/// <summary>How a client behaves.</summary>
-/// <remarks>Checked when the client is made: all errors are reported at once.</remarks>
+/// <summary>The options of an etcd client.</summary>
+/// <remarks>Validated when the client is created: all errors are reported at once.</remarks>
 public sealed class EtcdClientOptions
 {
-    /// <summary>Where etcd answers. 1 to 64 endpoints; one is enough, the others are for failover.</summary>
+    /// <summary>The etcd endpoints. 1 to 64 endpoints; one is enough, the others are for failover.</summary>
     public IList<EtcdEndpoint> Endpoints { get; } = [];
 
-    /// <summary>How long all tries of a call may take, unless the call says otherwise.</summary>
+    /// <summary>The time limit for a call, including all retries, unless the call overrides it.</summary>
     /// <value>The default is 5 seconds; 1 millisecond to 1 day, or <see cref="Timeout.InfiniteTimeSpan"/>.</value>
     public TimeSpan CallDeadline { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long connecting, with TLS and HTTP/2's greeting, may take.</summary>
+    /// <summary>The time limit for connecting, including the TLS and HTTP/2 handshakes.</summary>
     /// <value>The default is 2 seconds; 10 milliseconds to 5 minutes.</value>
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How often a connection is asked whether it lives, while calls are open on it.</summary>
+    /// <summary>The interval between keep-alive pings on a connection with calls in progress.</summary>
     /// <value>The default is 10 seconds; 1 second to 1 day.</value>
     public TimeSpan KeepAliveInterval { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long nothing may come after that; then the connection is given up.</summary>
+    /// <summary>How long to wait for a response after a ping before closing the connection.</summary>
     /// <value>The default is 5 seconds; 100 milliseconds to 1 hour.</value>
     public TimeSpan KeepAliveTimeout { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Whether a connection without a call is asked, too.</summary>
-    /// <value>The default is false: servers may take it for abuse.</value>
+    /// <summary>Whether idle connections are pinged too.</summary>
+    /// <value>The default is false: servers may treat such pings as abuse.</value>
     public bool KeepAliveWithoutCalls { get; set; }
 
     /// <summary>The largest message that is sent.</summary>
@@ -43,8 +43,10 @@ public sealed class EtcdClientOptions
     /// <value>The default is null: never. 1 second to 1 day.</value>
     public TimeSpan? RefreshInterval { get; set; }
 
-    /// <summary>The user to authenticate as; null sends no token. Neither does a user without a password if there is a
-    /// certificate: then the server takes the certificate's common name for the user.</summary>
+    /// <summary>
+    /// The user to authenticate as; null sends no token. With a client certificate and no password, no token is sent
+    /// either: the server uses the certificate's common name as the user.
+    /// </summary>
     public string? User { get; set; }
 
     /// <summary>The user's password; never logged.</summary>
@@ -54,21 +56,21 @@ public sealed class EtcdClientOptions
     public EtcdTlsOptions Tls { get; set; } = new();
 
     /// <summary>The clock and the timers.</summary>
-    /// <value>The default is the machine's; tests give a virtual one.</value>
+    /// <value>The default is the system clock; tests can pass a virtual one.</value>
     public TimeProvider Time { get; set; } = EtcdDefaults.Clock;
 
-    /// <summary>Seeds the order of endpoints and the spread of backoffs.</summary>
-    /// <value>The default is null: another one in each process.</value>
+    /// <summary>Seeds the order of endpoints and the backoff jitter.</summary>
+    /// <value>The default is null: a different seed in each process.</value>
     public int? Seed { get; set; }
 
-    /// <summary>Where warnings go.</summary>
+    /// <summary>Receives the client's warnings.</summary>
     public ILogger Log { get; set; } = NullLogger.Instance;
 }
 
 /// <summary>Certificates for endpoints with <c>https</c>. Files are read again when they change.</summary>
 public sealed class EtcdTlsOptions
 {
-    /// <summary>PEM file with the authorities that are trusted; null trusts the machine's.</summary>
+    /// <summary>PEM file with the trusted CA certificates; null uses the system's trust store.</summary>
     public string? CaFile { get; set; }
 
     /// <summary>PEM file with the client's certificate; needs <see cref="KeyFile"/>.</summary>

@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.Etcd;
 
-/// <summary>Options of a client cannot be right. The message has all errors, each with what to say instead.</summary>
+/// <summary>The client's options are invalid. The message lists all errors, each with a suggested fix.</summary>
 public sealed class EtcdOptionsException : ArgumentException
 {
     internal EtcdOptionsException(ImmutableArray<string> errors)
@@ -8,7 +8,7 @@ public sealed class EtcdOptionsException : ArgumentException
             $"The etcd client options are invalid ({errors.Length} {(errors.Length == 1 ? "error" : "errors")}):"
             + string.Concat(errors.Select(error => $"{Environment.NewLine}  {error}"))) => Errors = errors;
 
-    /// <summary>One sentence each.</summary>
+    /// <summary>The errors, one sentence each.</summary>
     public ImmutableArray<string> Errors { get; }
 }
 

@@ -3,14 +3,14 @@ namespace ActorOrchestrator.Etcd;
 /// <summary>A call to etcd failed. The only exception of the client besides a cancellation by the caller.</summary>
 public class EtcdException : Exception
 {
-    /// <summary>Makes one.</summary>
+    /// <summary>Creates the exception.</summary>
     /// <param name="code">Such as <c>AO-ETC-0510</c>.</param>
-    /// <param name="status">The status of gRPC.</param>
+    /// <param name="status">The gRPC status code.</param>
     /// <param name="text">etcd's own text, or what happened.</param>
-    /// <param name="errorClass">What can be done about it.</param>
-    /// <param name="sent">What is known about the request.</param>
-    /// <param name="message">One sentence for a person.</param>
-    /// <param name="inner">The failure of the network behind it, if there was one.</param>
+    /// <param name="errorClass">The class of the error, which tells how to handle it.</param>
+    /// <param name="sent">Whether the request was sent, as far as is known.</param>
+    /// <param name="message">A human-readable message.</param>
+    /// <param name="inner">The underlying network failure, if any.</param>
     public EtcdException(
         string code,
         GrpcStatusCode status,
@@ -31,16 +31,16 @@ public class EtcdException : Exception
     /// <summary>Such as <c>AO-ETC-0510</c>; the catalogue is <c>docs/errors.md</c>.</summary>
     public string Code { get; }
 
-    /// <summary>The status of gRPC.</summary>
+    /// <summary>The gRPC status code.</summary>
     public GrpcStatusCode Status { get; }
 
     /// <summary>etcd's own text, or what happened.</summary>
     public string Text { get; }
 
-    /// <summary>What can be done about it.</summary>
+    /// <summary>The class of the error, which tells how to handle it.</summary>
     public ErrorClass Class { get; }
 
-    /// <summary>What is known about the request.</summary>
+    /// <summary>Whether the request was sent, as far as is known.</summary>
     public SendState Sent { get; }
 
     /// <summary>The method that was called, such as <c>Put</c>; empty if none was.</summary>

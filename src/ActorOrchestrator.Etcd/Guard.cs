@@ -3,10 +3,10 @@ using static ActorOrchestrator.Etcd.Protocol.Compare.Types;
 
 namespace ActorOrchestrator.Etcd;
 
-/// <summary>What a transaction compares before it does anything: <c>Guard.ModRevision("/a").EqualTo(5)</c>.</summary>
+/// <summary>Builds the conditions of a transaction: <c>Guard.ModRevision("/a").EqualTo(5)</c>.</summary>
 /// <remarks>
-/// Of a range every key has to satisfy the compare. Of an absent key all numbers are 0, and no compare of its value
-/// ever holds.
+/// For a range, every key must satisfy the comparison. For an absent key, all numbers are 0 and every value comparison
+/// fails.
 /// </remarks>
 public static class Guard
 {
@@ -28,10 +28,10 @@ public static class Guard
     /// <summary>How often the key was written since its creation; 0 if it is absent.</summary>
     public static NumberGuard Version(string key) => Version(KeyRange.Single(key));
 
-    /// <summary>The lease that the key is bound to; 0 if to none.</summary>
+    /// <summary>The lease that the key is attached to; 0 if there is none.</summary>
     public static NumberGuard Lease(KeyRange keys) => new(CompareTarget.Lease, keys);
 
-    /// <summary>The lease that the key is bound to; 0 if to none.</summary>
+    /// <summary>The lease that the key is attached to; 0 if there is none.</summary>
     public static NumberGuard Lease(string key) => Lease(KeyRange.Single(key));
 
     /// <summary>The value of the key.</summary>
@@ -40,14 +40,14 @@ public static class Guard
     /// <summary>The value of the key.</summary>
     public static ValueGuard Value(string key) => Value(KeyRange.Single(key));
 
-    /// <summary>The key is there.</summary>
+    /// <summary>The key exists.</summary>
     public static Compare Exists(string key) => CreateRevision(key).NotEqualTo(0);
 
-    /// <summary>The key is not there.</summary>
+    /// <summary>The key does not exist.</summary>
     public static Compare IsAbsent(string key) => CreateRevision(key).EqualTo(0);
 }
 
-/// <summary>A number of a key, to be compared.</summary>
+/// <summary>A numeric field of a key, to be compared.</summary>
 public readonly record struct NumberGuard
 {
     private readonly CompareTarget _target;
@@ -59,16 +59,16 @@ public readonly record struct NumberGuard
         _keys = keys;
     }
 
-    /// <summary>It is the number.</summary>
+    /// <summary>Holds if the field equals the number.</summary>
     public Compare EqualTo(long number) => Make(CompareResult.Equal, number);
 
-    /// <summary>It is another number.</summary>
+    /// <summary>Holds if the field differs from the number.</summary>
     public Compare NotEqualTo(long number) => Make(CompareResult.NotEqual, number);
 
-    /// <summary>It is above the number.</summary>
+    /// <summary>Holds if the field is greater than the number.</summary>
     public Compare GreaterThan(long number) => Make(CompareResult.Greater, number);
 
-    /// <summary>It is below the number.</summary>
+    /// <summary>Holds if the field is less than the number.</summary>
     public Compare LessThan(long number) => Make(CompareResult.Less, number);
 
     private Compare Make(CompareResult result, long number)
@@ -103,22 +103,22 @@ public readonly record struct ValueGuard
 
     internal ValueGuard(KeyRange keys) => _keys = keys;
 
-    /// <summary>It is this value.</summary>
+    /// <summary>Holds if the key has this value.</summary>
     public Compare EqualTo(ByteString value) => Make(CompareResult.Equal, value);
 
-    /// <summary>It is this value, as UTF-8.</summary>
+    /// <summary>Holds if the key has this value, encoded as UTF-8.</summary>
     public Compare EqualTo(string value) => EqualTo(ByteString.CopyFromUtf8(value));
 
-    /// <summary>It is another value.</summary>
+    /// <summary>Holds if the key has a different value.</summary>
     public Compare NotEqualTo(ByteString value) => Make(CompareResult.NotEqual, value);
 
-    /// <summary>It is another value, as UTF-8.</summary>
+    /// <summary>Holds if the key's value differs from this one, encoded as UTF-8.</summary>
     public Compare NotEqualTo(string value) => NotEqualTo(ByteString.CopyFromUtf8(value));
 
-    /// <summary>It is above this value, in the order of bytes.</summary>
+    /// <summary>Holds if the key's value is greater than this one, in byte order.</summary>
     public Compare GreaterThan(ByteString value) => Make(CompareResult.Greater, value);
 
-    /// <summary>It is below this value, in the order of bytes.</summary>
+    /// <summary>Holds if the key's value is less than this one, in byte order.</summary>
     public Compare LessThan(ByteString value) => Make(CompareResult.Less, value);
 
     private Compare Make(CompareResult result, ByteString value) => new()

@@ -34,6 +34,6 @@ public interface IEtcdClient : IAsyncDisposable
     /// <summary>Users and roles.</summary>
     IEtcdAuth Auth { get; }
 
-    /// <summary>What the client knows of its endpoints and the store. A picture of this moment.</summary>
+    /// <summary>A point-in-time view of what the client knows about its endpoints and the store.</summary>
     EtcdClientStatus Status { get; }
 }

@@ -22,7 +22,7 @@ public readonly record struct KeyRange
     /// <summary>The first key.</summary>
     public ByteString Key => _key ?? ByteString.Empty;
 
-    /// <summary>The end, which does not belong to the range: empty for a single key, <c>\0</c> for no end.</summary>
+    /// <summary>The exclusive end of the range: empty for a single key, <c>\0</c> for no upper bound.</summary>
     public ByteString End => _end ?? ByteString.Empty;
 
     /// <summary>One key.</summary>
@@ -34,8 +34,8 @@ public readonly record struct KeyRange
     public static KeyRange Single(string key) => Single(ByteString.CopyFromUtf8(key));
 
     /// <summary>All keys that begin with <paramref name="prefix"/>.</summary>
-    /// <remarks>A prefix is bytes, not a path: <c>/a</c> has <c>/ab</c> too. End it with a slash.</remarks>
-    /// <exception cref="ArgumentException">The prefix is empty: say <see cref="EntireStore"/>.</exception>
+    /// <remarks>A prefix is bytes, not a path: <c>/a</c> matches <c>/ab</c> too. End it with a slash.</remarks>
+    /// <exception cref="ArgumentException">The prefix is empty: use <see cref="EntireStore"/>.</exception>
     public static KeyRange Prefix(ByteString prefix)
     {
         byte[] end = NotEmpty(prefix).ToByteArray();
@@ -50,19 +50,18 @@ public readonly record struct KeyRange
     }
 
     /// <summary>All keys that begin with <paramref name="prefix"/>, as UTF-8.</summary>
-    /// <exception cref="ArgumentException">The prefix is empty: say <see cref="EntireStore"/>.</exception>
+    /// <exception cref="ArgumentException">The prefix is empty: use <see cref="EntireStore"/>.</exception>
     public static KeyRange Prefix(string prefix) => Prefix(ByteString.CopyFromUtf8(prefix));
 
     /// <summary>All keys from <paramref name="key"/> on.</summary>
-    /// <exception cref="ArgumentException">The key is empty: say <see cref="EntireStore"/>.</exception>
+    /// <exception cref="ArgumentException">The key is empty: use <see cref="EntireStore"/>.</exception>
     public static KeyRange From(ByteString key) => new(NotEmpty(key), Zero);
 
     /// <summary>All keys from <paramref name="key"/> on, as UTF-8.</summary>
-    /// <exception cref="ArgumentException">The key is empty: say <see cref="EntireStore"/>.</exception>
+    /// <exception cref="ArgumentException">The key is empty: use <see cref="EntireStore"/>.</exception>
     public static KeyRange From(string key) => From(ByteString.CopyFromUtf8(key));
 
-    /// <summary>The keys from <paramref name="key"/> up to <paramref name="end"/>, which does not belong to
-    /// it.</summary>
+    /// <summary>The keys from <paramref name="key"/> up to <paramref name="end"/>, exclusive.</summary>
     /// <remarks>An end that is not above the key makes an empty range, which etcd answers with nothing.</remarks>
     /// <exception cref="ArgumentException">The key or the end is empty.</exception>
     public static KeyRange Between(ByteString key, ByteString end) => new(NotEmpty(key), NotEmpty(end));

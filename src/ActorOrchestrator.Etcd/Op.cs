@@ -17,8 +17,10 @@ public static class Op
 
     /// <summary>Writes a key.</summary>
     /// <param name="key">Not empty.</param>
-    /// <param name="value">Empty is a value.</param>
-    /// <param name="lease">The lease that the key ends with; 0 for none, which also detaches it.</param>
+    /// <param name="value">The value; may be empty.</param>
+    /// <param name="lease">
+    /// The lease to attach the key to; 0 for none, which also detaches it from its current lease.
+    /// </param>
     public static RequestOp Put(ByteString key, ByteString value, long lease = 0) =>
         Put(new PutRequest { Key = key, Value = value, Lease = lease });
 

@@ -3,14 +3,14 @@ namespace ActorOrchestrator.Etcd;
 /// <summary>Builds a transaction: <c>Txn.When(…).Then(…).Else(…)</c>.</summary>
 public static class Txn
 {
-    /// <summary>The compares that all must hold.</summary>
+    /// <summary>Starts a transaction with comparisons that must all hold.</summary>
     public static TxnBuilder When(params ReadOnlySpan<Compare> compares) => new TxnBuilder().And(compares);
 
     /// <summary>A transaction without compares.</summary>
     public static TxnBuilder Of(params ReadOnlySpan<RequestOp> operations) => new TxnBuilder().Then(operations);
 }
 
-/// <summary>A transaction that is being built. etcd takes 128 compares, and 128 operations in each branch.</summary>
+/// <summary>A transaction that is being built. etcd allows 128 compares, and 128 operations in each branch.</summary>
 public sealed class TxnBuilder
 {
     private readonly TxnRequest _request = new();
@@ -36,11 +36,13 @@ public sealed class TxnBuilder
         return this;
     }
 
-    /// <summary>The message. What is built afterwards does not change it.</summary>
+    /// <summary>Builds the request. Later calls on the builder do not change it.</summary>
     public TxnRequest Build() => _request.Clone();
 
     /// <summary>Commits it.</summary>
-    /// <exception cref="EtcdException">Of class Ambiguous when the answer was lost: it is not sent again.</exception>
+    /// <exception cref="EtcdException">
+    /// With class Ambiguous if the response was lost; the request is not retried.
+    /// </exception>
     public ValueTask<TxnResponse> CommitAsync(
         IEtcdKv kv, CallOptions options = default, CancellationToken cancellationToken = default)
     {

@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.EtcdServer;
 
-/// <summary>Which old revisions are given up without being asked.</summary>
+/// <summary>How old revisions are compacted automatically.</summary>
 public enum AutoCompactionMode
 {
     /// <summary>Those that are older than some time.</summary>

@@ -34,7 +34,7 @@ internal static class ServerCatalogue
         new(
             "AO-SRV-7007",
             "This member was removed from its cluster.",
-            "A removed member never returns under its id.",
+            "A removed member cannot rejoin with the same id.",
             "Delete its data folder. To use the machine again, add it as a new member."),
         new(
             "AO-SRV-7008",
@@ -59,8 +59,8 @@ internal static class ServerCatalogue
         new(
             "AO-SRV-7012",
             "This member has lost its data.",
-            "The cluster knows the member, but its data folder is missing or empty. It would forget what it has "
-            + "promised.",
+            "The cluster knows the member, but its data folder is missing or empty. It would lose its Raft votes and "
+            + "acknowledged entries.",
             "Correct --data-dir. If the data is gone, remove the member, add it again, and start it with "
             + "--initial-cluster-state existing."),
     ];

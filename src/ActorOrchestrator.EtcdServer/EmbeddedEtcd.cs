@@ -6,8 +6,10 @@ using ActorOrchestrator.EtcdServer.Peering;
 
 namespace ActorOrchestrator.EtcdServer;
 
-/// <summary>An etcd inside this process, alone or as one member of several: what is in it survives the process if there
-/// is a folder.</summary>
+/// <summary>
+/// An etcd inside this process, alone or as one member of several: its data survives the process if it has a data
+/// folder.
+/// </summary>
 /// <remarks>
 /// <para>It speaks the whole v3 API over HTTP/2, so that <c>etcdctl</c> and every client of etcd can be used, and
 /// answers clients in this process without a socket.</para>
@@ -35,7 +37,8 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
     public EtcdAddress? Address => _listener is null ? null : new EtcdAddress(_listener.Endpoints);
 
     /// <summary>Completes when the server has ended, by <see cref="DisposeAsync"/>.</summary>
-    /// <exception cref="ServerException">It had to end by itself: its disk failed, or it was removed from its cluster.
+    /// <exception cref="ServerException">
+    /// The server had to stop: its disk failed, or it was removed from its cluster.
     /// </exception>
     public Task Ended { get; }
 
@@ -46,7 +49,7 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
     /// <summary>Starts a server. It listens when the task completes, and a single member is <see cref="Ready"/>. One of
     /// several does not wait for the others.</summary>
     /// <param name="options">Read now; changing them later has no effect.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the start.</param>
     /// <exception cref="ServerException">The options are wrong, the folder cannot be used, an address is taken, or the
     /// cluster cannot be joined; the message says what to do.</exception>
     public static async Task<EmbeddedEtcd> StartAsync(
@@ -90,14 +93,18 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
         }
     }
 
-    /// <summary>A way to the server without a socket, for one client: <c>new EtcdClient(options, transport)</c>. The
-    /// client's endpoints do not matter then.</summary>
+    /// <summary>
+    /// Opens an in-process transport to the server, for one client: <c>new EtcdClient(options, transport)</c>. The
+    /// client's endpoints do not matter then.
+    /// </summary>
     public IEtcdTransport OpenTransport() => new InProcessTransport(
         _services, _ledger, _options.Time ?? ServerParts.Clock,
         _options.MaxRequestBytes + ServerParts.TransportOverhead);
 
-    /// <summary>Lets another member lead if this one does, answers what was begun, and stops. The folder can be opened
-    /// again afterwards.</summary>
+    /// <summary>
+    /// Transfers leadership if this member leads, finishes the requests in progress, and stops. The folder can be
+    /// opened again afterwards.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
         // If that fails, the others elect a leader after their timeout, as after a crash.

@@ -8,8 +8,10 @@ namespace ActorOrchestrator.EtcdServer;
 /// <summary>Adds an embedded server to a host.</summary>
 public static class EmbeddedEtcdExtensions
 {
-    /// <summary>Adds a server that starts with the host and stops with it. Whoever needs it is added afterwards, and so
-    /// stops before it; an orchestrator finds it by <c>o.UseEmbeddedEtcd()</c>.</summary>
+    /// <summary>
+    /// Adds a server that starts with the host and stops with it. Add the services that need it afterwards, so that
+    /// they stop before it; an orchestrator selects it with <c>o.UseEmbeddedEtcd()</c>.
+    /// </summary>
     /// <remarks>
     /// <para>When the server cannot go on, because its disk failed, the host stops.</para>
     /// <para>The container has its <see cref="EtcdAddress"/> and its <see cref="EmbeddedEtcd"/> as soon as it has

@@ -15,15 +15,17 @@ public sealed class EtcdServerOptions
     /// <summary>Where a member is called unless it says otherwise, as with etcd.</summary>
     internal const string DefaultPeerUrl = "http://localhost:2380";
 
-    /// <summary>The member's name, for people.</summary>
+    /// <summary>The member's human-readable name.</summary>
     public string Name { get; set; } = "default";
 
-    /// <summary>Where the data is kept; made if it is not there.</summary>
+    /// <summary>The data folder; created if it does not exist.</summary>
     /// <value>The default is null: everything is in memory, and gone with the server.</value>
     public string? DataDir { get; set; }
 
-    /// <summary>Where clients are served. Port 0 takes a free one, and with a <see cref="DataDir"/> the same one again
-    /// after a restart, unless somebody else has it then.</summary>
+    /// <summary>
+    /// Where clients are served. Port 0 takes a free one, and with a <see cref="DataDir"/> the same one again after a
+    /// restart, unless it has been taken.
+    /// </summary>
     /// <value>The default is a free port of the loopback interface. None: only clients in this process.</value>
     public IList<EtcdEndpoint> ListenClientUrls { get; } = [new EtcdEndpoint("127.0.0.1", 0, Tls: false)];
 
@@ -31,8 +33,10 @@ public sealed class EtcdServerOptions
     /// <value>The default is where the server listens.</value>
     public IList<string> AdvertiseClientUrls { get; } = [];
 
-    /// <summary>What the other members are told to connect to. Counts only for a new folder; afterwards
-    /// <c>member update</c> changes it.</summary>
+    /// <summary>
+    /// What the other members are told to connect to. Applies only to a new folder; afterwards <c>member update</c>
+    /// changes it.
+    /// </summary>
     /// <value>The default is <c>http://localhost:2380</c>, or what <see cref="InitialCluster"/> says of this member.
     /// </value>
     public IList<string> InitialAdvertisePeerUrls { get; } = [DefaultPeerUrl];
@@ -43,23 +47,33 @@ public sealed class EtcdServerOptions
     /// <value>The default is none: the advertised ones.</value>
     public IList<EtcdEndpoint> ListenPeerUrls { get; } = [];
 
-    /// <summary>All members of the cluster, this one included, each as <c>name=url</c>. Counts only for a new folder.
-    /// Several members need a <see cref="DataDir"/>.</summary>
+    /// <summary>
+    /// All members of the cluster, this one included, each as <c>name=url</c>. Applies only to a new folder. Several
+    /// members need a <see cref="DataDir"/>.
+    /// </summary>
     /// <value>The default is none: a cluster of this member alone.</value>
     public IList<string> InitialCluster { get; } = [];
 
-    /// <summary>Whether <see cref="InitialCluster"/> is founded now, or runs already and has added this member. Counts
-    /// only for a new folder.</summary>
+    /// <summary>
+    /// Whether <see cref="InitialCluster"/> is being created, or is already running and has added this member. Applies
+    /// only to a new folder.
+    /// </summary>
     /// <value>The default is <see cref="ClusterState.New"/>.</value>
     public ClusterState InitialClusterState { get; set; }
 
-    /// <summary>Makes the ids of a new cluster differ from those of others. The same for all founders.</summary>
-    /// <value>The default is null: a random one for a single member, <c>etcd-cluster</c> for several. Counts only for a
-    /// new folder.</value>
+    /// <summary>
+    /// Makes the ids of a new cluster differ from those of others. It must be the same on all initial members.
+    /// </summary>
+    /// <value>
+    /// The default is null: a random one for a single member, <c>etcd-cluster</c> for several. Applies only to a new
+    /// folder.
+    /// </value>
     public string? InitialClusterToken { get; set; }
 
-    /// <summary>Certificates, for peer addresses with <c>https</c>. The certificate is shown in both directions, so it
-    /// must be valid for servers and for clients. With a CA, only members with a certificate of it are talked to.
+    /// <summary>
+    /// Certificates, for peer addresses with <c>https</c>. The certificate is presented in both directions, so it must
+    /// be valid for servers and for clients. With a CA, only members with a certificate that it has signed are
+    /// accepted.
     /// </summary>
     public EtcdServerTlsOptions? PeerTls { get; set; }
 
@@ -76,7 +90,9 @@ public sealed class EtcdServerOptions
     /// <value>The default is 1; 0 to 16.</value>
     public int MaxLearners { get; set; } = 1;
 
-    /// <summary>How often a leader shows that it lives, and how often time is looked at.</summary>
+    /// <summary>
+    /// The interval between the leader's heartbeats, which is also the interval of the server's timer tick.
+    /// </summary>
     /// <value>The default is 100 milliseconds; 10 milliseconds to 10 seconds.</value>
     public TimeSpan HeartbeatInterval { get; set; } = TimeSpan.FromMilliseconds(100);
 
@@ -84,15 +100,15 @@ public sealed class EtcdServerOptions
     /// <value>The default is 1 second; 5 heartbeats to 50 seconds.</value>
     public TimeSpan ElectionTimeout { get; set; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Entries between two snapshots, at least.</summary>
+    /// <summary>The minimum number of entries between two snapshots.</summary>
     /// <value>The default is 10,000; 100 to 10,000,000.</value>
     public int SnapshotCount { get; set; } = 10_000;
 
-    /// <summary>How large the store may become; then only deletes and compactions pass.</summary>
+    /// <summary>How large the store may become; beyond that, only deletes and compactions are accepted.</summary>
     /// <value>Bytes. The default is 2 GiB; 0 is the default, and a negative number no limit.</value>
     public long QuotaBackendBytes { get; set; } = DefaultQuota;
 
-    /// <summary>Which old revisions are given up without being asked.</summary>
+    /// <summary>How old revisions are compacted automatically.</summary>
     /// <value>The default is <see cref="AutoCompactionMode.Periodic"/>, which does nothing without a
     /// retention.</value>
     public AutoCompactionMode AutoCompactionMode { get; set; } = AutoCompactionMode.Periodic;
@@ -101,7 +117,7 @@ public sealed class EtcdServerOptions
     /// <value>The default is 0: all of it.</value>
     public long AutoCompactionRetention { get; set; }
 
-    /// <summary>Operations in each list of a transaction.</summary>
+    /// <summary>The maximum number of operations in each list of a transaction.</summary>
     /// <value>The default is 128; 1 to 1,000,000.</value>
     public int MaxTxnOps { get; set; } = 128;
 
@@ -109,11 +125,11 @@ public sealed class EtcdServerOptions
     /// <value>Bytes. The default is 1.5 MiB; 1 KiB to 1 GiB.</value>
     public int MaxRequestBytes { get; set; } = 1_572_864;
 
-    /// <summary>How often a watch that asks for it is told that nothing happened.</summary>
+    /// <summary>The interval between progress notifications for idle watches that requested them.</summary>
     /// <value>The default is 10 minutes; 100 milliseconds to 1 day.</value>
     public TimeSpan WatchProgressNotifyInterval { get; set; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>Whether an answer waits until the disk has it.</summary>
+    /// <summary>Whether a write is acknowledged only after it is flushed to disk.</summary>
     /// <value>The default is <see cref="Durability.Fsync"/>.</value>
     public Durability Durability { get; set; } = Durability.Fsync;
 
@@ -124,9 +140,11 @@ public sealed class EtcdServerOptions
     /// a proxy serves from the same address.</summary>
     public IList<string> Cors { get; } = [];
 
-    /// <summary>Names by which clients may call the JSON gateway and the pages of health without TLS, or <c>*</c> for
-    /// all. Addresses, names without a dot and those of <see cref="AdvertiseClientUrls"/> are always allowed.</summary>
-    /// <value>The default is none: then only addresses of the loopback interface look at names.</value>
+    /// <summary>
+    /// Names by which clients may call the JSON gateway and the health pages without TLS, or <c>*</c> for all.
+    /// Addresses, names without a dot and those of <see cref="AdvertiseClientUrls"/> are always allowed.
+    /// </summary>
+    /// <value>The default is none: host names are then only checked on loopback addresses.</value>
     public IList<string> HostWhitelist { get; } = [];
 
     /// <summary>How long a token of a user lives after its last use.</summary>
@@ -134,10 +152,10 @@ public sealed class EtcdServerOptions
     public TimeSpan AuthTokenTtl { get; set; } = TimeSpan.FromMinutes(5);
 
     /// <summary>The clock and the timers.</summary>
-    /// <value>The default is the machine's; simulations give a virtual one.</value>
+    /// <value>The default is the system clock; simulations pass a virtual one.</value>
     public TimeProvider? Time { get; set; }
 
-    /// <summary>Where the server says what it does.</summary>
+    /// <summary>Receives the server's log.</summary>
     public ILogger Log { get; set; } = NullLogger.Instance;
 
     /// <summary>Why the member must not talk to others, in sentences; null if it may. Then it opens no peer port,
@@ -145,13 +163,13 @@ public sealed class EtcdServerOptions
     internal string? WhyAlone { get; set; }
 }
 
-/// <summary>How a member with a new folder comes to its cluster.</summary>
+/// <summary>Whether a member with a new folder creates or joins its cluster.</summary>
 public enum ClusterState
 {
-    /// <summary>It founds it, with the other members of the initial cluster.</summary>
+    /// <summary>It creates the cluster, together with the other members of the initial cluster.</summary>
     New,
 
-    /// <summary>It joins one that runs, after <c>member add</c>.</summary>
+    /// <summary>It joins a running cluster, after <c>member add</c>.</summary>
     Existing,
 }
 
@@ -167,12 +185,13 @@ public enum Durability
 }
 
 /// <summary>PEM files of a server. They are read again when they change.</summary>
-/// <param name="CertFile">The certificate, and those between it and its authority.</param>
+/// <param name="CertFile">The certificate, followed by its intermediate certificates.</param>
 /// <param name="KeyFile">Its private key, unencrypted.</param>
-/// <param name="TrustedCaFile">The authorities of clients: with it, only clients with a certificate are served.</param>
-/// <param name="ClientCertAuth">Whether a client that sends no token is the user whose name is the common name of its
-/// certificate, while authentication is on. The default is false; true needs <paramref name="TrustedCaFile"/>. The JSON
-/// gateway always needs a token.</param>
+/// <param name="TrustedCaFile">The trusted client CAs; if set, only clients with a certificate are served.</param>
+/// <param name="ClientCertAuth">
+/// Whether clients without a token are authenticated by their certificate's common name, while authentication is on.
+/// The default is false; true needs <paramref name="TrustedCaFile"/>. The JSON gateway always needs a token.
+/// </param>
 public sealed record EtcdServerTlsOptions(
     string CertFile, string KeyFile, string? TrustedCaFile = null, bool ClientCertAuth = false)
 {
@@ -180,8 +199,10 @@ public sealed record EtcdServerTlsOptions(
     /// <value>The default is TLS 1.2 and 1.3, which are all that can be served.</value>
     public SslProtocols Versions { get; init; } = SslProtocols.Tls12 | SslProtocols.Tls13;
 
-    /// <summary>The ciphers that may be used. Without one of TLS 1.3, that version keeps all of its own. Windows
-    /// chooses them itself.</summary>
+    /// <summary>
+    /// The ciphers that may be used. If none is a TLS 1.3 suite, TLS 1.3 keeps all its default suites. On Windows the
+    /// operating system chooses them.
+    /// </summary>
     /// <value>The default is none: those of .NET.</value>
     public IReadOnlyList<TlsCipherSuite> CipherSuites { get; init; } = [];
 }

@@ -42,7 +42,7 @@ public enum MessageKind
     /// <summary>That index; the context comes back.</summary>
     ReadIndexAnswer = 12,
 
-    /// <summary>A member asks the leader to give its office to the member whose id is the context.</summary>
+    /// <summary>A member asks the leader to transfer leadership to the member whose id is the context.</summary>
     TransferLeader = 13,
 
     /// <summary>The leader tells its successor to campaign at once.</summary>

@@ -3,7 +3,7 @@ namespace ActorOrchestrator.Raft;
 /// <summary>How one member of a group behaves. All members should have the same, apart from id and seed.</summary>
 public sealed record RaftConfig
 {
-    /// <summary>Who this node is.</summary>
+    /// <summary>The id of this node.</summary>
     /// <value>Not 0, unique in the group, and never given to another member, not even after a removal.</value>
     public required ulong Id { get; init; }
 
@@ -15,7 +15,7 @@ public sealed record RaftConfig
     /// <value>The default is 10 ticks; more than <see cref="HeartbeatTicks"/>.</value>
     public int ElectionTicks { get; init; } = 10;
 
-    /// <summary>How often a leader shows that it lives.</summary>
+    /// <summary>The interval between the leader's heartbeats.</summary>
     /// <value>The default is 1 tick; 1 or more.</value>
     public int HeartbeatTicks { get; init; } = 1;
 

@@ -90,8 +90,10 @@ public sealed partial class RaftNode
 
     /// <summary>Entries that were advanced without a flush are on the disk: a leader counts its own copy from now on.
     /// </summary>
-    /// <param name="term">Of the last of them.</param>
-    /// <param name="index">Of the last of them. One that was replaced since counts for nothing.</param>
+    /// <param name="term">The term of the last flushed entry.</param>
+    /// <param name="index">
+    /// The index of the last flushed entry. It is ignored if that entry has since been replaced.
+    /// </param>
     public void ReportFlushed(long term, long index)
     {
         if (index > Flushed && index <= Log.StableIndex && Log.TermAt(index) == term)

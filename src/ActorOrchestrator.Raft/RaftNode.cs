@@ -11,7 +11,7 @@ public sealed partial class RaftNode
     /// <summary>Begins where the storage's snapshot ends, as a follower; committed entries above it are given to be
     /// applied again.</summary>
     /// <param name="config">How it behaves.</param>
-    /// <param name="storage">What it saved in its earlier lives.</param>
+    /// <param name="storage">The state that it saved before a restart.</param>
     /// <exception cref="ArgumentException">A value of the configuration is out of its bounds.</exception>
     /// <exception cref="RaftViolationException">More is committed than was saved.</exception>
     public RaftNode(RaftConfig config, IRaftStorage storage)
@@ -36,7 +36,7 @@ public sealed partial class RaftNode
     /// <summary>The newest term that it has seen.</summary>
     public long Term { get; private set; }
 
-    /// <summary>What it does.</summary>
+    /// <summary>Its current role.</summary>
     public RaftRole Role => _role.Kind;
 
     /// <summary>Who leads in its term; 0 if it does not know.</summary>
@@ -85,7 +85,7 @@ public sealed partial class RaftNode
     /// <param name="to">A voter that does not lead.</param>
     public StepResult TransferLeadership(ulong to) => _role.Transfer(to);
 
-    /// <summary>Stops believing in the leader without campaigning, for who knows that it is gone.</summary>
+    /// <summary>Forgets the current leader without campaigning. Use it when the leader is known to be gone.</summary>
     public void ForgetLeader() => Leader = Role == RaftRole.Leader ? Leader : 0;
 
     /// <summary>A message to a peer could not be sent.</summary>
@@ -113,7 +113,7 @@ public sealed partial class RaftNode
         return Conf;
     }
 
-    /// <summary>A picture for people and tests; allocates.</summary>
+    /// <summary>A point-in-time status, for diagnostics and tests; allocates.</summary>
     public RaftStatus Status()
     {
         var leader = _role as Leader;

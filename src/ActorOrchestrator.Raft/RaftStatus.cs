@@ -16,16 +16,16 @@ public enum RaftRole
     Leader,
 }
 
-/// <summary>A picture of a node, for people and for tests.</summary>
+/// <summary>The point-in-time status of a node, for diagnostics and tests.</summary>
 /// <param name="Id">The node's.</param>
-/// <param name="Role">What it does.</param>
+/// <param name="Role">Its current role.</param>
 /// <param name="Leader">Whom it follows; 0 for nobody.</param>
 /// <param name="State">What it wants on its disk.</param>
 /// <param name="Applied">The last entry that is applied.</param>
-/// <param name="FirstIndex">Of the oldest entry that is still in the log.</param>
-/// <param name="LastIndex">Of the newest one, saved or not.</param>
+/// <param name="FirstIndex">The index of the oldest entry that is still in the log.</param>
+/// <param name="LastIndex">The index of the newest entry, saved or not.</param>
 /// <param name="Conf">The members as far as applied.</param>
-/// <param name="TransferTo">Who shall lead next; 0 if nothing of that kind is going on.</param>
+/// <param name="TransferTo">The target of a leadership transfer; 0 if none is in progress.</param>
 /// <param name="UncommittedBytes">What counts towards <see cref="RaftConfig.MaxUncommittedBytes"/>.</param>
 /// <param name="Peers">What a leader knows of each member, itself included, by id; empty for others.</param>
 public sealed record RaftStatus(

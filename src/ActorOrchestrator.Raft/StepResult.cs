@@ -9,7 +9,7 @@ public enum StepResult
     /// <summary>No leader is known. Try again later.</summary>
     NoLeader,
 
-    /// <summary>The leader is giving its office to another member. Try again later.</summary>
+    /// <summary>The leader is transferring leadership to another member. Try again later.</summary>
     TransferRunning,
 
     /// <summary>Too many bytes are proposed and not committed. Try again later.</summary>
@@ -34,7 +34,7 @@ public enum StepResult
     /// <summary>The message is of a term that is over.</summary>
     OldTerm,
 
-    /// <summary>Somebody wants to be elected although the leader is heard.</summary>
+    /// <summary>A vote was requested although the leader is still active.</summary>
     LeaderAlive,
 
     /// <summary>The message means nothing to the node in its role, or is from nobody it knows.</summary>

@@ -29,10 +29,11 @@ public sealed class GrpcTransport : IEtcdTransport
     }
 
     /// <summary>Makes channels as dotnet-etcd does, without its retry policy, for each endpoint of a client.</summary>
-    /// <param name="options">Gives the times of connections. Its <see cref="EtcdClientOptions.Tls"/> must be empty.
+    /// <param name="options">
+    /// Supplies the connection timeouts. Its <see cref="EtcdClientOptions.Tls"/> must be empty.
     /// </param>
     /// <param name="configure">Changes the channels.</param>
-    /// <exception cref="ArgumentException">The options name files of TLS.</exception>
+    /// <exception cref="ArgumentException">The options name TLS files.</exception>
     public GrpcTransport(EtcdClientOptions options, DotnetEtcdOptions? configure = null)
     {
         var channels = new DotnetEtcdChannels(options, configure ?? new DotnetEtcdOptions());

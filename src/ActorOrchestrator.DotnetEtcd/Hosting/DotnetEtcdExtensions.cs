@@ -6,7 +6,7 @@ namespace ActorOrchestrator.DotnetEtcd;
 public static class DotnetEtcdExtensions
 {
     /// <summary>Uses channels as dotnet-etcd makes them, one for each endpoint, without its retry policy.</summary>
-    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="options">The orchestrator's options.</param>
     /// <param name="address">Such as <c>http://db1:2379,http://db2:2379</c>.</param>
     /// <param name="channels">What you give to dotnet-etcd's client: channel options, TLS, interceptors.</param>
     /// <param name="configure">Changes the options of the client, such as its user.</param>
@@ -22,9 +22,10 @@ public static class DotnetEtcdExtensions
         return options.UseEtcd(_ => parsed, configure, client => new GrpcTransport(client, own));
     }
 
-    /// <summary>Uses a channel of the application, which disposes of it. It must not have a retry or hedging policy.
+    /// <summary>
+    /// Uses a channel that the application owns and disposes. It must not have a retry or hedging policy.
     /// </summary>
-    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="options">The orchestrator's options.</param>
     /// <param name="channel">Such as a <c>GrpcChannel</c>.</param>
     /// <param name="configure">Changes the options of the client, such as its user.</param>
     public static OrchestratorOptions UseDotnetEtcd(
@@ -35,8 +36,8 @@ public static class DotnetEtcdExtensions
     }
 
     /// <summary>Uses an invoker, such as a channel with interceptors. It must not repeat calls.</summary>
-    /// <param name="options">Of the orchestrator.</param>
-    /// <param name="invoker">Messages about it name the endpoint <c>grpc-channel</c>.</param>
+    /// <param name="options">The orchestrator's options.</param>
+    /// <param name="invoker">The invoker. Error messages refer to it as the endpoint <c>grpc-channel</c>.</param>
     /// <param name="configure">Changes the options of the client, such as its user.</param>
     public static OrchestratorOptions UseDotnetEtcd(
         this OrchestratorOptions options, CallInvoker invoker, Action<EtcdClientOptions>? configure = null)

@@ -21,8 +21,8 @@ public sealed class EtcdCallInvoker : CallInvoker, IAsyncDisposable
     private readonly EtcdEndpoint _endpoint;
 
     /// <summary>Calls over a transport.</summary>
-    /// <param name="transport">Belongs to the invoker from now on, which disposes of it.</param>
-    /// <param name="endpoint">Where to. An embedded server's transport needs none.</param>
+    /// <param name="transport">The invoker takes ownership of the transport and disposes it.</param>
+    /// <param name="endpoint">The endpoint to call. An embedded server's transport needs none.</param>
     public EtcdCallInvoker(IEtcdTransport transport, EtcdEndpoint? endpoint = null)
     {
         ArgumentNullException.ThrowIfNull(transport);
@@ -32,7 +32,7 @@ public sealed class EtcdCallInvoker : CallInvoker, IAsyncDisposable
 
     /// <summary>Calls over ActorOrchestrator's own connection. Nothing is sent before the first call.</summary>
     /// <param name="endpoint">Such as <c>http://127.0.0.1:2379</c>.</param>
-    /// <param name="configure">Changes TLS and the times of the connection; other options have no effect.</param>
+    /// <param name="configure">Changes TLS and the connection timeouts; other options have no effect.</param>
     /// <exception cref="FormatException">It is not one endpoint.</exception>
     /// <exception cref="EtcdOptionsException">The options are invalid.</exception>
     public static EtcdCallInvoker Connect(string endpoint, Action<EtcdClientOptions>? configure = null)

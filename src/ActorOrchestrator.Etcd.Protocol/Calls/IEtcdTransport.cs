@@ -18,9 +18,11 @@ public interface IEtcdTransport : IAsyncDisposable
     bool SingleThreaded { get; }
 
     /// <summary>Starts a call. Never blocks and never throws for a failure of the network.</summary>
-    /// <param name="endpoint">Where to.</param>
-    /// <param name="head">What is said before the first message.</param>
-    /// <param name="sink">Is told messages and the end. It is never called before this method has returned.</param>
+    /// <param name="endpoint">The endpoint to call.</param>
+    /// <param name="head">The call's head, which is sent before the first message.</param>
+    /// <param name="sink">
+    /// Receives the messages and the end of the call. It is never called before this method has returned.
+    /// </param>
     /// <returns>The sending side of the call.</returns>
     IEtcdCall Open(EtcdEndpoint endpoint, in CallHead head, ICallSink sink);
 }
@@ -28,7 +30,7 @@ public interface IEtcdTransport : IAsyncDisposable
 /// <summary>The sending side of a call. Thread-safe, except that sends do not overlap.</summary>
 public interface IEtcdCall
 {
-    /// <summary>Sends a message. What is sent after the end is dropped without a word.</summary>
+    /// <summary>Sends a message. Messages sent after the call has ended are silently dropped.</summary>
     /// <param name="message">Written before the method returns; the caller may change it afterwards.</param>
     /// <param name="last">Whether this side is finished with it: END_STREAM goes with the message.</param>
     void Send(IMessage message, bool last);
@@ -51,7 +53,7 @@ public interface IEtcdCall
 public interface ICallSink
 {
     /// <summary>A whole message came.</summary>
-    /// <param name="message">The payload without its prefix. The memory is the transport's again on return.</param>
+    /// <param name="message">The payload without its prefix. The memory is only valid until the method returns.</param>
     void OnMessage(ReadOnlySequence<byte> message);
 
     /// <summary>The call is over. Called at most once, and nothing is called after it.</summary>
@@ -62,8 +64,10 @@ public interface ICallSink
 /// <param name="Method">Which method.</param>
 /// <param name="Token">Sent as <c>token</c> and <c>authorization</c>; null sends neither.</param>
 /// <param name="RequireLeader">Sends <c>hasleader: true</c>.</param>
-/// <param name="Timeout">Sent as <c>grpc-timeout</c>; <see cref="System.Threading.Timeout.InfiniteTimeSpan"/> sends
-/// none. The transport does not watch over it.</param>
+/// <param name="Timeout">
+/// Sent as <c>grpc-timeout</c>; <see cref="System.Threading.Timeout.InfiniteTimeSpan"/> sends none. The transport does
+/// not enforce it.
+/// </param>
 /// <param name="Lane">Which connection of the endpoint.</param>
 /// <param name="ReadsSlowly">Whether the window of the stream opens again only by
 /// <see cref="IEtcdCall.Consumed"/>.</param>
@@ -90,7 +94,7 @@ public enum CallLane
 /// <summary>How a call ended.</summary>
 /// <param name="Status">The server's status, or the one that the failure stands for.</param>
 /// <param name="Text">The server's text, decoded, or what happened; empty for OK.</param>
-/// <param name="Sent">What is known about the request.</param>
+/// <param name="Sent">Whether the request was sent, as far as is known.</param>
 /// <param name="Failure">Which of the failures that have no answer this is.</param>
 /// <param name="Cause">The exception behind a failure of the network, if there was one.</param>
 public readonly record struct CallEnd(
@@ -100,7 +104,7 @@ public readonly record struct CallEnd(
     CallFailure Failure = CallFailure.None,
     Exception? Cause = null);
 
-/// <summary>The failures of which the transport, not the server, tells.</summary>
+/// <summary>Failures that the transport reports, rather than the server.</summary>
 public enum CallFailure
 {
     /// <summary>None: the status is the server's.</summary>

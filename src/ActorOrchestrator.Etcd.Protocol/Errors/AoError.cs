@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.Etcd.Protocol;
 
-/// <summary>A line of the catalogue of errors.</summary>
+/// <summary>An entry of the error catalogue.</summary>
 /// <param name="Code">Such as <c>AO-ETC-0510</c>; a number is never used twice.</param>
 /// <param name="Message">What is wrong.</param>
 /// <param name="Cause">Why it happens.</param>

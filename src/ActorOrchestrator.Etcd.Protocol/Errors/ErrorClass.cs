@@ -12,7 +12,7 @@ public enum ErrorClass
     /// <summary>A write may have been applied or not: read before repeating. A read can be repeated.</summary>
     Ambiguous,
 
-    /// <summary>The present state forbids it: read, and decide again.</summary>
+    /// <summary>The request conflicts with the current state: read it, and decide again.</summary>
     Conflict,
 
     /// <summary>The lease, revision or token that it names is gone for ever.</summary>

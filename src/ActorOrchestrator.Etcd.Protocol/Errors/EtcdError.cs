@@ -5,7 +5,7 @@ namespace ActorOrchestrator.Etcd.Protocol;
 /// <param name="Status">The status that etcd gives with it.</param>
 /// <param name="Text">etcd's text, whole; for what etcd does not say, what happened.</param>
 /// <param name="Class">What can be done about it, for a request that writes.</param>
-/// <param name="RaisesAlarm">Whether it stays until somebody acts, so that an operator is to know.</param>
+/// <param name="RaisesAlarm">Whether it persists until an operator acts, and so should raise an alert.</param>
 public sealed record EtcdError(
     string Code, GrpcStatusCode Status, string Text, ErrorClass Class, bool RaisesAlarm = false)
 {

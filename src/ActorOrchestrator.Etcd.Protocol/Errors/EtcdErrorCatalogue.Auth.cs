@@ -54,7 +54,7 @@ public static partial class EtcdErrorCatalogue
                 "Specify read, write or both, and the keys."),
             new(
                 "AO-ETC-0569",
-                "The change would make authentication useless.",
+                "The change would break authentication.",
                 "The user root or its role root would be taken away while authentication is on.",
                 "Disable authentication first, or leave root as it is."),
             new(
@@ -82,7 +82,8 @@ public static partial class EtcdErrorCatalogue
                 "AO-ETC-0574",
                 "Authentication is off.",
                 "A user and password are sent to a cluster that does not authenticate.",
-                "None: the client continues without a token. Leave user and password out, or enable authentication."),
+                "No action is needed: the client continues without a token. Leave user and password out, or enable "
+                    + "authentication."),
             new(
                 "AO-ETC-0575",
                 "The token is not valid.",

@@ -36,7 +36,7 @@ public static partial class EtcdErrorCatalogue
                 "AO-ETC-0555",
                 "The member is not a learner.",
                 "Only a learner can be promoted; this member votes already.",
-                "None is needed: the member is already a voting member."),
+                "No action is needed: the member can already vote."),
             new(
                 "AO-ETC-0556",
                 "The learner has not caught up.",
@@ -71,7 +71,8 @@ public static partial class EtcdErrorCatalogue
                 "AO-ETC-0583",
                 "The learner does not serve this request.",
                 "An endpoint of the client is a learner, which serves serializable reads only.",
-                "None: the client goes to the next endpoint. Leave learners out of the client's endpoints."),
+                "No action is needed: the client goes to the next endpoint. Leave learners out of the client's "
+                    + "endpoints."),
             new(
                 "AO-ETC-0584",
                 "The leader changed during the request.",
@@ -106,7 +107,7 @@ public static partial class EtcdErrorCatalogue
                 "AO-ETC-0590",
                 "The member is not the leader.",
                 "Only the leader does this, and leadership has moved.",
-                "None: the client asks the next endpoint."),
+                "No action is needed: the client asks the next endpoint."),
             new(
                 "AO-ETC-0591",
                 "The member cannot be made leader.",
@@ -153,7 +154,7 @@ public static partial class EtcdErrorCatalogue
                 "AO-ETC-0599",
                 "No downgrade is in progress.",
                 "There is nothing to cancel.",
-                "None is needed."),
+                "No action is needed."),
         ];
     }
 }

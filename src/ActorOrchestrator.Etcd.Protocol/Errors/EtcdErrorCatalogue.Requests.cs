@@ -77,7 +77,7 @@ public static partial class EtcdErrorCatalogue
                 "Open a new session, and read what is left of the old one's keys before continuing."),
             new(
                 "AO-ETC-0531",
-                "The id of the lease is taken.",
+                "The lease id is already in use.",
                 "A grant names an id that another lease has. After a lost answer it may be the caller's own lease.",
                 "Let the server choose the id, or use another one."),
             new(
@@ -89,7 +89,7 @@ public static partial class EtcdErrorCatalogue
                 "AO-ETC-0540",
                 "The server ended the watch stream.",
                 "The member is stopped, or dropped the stream.",
-                "None: the client opens another stream and resumes each watch where it was."),
+                "No action is needed: the client opens another stream and resumes each watch where it was."),
             new(
                 "AO-ETC-0541",
                 "A watcher was paused because it is not being read.",

@@ -23,7 +23,7 @@ public static partial class EtcdErrorTexts
     public static EtcdError MemberNotFound { get; } =
         new("AO-ETC-0552", GrpcStatusCode.NotFound, "etcdserver: member not found", ErrorClass.Conflict);
 
-    /// <summary>A peer URL is none.</summary>
+    /// <summary>A peer URL is invalid.</summary>
     public static EtcdError MemberUrlsInvalid { get; } =
         new(
             "AO-ETC-0553",
@@ -165,7 +165,7 @@ public static partial class EtcdErrorTexts
             "etcdserver: cluster version not found during downgrade",
             ErrorClass.Transient);
 
-    /// <summary>The version to go down to is none.</summary>
+    /// <summary>The downgrade target version is malformed.</summary>
     public static EtcdError WrongDowngradeVersionFormat { get; } =
         new(
             "AO-ETC-0596",

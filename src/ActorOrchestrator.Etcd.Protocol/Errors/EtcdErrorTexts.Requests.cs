@@ -73,7 +73,7 @@ public static partial class EtcdErrorTexts
     public static EtcdError TooManyRequests { get; } =
         new("AO-ETC-0523", GrpcStatusCode.ResourceExhausted, "etcdserver: too many requests", ErrorClass.Transient);
 
-    /// <summary>The lease has expired, was revoked, or never was.</summary>
+    /// <summary>The lease has expired, was revoked, or never existed.</summary>
     public static EtcdError LeaseNotFound { get; } =
         new("AO-ETC-0530", GrpcStatusCode.NotFound, "etcdserver: requested lease not found", ErrorClass.Gone);
 

@@ -11,11 +11,13 @@ public interface IEtcdAuth
     ValueTask<AuthDisableResponse> DisableAsync(
         AuthDisableRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Whether authentication is on; not answered by etcd 3.4.</summary>
+    /// <summary>Returns whether authentication is enabled; not supported by etcd 3.4.</summary>
     ValueTask<AuthStatusResponse> StatusAsync(
         AuthStatusRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>A token for a name and a password. The client does this by itself for its own user.</summary>
+    /// <summary>
+    /// Exchanges a user name and password for a token. The client does this automatically for its own user.
+    /// </summary>
     ValueTask<AuthenticateResponse> AuthenticateAsync(
         AuthenticateRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
@@ -31,21 +33,21 @@ public interface IEtcdAuth
     ValueTask<AuthUserListResponse> UserListAsync(
         AuthUserListRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Deletes a user and ends its tokens.</summary>
+    /// <summary>Deletes a user and invalidates its tokens.</summary>
     ValueTask<AuthUserDeleteResponse> UserDeleteAsync(
         AuthUserDeleteRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Changes a password and ends the tokens of the user.</summary>
+    /// <summary>Changes a user's password and invalidates the user's tokens.</summary>
     ValueTask<AuthUserChangePasswordResponse> UserChangePasswordAsync(
         AuthUserChangePasswordRequest request,
         CallOptions options = default,
         CancellationToken cancellationToken = default);
 
-    /// <summary>Gives a role to a user.</summary>
+    /// <summary>Grants a role to a user.</summary>
     ValueTask<AuthUserGrantRoleResponse> UserGrantRoleAsync(
         AuthUserGrantRoleRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Takes a role from a user.</summary>
+    /// <summary>Revokes a role from a user.</summary>
     ValueTask<AuthUserRevokeRoleResponse> UserRevokeRoleAsync(
         AuthUserRevokeRoleRequest request,
         CallOptions options = default,
@@ -63,17 +65,17 @@ public interface IEtcdAuth
     ValueTask<AuthRoleListResponse> RoleListAsync(
         AuthRoleListRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Deletes a role, and takes it from all users.</summary>
+    /// <summary>Deletes a role, and revokes it from all users.</summary>
     ValueTask<AuthRoleDeleteResponse> RoleDeleteAsync(
         AuthRoleDeleteRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Gives a permission to a role.</summary>
+    /// <summary>Grants a permission to a role.</summary>
     ValueTask<AuthRoleGrantPermissionResponse> RoleGrantPermissionAsync(
         AuthRoleGrantPermissionRequest request,
         CallOptions options = default,
         CancellationToken cancellationToken = default);
 
-    /// <summary>Takes a permission from a role.</summary>
+    /// <summary>Revokes a permission from a role.</summary>
     ValueTask<AuthRoleRevokePermissionResponse> RoleRevokePermissionAsync(
         AuthRoleRevokePermissionRequest request,
         CallOptions options = default,

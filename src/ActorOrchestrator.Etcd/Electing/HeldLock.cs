@@ -3,11 +3,11 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Etcd;
 
-/// <summary>A lock that was taken.</summary>
+/// <summary>An acquired lock.</summary>
 /// <remarks>
 /// <para>
-/// A lock of a lost session is not held: ask <see cref="Held"/> before each act, let <see cref="Lost"/> end what takes
-/// longer, and guard what is written by <see cref="FencingToken.Guard"/>.
+/// The lock is lost with its session: check <see cref="Held"/> before each action, cancel long-running work with
+/// <see cref="Lost"/>, and guard writes with <see cref="FencingToken.Guard"/>.
 /// </para>
 /// <para>All members are thread-safe. Disposing unlocks.</para>
 /// </remarks>
@@ -21,13 +21,13 @@ public sealed class HeldLock : IAsyncDisposable
         _own = own;
     }
 
-    /// <summary>The lock.</summary>
+    /// <summary>The name of the lock.</summary>
     public string Name { get; }
 
     /// <summary>The key that holds it: <c>{name}/{lease}</c>.</summary>
     public ByteString Key => _own.Token.Key;
 
-    /// <summary>Proves this hold; above those of all holders before.</summary>
+    /// <summary>The fencing token of this acquisition; higher than those of all earlier holders.</summary>
     public FencingToken Token => _own.Token;
 
     /// <summary>The session that the lock depends on.</summary>
@@ -37,18 +37,22 @@ public sealed class HeldLock : IAsyncDisposable
     /// the session's local deadline has not passed.</summary>
     public bool Held => _own.Holds;
 
-    /// <summary>Fires when the lock is not held any more: the session is lost, the key was deleted, or it is unlocked;
-    /// then before the key is deleted.</summary>
-    /// <remarks>Listeners run on the thread pool; nobody waits for them.</remarks>
+    /// <summary>
+    /// Fires when the lock is no longer held: the session is lost, the key was deleted, or it is unlocked. On unlock,
+    /// it fires before the key is deleted.
+    /// </summary>
+    /// <remarks>Callbacks run on the thread pool and are not awaited.</remarks>
     public CancellationToken Lost => _own.Lost;
 
-    /// <summary>Completes with how the hold ended; never fails.</summary>
+    /// <summary>Completes with the reason the lock was released or lost; never fails.</summary>
     public Task<TenureEnd> Ended => _own.Ended;
 
-    /// <summary>Gives the lock back: <see cref="Held"/> is false at once, then the key is deleted. Asks until etcd
-    /// answers or the session is over.</summary>
-    /// <param name="cancellationToken">Gives up waiting; unlocking goes on.</param>
-    /// <returns>How the hold ended. Repeating it returns the same.</returns>
+    /// <summary>
+    /// Releases the lock: <see cref="Held"/> becomes false immediately, then the key is deleted. Retries until etcd
+    /// answers or the session ends.
+    /// </summary>
+    /// <param name="cancellationToken">Stops waiting; the unlock continues.</param>
+    /// <returns>The reason the lock was released or lost. Repeated calls return the same value.</returns>
     /// <exception cref="EtcdException">etcd refuses to delete the key, which then stays until the session ends. It can
     /// be tried again.</exception>
     public Task<TenureEnd> UnlockAsync(CancellationToken cancellationToken = default) =>

@@ -3,7 +3,7 @@ namespace ActorOrchestrator.Etcd;
 /// <summary>How a leadership or the hold of a lock ended.</summary>
 public enum TenureEnd
 {
-    /// <summary>Its owner gave it back: the key is deleted.</summary>
+    /// <summary>The owner resigned or unlocked, and the key was deleted.</summary>
     GivenBack,
 
     /// <summary>Somebody else deleted the key.</summary>

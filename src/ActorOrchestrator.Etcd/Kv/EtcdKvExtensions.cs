@@ -2,10 +2,10 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Etcd;
 
-/// <summary>The usual calls, with texts as UTF-8.</summary>
+/// <summary>Shortcuts for common calls, with strings encoded as UTF-8.</summary>
 public static class EtcdKvExtensions
 {
-    /// <summary>The pair of a key; null if it is absent.</summary>
+    /// <summary>Gets the key-value pair of a key; null if it is absent.</summary>
     public static async ValueTask<KeyValue?> GetAsync(
         this IEtcdKv kv, string key, CallOptions options = default, CancellationToken cancellationToken = default)
     {
@@ -14,7 +14,9 @@ public static class EtcdKvExtensions
         return response.Kvs.FirstOrDefault();
     }
 
-    /// <summary>All pairs of a range, at once: see <see cref="IEtcdKv.RangePagesAsync"/> for large ones.</summary>
+    /// <summary>
+    /// Gets all key-value pairs of a range in one response; see <see cref="IEtcdKv.RangePagesAsync"/> for large ranges.
+    /// </summary>
     public static ValueTask<RangeResponse> GetAsync(
         this IEtcdKv kv, KeyRange range, CallOptions options = default, CancellationToken cancellationToken = default)
     {
@@ -24,12 +26,14 @@ public static class EtcdKvExtensions
     }
 
     /// <summary>Writes a key.</summary>
-    /// <param name="kv">The keys.</param>
+    /// <param name="kv">The key-value client.</param>
     /// <param name="key">Not empty.</param>
-    /// <param name="value">Empty is a value.</param>
-    /// <param name="lease">The lease that the key ends with; 0 for none, which also detaches it.</param>
-    /// <param name="options">What this call does differently.</param>
-    /// <param name="cancellationToken">Gives the call up; it may have been applied.</param>
+    /// <param name="value">The value; may be empty.</param>
+    /// <param name="lease">
+    /// The lease to attach the key to; 0 for none, which also detaches it from its current lease.
+    /// </param>
+    /// <param name="options">Per-call options.</param>
+    /// <param name="cancellationToken">Cancels the call; it may already have been applied.</param>
     public static ValueTask<PutResponse> PutAsync(
         this IEtcdKv kv,
         string key,

@@ -7,24 +7,34 @@ namespace ActorOrchestrator.Etcd;
 /// </remarks>
 public interface IEtcdKv
 {
-    /// <summary>Reads keys. Repeated by the client when a try is lost.</summary>
-    /// <exception cref="EtcdException">AO-ETC-0520: the revision is compacted. AO-ETC-0521: it is not there
-    /// yet.</exception>
+    /// <summary>Reads keys. The client retries it automatically if an attempt is lost.</summary>
+    /// <exception cref="EtcdException">
+    /// AO-ETC-0520: the revision is compacted. AO-ETC-0521: the revision is in the future.
+    /// </exception>
     ValueTask<RangeResponse> RangeAsync(
         RangeRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
     /// <summary>Writes a key.</summary>
-    /// <exception cref="EtcdException">Of class Ambiguous when the answer was lost: it is not sent again.</exception>
+    /// <exception cref="EtcdException">
+    /// With class Ambiguous if the response was lost; the request is not retried.
+    /// </exception>
     ValueTask<PutResponse> PutAsync(
         PutRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Deletes keys; deleting nothing is no error.</summary>
-    /// <exception cref="EtcdException">Of class Ambiguous when the answer was lost: it is not sent again.</exception>
+    /// <summary>Deletes keys; deleting nothing is not an error.</summary>
+    /// <exception cref="EtcdException">
+    /// With class Ambiguous if the response was lost; the request is not retried.
+    /// </exception>
     ValueTask<DeleteRangeResponse> DeleteRangeAsync(
         DeleteRangeRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Compares, and then does one of two lists of operations. That the compares fail is an answer.</summary>
-    /// <exception cref="EtcdException">Of class Ambiguous when the answer was lost: it is not sent again.</exception>
+    /// <summary>
+    /// Evaluates the comparisons, then runs one of two lists of operations. A failed comparison is a normal response,
+    /// not an error.
+    /// </summary>
+    /// <exception cref="EtcdException">
+    /// With class Ambiguous if the response was lost; the request is not retried.
+    /// </exception>
     ValueTask<TxnResponse> TxnAsync(
         TxnRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
@@ -33,7 +43,9 @@ public interface IEtcdKv
         CompactionRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
     /// <summary>Reads a range in pages, all at the revision of the first one.</summary>
-    /// <exception cref="EtcdException">AO-ETC-0520: that revision was compacted meanwhile; begin anew.</exception>
+    /// <exception cref="EtcdException">
+    /// AO-ETC-0520: that revision was compacted during the read; start again.
+    /// </exception>
     IAsyncEnumerable<RangePage> RangePagesAsync(
         KeyRange range, PagingOptions? paging = null, CancellationToken cancellationToken = default);
 }
@@ -41,11 +53,11 @@ public interface IEtcdKv
 /// <summary>How a range is cut into pages.</summary>
 public sealed record PagingOptions
 {
-    /// <summary>Keys of a page.</summary>
+    /// <summary>The number of keys per page.</summary>
     /// <value>The default is 1,000; 1 to 10,000.</value>
     public int PageSize { get; init; } = 1_000;
 
-    /// <summary>The revision to read at; 0 takes the store's when the first page is read.</summary>
+    /// <summary>The revision to read at; 0 uses the store's current revision when the first page is read.</summary>
     public long Revision { get; init; }
 
     /// <summary>Leaves the values out.</summary>

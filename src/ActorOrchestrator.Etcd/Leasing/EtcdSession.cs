@@ -5,15 +5,16 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Etcd;
 
-/// <summary>A lease that is kept alive, and knows by itself when it can no longer be relied on.</summary>
+/// <summary>A lease that is kept alive automatically, and detects locally when it can no longer be relied on.</summary>
 /// <remarks>
 /// <para>
-/// The session counts from when it sent the last request that was answered, on the monotonic clock, and counts itself
-/// as lost a margin before the server can let the lease expire, whatever the network says. A lost session stays lost.
+/// The session measures time on the monotonic clock, from when it sent the last request that was answered. It considers
+/// itself lost a safety margin before the server can expire the lease, regardless of the network. A lost session stays
+/// lost.
 /// </para>
 /// <para>
-/// A machine that was suspended may find its monotonic clock behind. What must never be done twice is to carry a
-/// fencing token, see <see cref="Leadership.Token"/>.
+/// The monotonic clock may fall behind while a machine is suspended. Work that must never be done twice needs a fencing
+/// token, see <see cref="Leadership.Token"/>.
 /// </para>
 /// <para>All members are thread-safe.</para>
 /// </remarks>
@@ -40,25 +41,29 @@ public sealed partial class EtcdSession : IAsyncDisposable
         LeaseId = leaseId;
     }
 
-    /// <summary>The lease. Put keys under it that are to vanish with the session.</summary>
+    /// <summary>The lease id. Attach keys to it that should be deleted when the session ends.</summary>
     public long LeaseId { get; }
 
-    /// <summary>The time to live that the server answered last; it raises what it finds too short.</summary>
+    /// <summary>The TTL that the server last reported; the server raises TTLs that are below its minimum.</summary>
     public TimeSpan Ttl => _clock.Ttl;
 
-    /// <summary>How much earlier than the server the session counts itself as lost.</summary>
+    /// <summary>How long before the server's expiry the session considers itself lost.</summary>
     public TimeSpan Margin => _clock.Margin;
 
-    /// <summary>How long the server keeps the lease at least, computed now; zero when the session is over.</summary>
+    /// <summary>
+    /// The minimum time for which the server will still keep the lease, computed now; zero when the session is over.
+    /// </summary>
     /// <value>When it falls to <see cref="Margin"/> the session is lost.</value>
     public TimeSpan LeaseRemaining => _isOver ? TimeSpan.Zero : _clock.RemainingAt(_calls.Time.Instant());
 
     /// <summary>Whether the session is over or its local deadline has passed, computed now.</summary>
     public bool IsLost => _isOver || _clock.IsLostAt(_calls.Time.Instant());
 
-    /// <summary>Fires when the session is over for whichever reason, before the server can let the lease expire and
-    /// before it is revoked. <see cref="Ended"/> says why.</summary>
-    /// <remarks>Listeners run on the thread pool; nobody waits for them.</remarks>
+    /// <summary>
+    /// Fires when the session is over for any reason, before the server can let the lease expire and before it is
+    /// revoked. <see cref="Ended"/> says why.
+    /// </summary>
+    /// <remarks>Callbacks run on the thread pool and are not awaited.</remarks>
     public CancellationToken Lost => _lost.Token;
 
     /// <summary>Completes with the reason when the session is over; never fails. A session that its owner closes is
@@ -82,10 +87,12 @@ public sealed partial class EtcdSession : IAsyncDisposable
     /// <returns>
     /// <see cref="SessionEnd.Revoked"/>, or <see cref="SessionEnd.LeftToExpire"/> if the server did not answer within
     /// the TTL or 5 seconds. <see cref="SessionEnd.LeaseGone"/> if there was no lease any more, and
-    /// <see cref="SessionEnd.Orphaned"/> if it had been given away: then nothing is asked of the server.
+    /// <see cref="SessionEnd.Orphaned"/> if it had been orphaned, in which case no request is sent.
     /// </returns>
-    /// <remarks>Repeating it returns the same. A session that was lost is revoked all the same, so that its keys need
-    /// not wait for the lease to expire; <see cref="Ended"/> keeps the first reason. Never throws.</remarks>
+    /// <remarks>
+    /// Repeated calls return the same value. A lost session is still revoked, so that its keys need not wait for the
+    /// lease to expire; <see cref="Ended"/> keeps the first reason. Never throws.
+    /// </remarks>
     public Task<SessionEnd> CloseAsync()
     {
         TaskCompletionSource<SessionEnd> closing;
@@ -103,8 +110,7 @@ public sealed partial class EtcdSession : IAsyncDisposable
         return closing.Task;
     }
 
-    /// <summary>Gives the lease away: sends no more keep-alives, and does not revoke it. <see cref="Lost"/>
-    /// fires.</summary>
+    /// <summary>Stops sending keep-alives without revoking the lease. <see cref="Lost"/> fires.</summary>
     /// <returns>False if the session was over already.</returns>
     public bool Orphan()
     {

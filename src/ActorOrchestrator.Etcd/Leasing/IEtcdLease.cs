@@ -3,18 +3,19 @@ namespace ActorOrchestrator.Etcd;
 /// <summary>Leases and sessions.</summary>
 public interface IEtcdLease
 {
-    /// <summary>Grants a lease. With id 0 the client chooses one, so that a lost answer can be asked for
-    /// again.</summary>
+    /// <summary>
+    /// Grants a lease. With id 0 the client chooses one, so that the request can be retried if its response is lost.
+    /// </summary>
     /// <exception cref="EtcdException">AO-ETC-0531: the id is taken. AO-ETC-0532: the TTL is too large.</exception>
     ValueTask<LeaseGrantResponse> GrantAsync(
         LeaseGrantRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Ends a lease and deletes its keys.</summary>
+    /// <summary>Revokes a lease and deletes its keys.</summary>
     /// <exception cref="EtcdException">AO-ETC-0530: there is no such lease.</exception>
     ValueTask<LeaseRevokeResponse> RevokeAsync(
         long leaseId, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Remaining time, and keys on demand. Of an unknown lease the answer's TTL is −1.</summary>
+    /// <summary>Gets a lease's remaining TTL and, optionally, its keys. The TTL is −1 for an unknown lease.</summary>
     ValueTask<LeaseTimeToLiveResponse> TimeToLiveAsync(
         long leaseId, bool keys = false, CallOptions options = default, CancellationToken cancellationToken = default);
 
@@ -22,29 +23,35 @@ public interface IEtcdLease
     ValueTask<LeaseLeasesResponse> LeasesAsync(
         CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Renews a lease once. Of an unknown lease the answer's TTL is 0.</summary>
+    /// <summary>Renews a lease once. The returned TTL is 0 for an unknown lease.</summary>
     ValueTask<LeaseKeepAliveResponse> KeepAliveOnceAsync(
         long leaseId, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Grants a lease, keeps it alive, and knows by itself when it can no longer be relied on.</summary>
+    /// <summary>
+    /// Grants a lease, and returns a session that keeps it alive and detects when it can no longer be relied on.
+    /// </summary>
     /// <param name="options">Null for the defaults.</param>
-    /// <param name="cancellationToken">Gives up opening; the session does not depend on it.</param>
+    /// <param name="cancellationToken">Cancels opening; it has no effect on the session afterwards.</param>
     /// <exception cref="ArgumentException">An option is outside its bounds, or the TTL of an adopted lease is not
     /// above the margin.</exception>
     /// <exception cref="EtcdException">The lease could not be granted within the deadline. AO-ETC-0530: the lease to
     /// adopt is gone. AO-ETC-0624: the client has too many sessions.</exception>
-    /// <exception cref="InvalidOperationException">The lease to adopt has a session of this client.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// This client already has a session for the lease to adopt.
+    /// </exception>
     Task<EtcdSession> OpenSessionAsync(SessionOptions? options = null, CancellationToken cancellationToken = default);
 }
 
 /// <summary>How a session is opened.</summary>
 public sealed record SessionOptions
 {
-    /// <summary>How long etcd keeps the lease without hearing of us.</summary>
-    /// <value>The default is 10 seconds; 1 second to 1 day, in whole seconds. etcd raises what is too short.</value>
+    /// <summary>How long etcd keeps the lease without a keep-alive.</summary>
+    /// <value>
+    /// The default is 10 seconds; 1 second to 1 day, in whole seconds. etcd raises a TTL that is below its minimum.
+    /// </value>
     public TimeSpan Ttl { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How much earlier than the server the session counts itself as lost.</summary>
+    /// <summary>How long before the server's expiry the session considers itself lost.</summary>
     /// <value>The default is null: a fifth of the TTL, 500 milliseconds at least. Below the TTL.</value>
     public TimeSpan? Margin { get; init; }
 
@@ -71,6 +78,6 @@ public enum SessionEnd
     /// lease expire.</summary>
     LeftToExpire,
 
-    /// <summary>Given away by its owner: no longer kept alive, and not revoked.</summary>
+    /// <summary>Orphaned by its owner: no longer kept alive, and not revoked.</summary>
     Orphaned,
 }

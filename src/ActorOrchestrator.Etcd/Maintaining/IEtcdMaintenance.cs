@@ -1,7 +1,8 @@
 namespace ActorOrchestrator.Etcd;
 
-/// <summary>Status, hashes, snapshots, alarms. What concerns one member asks <see
-/// cref="CallOptions.Endpoint"/>.</summary>
+/// <summary>
+/// Status, hashes, snapshots, alarms. Calls that concern a single member go to <see cref="CallOptions.Endpoint"/>.
+/// </summary>
 public interface IEtcdMaintenance
 {
     /// <summary>Version, size, leader and raft state of the member that is asked.</summary>
@@ -15,15 +16,15 @@ public interface IEtcdMaintenance
     /// <summary>Hash of the member's whole storage.</summary>
     ValueTask<HashResponse> HashAsync(CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Gives back space; an etcd member does not serve meanwhile.</summary>
+    /// <summary>Reclaims free space; an etcd member serves no requests while it is being defragmented.</summary>
     ValueTask<DefragmentResponse> DefragmentAsync(
         CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Alarms: shows, raises or ends them.</summary>
+    /// <summary>Lists, activates or deactivates alarms.</summary>
     ValueTask<AlarmResponse> AlarmAsync(
         AlarmRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Hands the leadership of raft to another member; the present leader must be asked.</summary>
+    /// <summary>Transfers Raft leadership to another member; the call must go to the current leader.</summary>
     ValueTask<MoveLeaderResponse> MoveLeaderAsync(
         ulong targetId, CallOptions options = default, CancellationToken cancellationToken = default);
 
@@ -48,7 +49,7 @@ public interface IEtcdCluster
     ValueTask<MemberAddResponse> MemberAddAsync(
         MemberAddRequest request, CallOptions options = default, CancellationToken cancellationToken = default);
 
-    /// <summary>Removes a member for ever.</summary>
+    /// <summary>Removes a member permanently.</summary>
     ValueTask<MemberRemoveResponse> MemberRemoveAsync(
         ulong memberId, CallOptions options = default, CancellationToken cancellationToken = default);
 

@@ -7,7 +7,7 @@ internal sealed record AuthOptions
     /// simulation. Called by any thread.</summary>
     public required Action<Span<byte>> Secrets { get; init; }
 
-    /// <summary>Whether who sends no token is the user that his certificate names.</summary>
+    /// <summary>Whether callers without a token are authenticated by their certificate's name.</summary>
     public bool ClientCertAuth { get; init; }
 
     /// <summary>How often a password is hashed.</summary>

@@ -14,7 +14,7 @@ internal static class BoltCatalogue
             + "compressed."),
         new(
             "AO-RFT-6021",
-            "The snapshot of etcd is damaged.",
+            "The etcd snapshot is damaged.",
             "It was truncated or corrupted, or the database was copied while etcd wrote to it. Nothing was changed.",
             "Save another one with `etcdctl snapshot save`, from another member if this happens again."),
         new(
@@ -34,7 +34,7 @@ internal static class BoltCatalogue
             "Write root's password into a file, and pass that with --root-password-file."),
         new(
             "AO-RFT-6025",
-            "There is a password for root, but the snapshot has no such user.",
+            "A root password was given, but the snapshot has no root user.",
             "An export does not add users.",
             "Leave out --root-password-file."),
         new(

@@ -121,7 +121,7 @@ public sealed class MemoryStorage : IRaftStorage
         return Snapshot = new SnapshotMeta(index, TermAt(index), conf);
     }
 
-    /// <summary>Forgets entries up to an index. Who still needs them gets the snapshot.</summary>
+    /// <summary>Forgets entries up to an index. A peer that still needs them gets the snapshot.</summary>
     /// <param name="index">The last to go; not above the snapshot's. Lower than the first one does nothing.</param>
     public void Compact(long index)
     {

@@ -77,8 +77,8 @@ public sealed record ConfChange(
 }
 
 /// <summary>What becomes of one member.</summary>
-/// <param name="Kind">What.</param>
-/// <param name="Id">Of whom; not 0.</param>
+/// <param name="Kind">The kind of change.</param>
+/// <param name="Id">The member's id; not 0.</param>
 public readonly record struct MemberChange(MemberChangeKind Kind, ulong Id);
 
 /// <summary>What may become of a member.</summary>

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace ActorOrchestrator.Raft;
 
-/// <summary>Who belongs to a group, and how.</summary>
+/// <summary>The membership of a group.</summary>
 /// <param name="Voters">Ids of the members that vote, ascending.</param>
 /// <param name="Learners">Ids of the members that only receive the log, ascending.</param>
 /// <param name="VotersOutgoing">The voters before a change that is under way, whose majority still counts, ascending;
@@ -27,7 +27,7 @@ public sealed record ConfState(
     /// <summary>Whether a change is under way that needs the majorities of the old and of the new voters.</summary>
     public bool IsJoint => !VotersOutgoing.IsEmpty;
 
-    /// <summary>Whether a member votes, be it as one of the old voters.</summary>
+    /// <summary>Whether a member votes, including as one of the outgoing voters.</summary>
     /// <param name="id">Its id.</param>
     public bool IsVoter(ulong id) => Voters.Contains(id) || VotersOutgoing.Contains(id);
 
