@@ -27,7 +27,7 @@ public sealed class HandCall : IEtcdCall
     /// <summary>Which endpoint was asked.</summary>
     public EtcdEndpoint Endpoint { get; }
 
-    /// <summary>What was said before the first message.</summary>
+    /// <summary>The call's head, which is sent before the first message.</summary>
     public CallHead Head { get; }
 
     /// <summary>Whether the client has aborted it, or the test has ended it.</summary>
@@ -63,12 +63,15 @@ public sealed class HandCall : IEtcdCall
         Fail(error.Status, error.Text);
     }
 
-    /// <summary>The connection is lost: nobody knows what became of the request. Nothing if the call is over.</summary>
+    /// <summary>
+    /// Simulates a lost connection, so the outcome of the request is unknown. Does nothing if the call is over.
+    /// </summary>
     public void Lose() =>
         Drop(new CallEnd(GrpcStatusCode.Unavailable, "lost by hand", SendState.MaybeSent, CallFailure.Lost));
 
-    /// <summary>The endpoint was not reached: the request was certainly not processed. Nothing if the call is
-    /// over.</summary>
+    /// <summary>
+    /// Simulates an unreachable endpoint, so the request was certainly not processed. Does nothing if the call is over.
+    /// </summary>
     public void Refuse() =>
         Drop(new CallEnd(GrpcStatusCode.Unavailable, "refused by hand", SendState.NotSent, CallFailure.NotReached));
 
@@ -140,12 +143,12 @@ public sealed class HandCall<TRequest, TResponse>(HandCall call)
     /// <summary>The call itself: its head, its endpoint, whether it is over.</summary>
     public HandCall Call => call;
 
-    /// <summary>The one request of a call with one; of a stream, the first.</summary>
+    /// <summary>The request of a unary call, or the first request of a stream.</summary>
     /// <exception cref="InvalidOperationException">None was sent.</exception>
     public TRequest Request => _request ??= Receive();
 
     /// <summary>Takes the next message that the client has sent.</summary>
-    /// <exception cref="InvalidOperationException">None waits.</exception>
+    /// <exception cref="InvalidOperationException">No message is pending.</exception>
     public TRequest Receive() => call.TryTake(out byte[]? bytes)
         ? (TRequest)call.Method.RequestReader.ParseFrom(bytes)
         : throw new InvalidOperationException($"No message of {call.Method} is pending.");

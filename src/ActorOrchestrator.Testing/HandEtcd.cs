@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Testing;
 /// <summary>An etcd whose answers the test gives by hand, call by call: nothing happens by itself.</summary>
 /// <remarks>
 /// The client is the real one. Its calls wait here in the order in which they came; <see cref="Expect"/> takes the
-/// first of a method. For one thread, in virtual time.
+/// first of a method. Single-threaded, in virtual time.
 /// </remarks>
 /// <example>
 /// <code>
@@ -25,8 +25,8 @@ public sealed class HandEtcd : IEtcdTransport
 
     private readonly List<HandCall> _waiting = [];
 
-    /// <summary>Makes one.</summary>
-    /// <param name="time">Null is a clock of its own.</param>
+    /// <summary>Creates the fake server.</summary>
+    /// <param name="time">The clock; null creates a new one.</param>
     public HandEtcd(VirtualTime? time = null) => Time = time ?? new VirtualTime();
 
     /// <summary>The clock of the clients.</summary>
@@ -36,11 +36,11 @@ public sealed class HandEtcd : IEtcdTransport
     /// them.</summary>
     public ImmutableArray<HandCall> Waiting => [.. _waiting.Where(call => !call.IsOver)];
 
-    /// <summary>Always: all runs on the thread of <see cref="Time"/>.</summary>
+    /// <summary>Always true: everything runs on the thread of <see cref="Time"/>.</summary>
     public bool SingleThreaded => true;
 
-    /// <summary>Makes a client whose calls come here, with one endpoint.</summary>
-    /// <param name="configure">Changes its options. Endpoint, clock and seed are set before.</param>
+    /// <summary>Creates a client whose calls come here, with one endpoint.</summary>
+    /// <param name="configure">Changes its options. Endpoint, clock and seed are already set.</param>
     public IEtcdClient CreateClient(Action<EtcdClientOptions>? configure = null)
     {
         var options = new EtcdClientOptions { Time = Time, Seed = 1 };
@@ -50,7 +50,9 @@ public sealed class HandEtcd : IEtcdTransport
     }
 
     /// <summary>Takes the first waiting call of a method.</summary>
-    /// <exception cref="InvalidOperationException">There is none; the message has those that wait.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// There is no such call; the message lists the pending ones.
+    /// </exception>
     public HandCall<TRequest, TResponse> Expect<TRequest, TResponse>(EtcdMethod<TRequest, TResponse> method)
         where TRequest : class, IMessage<TRequest>
         where TResponse : class, IMessage<TResponse>
@@ -62,8 +64,8 @@ public sealed class HandEtcd : IEtcdTransport
         return new HandCall<TRequest, TResponse>(call);
     }
 
-    /// <summary>Says that no call waits.</summary>
-    /// <exception cref="InvalidOperationException">One does; the message has those that wait.</exception>
+    /// <summary>Asserts that no call is pending.</summary>
+    /// <exception cref="InvalidOperationException">A call is pending; the message lists the pending ones.</exception>
     public void ExpectNothing()
     {
         if (!Waiting.IsEmpty)

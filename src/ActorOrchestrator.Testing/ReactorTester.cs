@@ -11,15 +11,17 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing;
 
-/// <summary>Runs one reactor by hand, without etcd, actors and time: keys in, a tick, outcomes and keys out.</summary>
+/// <summary>
+/// Runs one reactor manually, without etcd, actors or real time: put keys, run a tick, then inspect the outcomes and
+/// keys.
+/// </summary>
 /// <remarks>
 /// <para>
-/// The snapshot, the checks of groups, the patches and the limits are those of production. There is nobody else who
-/// writes, so no group meets a conflict, and each is settled within its tick. One that wants to be tried later counts
-/// as one that has waited for too long (AO-TXN-3020). Conflicts and failures are what
-/// <see cref="Clusters.TestCluster"/> is for.
+/// The snapshot, group validation, patches and limits are the same as in production. There are no other writers, so
+/// groups never conflict, and each is settled within its tick. A group that asks to be retried later is treated as
+/// having waited too long (AO-TXN-3020). Use <see cref="Clusters.TestCluster"/> to test conflicts and failures.
 /// </para>
-/// <para>What the reactor throws comes out of <see cref="Tick"/>.</para>
+/// <para>Exceptions from the reactor propagate out of <see cref="Tick"/>.</para>
 /// </remarks>
 /// <example>
 /// <code>
@@ -49,10 +51,10 @@ public sealed class ReactorTester
     private readonly List<SettledGroup> _settled = [];
     private long _ticks;
 
-    /// <summary>Begins with no keys.</summary>
+    /// <summary>Creates a tester with no keys.</summary>
     /// <param name="reactor">The reactor.</param>
-    /// <param name="prefix">What it watches, and below what it writes.</param>
-    /// <param name="configure">How it is run, as far as that matters to one tick.</param>
+    /// <param name="prefix">The prefix that it watches and writes under.</param>
+    /// <param name="configure">Configures the reactor's options, as far as they affect a single tick.</param>
     /// <param name="orchestrator">Adds views, as in the application.</param>
     public ReactorTester(
         IReactor reactor, KeyPrefix prefix, Action<ReactorOptions>? configure = null,
@@ -77,10 +79,10 @@ public sealed class ReactorTester
         _state.CompleteList(1);
     }
 
-    /// <summary>What the reactor gets as the time. It moves only when it is told to.</summary>
+    /// <summary>The clock that the reactor sees. It moves only when the test advances it.</summary>
     public HandClock Clock { get; } = new();
 
-    /// <summary>What the reactor gets as the proof of its tenure.</summary>
+    /// <summary>The fencing token that the reactor sees.</summary>
     public FenceToken? Fence { get; set; }
 
     /// <summary>Whether the reactor is told that the process is stopping.</summary>
@@ -89,13 +91,15 @@ public sealed class ReactorTester
     /// <summary>All keys as they are now.</summary>
     public Snapshot Snapshot => _state.Look();
 
-    /// <summary>Hands something to the next tick.</summary>
+    /// <summary>Sends an input to the next tick.</summary>
     public void Send(object input) => _inputs.Add(input);
 
-    /// <summary>Tells the next tick an outcome that does not happen by hand, such as a lost answer.</summary>
+    /// <summary>
+    /// Reports an outcome to the next tick that cannot occur in this tester, such as a lost response.
+    /// </summary>
     public void Settle(string group, GroupOutcome outcome) => _settled.Add(new SettledGroup(group, outcome));
 
-    /// <summary>Writes a value, as somebody else.</summary>
+    /// <summary>Writes a value, as another client would.</summary>
     public void Put<TId, T>(KeyFamily<TId, T> family, TId id, T value)
         where TId : notnull, ISpanParsable<TId>
     {
@@ -103,7 +107,7 @@ public sealed class ReactorTester
         Put(family.At(id), value);
     }
 
-    /// <summary>Writes a value, as somebody else.</summary>
+    /// <summary>Writes a value, as another client would.</summary>
     public void Put<T>(SingleKey<T> key, T value)
     {
         ArgumentNullException.ThrowIfNull(key);
@@ -112,13 +116,13 @@ public sealed class ReactorTester
         Put(key.Key, ByteString.CopyFrom(bytes.WrittenSpan));
     }
 
-    /// <summary>Writes bytes, as somebody else: such as a value that no codec understands.</summary>
+    /// <summary>Writes raw bytes, as another client would; for example, a value that no codec can read.</summary>
     public void Put(EtcdKey key, ByteString value) => Apply(new Dictionary<EtcdKey, KeyState?>
     {
         [key] = new KeyState(key, value, 0, 0),
     });
 
-    /// <summary>Deletes a key, as somebody else.</summary>
+    /// <summary>Deletes a key, as another client would.</summary>
     public void Delete(EtcdKey key) => Apply(new Dictionary<EtcdKey, KeyState?> { [key] = null });
 
     /// <summary>The value of an id, as it is now.</summary>
@@ -128,11 +132,11 @@ public sealed class ReactorTester
     /// <summary>The value of a key, as it is now.</summary>
     public Lookup<T> Get<T>(SingleKey<T> key) => Snapshot.Get(key);
 
-    /// <summary>Registers a member, or lets one say something new of itself.</summary>
+    /// <summary>Registers a member, or updates its published information.</summary>
     public void Join(string id, string address = "") =>
         Put(MemberKey(id), OrderCodec.BytesOf(_form.MemberCodec, new(id, address, "1", id, Clock.GetUtcNow())));
 
-    /// <summary>Lets a member vanish. It is leaving until the clock has moved by 5 seconds.</summary>
+    /// <summary>Removes a member. It counts as leaving until the clock has advanced by 5 seconds.</summary>
     public void Leave(string id) => Delete(MemberKey(id));
 
     /// <summary>Runs the reactor once, and commits its groups.</summary>

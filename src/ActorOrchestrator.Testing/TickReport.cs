@@ -1,15 +1,16 @@
 namespace ActorOrchestrator.Testing;
 
-/// <summary>What a tick by <see cref="ReactorTester"/> has come to.</summary>
-/// <param name="Result">What the reactor answered.</param>
-/// <param name="Groups">What has become of its groups, in the order of their outcomes.</param>
+/// <summary>The result of a tick run by <see cref="ReactorTester"/>.</summary>
+/// <param name="Result">The reactor's return value.</param>
+/// <param name="Groups">The outcomes of its groups, in the order in which they settled.</param>
 public sealed record TickReport(TickResult Result, ImmutableArray<SettledGroup> Groups)
 {
-    /// <summary>What has become of each group, and why.</summary>
+    /// <summary>The outcome of each group, with the reason.</summary>
     public override string ToString() => ListText.Of(Groups);
 
-    /// <summary>What has become of a group.</summary>
-    /// <exception cref="ArgumentException">The reactor answered no such group; the message has those that it did.
+    /// <summary>The outcome of the named group.</summary>
+    /// <exception cref="ArgumentException">
+    /// The reactor returned no such group; the message lists those that it did return.
     /// </exception>
     public GroupOutcome this[string name] =>
         Groups.FirstOrDefault(group => group.Name.Equals(name, StringComparison.Ordinal))?.Outcome

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Testing.Clusters;
 public sealed partial class TestCluster
 {
     /// <summary>Starts one more member.</summary>
-    /// <param name="configure">Called after that of the cluster, for a member that is different.</param>
+    /// <param name="configure">Called after the cluster's own callback, to configure this member differently.</param>
     public Task<TestMember> AddMemberAsync(Action<OrchestratorOptions>? configure = null) =>
         Task.FromResult(Add(configure));
 
@@ -28,8 +28,10 @@ public sealed partial class TestCluster
     /// <summary>Restarts a member's process under its old name, killing it first if it is running.</summary>
     /// <remarks>After a kill it cannot register until the lease of its former process has ended.</remarks>
     /// <param name="member">The member.</param>
-    /// <param name="configure">Called after that of the cluster from now on, such as for a newer version; null
-    /// leaves it as it was.</param>
+    /// <param name="configure">
+    /// Called after the cluster's own callback on this and later starts, for example to simulate an upgrade; null keeps
+    /// the previous one.
+    /// </param>
     public async Task RestartAsync(TestMember member, Action<OrchestratorOptions>? configure = null)
     {
         await KillAsync(member).ConfigureAwait(false);
@@ -57,7 +59,7 @@ public sealed partial class TestCluster
         return Task.CompletedTask;
     }
 
-    /// <summary>Connects a member with etcd again. What was on its way arrives now.</summary>
+    /// <summary>Reconnects a member to etcd. Messages in flight are delivered now.</summary>
     public Task HealAsync(TestMember member)
     {
         Etcd.Reconnect(Own(member).Name);

@@ -3,18 +3,17 @@ using ActorOrchestrator.Testing.Virtual;
 
 namespace ActorOrchestrator.Testing.Clusters;
 
-/// <summary>Several members and an etcd in one process, without a port, a thread or a wait.</summary>
+/// <summary>Several members and an etcd in one process, without ports, threads or real waiting.</summary>
 /// <remarks>
 /// <para>
-/// The orchestrators are the real ones; instead of actors, a single thread carries them, and instead of etcd there is a
-/// <see cref="ModelEtcd"/>. Time is virtual: it stands still unless a call moves it, and an hour of it costs next to
-/// nothing. The seed decides the order of whatever could happen in another one, so a run with the same seed is the same
-/// run.
+/// The orchestrators are the real ones, but they run on a single thread instead of in actors, and against a
+/// <see cref="ModelEtcd"/> instead of etcd. Time is virtual: it only moves when a call advances it, and an hour of it
+/// costs next to nothing. The seed determines the order of concurrent events, so the same seed gives the same run.
 /// </para>
 /// <para>
-/// <b>All calls complete on the calling thread.</b> The tasks that they return are complete already, so a test reads
-/// like a unit test, and <c>await</c> never leaves its thread. Reactors run inside of these calls. What they throw does
-/// not come out here but is dealt with as in production, and logged. For one thread.
+/// <b>All calls complete on the calling thread.</b> The returned tasks are already complete, so a test reads like a
+/// unit test, and <c>await</c> never leaves its thread. Reactors run inside these calls. Their exceptions do not
+/// propagate to the test; they are handled as in production, and logged. Not thread-safe.
 /// </para>
 /// </remarks>
 /// <example>
@@ -51,24 +50,26 @@ public sealed partial class TestCluster : IAsyncDisposable
     /// <summary>Print it when a test fails: it reproduces the run.</summary>
     public int Seed { get; }
 
-    /// <summary>The store, with all that can go wrong with it.</summary>
+    /// <summary>The simulated etcd, with its fault injection.</summary>
     public ModelEtcd Etcd { get; }
 
     /// <summary>The clock that all members share.</summary>
     public VirtualTime Time => Etcd.Time;
 
-    /// <summary>The members, in the order of their first start; also those that do not run.</summary>
+    /// <summary>The members, in the order of their first start; including those that are not running.</summary>
     public IReadOnlyList<TestMember> Members => _members;
 
     /// <summary>What the members have logged, oldest first, without debug messages.</summary>
     public IReadOnlyList<TestLogLine> Log => _log;
 
-    /// <summary>Makes a store and starts members. No time has passed yet.</summary>
+    /// <summary>Creates a store and starts members. No time has passed yet.</summary>
     /// <param name="members">How many: <c>node-1</c>, <c>node-2</c> and so on.</param>
     /// <param name="seed">Decides the order of what happens.</param>
-    /// <param name="configure">Adds reactors and sets options, as in the application. Called at each start of a member.
-    /// Etcd and the member's name are the cluster's. Without a reactor there is one that does nothing.</param>
-    /// <param name="etcd">What the store is like, and what goes wrong with it; null is one healthy server.</param>
+    /// <param name="configure">
+    /// Adds reactors and sets options, as in the application. Called at each start of a member. The cluster sets etcd
+    /// and the member's name. If no reactor is added, a no-op reactor is used.
+    /// </param>
+    /// <param name="etcd">The store's options and faults; null means one healthy server.</param>
     public static Task<TestCluster> StartAsync(
         int members = 3, int seed = 1, Action<OrchestratorOptions>? configure = null, ModelEtcdOptions? etcd = null)
     {
@@ -92,7 +93,9 @@ public sealed partial class TestCluster : IAsyncDisposable
     /// <summary>Advances time until a condition holds.</summary>
     /// <param name="condition">Evaluated whenever something has happened.</param>
     /// <param name="limit">How far the time may move; null is 2 minutes.</param>
-    /// <exception cref="TimeoutException">It does not hold; the message has the last lines of the log.</exception>
+    /// <exception cref="TimeoutException">
+    /// The condition was not met in time; the message includes the last lines of the log.
+    /// </exception>
     public Task RunUntilAsync(Func<bool> condition, TimeSpan? limit = null) =>
         Time.TryRunUntil(condition, limit ?? Patience)
             ? Task.CompletedTask

@@ -8,10 +8,10 @@ namespace ActorOrchestrator.Testing.Clusters;
 /// <param name="Member">The member that logged it.</param>
 /// <param name="Level">The log level.</param>
 /// <param name="EventId">Its number, such as 1001 for a won leadership.</param>
-/// <param name="Message">What users read.</param>
+/// <param name="Message">The rendered message.</param>
 public sealed record TestLogLine(TimeSpan At, string Member, LogLevel Level, int EventId, string Message)
 {
-    /// <summary>All of it in one line.</summary>
+    /// <summary>Formats the entry as one line.</summary>
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{At:c} {Member} {Level} {EventId} {Message}");
 }

@@ -35,7 +35,7 @@ public sealed class TestMember
     /// <summary>Whether its process is suspended.</summary>
     public bool IsPaused => Process.IsPaused;
 
-    /// <summary>Whether it would say now that it leads.</summary>
+    /// <summary>Whether it currently believes that it is the leader.</summary>
     public bool IsLeader => IsRunning && Process.Board.IsLeader;
 
     /// <summary>What its application sees of the leadership. Do not await it here: run the cluster until it is as
@@ -49,24 +49,30 @@ public sealed class TestMember
     /// next has begun.</summary>
     public long LeaseId => _events.OfType<OrchestratorEvent.SessionStarted>().LastOrDefault()?.LeaseId ?? 0;
 
-    /// <summary>What has happened in it, oldest first, over all its restarts.</summary>
+    /// <summary>Its events, oldest first, across all its restarts.</summary>
     public IReadOnlyList<OrchestratorEvent> Events => _events;
 
-    /// <summary>What its actors have thrown since its last start; each was dealt with as in production.</summary>
+    /// <summary>
+    /// The exceptions that its actors have thrown since its last start; each was handled as in production.
+    /// </summary>
     public IReadOnlyList<Exception> Faults => Process.Loops.Faults;
 
-    /// <summary>Why its orchestrator has asked the process to end; null if it has not. It lives on, so that a test can
-    /// look at it.</summary>
+    /// <summary>
+    /// Why its orchestrator has asked the process to end; null if it has not. The process keeps running, so that a test
+    /// can inspect it.
+    /// </summary>
     public MemberFailure? Failure => Process.Failure;
 
     internal SimulatedProcess Process { get; private set; }
 
     internal Action<OrchestratorOptions>? Configure { get; private set; }
 
-    /// <summary>Asks something, and advances time until the answer arrives; see <see cref="OrchestratorProtocol"/>.
+    /// <summary>
+    /// Sends a command, and advances time until the answer arrives; see <see cref="OrchestratorProtocol"/>.
     /// </summary>
-    /// <exception cref="TimeoutException">AO-ORC-0105: no answer in 10 seconds, as it is for the application. The
-    /// command may still take effect.</exception>
+    /// <exception cref="TimeoutException">
+    /// AO-ORC-0105: no answer in 10 seconds, the same timeout as in an application. The command may still take effect.
+    /// </exception>
     public Task<TReply> AskAsync<TReply>(ICommand<TReply> command)
         where TReply : class
     {
@@ -77,7 +83,7 @@ public sealed class TestMember
                 $"AO-ORC-0105  {Name} has not answered {command}. It may still happen.{_cluster.LastLines()}");
     }
 
-    /// <summary>Asks something without moving the time: the answer comes while the cluster runs.</summary>
+    /// <summary>Sends a command without advancing time: the reply arrives while the cluster runs.</summary>
     /// <exception cref="InvalidOperationException">The process is not running.</exception>
     public Task<TReply> Send<TReply>(ICommand<TReply> command)
         where TReply : class

@@ -8,10 +8,13 @@ namespace ActorOrchestrator.Testing.Model;
 /// <content>What became of a key.</content>
 public sealed partial class ModelEtcd
 {
-    /// <summary>The story of a key for the reader of a failed test: who wrote it, when, and what it is now.</summary>
+    /// <summary>
+    /// Describes the history of a key, to help debug a failed test: who wrote it, when, and its current value.
+    /// </summary>
     /// <param name="key">As UTF-8.</param>
-    /// <returns>A line a write, oldest first, as far as <see cref="History"/> reaches, then the present
-    /// state.</returns>
+    /// <returns>
+    /// One line per write, oldest first, as far as <see cref="History"/> reaches, then the present state.
+    /// </returns>
     public string Explain(string key)
     {
         var name = ByteString.CopyFromUtf8(key);

@@ -9,11 +9,13 @@ namespace ActorOrchestrator.Testing.Model;
 /// <content>Faults that a test wants now. Those of a plan are in <see cref="ModelEtcdOptions.Faults"/>.</content>
 public sealed partial class ModelEtcd
 {
-    /// <summary>Ends the plan: what it has begun goes on to its end, and nothing more begins.</summary>
+    /// <summary>Ends the fault plan: faults in progress run to completion, and no new ones start.</summary>
     public void EndFaults() => Kernel.Faults.End();
 
     /// <summary>Compacts, as by another client.</summary>
-    /// <param name="revision">Up to where; 0 is the current revision. What cannot be compacted is left alone.</param>
+    /// <param name="revision">
+    /// The revision to compact to; 0 is the current revision. What cannot be compacted is left alone.
+    /// </param>
     public void CompactAsAnotherClient(long revision = 0) =>
         Time.Inside(() => Kernel.World.Store.Compact(revision));
 
@@ -27,8 +29,9 @@ public sealed partial class ModelEtcd
     public void RevokeLease(long id) =>
         Time.Inside(() => EndLease(id, "an operator"));
 
-    /// <summary>Takes the leader away for a while; then the next member leads, and leases get their full
-    /// time.</summary>
+    /// <summary>
+    /// Takes the leader away for a while; then the next member leads, and leases are reset to their full TTL.
+    /// </summary>
     public void ChangeLeader(TimeSpan duration = default) =>
         Time.Inside(() => Kernel.World.ChangeLeader(duration));
 
@@ -37,19 +40,23 @@ public sealed partial class ModelEtcd
     public void Partition(params string[] members) =>
         Time.Inside(() => Kernel.World.CutOff([.. members.Select(Find)], cut: true));
 
-    /// <summary>Cuts a client off from all members, until <see cref="Reconnect"/>. It notices it as by
-    /// <see cref="Partition"/>.</summary>
+    /// <summary>
+    /// Cuts a client off from all members, until <see cref="Reconnect"/>. The client experiences it like a
+    /// <see cref="Partition"/>.
+    /// </summary>
     /// <param name="client">The client's name.</param>
     public void Disconnect(string client) =>
         Time.Inside(() => Kernel.World.CutOff(client, cut: true));
 
-    /// <summary>Mends what <see cref="Disconnect"/> has cut; what was on its way arrives now.</summary>
+    /// <summary>Undoes <see cref="Disconnect"/>; messages in flight are delivered now.</summary>
     /// <param name="client">The client's name.</param>
     public void Reconnect(string client) =>
         Time.Inside(() => Kernel.World.CutOff(client, cut: false));
 
-    /// <summary>Parts some members from the others, until <see cref="Heal"/>. Clients reach both; only a majority
-    /// has a leader.</summary>
+    /// <summary>
+    /// Separates some members from the others, until <see cref="Heal"/>. Clients reach both; only a majority has a
+    /// leader.
+    /// </summary>
     public void Isolate(params string[] members) =>
         Time.Inside(() => Kernel.World.Isolate([.. members.Select(Find)]));
 
@@ -60,11 +67,11 @@ public sealed partial class ModelEtcd
         Kernel.World.CutOff([.. Kernel.Cluster.Faces.Where(face => face.IsCutOff)], cut: false);
     });
 
-    /// <summary>Lets a member stand still, as a stopped process does: its connections stay, and are silent.</summary>
+    /// <summary>Freezes a member, like a suspended process: its connections stay open but silent.</summary>
     public void Pause(string member) =>
         Time.Inside(() => Kernel.World.Pause(Find(member), paused: true));
 
-    /// <summary>Lets a member that stood still go on; what has come meanwhile is answered now.</summary>
+    /// <summary>Resumes a paused member; requests that arrived during the pause are answered now.</summary>
     public void Resume(string member) =>
         Time.Inside(() => Kernel.World.Pause(Find(member), paused: false));
 
@@ -77,8 +84,8 @@ public sealed partial class ModelEtcd
         Time.Inside(() => Kernel.Cluster.Start(Find(member)));
 
     /// <summary>Resets open calls.</summary>
-    /// <param name="client">Whose; null means everybody's.</param>
-    /// <param name="streamsOnly">Whether calls with one answer go on.</param>
+    /// <param name="client">The client whose calls are reset; null means all clients.</param>
+    /// <param name="streamsOnly">Whether to reset only streams, and leave unary calls alone.</param>
     public void CutStreams(string? client = null, bool streamsOnly = true) => Time.Inside(() =>
     {
         foreach (ModelCall call in Kernel.Calls.ToArray())
@@ -92,22 +99,24 @@ public sealed partial class ModelEtcd
     });
 
     /// <summary>Writes as another client, in one revision.</summary>
-    /// <param name="writes">One at least, no key twice.</param>
+    /// <param name="writes">The writes: at least one, and no key twice.</param>
     public void Foreign(params ForeignWrite[] writes) =>
         Time.Inside(() => Kernel.World.Store.Write(new ForeignWrites(writes)));
 
-    /// <summary>Puts the store back to a revision; ids stay, all connections, tokens and alarms are gone, and leases
-    /// have their full time.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">The store was never there.</exception>
+    /// <summary>
+    /// Puts the store back to a revision; ids stay, all connections, tokens and alarms are gone, and leases are reset
+    /// to their full TTL.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">The store never had that revision.</exception>
     public void RestoreBackup(long revision)
     {
         CheckBackup(revision);
         Time.Inside(() => Kernel.Restore(revision, newIds: false));
     }
 
-    /// <summary>Puts another cluster with other ids in the place of this one.</summary>
-    /// <param name="revision">Of this one's backup that it starts with; 1 is an empty store.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The store was never there.</exception>
+    /// <summary>Replaces the cluster with a new one that has different ids.</summary>
+    /// <param name="revision">The revision of the backup that it starts from; 1 is an empty store.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The store never had that revision.</exception>
     public void NewCluster(long revision = 1)
     {
         CheckBackup(revision);
@@ -116,12 +125,12 @@ public sealed partial class ModelEtcd
 
     /// <summary>Raises an alarm.</summary>
     /// <param name="type">NOSPACE refuses puts and grants, CORRUPT all writes.</param>
-    /// <param name="member">Of which member; null is the first.</param>
+    /// <param name="member">The member that raises it; null is the first.</param>
     public void RaiseAlarm(AlarmType type, string? member = null) =>
         Time.Inside(() => Kernel.World.Store.RaiseAlarm(member is null ? Kernel.Cluster.Faces[0] : Find(member), type));
 
     /// <summary>Members forget the tokens that they gave out, as after a restart.</summary>
-    /// <param name="member">Which; null means all.</param>
+    /// <param name="member">The member; null means all.</param>
     public void ForgetTokens(string? member = null)
     {
         foreach (Face face in member is null ? Kernel.Cluster.Faces : [Find(member)])
@@ -130,7 +139,7 @@ public sealed partial class ModelEtcd
         }
     }
 
-    /// <summary>Lets a member apply so much later than the leader does, from the next revision on.</summary>
+    /// <summary>Makes a member apply changes this much later than the leader, from the next revision on.</summary>
     /// <remarks>It has no effect while the member itself leads.</remarks>
     public void SetLag(string member, TimeSpan lag)
     {

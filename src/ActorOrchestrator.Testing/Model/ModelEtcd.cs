@@ -7,11 +7,13 @@ using ActorOrchestrator.Testing.Virtual;
 
 namespace ActorOrchestrator.Testing.Model;
 
-/// <summary>An etcd in memory, in virtual time, whose members, wires and clocks fail as a test wants them to.</summary>
+/// <summary>
+/// An in-memory etcd that runs in virtual time, and whose members, network and clocks fail on demand.
+/// </summary>
 /// <remarks>
 /// <para>
-/// Its clients are the real ones: they differ from those of production in the transport and the clock only, so a fault
-/// meets their own repeats, resumes and deadlines. Nothing happens unless <see cref="Time"/> is moved; see
+/// Its clients are the real ones: they differ from those of production in the transport and the clock only, so faults
+/// exercise their real retries, resumption and deadlines. Nothing happens unless <see cref="Time"/> is moved; see
 /// <see cref="VirtualTime.Run(Func{Task}, TimeSpan?)"/>.
 /// </para>
 /// <para>
@@ -20,7 +22,7 @@ namespace ActorOrchestrator.Testing.Model;
 /// <see cref="Leader"/>, and otherwise as soon as there is one.
 /// </para>
 /// <para>
-/// The same options and the same program give the same run: compare <see cref="History"/> as text. For one thread.
+/// The same options and the same program give the same run: compare <see cref="History"/> as text. Not thread-safe.
 /// </para>
 /// </remarks>
 /// <example>
@@ -39,7 +41,7 @@ public sealed partial class ModelEtcd : IEtcdTransport
 
     /// <summary>Starts a cluster. The first member leads.</summary>
     /// <param name="options">Null is one member with etcd's own settings.</param>
-    /// <param name="time">Null is a clock of its own.</param>
+    /// <param name="time">The clock; null creates a new one.</param>
     /// <exception cref="ArgumentOutOfRangeException">An option is outside its bounds.</exception>
     public ModelEtcd(ModelEtcdOptions? options = null, VirtualTime? time = null)
     {
@@ -50,7 +52,7 @@ public sealed partial class ModelEtcd : IEtcdTransport
         _transport = new ModelTransport(Kernel, "client");
     }
 
-    /// <summary>What the cluster is like.</summary>
+    /// <summary>The options of the cluster.</summary>
     public ModelEtcdOptions Options { get; }
 
     /// <summary>The clock of the cluster and of its clients.</summary>
@@ -59,7 +61,7 @@ public sealed partial class ModelEtcd : IEtcdTransport
     /// <summary>What happened, as the clients saw it.</summary>
     public History History => Kernel.History;
 
-    /// <summary>The members that run or were added, in the order of their making.</summary>
+    /// <summary>The members that run or were added, in creation order.</summary>
     public ImmutableArray<ModelMember> Members => [.. Kernel.Cluster.Faces.Select(ModelMember.Of)];
 
     /// <summary>Where the members answer.</summary>
@@ -71,14 +73,14 @@ public sealed partial class ModelEtcd : IEtcdTransport
     /// <summary>The revision of the store.</summary>
     public long Revision => Kernel.Store.Revision;
 
-    /// <summary>Always: all runs on the thread of <see cref="Time"/>.</summary>
+    /// <summary>Always true: everything runs on the thread of <see cref="Time"/>.</summary>
     public bool SingleThreaded => true;
 
     internal ModelKernel Kernel { get; }
 
-    /// <summary>Makes a client that is connected with all members.</summary>
+    /// <summary>Creates a client that is connected to all members.</summary>
     /// <param name="name">Its name in faults and in the history.</param>
-    /// <param name="configure">Changes its options. Endpoints, clock and seed are set before.</param>
+    /// <param name="configure">Changes its options. Endpoints, clock and seed are already set.</param>
     public IEtcdClient CreateClient(string name, Action<EtcdClientOptions>? configure = null)
     {
         var options = new EtcdClientOptions { Time = ClockOf(name), Seed = Options.Seed };
@@ -91,7 +93,7 @@ public sealed partial class ModelEtcd : IEtcdTransport
         return new EtcdClient(options, CreateTransport(name));
     }
 
-    /// <summary>The wire of one client, for tests of what lies below the client.</summary>
+    /// <summary>Creates the transport of one client, for testing the layers below the client.</summary>
     /// <param name="name">The client's name in faults and in the history.</param>
     public IEtcdTransport CreateTransport(string name)
     {

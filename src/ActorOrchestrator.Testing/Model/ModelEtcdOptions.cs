@@ -2,10 +2,10 @@ using ActorOrchestrator.Testing.Model.Faults;
 
 namespace ActorOrchestrator.Testing.Model;
 
-/// <summary>What the cluster of a <see cref="ModelEtcd"/> is like. The defaults are etcd's own.</summary>
+/// <summary>The options of a <see cref="ModelEtcd"/>. The defaults are etcd's own.</summary>
 public sealed record ModelEtcdOptions
 {
-    /// <summary>From which all ids and tokens are drawn.</summary>
+    /// <summary>The seed from which all ids and tokens are generated.</summary>
     public int Seed { get; init; } = 1;
 
     /// <summary>How many voting members there are.</summary>
@@ -20,15 +20,15 @@ public sealed record ModelEtcdOptions
     /// <value>The default is 1 second; above zero.</value>
     public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>The shortest time to live of a lease; shorter ones are raised to it (F10).</summary>
+    /// <summary>The minimum TTL of a lease; shorter ones are raised to it (F10).</summary>
     /// <value>Seconds. The default is 2.</value>
     public long MinLeaseTtl { get; init; } = 2;
 
-    /// <summary>Operations of a transaction, in each of its lists (F1).</summary>
+    /// <summary>The maximum number of operations in each list of a transaction (F1).</summary>
     /// <value>The default is 128, inclusive.</value>
     public int MaxTxnOps { get; init; } = 128;
 
-    /// <summary>Bytes of an encoded proposal (F3).</summary>
+    /// <summary>The maximum size of an encoded proposal, in bytes (F3).</summary>
     /// <value>The default is 1,572,864, inclusive.</value>
     public int MaxRequestBytes { get; init; } = 1_572_864;
 
@@ -36,21 +36,21 @@ public sealed record ModelEtcdOptions
     /// <value>The default is 2 GiB; a negative value means no quota.</value>
     public long QuotaBytes { get; init; } = 2L << 30;
 
-    /// <summary>How often a watch that asked for it hears of progress while nothing happens (H9).</summary>
+    /// <summary>The interval between progress notifications for idle watches that requested them (H9).</summary>
     /// <value>The default is 10 minutes; above zero.</value>
     public TimeSpan ProgressInterval { get; init; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>What becomes of a request for progress while a watch is behind.</summary>
+    /// <summary>How a progress request is handled while a watch is behind.</summary>
     public UnsyncedProgress UnsyncedProgress { get; init; }
 
-    /// <summary>The version that <c>Status</c> shows: clients decide by it.</summary>
+    /// <summary>The version that <c>Status</c> reports; clients adapt their behavior to it.</summary>
     public string Version { get; init; } = "3.5.30";
 
     /// <summary>How long a connection attempt lasts when nobody answers.</summary>
     /// <value>The default is 2 seconds, as the client's own.</value>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>After how long of silence an open connection counts as dead.</summary>
+    /// <summary>How long an open connection may be silent before it counts as dead.</summary>
     /// <value>The default is 15 seconds: the client's ping interval and the time it waits for the answer.</value>
     public TimeSpan DeadConnectionAfter { get; init; } = TimeSpan.FromSeconds(15);
 

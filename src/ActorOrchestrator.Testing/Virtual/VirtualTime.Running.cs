@@ -47,7 +47,7 @@ public sealed partial class VirtualTime
     }
 
     /// <summary>Fires timer after timer until something holds.</summary>
-    /// <param name="condition">Looked at first, and after each timer.</param>
+    /// <param name="condition">Evaluated first, and after each timer.</param>
     /// <param name="limit">How far the time may move; null is an hour.</param>
     /// <returns>Whether it holds; if not, nothing is left to happen within the limit, and the time has not moved
     /// beyond the last timer.</returns>
@@ -71,7 +71,7 @@ public sealed partial class VirtualTime
 
     /// <summary>Fires timer after timer until something holds.</summary>
     /// <inheritdoc cref="TryRunUntil" path="/param"/>
-    /// <exception cref="TimeoutException">It did not come to hold.</exception>
+    /// <exception cref="TimeoutException">The condition was not met within the limit.</exception>
     public void RunUntil(Func<bool> condition, TimeSpan? limit = null)
     {
         if (!TryRunUntil(condition, limit))
@@ -106,7 +106,7 @@ public sealed partial class VirtualTime
     }
 
     /// <inheritdoc cref="Run(Func{Task}, TimeSpan?)"/>
-    /// <returns>What it answered.</returns>
+    /// <returns>The result of the task.</returns>
     public T Run<T>(Func<Task<T>> start, TimeSpan? limit = null)
     {
         ArgumentNullException.ThrowIfNull(start);

@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace ActorOrchestrator.Testing.Virtual;
 
-/// <summary>A clock and its timers that move only when they are told to, on the thread of whoever tells them.</summary>
+/// <summary>
+/// A clock with timers that moves only when it is advanced, and runs its callbacks on the advancing thread.
+/// </summary>
 /// <remarks>
 /// <para>
 /// <see cref="Task.Delay(TimeSpan, TimeProvider)"/>, <see cref="CancellationTokenSource"/> and
@@ -19,11 +21,12 @@ namespace ActorOrchestrator.Testing.Virtual;
 /// <para>
 /// Some things of the runtime always continue on the thread pool, and so cannot be used here: a cancelled
 /// <see cref="Task.Delay(TimeSpan, TimeProvider, CancellationToken)"/> (take
-/// <see cref="Task.WaitAsync(CancellationToken)"/>
-/// instead), <see cref="SemaphoreSlim.WaitAsync()"/>, and a channel whose reader is cancelled, or that does not allow
-/// synchronous continuations.
+/// <see cref="Task.WaitAsync(CancellationToken)"/> instead), <see cref="SemaphoreSlim.WaitAsync()"/>, and a channel
+/// whose reader is cancelled, or that does not allow synchronous continuations.
 /// </para>
-/// <para>A callback may move the time itself. What a callback throws comes out of the call that moved the time.</para>
+/// <para>
+/// A callback may move the time itself. An exception from a callback propagates out of the call that moved the time.
+/// </para>
 /// </remarks>
 public sealed partial class VirtualTime : TimeProvider
 {
@@ -34,15 +37,15 @@ public sealed partial class VirtualTime : TimeProvider
     private long _timersMade;
     private int _thread;
 
-    /// <summary>Makes a clock that stands.</summary>
-    /// <param name="start">What the wall clock shows; null is the beginning of the year 2000, UTC.</param>
+    /// <summary>Creates a clock that stands still until it is advanced.</summary>
+    /// <param name="start">The initial wall-clock time; null is the beginning of the year 2000, UTC.</param>
     public VirtualTime(DateTimeOffset? start = null) =>
         _start = (start ?? new DateTimeOffset(2000, 1, 1, 0, 0, 0, TimeSpan.Zero)).ToUniversalTime();
 
     /// <summary>How far the time has moved since it was made. Jumps of the wall clock do not count.</summary>
     public TimeSpan Elapsed => new(Now);
 
-    /// <summary>How many timers are due at some time.</summary>
+    /// <summary>The number of scheduled timers.</summary>
     public int PendingTimers => _timers.Count;
 
     /// <summary>When the next timer is due, on the scale of <see cref="Elapsed"/>; null if none is.</summary>

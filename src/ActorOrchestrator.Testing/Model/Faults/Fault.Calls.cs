@@ -5,9 +5,10 @@ namespace ActorOrchestrator.Testing.Model.Faults;
 /// <content>Faults of calls and of watches.</content>
 public abstract partial record Fault
 {
-    /// <summary>The request is lost; nothing is applied. On a stream, the stream is.</summary>
-    /// <param name="Refused">Whether it is proved that it was not sent (AO-ETC-0620), else it may have been
-    /// (0621).</param>
+    /// <summary>The request is lost; nothing is applied. For a streaming call, the stream is lost.</summary>
+    /// <param name="Refused">
+    /// Whether the client knows that it was not sent (AO-ETC-0620); otherwise it may have been sent (0621).
+    /// </param>
     public sealed record DropRequest(bool Refused = false) : OfCall;
 
     /// <summary>The request is applied and its answer lost.</summary>
@@ -15,8 +16,8 @@ public abstract partial record Fault
     public sealed record DropResponse(LostAnswer How = LostAnswer.Reset) : OfCall;
 
     /// <summary>The call takes longer.</summary>
-    /// <param name="Before">So much before it is applied.</param>
-    /// <param name="After">So much after it was applied.</param>
+    /// <param name="Before">The delay before it is applied.</param>
+    /// <param name="After">The delay after it is applied.</param>
     public sealed record Delay(TimeSpan Before, TimeSpan After = default) : OfCall;
 
     /// <summary>The call is applied after the next one that comes, if one comes within 100 milliseconds.</summary>
@@ -25,10 +26,12 @@ public abstract partial record Fault
     /// <summary>etcd answers with an error.</summary>
     public sealed record Error : OfCall
     {
-        /// <summary>Makes one.</summary>
-        /// <param name="text">A text of etcd's, whole, such as <c>etcdserver: too many requests</c>, or a code such as
-        /// <c>AO-ETC-0523</c>, which stands for the first text that has it.</param>
-        /// <param name="applied">Whether the request was applied: only for errors that leave it open.</param>
+        /// <summary>Creates the fault.</summary>
+        /// <param name="text">
+        /// A complete etcd error text, such as <c>etcdserver: too many requests</c>, or a code such as
+        /// <c>AO-ETC-0523</c>, which stands for the first text that has it.
+        /// </param>
+        /// <param name="applied">Whether the request was applied: only for errors whose outcome is ambiguous.</param>
         /// <exception cref="ArgumentException">It is not in the table of errors, or it says that nothing was
         /// applied.</exception>
         public Error(string text, bool applied = false)
@@ -55,7 +58,7 @@ public abstract partial record Fault
         internal EtcdError Line { get; }
     }
 
-    /// <summary>The caller may not do what it asks for: AO-ETC-0571, whatever its rights.</summary>
+    /// <summary>Denies the call with AO-ETC-0571, regardless of the caller's permissions.</summary>
     [SuppressMessage("Naming", "CA1711", Justification = "It is what is denied, not a permission of .NET.")]
     public sealed record DenyPermission : OfCall;
 

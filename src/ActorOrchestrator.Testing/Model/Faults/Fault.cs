@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.Testing.Model.Faults;
 
-/// <summary>One thing that goes wrong. What a fault of calls meets, is the call that triggers it.</summary>
+/// <summary>An injected failure. A call fault affects the call that triggers it.</summary>
 /// <remarks>As text: the name in lower case with hyphens, then its values: <c>delay before=00:00:01</c>.</remarks>
 public abstract partial record Fault
 {
@@ -8,7 +8,7 @@ public abstract partial record Fault
     {
     }
 
-    /// <summary>As <see cref="FaultPlan.Parse"/> reads it.</summary>
+    /// <summary>Formats the fault in the syntax that <see cref="FaultPlan.Parse"/> reads.</summary>
     public sealed override string ToString() => FaultText.Of(this);
 
     /// <summary>A fault of the call that triggers it.</summary>
@@ -27,7 +27,7 @@ public abstract partial record Fault
         }
     }
 
-    /// <summary>A fault of the cluster; a call that triggers it comes after it.</summary>
+    /// <summary>A fault of the cluster; it takes effect before the call that triggers it.</summary>
     public abstract record OfCluster : Fault
     {
         private protected OfCluster()

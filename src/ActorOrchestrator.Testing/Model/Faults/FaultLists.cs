@@ -2,7 +2,7 @@ using System.Collections;
 
 namespace ActorOrchestrator.Testing.Model.Faults;
 
-/// <summary>Names, equal to others with the same items in the same order.</summary>
+/// <summary>A list of names with value equality.</summary>
 public sealed class Names : ValueList<string>
 {
     /// <summary>Makes a list.</summary>
@@ -12,7 +12,7 @@ public sealed class Names : ValueList<string>
     }
 }
 
-/// <summary>Writes of another client, equal to others with the same items in the same order.</summary>
+/// <summary>A list of another client's writes, with value equality.</summary>
 public sealed class ForeignWrites : ValueList<ForeignWrite>
 {
     /// <summary>Makes a list.</summary>
@@ -22,7 +22,7 @@ public sealed class ForeignWrites : ValueList<ForeignWrite>
     }
 }
 
-/// <summary>A list that is a value, as faults are.</summary>
+/// <summary>A list with value equality, for use in faults.</summary>
 /// <typeparam name="T">What it holds: values.</typeparam>
 public abstract class ValueList<T> : IReadOnlyList<T>, IEquatable<ValueList<T>>
 {
@@ -33,7 +33,7 @@ public abstract class ValueList<T> : IReadOnlyList<T>, IEquatable<ValueList<T>>
     /// <summary>How many there are.</summary>
     public int Count => _items.Length;
 
-    /// <summary>One of them.</summary>
+    /// <summary>The item at an index.</summary>
     public T this[int index] => _items[index];
 
     /// <inheritdoc/>

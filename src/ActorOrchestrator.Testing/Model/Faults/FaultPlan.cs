@@ -2,9 +2,9 @@ using System.Globalization;
 
 namespace ActorOrchestrator.Testing.Model.Faults;
 
-/// <summary>All that goes wrong in a run: a value that can be printed, read again and made smaller.</summary>
-/// <param name="Seed">From which chances are drawn.</param>
-/// <param name="Rules">In the order in which they act on one call.</param>
+/// <summary>All faults of a run, as a value that can be printed, parsed and shrunk.</summary>
+/// <param name="Seed">The seed for random triggers.</param>
+/// <param name="Rules">The rules, in the order in which they are applied to a call.</param>
 /// <example>
 /// As text:
 /// <code>
@@ -28,11 +28,12 @@ public sealed record FaultPlan(int Seed, ImmutableArray<FaultRule> Rules)
     public FaultPlan With(FaultTrigger trigger, Fault fault, FaultMatch? match = null) =>
         this with { Rules = Rules.Add(new FaultRule(trigger, match ?? FaultMatch.All, fault)) };
 
-    /// <summary>Looks for a smaller plan that still does it: fewer rules, then shorter times and smaller
-    /// numbers.</summary>
+    /// <summary>
+    /// Looks for a smaller plan that still fails: fewer rules, then shorter times and smaller numbers.
+    /// </summary>
     /// <param name="stillFails">Runs a plan from the start, and says whether it still fails.</param>
-    /// <param name="runsMax">After so many runs the best so far is the answer.</param>
-    /// <returns>A plan of which no single rule can be left out.</returns>
+    /// <param name="runsMax">The maximum number of runs; after that, the best plan so far is returned.</param>
+    /// <returns>A plan from which no single rule can be removed.</returns>
     /// <exception cref="ArgumentException">The plan itself does not fail.</exception>
     public FaultPlan Shrink(Func<FaultPlan, bool> stillFails, int runsMax = 1000)
     {
@@ -47,7 +48,7 @@ public sealed record FaultPlan(int Seed, ImmutableArray<FaultRule> Rules)
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Seed, Rules.Length);
 
-    /// <summary>The seed, then a line a rule.</summary>
+    /// <summary>The seed, then one line per rule.</summary>
     public override string ToString() => string.Concat(
         [string.Create(CultureInfo.InvariantCulture, $"seed {Seed}\n"), .. Rules.Select(rule => $"{rule}\n")]);
 }

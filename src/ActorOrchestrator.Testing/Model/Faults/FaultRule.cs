@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace ActorOrchestrator.Testing.Model.Faults;
 
-/// <summary>A fault, what it is about, and when it happens.</summary>
-/// <param name="Trigger">When.</param>
-/// <param name="Match">Which calls count, and which are met.</param>
-/// <param name="Fault">What.</param>
+/// <summary>A fault, the calls that it applies to, and when it happens.</summary>
+/// <param name="Trigger">When the fault happens.</param>
+/// <param name="Match">Which calls are counted and affected.</param>
+/// <param name="Fault">The fault to inject.</param>
 public sealed record FaultRule(FaultTrigger Trigger, FaultMatch Match, Fault Fault)
 {
     /// <summary>One line, as <see cref="FaultPlan.Parse"/> reads it.</summary>
@@ -20,7 +20,7 @@ public abstract record FaultTrigger
     }
 
     /// <summary>At the n-th call that matches; for faults of watches, at the n-th response with events.</summary>
-    /// <param name="Number">From 1 on.</param>
+    /// <param name="Number">The one-based number of the call.</param>
     public sealed record Call(long Number) : FaultTrigger
     {
         /// <inheritdoc/>
@@ -37,7 +37,7 @@ public abstract record FaultTrigger
     }
 
     /// <summary>At an instant: for faults of calls and watches, at the first that matches from then on.</summary>
-    /// <param name="Instant">Since the clock was made.</param>
+    /// <param name="Instant">The time since the clock was created.</param>
     public sealed record At(TimeSpan Instant) : FaultTrigger
     {
         /// <inheritdoc/>
@@ -53,9 +53,9 @@ public abstract record FaultTrigger
     }
 }
 
-/// <summary>Which calls a rule is about. What is null fits all.</summary>
+/// <summary>Which calls a rule applies to. A null field matches everything.</summary>
 /// <param name="Method">The method's name, such as <c>Put</c>.</param>
-/// <param name="KeyPrefix">How a key in the request begins; of a request for a lease, one of the lease's keys.</param>
+/// <param name="KeyPrefix">The prefix of a key in the request; for a lease request, of one of the lease's keys.</param>
 /// <param name="Member">The member that is asked, such as <c>model-1</c>.</param>
 /// <param name="Client">The client that asks.</param>
 public sealed record FaultMatch(

@@ -41,7 +41,7 @@ public sealed class History
     public ImmutableArray<HistoryCall> Calls => [.. _lines.Where(line => line.Call is not null)
         .GroupBy(line => line.Call!).OrderBy(lines => lines.Key.Number).Select(lines => CallOf(lines.Key, lines))];
 
-    /// <summary>The transcript: one line a message, write or fault.</summary>
+    /// <summary>The transcript: one line per message, write or fault.</summary>
     public override string ToString()
     {
         var text = new StringBuilder();

@@ -3,8 +3,8 @@ using Google.Protobuf;
 namespace ActorOrchestrator.Testing.Model.Histories;
 
 /// <summary>One call of a run, as its client saw it.</summary>
-/// <param name="Number">In the order of opening.</param>
-/// <param name="Client">Who called.</param>
+/// <param name="Number">Its sequence number, in the order in which calls were opened.</param>
+/// <param name="Client">The client that made the call.</param>
 /// <param name="Member">Which member was asked.</param>
 /// <param name="Method">What was called.</param>
 /// <param name="Request">The first message; null if none was sent.</param>
