@@ -7,7 +7,7 @@ namespace ActorOrchestrator.ChangeCapture;
 public static class KafkaExtensions
 {
     /// <summary>Adds the sink <c>kafka</c>: an idempotent producer that waits for all replicas.</summary>
-    /// <exception cref="ArgumentException">It was added before.</exception>
+    /// <exception cref="ArgumentException">The sink has already been added.</exception>
     public static ChangeCaptureOptions AddKafka(this ChangeCaptureOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);

@@ -55,13 +55,13 @@ internal sealed class KafkaSink(SinkContext context) : ICheckedSink
     private static SinkException Explain(Error error, string? connection) => error.Code switch
     {
         ErrorCode.MsgSizeTooLarge or ErrorCode.RecordListTooLarge => new SinkException(
-            "A broker refuses a message as too large. Raise max.message.bytes of the topic, or write its value as "
+            "A broker refuses a message as too large. Raise max.message.bytes of the topic, or set its value as "
             + "sink.message.max.bytes.",
             isFinal: true)
         { IsTooLarge = true },
         ErrorCode.TopicException or ErrorCode.InvalidRecord or ErrorCode.UnsupportedForMessageFormat =>
             new SinkException($"Kafka refuses a message: {error.Reason}.", isFinal: true),
-        _ => new SinkException($"Kafka does not take messages: {error.Reason}. {connection}".TrimEnd()),
+        _ => new SinkException($"Kafka is not accepting messages: {error.Reason}. {connection}".TrimEnd()),
     };
 
     /// <summary>The same change with only the columns of its key.</summary>

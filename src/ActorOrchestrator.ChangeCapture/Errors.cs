@@ -8,7 +8,7 @@ internal static class Errors
         new(
             "AO-CAP-8100",
             "The file of a feed is invalid.",
-            "A field is unknown, missing or wrong, or a variable or file that it names is not there.",
+            "A field is unknown, missing or wrong, or a variable or file that it names does not exist.",
             "Correct what the message lists. Variables and files are read where the capture runs."),
         new(
             "AO-CAP-8101",
@@ -22,8 +22,8 @@ internal static class Errors
             "Type `ao feed resume NAME --snapshot`, or `--from-now`. Rows deleted in between stay at the consumer."),
         new(
             "AO-CAP-8103",
-            "The log that a feed needs will be gone soon.",
-            "The feed is behind by more than half of the time for which the source keeps its log.",
+            "The log that a feed needs will be purged soon.",
+            "The feed lags by more than half of the source's log retention period.",
             "Repair or resume the feed, or raise binlog_expire_logs_seconds."),
         new(
             "AO-CAP-8104",
@@ -37,9 +37,9 @@ internal static class Errors
             "Set both, reconnect the writers, and type `ao feed resume NAME --snapshot`."),
         new(
             "AO-CAP-8106",
-            "Something else reads the log with the feed's server id.",
+            "Another client is reading the log with the feed's server id.",
             "A replica has the same id, or a capture that has lost the feed has not noticed it yet.",
-            "The feed keeps trying. If it lasts, set another source.server-id."),
+            "The feed keeps trying. If this persists, set another source.server-id."),
         new(
             "AO-CAP-8107",
             "A value cannot be read exactly.",
@@ -52,13 +52,14 @@ internal static class Errors
             "Set binlog_format = 'ROW' for all sessions, and type `ao feed resume NAME --snapshot`."),
         new(
             "AO-CAP-8109",
-            "A feed waits for something in its source.",
-            "An XA transaction is prepared but not decided, or a table of the snapshot is locked.",
+            "A feed is blocked by its source.",
+            "An XA transaction is prepared but neither committed nor rolled back, or a table of the snapshot is "
+                + "locked.",
             "The feed continues by itself. Look at XA RECOVER and SHOW PROCESSLIST."),
         new(
             "AO-CAP-8201",
-            "The sink refuses a message for good.",
-            "Repeating it would give the same answer.",
+            "The sink has permanently rejected a message.",
+            "A retry would get the same response.",
             "Repair the receiver or the file, and type `ao feed resume NAME`. Nothing was skipped."),
         new(
             "AO-CAP-8202",
@@ -67,7 +68,7 @@ internal static class Errors
             "Raise the limit that the message names, drop the column, or, for Kafka, set too-large: key-only."),
         new(
             "AO-CAP-8203",
-            "The sink does not take changes at present.",
+            "The sink is not accepting changes.",
             "It is down, slow, full, or refuses the login.",
             "The feed keeps trying, and loses nothing while the source keeps its log. Check the sink."),
         new(
@@ -77,8 +78,9 @@ internal static class Errors
             "Add a key or grant SELECT, and type `ao feed snapshot NAME TABLE`."),
         new(
             "AO-CAP-8205",
-            "A table does not fit the feed.",
-            "A column rule names no column or removes a key, an outbox lacks columns, or it is system-versioned.",
+            "A table is incompatible with the feed.",
+            "A column rule names an unknown column or removes a key, an outbox lacks columns, or the table is "
+                + "system-versioned.",
             "Correct the file or the table, as the message says."),
         new(
             "AO-CAP-8301",
@@ -88,12 +90,12 @@ internal static class Errors
         new(
             "AO-CAP-8302",
             "A command for a feed is refused.",
-            "An argument is invalid, a limit is reached, or others keep changing the feed.",
+            "An argument is invalid, a limit is reached, or the feed keeps being modified concurrently.",
             "Correct what the message names. Nothing was changed."),
         new(
             "AO-CAP-8303",
             "No capture runs the feed.",
-            "None is running, none has the feed's sink, or the feed is on its way to one.",
+            "No capture is running, none has the feed's sink, or the feed is still being assigned to one.",
             "Start one with `ao node --with cdc`, or in your application with AddChangeCapture."),
         new(
             "AO-CAP-8304",
@@ -107,8 +109,8 @@ internal static class Errors
             "Type `ao feed resume NAME`, and report it if it repeats."),
         new(
             "AO-CAP-8306",
-            "etcd does not store a feed or its status.",
-            "etcd is away, full, or refuses the user.",
-            "It is tried again. After a crash, changes since the last stored status are repeated."),
+            "A feed or its status could not be written to etcd.",
+            "etcd is unreachable, is full, or denies the user access.",
+            "The write is retried. After a crash, changes since the last stored status are repeated."),
     ];
 }

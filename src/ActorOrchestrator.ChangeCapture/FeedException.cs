@@ -12,7 +12,7 @@ public sealed class FeedException : Exception
     /// <summary>What is wrong, and what to do.</summary>
     public string Reason { get; }
 
-    /// <summary>Each mistake of a file, with its line; empty for other errors.</summary>
+    /// <summary>Each error in the file, with its line; empty for other failures.</summary>
     public ImmutableArray<string> Details { get; internal init; } = [];
 
     /// <inheritdoc/>

@@ -25,7 +25,7 @@ public sealed class BinlogClient : IAsyncDisposable
     /// <summary>The server of the latest connection.</summary>
     public ServerInfo Server => _connection.Server.Info;
 
-    /// <summary>The place after the last whole transaction that the caller has received.</summary>
+    /// <summary>The position after the last whole transaction that the caller has received.</summary>
     public BinlogCheckpoint Checkpoint { get; private set; }
 
     /// <summary>Logs in, checks the server's settings, and asks for the log. It makes one attempt.</summary>

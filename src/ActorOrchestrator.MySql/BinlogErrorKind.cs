@@ -48,7 +48,7 @@ public enum BinlogErrorKind
     /// <summary>A feature of the server or the log is not supported.</summary>
     Unsupported,
 
-    /// <summary>The log has another number of columns than expected.</summary>
+    /// <summary>The number of columns in the log differs from the expected one.</summary>
     SchemaMismatch,
 
     /// <summary>A value cannot be decoded from the log alone.</summary>

@@ -29,7 +29,9 @@ public sealed record BinlogOptions
     /// <summary>Asks the server for that key. Off by default: an impostor could then read the password.</summary>
     public bool AllowPublicKeyRetrieval { get; set; }
 
-    /// <summary>The time for connecting, and for the server's search of the start. 30 s; 100 ms to 1 h.</summary>
+    /// <summary>
+    /// The time limit for connecting, and for the server to find the start position. 30 s; 100 ms to 1 h.
+    /// </summary>
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromSeconds(30);
 
     /// <summary>How often an idle server reports. Three silent periods end a connection. 5 s; 10 ms to 1 h.</summary>

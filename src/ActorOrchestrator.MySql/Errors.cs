@@ -54,7 +54,7 @@ internal static class Errors
         new(
             "AO-MYS-4509",
             "The log cannot be read from this position.",
-            "The position is inside a transaction, beyond the log or of another server, or the file is damaged.",
+            "The position is inside a transaction, beyond the log or from another server, or the file is damaged.",
             "Start at a checkpoint of this server; SHOW BINLOG EVENTS lists its transactions."),
         new(
             "AO-MYS-4510",
@@ -83,7 +83,7 @@ internal static class Errors
             "Change the setting or column that the message names."),
         new(
             "AO-MYS-4515",
-            "The log has another number of columns than expected.",
+            "The number of columns in the log differs from the expected one.",
             "The table's definition is from another position, or a schema change was not logged.",
             "Use the definition that the table had at that position."),
         new(

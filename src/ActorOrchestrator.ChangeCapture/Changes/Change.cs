@@ -5,15 +5,17 @@ namespace ActorOrchestrator.ChangeCapture;
 /// <param name="Table">The table, with the columns that it had at that time.</param>
 /// <param name="Before">The row before an update or delete; otherwise null.</param>
 /// <param name="After">The row after an insert or update, or that of a snapshot; otherwise null.</param>
-/// <param name="Origin">Its transaction.</param>
+/// <param name="Origin">The transaction that made the change.</param>
 public sealed record Change(
     ChangeKind Kind, ChangeTable Table, ChangeRow? Before, ChangeRow? After, ChangeOrigin Origin)
 {
-    /// <summary>Grows with each transaction, and is the same when a change is repeated. Store it with the row, and
-    /// apply a change unless its ts is smaller.</summary>
+    /// <summary>
+    /// Increases with each transaction, and stays the same when a change is redelivered. Store it with the row, and
+    /// apply a change unless its ts is smaller.
+    /// </summary>
     public long Ts => Origin.Ts;
 
-    /// <summary>Its place in its transaction, or in its chunk of a snapshot, from 0.</summary>
+    /// <summary>The zero-based index of the change in its transaction or snapshot chunk.</summary>
     public long Number { get; init; }
 
     /// <summary>The statement of a <see cref="ChangeKind.Ddl"/>; otherwise null.</summary>
@@ -29,23 +31,23 @@ public sealed record Change(
 /// <summary>What happened to a row.</summary>
 public enum ChangeKind
 {
-    /// <summary>It was added, or has got this key.</summary>
+    /// <summary>The row was inserted, or its key was changed to this one.</summary>
     Insert,
 
-    /// <summary>It was changed, and has kept its key.</summary>
+    /// <summary>The row was updated, and its key is unchanged.</summary>
     Update,
 
-    /// <summary>It was removed, or has got another key.</summary>
+    /// <summary>The row was deleted, or its key was changed to another one.</summary>
     Delete,
 
-    /// <summary>A snapshot has read it.</summary>
+    /// <summary>The row was read by a snapshot.</summary>
     Snapshot,
 
     /// <summary>A statement has changed the table itself. Only with <c>ddl: true</c>.</summary>
     Ddl,
 }
 
-/// <summary>The transaction of a change; for a row of a snapshot, the place in the log where it stands.</summary>
+/// <summary>The transaction of a change; for a row of a snapshot, the log position that it corresponds to.</summary>
 /// <param name="Ts">See <see cref="Change.Ts"/>.</param>
 /// <param name="Time">When it was committed, to the second. For etcd and for snapshots, when it was read.</param>
 public sealed record ChangeOrigin(long Ts, DateTimeOffset Time)
@@ -53,7 +55,7 @@ public sealed record ChangeOrigin(long Ts, DateTimeOffset Time)
     /// <summary><c>mysql</c>, <c>mariadb</c> or <c>etcd</c>.</summary>
     public string Connector { get; init; } = "";
 
-    /// <summary>The server on which it first happened; 0 for etcd and for snapshots.</summary>
+    /// <summary>The id of the server where it originated; 0 for etcd and for snapshots.</summary>
     public long ServerId { get; init; }
 
     /// <summary>Its GTID; null for etcd and for snapshots.</summary>

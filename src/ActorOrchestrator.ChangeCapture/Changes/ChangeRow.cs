@@ -7,10 +7,10 @@ public sealed class ChangeRow
 {
     private readonly object?[] _values;
 
-    /// <summary>Makes a row, as a test of a sink does.</summary>
-    /// <param name="table">Names the values.</param>
+    /// <summary>Creates a row, for example to test a sink.</summary>
+    /// <param name="table">The table that the row belongs to.</param>
     /// <param name="values">One for each column. The row keeps the array.</param>
-    /// <exception cref="ArgumentException">Their number is not that of the columns.</exception>
+    /// <exception cref="ArgumentException">The number of values differs from the number of columns.</exception>
     public ChangeRow(ChangeTable table, params object?[] values)
     {
         ArgumentNullException.ThrowIfNull(table);
@@ -31,17 +31,20 @@ public sealed class ChangeRow
     /// <summary>The value at an index of <see cref="ChangeTable.Columns"/>; null for NULL.</summary>
     public object? this[int column] => _values[column];
 
-    /// <summary>The value of a column, whatever its letter case; null for NULL.</summary>
+    /// <summary>The value of a column, by case-insensitive name; null for NULL.</summary>
     /// <exception cref="KeyNotFoundException">The table has no such column.</exception>
     public object? this[string column] => Table.IndexOf(column) is >= 0 and var at
         ? _values[at]
         : throw new KeyNotFoundException($"{Table} has no column {column}.");
 
-    /// <summary>The value of a column as a type that it converts to, such as <c>int</c>, <c>bool</c> or
-    /// <c>decimal?</c>.</summary>
+    /// <summary>
+    /// The value of a column, converted to a type such as <c>int</c>, <c>bool</c> or <c>decimal?</c>.
+    /// </summary>
     /// <exception cref="KeyNotFoundException">The table has no such column.</exception>
-    /// <exception cref="InvalidCastException">It does not convert, or is NULL and the type has no null.</exception>
-    /// <exception cref="FormatException">It is a text that does not spell that type.</exception>
+    /// <exception cref="InvalidCastException">
+    /// The value cannot be converted, or is NULL and the type is not nullable.
+    /// </exception>
+    /// <exception cref="FormatException">The value is a string that cannot be parsed as that type.</exception>
     /// <exception cref="OverflowException">It is too large for the type.</exception>
     public T? Get<T>(string column) => this[column] switch
     {

@@ -6,8 +6,8 @@ namespace ActorOrchestrator.ChangeCapture;
 /// <summary>A table as it was at the time of a change, after the feed's column rules. Immutable.</summary>
 /// <param name="schema">The database.</param>
 /// <param name="name">The table.</param>
-/// <param name="columns">In their order.</param>
-/// <param name="key">Indexes into the columns.</param>
+/// <param name="columns">The columns, in table order.</param>
+/// <param name="key">The indexes of the primary key's columns.</param>
 public sealed class ChangeTable(
     string schema, string name, ImmutableArray<ChangeColumn> columns, ImmutableArray<int> key)
 {
@@ -28,7 +28,7 @@ public sealed class ChangeTable(
     internal ImmutableArray<JsonEncodedText> JsonNames { get; } =
         [.. columns.Select(column => JsonEncodedText.Encode(column.Name, ValueJson.Options.Encoder))];
 
-    /// <summary>The index of a column, whatever its letter case; -1 if there is none.</summary>
+    /// <summary>The index of a column, by case-insensitive name; -1 if there is none.</summary>
     public int IndexOf(string column)
     {
         for (int at = 0; at < columns.Length; at++)
@@ -48,8 +48,8 @@ public sealed class ChangeTable(
 
 /// <summary>A column of a changed table.</summary>
 /// <param name="Name">As the source spells it.</param>
-/// <param name="Kind">Says which type its values have.</param>
-/// <param name="Digits">The digits of a second's fraction, or the bits of a BIT; otherwise 0.</param>
+/// <param name="Kind">Determines the type of its values.</param>
+/// <param name="Digits">The fractional seconds precision, or the number of bits of a BIT; otherwise 0.</param>
 public sealed record ChangeColumn(string Name, ColumnKind Kind, int Digits = 0);
 
 /// <summary>The kinds of columns, each with the type of its values.</summary>

@@ -44,7 +44,8 @@ internal static class TableCheck
         ChangeTable[] ruled = [.. tables.Where(table => rule.Table.Matches(table.Id))];
         string name = $"{rule.Table.Schema.Text}.{rule.Table.Table.Text}";
         return ruled is []
-            ? [new Finding("AO-CAP-8205", $"No table of the feed matches the column rule for {name}. Correct it.")]
+            ? [new Finding("AO-CAP-8205",
+                $"No table of the feed matches the column rule for {name}. Correct the rule.")]
             : from column in (string[])[.. rule.Keep, .. rule.Drop, .. rule.Mask, .. rule.Hash]
               where ruled.All(table => table.IndexOf(column) < 0)
               select new Finding("AO-CAP-8205", $"{name} has no column {column}. Correct the column rule.");

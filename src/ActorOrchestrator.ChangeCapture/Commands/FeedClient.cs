@@ -6,20 +6,24 @@ using ActorOrchestrator.ChangeCapture.Keys;
 
 namespace ActorOrchestrator.ChangeCapture;
 
-/// <summary>Creates, steers and shows the feeds of a cluster. It only writes what is wanted, so it works while no
-/// capture runs; <see cref="GetAsync"/> tells when one has followed.</summary>
-/// <remarks>Thread-safe. Its calls throw <see cref="FeedException"/> if they are refused (AO-CAP-8301, 8302, 8304), and
-/// <see cref="EtcdException"/> if etcd is.</remarks>
+/// <summary>
+/// Creates, controls and inspects the feeds of a cluster. It only writes the desired state, so it works while no
+/// capture is running; <see cref="GetAsync"/> shows when a capture has acted on it.
+/// </summary>
+/// <remarks>
+/// Thread-safe. Its calls throw <see cref="FeedException"/> if they are refused (AO-CAP-8301, 8302, 8304), and
+/// <see cref="EtcdException"/> if a request to etcd fails.
+/// </remarks>
 public sealed class FeedClient
 {
     private readonly IEtcdClient _etcd;
     private readonly FeedKeys _keys;
     private readonly TimeProvider _time;
 
-    /// <summary>Makes a client; nothing is sent yet.</summary>
-    /// <param name="etcd">The store. It stays yours to dispose of.</param>
-    /// <param name="cluster">1 to 63 of a-z, 0-9 and <c>-</c>.</param>
-    /// <param name="time">For delays; the default is the system's clock.</param>
+    /// <summary>Creates a client; nothing is sent yet.</summary>
+    /// <param name="etcd">The etcd client. The caller remains responsible for disposing it.</param>
+    /// <param name="cluster">The name of the cluster: 1 to 63 characters from a-z, 0-9 and <c>-</c>.</param>
+    /// <param name="time">The clock for delays; the default is the system clock.</param>
     /// <exception cref="ArgumentException">The name is invalid.</exception>
     public FeedClient(IEtcdClient etcd, string cluster = "default", TimeProvider? time = null)
     {
@@ -35,14 +39,14 @@ public sealed class FeedClient
         return [.. all.Entries(_keys.Feeds).Select(feed => FeedView.Of(feed.Key, feed.Value, all, _keys, now))];
     }
 
-    /// <summary>One feed.</summary>
+    /// <summary>Gets the status of one feed.</summary>
     public async Task<FeedView> GetAsync(string name, CancellationToken cancellationToken = default) =>
         (await ListAsync(cancellationToken).ConfigureAwait(false))
         .FirstOrDefault(feed => feed.Name.Equals(name, StringComparison.Ordinal)) ?? throw Missing(name);
 
     /// <summary>Creates a feed, or changes it. It keeps its position, and stays paused if it was; tables that are
     /// added get their snapshot. A cluster has at most 200 feeds.</summary>
-    /// <returns>False if it was so already.</returns>
+    /// <returns>False if the feed already had this definition.</returns>
     public Task<bool> ApplyAsync(FeedDefinition feed, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(feed);
@@ -55,24 +59,24 @@ public sealed class FeedClient
     public Task PauseAsync(string name, CancellationToken cancellationToken = default) =>
         ChangeAsync(name, null, (old, _) => old.Paused ? null : old with { Paused = true }, cancellationToken);
 
-    /// <summary>Continues a feed that is paused or has failed; one that waits tries again at once.</summary>
+    /// <summary>Resumes a paused or failed feed; a feed that is waiting to retry does so immediately.</summary>
     /// <param name="name">The feed.</param>
-    /// <param name="start">Null continues at its checkpoint.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="start">Where to resume; null resumes at the checkpoint.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
     public Task ResumeAsync(string name, FeedStart? start = null, CancellationToken cancellationToken = default) =>
         ChangeAsync(name, null, (old, done) => FeedEdits.Resume(old, done, start), cancellationToken);
 
     /// <summary>Sends the rows of tables again, while changes continue.</summary>
     /// <param name="name">The feed.</param>
     /// <param name="tables">Rules such as <c>shop.orders</c>; each must match the feed's own.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
     public Task SnapshotAsync(string name, IEnumerable<string> tables, CancellationToken cancellationToken = default)
     {
         ImmutableArray<string> rules = [.. tables];
         return ChangeAsync(name, null, (old, done) => FeedEdits.Snapshot(old, done, rules), cancellationToken);
     }
 
-    /// <summary>Removes a feed with its checkpoint. What it has sent stays.</summary>
+    /// <summary>Removes a feed with its checkpoint. Messages already sent are kept.</summary>
     public async Task RemoveAsync(string name, CancellationToken cancellationToken = default)
     {
         DeleteRangeResponse gone = await _etcd.Kv.DeleteAsync(KeyOf(name), cancellationToken: cancellationToken)
@@ -117,11 +121,11 @@ public sealed class FeedClient
             }
         }
 
-        throw new FeedException("AO-CAP-8302", $"Others keep changing the feed {name}. Try again.");
+        throw new FeedException("AO-CAP-8302", $"The feed {name} keeps being modified concurrently. Try again.");
     }
 }
 
-/// <summary>Where a feed continues instead of at its checkpoint.</summary>
+/// <summary>Where a feed resumes, if not at its checkpoint.</summary>
 public sealed class FeedStart
 {
     private FeedStart(string? position, bool hasSnapshot) => (Position, HasSnapshot) = (position, hasSnapshot);
@@ -129,7 +133,10 @@ public sealed class FeedStart
     /// <summary>At the present end of the log. The changes in between are never sent.</summary>
     public static FeedStart Now { get; } = new(null, false);
 
-    /// <summary>There too, and sends all rows again. Rows that were deleted in between stay at the consumer.</summary>
+    /// <summary>
+    /// At the current end of the log, and all rows are sent again. Rows that were deleted in between stay at the
+    /// consumer.
+    /// </summary>
     public static FeedStart Snapshot { get; } = new(null, true);
 
     internal string? Position { get; }

@@ -14,7 +14,8 @@ namespace ActorOrchestrator.ChangeCapture.Commands;
 internal static class FeedEdits
 {
     public static FeedRecord Create(FeedRecord fresh, long feeds) =>
-        feeds < Limits.Feeds ? fresh : throw Refused($"A cluster has at most {Limits.Feeds} feeds. Use another.");
+        feeds < Limits.Feeds ? fresh : throw Refused(
+            $"A cluster has at most {Limits.Feeds} feeds. Use another cluster.");
 
     public static FeedRecord? Change(KeyValue feed, KeyValue? status, Func<FeedRecord, long, FeedRecord?> change)
     {
@@ -28,7 +29,8 @@ internal static class FeedEdits
     public static FeedRecord? Apply(FeedRecord old, FeedRecord fresh) =>
         JsonElement.DeepEquals(old.Spec, fresh.Spec) ? null
         : string.Equals(PrefixOf(old), PrefixOf(fresh), StringComparison.Ordinal) ? old with { Spec = fresh.Spec }
-        : throw Refused("Its position would mean nothing in another type of source or prefix. Remove the feed first.");
+        : throw Refused(
+            "The feed's position would be meaningless with another source type or prefix. Remove the feed first.");
 
     public static FeedRecord Resume(FeedRecord old, long done, FeedStart? start) => start is null
         ? old with { Paused = false }

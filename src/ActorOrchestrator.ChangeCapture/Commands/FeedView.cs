@@ -3,7 +3,7 @@ using ActorOrchestrator.ChangeCapture.Planning;
 
 namespace ActorOrchestrator.ChangeCapture;
 
-/// <summary>The states of a feed, with TiCDC's words.</summary>
+/// <summary>The states of a feed, named as in TiCDC.</summary>
 public enum FeedState
 {
     /// <summary>It waits for a capture, or is connecting.</summary>
@@ -12,49 +12,52 @@ public enum FeedState
     /// <summary>It sends changes as they come.</summary>
     Normal,
 
-    /// <summary>Something holds it up that time may heal. It keeps trying.</summary>
+    /// <summary>It is blocked by a problem that may be transient, and keeps retrying.</summary>
     Warning,
 
     /// <summary>It was paused.</summary>
     Stopped,
 
-    /// <summary>It needs a person, who then resumes it.</summary>
+    /// <summary>It needs manual intervention, and must then be resumed.</summary>
     Failed,
 }
 
-/// <summary>How a feed is, as its capture has stored it up to a second ago.</summary>
+/// <summary>The status of a feed, as stored by its capture up to a second ago.</summary>
 /// <param name="Name">The feed.</param>
-/// <param name="State">How it is.</param>
+/// <param name="State">The state of the feed.</param>
 public sealed record FeedView(string Name, FeedState State)
 {
     /// <summary>The code of <see cref="Reason"/>; null if there is none.</summary>
     public string? Code { get; init; }
 
-    /// <summary>Why it is not normal.</summary>
+    /// <summary>Why its state is not normal.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Since when it has this state; null if no capture has said so.</summary>
+    /// <summary>When it entered this state; null if no capture has reported it.</summary>
     public DateTimeOffset? Since { get; init; }
 
-    /// <summary>When a failed attempt is repeated.</summary>
+    /// <summary>When the next retry is due.</summary>
     public DateTimeOffset? NextTry { get; init; }
 
     /// <summary>The member that runs it; null for none.</summary>
     public string? Capture { get; init; }
 
-    /// <summary>The age of the oldest change that may be waiting, to the second. It compares two clocks.</summary>
+    /// <summary>
+    /// The age of the oldest change that may be waiting, to the second. It is measured across two clocks, so clock skew
+    /// affects it.
+    /// </summary>
     public TimeSpan Delay { get; init; }
 
-    /// <summary>How long the source keeps its log; null if for ever, or unknown.</summary>
+    /// <summary>The source's log retention period; null if it is unlimited or unknown.</summary>
     public TimeSpan? KeepsLog { get; init; }
 
-    /// <summary>How many changes the sink has got, repeats included.</summary>
+    /// <summary>The number of changes delivered to the sink, including redeliveries.</summary>
     public long Changes { get; init; }
 
-    /// <summary>How many of them in the last second.</summary>
+    /// <summary>The number of changes delivered in the last second.</summary>
     public long ChangesPerSecond { get; init; }
 
-    /// <summary>Where it continues after a crash; null before its first start.</summary>
+    /// <summary>The position that it resumes from after a crash; null before its first start.</summary>
     public string? Position { get; init; }
 
     /// <summary>All changes up to this <see cref="Change.Ts"/> are durable in the sink.</summary>
@@ -63,10 +66,10 @@ public sealed record FeedView(string Name, FeedState State)
     /// <summary>All changes up to this <see cref="Change.Ts"/> have been read.</summary>
     public long ResolvedTs { get; init; }
 
-    /// <summary>The snapshot under way; null if there is none.</summary>
+    /// <summary>The snapshot in progress; null if there is none.</summary>
     public SnapshotProgress? Snapshot { get; init; }
 
-    /// <summary>What does not stop it but should be known, each with its code.</summary>
+    /// <summary>Warnings that do not stop the feed, each with its code.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
     internal static FeedView Of(
@@ -133,8 +136,8 @@ public sealed record FeedView(string Name, FeedState State)
     }
 }
 
-/// <summary>How far a snapshot has come. Tables are sent in the order of their names.</summary>
-/// <param name="Table">The one that was read last; null before the first.</param>
-/// <param name="Rows">Of all its tables so far.</param>
-/// <param name="TablesLeft">Those that are not done; 0 before the first.</param>
+/// <summary>The progress of a snapshot. Tables are sent in the order of their names.</summary>
+/// <param name="Table">The table that was read last; null before the first.</param>
+/// <param name="Rows">The number of rows so far, across all tables.</param>
+/// <param name="TablesLeft">The number of tables that are not done; 0 before the first.</param>
 public sealed record SnapshotProgress(string? Table, long Rows, int TablesLeft);

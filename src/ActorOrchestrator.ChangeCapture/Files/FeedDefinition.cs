@@ -4,7 +4,8 @@ using ActorOrchestrator.ChangeCapture.Files;
 
 namespace ActorOrchestrator.ChangeCapture;
 
-/// <summary>The checked file of a feed: one source, a filter, one sink. It holds no secrets, only their references.
+/// <summary>
+/// The validated definition of a feed: one source, a filter, one sink. It holds no secrets, only references to them.
 /// </summary>
 public sealed class FeedDefinition
 {
@@ -16,8 +17,8 @@ public sealed class FeedDefinition
     /// <summary>As it is stored.</summary>
     internal string Json { get; }
 
-    /// <summary>Reads a YAML file of up to 256 KiB. Paths in it count from its folder.</summary>
-    /// <exception cref="FeedException">AO-CAP-8100, with all mistakes and their lines.</exception>
+    /// <summary>Reads a YAML file of up to 256 KiB. Paths in it are relative to its folder.</summary>
+    /// <exception cref="FeedException">AO-CAP-8100, with all errors and their lines.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static FeedDefinition Load(string path)
     {
@@ -31,12 +32,12 @@ public sealed class FeedDefinition
         }
         catch (DecoderFallbackException)
         {
-            throw FeedReader.Invalid(path, ["It is not UTF-8. Save it so."]);
+            throw FeedReader.Invalid(path, ["The file must be UTF-8."]);
         }
     }
 
-    /// <summary>Reads YAML or JSON. Paths in it count from the current folder.</summary>
-    /// <exception cref="FeedException">AO-CAP-8100, with all mistakes and their lines.</exception>
+    /// <summary>Reads YAML or JSON. Paths in it are relative to the current folder.</summary>
+    /// <exception cref="FeedException">AO-CAP-8100, with all errors and their lines.</exception>
     public static FeedDefinition Parse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
@@ -54,8 +55,8 @@ public sealed class FeedDefinition
         YamlTree tree;
         try
         {
-            tree = text.Length > Limits.FileBytes ? throw new FormatException("It is larger than 256 KiB.")
-                : text.Contains('\0') ? throw new FormatException("It has NUL characters. Save it as UTF-8.")
+            tree = text.Length > Limits.FileBytes ? throw new FormatException("The file is larger than 256 KiB.")
+                : text.Contains('\0') ? throw new FormatException("The file contains NUL characters. Save it as UTF-8.")
                 : YamlTree.Parse(text);
         }
         catch (FormatException wrong)

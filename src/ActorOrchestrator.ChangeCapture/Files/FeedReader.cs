@@ -73,7 +73,7 @@ internal static class FeedReader
         TableRule?[] read = [.. rules.Select(rule => Parse(fields, "tables", rule))];
         if (read is [_, ..] && read.All(rule => rule is { IsNot: true }))
         {
-            fields.Wrong("tables", "It only leaves tables out. Begin with one that takes some, such as '*.*'.");
+            fields.Wrong("tables", "It only excludes tables. Begin with a rule that includes some, such as '*.*'.");
         }
 
         return rules;

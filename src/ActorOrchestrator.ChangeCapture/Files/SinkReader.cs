@@ -57,7 +57,7 @@ internal static class SinkReader
         options["too-large"] = fields.Choice("too-large", "fail", "key-only");
         if (options["too-large"] is "key-only" && format is MessageFormat.Outbox)
         {
-            fields.Wrong("too-large", "An event of an outbox is nothing without its payload. Remove the field.");
+            fields.Wrong("too-large", "An outbox event needs its payload. Remove the field.");
         }
 
         foreach (string name in fields.Others.Where(
@@ -105,6 +105,7 @@ internal static class SinkReader
             text.StartsWith(SecretMark, StringComparison.Ordinal) ? text[SecretMark.Length..] : text, bytes,
             out int length) && length is >= 24 and <= 64
             ? bytes[..length]
-            : throw new FormatException("It must be 24 to 64 bytes in base64, as from: openssl rand -base64 32");
+            : throw new FormatException(
+                "It must be 24 to 64 bytes in base64, such as the output of: openssl rand -base64 32");
     }
 }

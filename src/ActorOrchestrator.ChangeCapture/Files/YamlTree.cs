@@ -85,7 +85,7 @@ internal sealed class YamlTree
             Scalar name = parser.Consume<Scalar>();
             JsonNode value = Read(parser, depth + 1);
             _lines[value] = name.Start.Line;
-            _ = fields.TryAdd(name.Value, value) ? value : throw Wrong(name, $"{name.Value} is there twice.");
+            _ = fields.TryAdd(name.Value, value) ? value : throw Wrong(name, $"Duplicate key '{name.Value}'.");
         }
 
         return fields;

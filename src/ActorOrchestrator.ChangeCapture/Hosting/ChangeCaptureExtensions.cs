@@ -15,7 +15,7 @@ namespace ActorOrchestrator.ChangeCapture;
 /// <summary>Makes a host a capture: a process that runs feeds.</summary>
 public static class ChangeCaptureExtensions
 {
-    /// <summary>Adds a capture. Those of one cluster share its feeds, and take over from each other.</summary>
+    /// <summary>Adds a capture. The captures of a cluster share its feeds, and take over from each other.</summary>
     /// <remarks>It adds an orchestrator with the cluster's name, and the health check <c>feeds-{cluster}</c>, which is
     /// degraded while a feed of this capture warns or has failed.</remarks>
     /// <param name="services">The container.</param>

@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorOrchestrator.ChangeCapture;
 
-/// <summary>What a capture has: its etcd, its sinks, and the feeds that it brings along.</summary>
+/// <summary>The options of a capture: its etcd, its sinks, and the feeds that it applies at startup.</summary>
 public sealed class ChangeCaptureOptions
 {
     internal ChangeCaptureOptions()
@@ -39,7 +39,7 @@ public sealed class ChangeCaptureOptions
 
     /// <summary>Applies a file when the host starts, as <c>ao feed apply</c> does. An invalid one stops the host.
     /// </summary>
-    /// <param name="path">From the current folder, or else from that of the program.</param>
+    /// <param name="path">Relative to the current folder, or else to the program's folder.</param>
     public ChangeCaptureOptions AddFeed(string path)
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
@@ -56,10 +56,15 @@ public sealed class ChangeCaptureOptions
         return this;
     }
 
-    /// <summary>Adds a type of sink, which the container makes. Only captures that have it get its feeds.</summary>
+    /// <summary>
+    /// Adds a sink type whose instances the container creates. Feeds of this type are only assigned to captures that
+    /// have it.
+    /// </summary>
     /// <typeparam name="TSink">Its constructor may take a <see cref="SinkContext"/> beside singleton services.
     /// </typeparam>
-    /// <param name="type">What files write as <c>sink.type</c>: up to 63 of a-z, 0-9, <c>-</c> and <c>_</c>.</param>
+    /// <param name="type">
+    /// The name that feed files use as <c>sink.type</c>: up to 63 of a-z, 0-9, <c>-</c> and <c>_</c>.
+    /// </param>
     /// <exception cref="ArgumentException">The name is invalid or taken.</exception>
     public ChangeCaptureOptions AddSink<TSink>(string type)
         where TSink : class, IChangeSink
@@ -70,9 +75,11 @@ public sealed class ChangeCaptureOptions
             ActivatorUtilities.CreateInstance<TSink>(services, takesContext ? [context] : []));
     }
 
-    /// <summary>Adds a type of sink that a function makes.</summary>
-    /// <param name="type">What files write as <c>sink.type</c>: up to 63 of a-z, 0-9, <c>-</c> and <c>_</c>.</param>
-    /// <param name="make">Makes a new one at each call. If it throws, the feed tries again.</param>
+    /// <summary>Adds a sink type whose instances a factory function creates.</summary>
+    /// <param name="type">
+    /// The name that feed files use as <c>sink.type</c>: up to 63 of a-z, 0-9, <c>-</c> and <c>_</c>.
+    /// </param>
+    /// <param name="make">Creates a new sink on each call. If it throws, the feed retries.</param>
     /// <exception cref="ArgumentException">The name is invalid or taken.</exception>
     public ChangeCaptureOptions AddSink(string type, Func<IServiceProvider, SinkContext, IChangeSink> make)
     {

@@ -11,7 +11,7 @@ internal static class LogExpiry
         && status.State is not FeedState.Failed && (now - since).TotalSeconds * 2 > seconds
             ? new Finding("AO-CAP-8103", string.Create(
                 CultureInfo.InvariantCulture,
-                $"The source may delete the log that this feed needs from "
-                + $"{since.AddSeconds(seconds).UtcDateTime:yyyy-MM-dd HH:mm} UTC on."))
+                $"The source may delete the log that this feed needs as early as "
+                + $"{since.AddSeconds(seconds).UtcDateTime:yyyy-MM-dd HH:mm} UTC."))
             : null;
 }

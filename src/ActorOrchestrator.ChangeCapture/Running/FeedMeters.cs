@@ -27,7 +27,7 @@ internal sealed class FeedMeters : IDisposable
             "actororchestrator.feed.state",
             () => Feeds.Select(feed => new Measurement<int>(1, Tag(feed.Name), new("state", Word(feed.State)))),
             "1",
-            "1 for the state that a feed has.");
+            "1 for the feed's current state.");
     }
 
     public IEnumerable<FeedView> Feeds => _feeds.Values.OrderBy(feed => feed.Name, StringComparer.Ordinal);

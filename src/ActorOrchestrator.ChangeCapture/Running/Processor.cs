@@ -162,7 +162,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
 
         if (!await StoreAsync(board, stop).ConfigureAwait(false))
         {
-            throw new FeedException("AO-CAP-8306", "Its start could not be stored.", isFinal: false);
+            throw new FeedException("AO-CAP-8306", "Its start position could not be stored.", isFinal: false);
         }
     }
 
@@ -176,7 +176,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         {
             bool isFinal = failure is SinkException { IsFinal: true };
             throw new FeedException(
-                isFinal ? "AO-CAP-8201" : "AO-CAP-8203", $"The sink cannot be made: {failure.Message}", isFinal,
+                isFinal ? "AO-CAP-8201" : "AO-CAP-8203", $"The sink cannot be created: {failure.Message}", isFinal,
                     failure);
         }
     }

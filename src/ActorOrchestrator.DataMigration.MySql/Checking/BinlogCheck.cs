@@ -108,7 +108,7 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
         {
             report.Error(
                 "AO-CHK-4805", CheckItems.RowImage,
-                $"{server.Name} has binlog_row_image {image}, but {need} needs whole rows. "
+                $"{server.Name} has binlog_row_image {image}, but {need} needs full row images. "
                 + Set("binlog_row_image = 'FULL'"));
         }
     }
@@ -157,8 +157,9 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
         {
             report.Error(
                 "AO-CHK-4809", CheckItems.MetaPosition,
-                $"{server.Name} cannot be read from meta on: {(failure as BinlogException)?.Detail ?? failure.Message} "
-                + "Correct meta (SHOW BINARY LOGS lists the files), or write task-mode: all.");
+                $"{server.Name} cannot be read from the position in meta: "
+                + $"{(failure as BinlogException)?.Detail ?? failure.Message} Correct meta (SHOW BINARY LOGS lists the "
+                + "files), or write task-mode: all.");
         }
     }
 }

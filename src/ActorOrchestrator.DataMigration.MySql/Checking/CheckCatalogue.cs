@@ -32,8 +32,8 @@ internal static class CheckCatalogue
             "Set binlog_format to ROW, and let its clients reconnect."),
         new(
             "AO-CHK-4805",
-            "A source logs only parts of rows.",
-            "Safe mode, and expression filters on other columns than the key, need whole rows.",
+            "A source logs only partial row images.",
+            "Safe mode, and expression filters on non-key columns, need full row images.",
             "Set binlog_row_image to FULL, and let its clients reconnect."),
         new(
             "AO-CHK-4806",
@@ -53,7 +53,7 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4809",
             "An incremental task has no usable start.",
-            "Its meta is missing, malformed, purged or of another server.",
+            "Its meta is missing, malformed, purged or from another server.",
             "Correct meta, or write task-mode: all."),
         new(
             "AO-CHK-4810",
@@ -62,23 +62,24 @@ internal static class CheckCatalogue
             "Run the GRANT statement in the message."),
         new(
             "AO-CHK-4811",
-            "A table does not suit the task.",
+            "A table is incompatible with the task.",
             "It has no key, uses an unsupported feature or lacks a filter's column; or no table matches.",
             "Alter the table, or correct block-allow-list."),
         new(
             "AO-CHK-4812",
             "A table has a foreign key.",
-            "Targets are created without them, and the binlog lacks what CASCADE and SET NULL change.",
+            "Target tables are created without foreign keys, and the binlog lacks the changes made by CASCADE and SET "
+                + "NULL.",
             "Replace cascades by explicit statements, and add foreign keys after the migration."),
         new(
             "AO-CHK-4813",
-            "Tables that are merged do not fit together.",
+            "The tables to be merged are incompatible.",
             "Their columns or keys differ, or the task has no shard-mode.",
-            "Make them equal, choose a shard-mode, or route them apart."),
+            "Make them identical, choose a shard-mode, or route them to different targets."),
         new(
             "AO-CHK-4814",
             "Keys of merged tables can collide.",
-            "Each shard counts its AUTO_INCREMENT key by itself.",
+            "Each shard generates its AUTO_INCREMENT values independently.",
             "Give each shard its own range, or a key that includes the shard."),
         new(
             "AO-CHK-4815",
@@ -98,11 +99,11 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4818",
             "A target table has rows before the full copy.",
-            "They are of another task or an earlier run.",
+            "The rows are from another task or an earlier run.",
             "Empty the table unless its rows are meant to stay."),
         new(
             "AO-CHK-4819",
-            "The target has a checkpoint of DM.",
+            "The target has a checkpoint from DM.",
             "DM has run a task of this name; its position is not taken over automatically.",
             "Continue with task-mode: incremental and meta, as docs/guides/from-dm.md shows."),
         new(

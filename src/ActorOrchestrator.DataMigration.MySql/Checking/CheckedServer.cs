@@ -125,8 +125,8 @@ internal sealed class CheckedServer
         {
             report.Add(
                 "AO-CHK-4802", Version < (IsMariaDb ? new Version(10, 1) : new Version(5, 6)), CheckItems.Version,
-                $"{Name} runs {this["version"]}; tested are MySQL 8.4 and MariaDB 10.11. Upgrade it, or try the task "
-                + "on a copy first.");
+                $"{Name} runs {this["version"]}; the tested versions are MySQL 8.4 and MariaDB 10.11. Upgrade it, or "
+                + "try the task on a copy first.");
         }
 
         string connected = await StatusAsync("Threads_connected", stop).ConfigureAwait(false);

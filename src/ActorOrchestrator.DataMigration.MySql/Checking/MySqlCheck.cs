@@ -12,8 +12,10 @@ public sealed class MySqlCheck
     /// <value>The default is null.</value>
     public SecretKey? SecretKey { get; init; }
 
-    /// <summary>Whether the task will discard its checkpoints. Otherwise <c>meta</c>, the full copy and the fit of
-    /// shards are checked only where the target has none.</summary>
+    /// <summary>
+    /// Whether the task will discard its checkpoints. Otherwise <c>meta</c>, the full copy and shard compatibility are
+    /// checked only where the target has no checkpoint.
+    /// </summary>
     /// <value>The default is false.</value>
     public bool RemoveMeta { get; init; }
 
@@ -25,8 +27,8 @@ public sealed class MySqlCheck
 
     /// <summary>Checks one server after the other. A login may take 15 seconds, and each query a minute.</summary>
     /// <param name="task">The task.</param>
-    /// <param name="sources">At least those that it names.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="sources">At least the sources that the task names.</param>
+    /// <param name="cancellationToken">Cancels the check.</param>
     /// <returns>Errors, then warnings; ten of a kind at most. An unreachable server is a finding, too.</returns>
     public async Task<ImmutableArray<CheckFinding>> RunAsync(
         TaskConfig task, IEnumerable<SourceConfig> sources, CancellationToken cancellationToken = default)
@@ -110,7 +112,7 @@ public sealed class MySqlCheck
             {
                 report.Warn(
                     "AO-CHK-4809", CheckItems.MetaPosition,
-                    $"The target has no checkpoint for {source}, so the task starts over there. If it is another "
+                    $"The target has no checkpoint for {source}, so the task starts over there. If this is a different "
                     + $"server than before, copy the tables and {Quoted.Write(task.MetaSchema)} to it first.");
             }
 

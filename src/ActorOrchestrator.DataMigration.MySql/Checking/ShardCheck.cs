@@ -16,8 +16,8 @@ internal static class ShardCheck
             {
                 report.Warn(
                     "AO-CHK-4813", CheckItems.Shards,
-                    $"{shards.Length} tables go to {shards[0].Target}, and a DDL of one, even DROP TABLE, hits the "
-                    + "rows of all. Write shard-mode: pessimistic, or optimistic.");
+                    $"{shards.Length} tables go to {shards[0].Target}, and a DDL on one of them, even DROP TABLE, "
+                    + "affects the rows of all. Write shard-mode: pessimistic, or optimistic.");
             }
         }
     }
@@ -38,8 +38,8 @@ internal static class ShardCheck
             {
                 report.Error(
                     "AO-CHK-4813", CheckItems.Shards,
-                    $"{shard} cannot be merged with {first} into {first.Target}. {reason} Make them equal with ALTER "
-                    + "TABLE, or route them apart.");
+                    $"{shard} cannot be merged with {first} into {first.Target}. {reason} Make them identical with "
+                    + "ALTER TABLE, or route them to different targets.");
             }
         }
     }

@@ -179,8 +179,8 @@ internal sealed partial class TableCheck(CheckedServer server, SubtaskConfig con
         {
             report.Add(
                 "AO-CHK-4815", config.Settings.OnlineDdl, CheckItems.OnlineDdl,
-                $"{server.Name}: {ghost} belongs to an online schema change that began before the task. Wait for its "
-                + $"end; if it was given up, type: DROP TABLE {ghost};");
+                $"{server.Name}: {ghost} belongs to an online schema change that began before the task. Wait for it to "
+                + $"finish; if it was abandoned, type: DROP TABLE {ghost};");
         }
     }
 }

@@ -65,8 +65,8 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
             report.Add(
                 "AO-CHK-4819", copies || task.Instances.Any(one => one.Settings?.Meta is null), CheckItems.MetaPosition,
                 $"{server.Name} has a checkpoint of DM for this task, which is not read. Stop the task in DM, and "
-                + "write task-mode: incremental with meta as this shows: SELECT id, binlog_name, binlog_pos, "
-                + $"binlog_gtid FROM {ofDm} WHERE is_global;");
+                + "write task-mode: incremental with the meta values from this query: SELECT id, binlog_name, "
+                + $"binlog_pos, binlog_gtid FROM {ofDm} WHERE is_global;");
         }
     }
 

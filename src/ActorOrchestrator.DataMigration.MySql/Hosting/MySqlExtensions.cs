@@ -9,7 +9,7 @@ public static class MySqlExtensions
 {
     /// <summary>Adds the source flavors <c>mysql</c> and <c>mariadb</c>, and the target kind <c>mysql</c>. Every worker
     /// that may be given such a source needs it; masters do not.</summary>
-    /// <param name="worker">It is not changed.</param>
+    /// <param name="worker">The worker's options, which are not modified.</param>
     /// <returns>The options for <see cref="MigrationExtensions.AddMigrationWorker"/>.</returns>
     public static MigrationWorkerOptions WithMySql(this MigrationWorkerOptions worker)
     {

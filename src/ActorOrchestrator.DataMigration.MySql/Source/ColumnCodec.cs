@@ -87,7 +87,7 @@ internal sealed class ColumnCodec
         {
             byte[] bytes => Stored(bytes),
             string text when _type.Name is "JSON" => Text(text),
-            _ => throw new FormatException("The server sent another type than the table's definition has."),
+            _ => throw new FormatException("The server sent a type that differs from the table's definition."),
         },
     };
 

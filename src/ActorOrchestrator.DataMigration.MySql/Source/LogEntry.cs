@@ -49,7 +49,7 @@ internal sealed class LogEntry(SourceScope scope, ServerFacts facts, MySqlConnec
 
         if (!GtidSet.TryParse(facts.Flavor, position.Gtid, out GtidSet? gtids))
         {
-            throw Diverged(scope, position, "it is another kind of server");
+            throw Diverged(scope, position, "it is a different kind of server");
         }
 
         if (!isSame && (await facts.EndAsync(connection, stop).ConfigureAwait(false)).Gtids?.Contains(gtids) is false)

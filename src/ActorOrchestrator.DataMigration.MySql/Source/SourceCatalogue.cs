@@ -9,7 +9,7 @@ internal static class SourceCatalogue
             "AO-SRC-4600",
             "The upstream server cannot be reached.",
             "It is down or restarting, the network failed, or the source's file names a wrong address.",
-            "The subtask retries by itself. If that lasts, check the server and `from` in the source's file."),
+            "The subtask retries by itself. If this persists, check the server and `from` in the source's file."),
         new(
             "AO-SRC-4601",
             "The upstream server refused the login.",
@@ -19,7 +19,7 @@ internal static class SourceCatalogue
             "AO-SRC-4602",
             "The upstream account lacks a privilege.",
             "It needs SELECT on the moved tables, REPLICATION SLAVE and REPLICATION CLIENT.",
-            "Run the GRANT of the message upstream, and type `ao task resume <task>`."),
+            "Run the GRANT statement from the message on the upstream server, and type `ao task resume <task>`."),
         new(
             "AO-SRC-4603",
             "The upstream server does not log what the task needs.",
@@ -37,13 +37,13 @@ internal static class SourceCatalogue
             "Fix the cause upstream, and type `ao task resume <task>`."),
         new(
             "AO-SRC-4610",
-            "The meta of a task does not name a place in the binlog.",
+            "A task's meta is not a valid binlog position.",
             "binlog-gtid is missing or malformed, or it is of the other flavor.",
             "Correct meta in the task's file. Stop the task, and start it again."),
         new(
             "AO-SRC-4611",
             "The upstream server cannot continue at the task's position.",
-            "It is another server, and has no GTIDs or has its transactions in another order.",
+            "It is a different server, and it has no GTIDs or its transactions are in a different order.",
             "Go back to the former server, or drop the target's tables and start the task with --remove-meta."),
         new(
             "AO-SRC-4612",
@@ -52,7 +52,7 @@ internal static class SourceCatalogue
             "The subtask retries by itself. If the transactions are lost, make a new full copy."),
         new(
             "AO-SRC-4613",
-            "Logged rows have other columns than their table.",
+            "The columns of logged rows do not match their table.",
             "A DDL was skipped, filtered out, or run without the binlog.",
             "Alter the target's table. Type `ao dm schema set`, then `ao task resume <task>`."),
         new(
@@ -63,7 +63,7 @@ internal static class SourceCatalogue
         new(
             "AO-SRC-4615",
             "A transaction in the binlog cannot be followed.",
-            "It was rolled back after a part was applied, or it passes a limit.",
+            "It was rolled back after a part was applied, or it exceeds a limit.",
             "Drop the target's tables, and start the task with --remove-meta."),
         new(
             "AO-SRC-4616",
@@ -77,13 +77,13 @@ internal static class SourceCatalogue
             "Exclude the table, or accept this with `ignore-checking-items: [foreign_key_cascade]`."),
         new(
             "AO-SRC-4618",
-            "A logged statement cannot be repeated as it is.",
+            "A logged statement cannot be replayed as is.",
             "It failed halfway upstream, or has bytes that are not text.",
-            "Type `ao dm statement replace` with what it did, or `ao dm statement skip`."),
+            "Type `ao dm statement replace` with a statement that has its actual effect, or `ao dm statement skip`."),
         new(
             "AO-SRC-4630",
             "The full copy did not get the lock that it needs.",
-            "The account may not lock, or a long statement or transaction is in the way.",
+            "The account lacks the privilege to lock, or a long statement or transaction is blocking it.",
             "Grant RELOAD or LOCK TABLES, or wait for the statement. Then type `ao task resume <task>`."),
         new(
             "AO-SRC-4631",
@@ -92,7 +92,7 @@ internal static class SourceCatalogue
             "The subtask retries by itself. If it repeats, postpone DDLs and TRUNCATE until the copy is made."),
         new(
             "AO-SRC-4632",
-            "The worker cannot keep the full copy.",
+            "The worker cannot store the full copy.",
             "Its disk is full or failing, or its folder is not writable.",
             "Free space or fix the permissions, and type `ao task resume <task>`."),
         new(

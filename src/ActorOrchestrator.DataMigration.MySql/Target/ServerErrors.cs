@@ -52,7 +52,7 @@ internal static class ServerErrors
         (string code, string text, bool isPassing) = Classify(number, failure.Message) switch
         {
             Trouble.Unreachable => ("AO-TGT-4701", $"{target} has stopped answering: {said}. Retrying from the "
-                + "checkpoint. If it lasts, check that the server runs and has disk space.", true),
+                + "checkpoint. If this persists, check that the server runs and has disk space.", true),
             Trouble.Denied => ("AO-TGT-4703", $"{target} denies a privilege: {said}. Type GRANT SELECT, INSERT, "
                 + $"UPDATE, DELETE, CREATE, ALTER, DROP, INDEX ON <schema>.* TO {Quoted.Text(server.User)} there, "
                 + Resume, false),
@@ -61,7 +61,7 @@ internal static class ServerErrors
             Trouble.ReadOnly => ("AO-TGT-4705", $"{target} is read-only: {said}. If it is the right server, type SET "
                 + "GLOBAL read_only = 0 there; the task then continues by itself.", true),
             Trouble.Deadlock or Trouble.Locked => ("AO-TGT-4706", $"{target} has locks in the way: {said}. Retrying. "
-                + "If it lasts, type SHOW PROCESSLIST there to find the session that holds them.", true),
+                + "If this persists, type SHOW PROCESSLIST there to find the session that holds them.", true),
             Trouble.StatementLog => ("AO-TGT-4707", $"{target} logs statements, which is unsafe for these writes. "
                 + $"Type SET GLOBAL binlog_format = 'ROW' there, {Resume}", false),
             _ => ("AO-TGT-4707", $"{target} answered with error {number}: {said}. Remove the cause, {Resume}",

@@ -19,7 +19,7 @@ internal static class TargetCatalogue
             "AO-TGT-4703",
             "The target denies a privilege.",
             "The account may not change a migrated schema or the meta schema.",
-            "Type the GRANT statement of the message on the target, then ao task resume <task>."),
+            "Type the GRANT statement from the message on the target, then ao task resume <task>."),
         new(
             "AO-TGT-4704",
             "The target is out of disk space.",
@@ -47,8 +47,8 @@ internal static class TargetCatalogue
             "Upgrade this worker, or start the task again with --remove-meta and another meta-schema."),
         new(
             "AO-TGT-4710",
-            "A row has the key of another row on the target.",
-            "Shards use the same keys, the table had rows before, or its collation takes two keys for equal.",
+            "A row has a duplicate key on the target.",
+            "Shards use the same keys, the table had rows before, or its collation treats two keys as equal.",
             "Change the key or delete the row on the target, or set safe-mode: true to replace such rows."),
         new(
             "AO-TGT-4711",
@@ -62,7 +62,7 @@ internal static class TargetCatalogue
             "Raise max_allowed_packet on the target, then type ao task resume <task>."),
         new(
             "AO-TGT-4713",
-            "A table on the target is missing, or has no transactions.",
+            "A table on the target is missing, or is not transactional.",
             "It was dropped there, or is a view, or uses an engine such as MyISAM.",
             "Create it, or type ALTER TABLE <table> ENGINE=InnoDB, then ao task resume <task>."),
         new(
@@ -78,7 +78,7 @@ internal static class TargetCatalogue
         new(
             "AO-TGT-4721",
             "The target lacks a collation.",
-            "It is another flavor or version than the source, and has no counterpart of the collation.",
+            "The target's flavor or version differs from the source's, and has no equivalent collation.",
             "Create or alter the table by hand with another collation, or replace the statement."),
     ];
 }

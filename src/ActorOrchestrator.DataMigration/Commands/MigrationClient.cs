@@ -8,11 +8,13 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.DataMigration;
 
-/// <summary>Asks the leader of a migration cluster to do something. It needs the store alone, and knows no
-/// leader.</summary>
+/// <summary>
+/// Sends commands to the leader of a migration cluster. It only needs etcd, and does not need to know the leader.
+/// </summary>
 /// <remarks>
-/// A command is a key with a lease of its own. The leader writes the answer there, in the transaction that does what
-/// was asked. So it is done once or not at all, and who asks learns which: also if leaders change meanwhile.
+/// A command is a key with its own lease. The leader writes the reply to that key in the same transaction that executes
+/// the command. So a command is executed once or not at all, and the caller learns which, even if the leader changes in
+/// between.
 /// </remarks>
 public sealed class MigrationClient
 {
@@ -26,8 +28,8 @@ public sealed class MigrationClient
     private readonly TimeProvider _time;
     private readonly SecretKey? _secretKey;
 
-    /// <param name="etcd">The store of the cluster; it is not disposed of.</param>
-    /// <param name="options">Which cluster, and its secret key; null for the default one.</param>
+    /// <param name="etcd">The cluster's etcd client; it is not disposed.</param>
+    /// <param name="options">The cluster's name and secret key; null for the default cluster.</param>
     /// <param name="time">Null for the real clock.</param>
     public MigrationClient(IEtcdClient etcd, MigrationOptions? options = null, TimeProvider? time = null)
     {
@@ -38,15 +40,17 @@ public sealed class MigrationClient
         _time = time ?? MigrationDefaults.Clock;
     }
 
-    /// <summary>Who asks, for the journal.</summary>
+    /// <summary>The caller's name, which is recorded in the journal.</summary>
     public string By { get; init; } = "";
 
-    /// <summary>Has a command done.</summary>
-    /// <param name="command">What is asked for.</param>
-    /// <param name="timeout">How long a leader may take to decide it; null for 10 seconds. Then it is withdrawn, and
-    /// refused with AO-MST-4301.</param>
-    /// <param name="cancellationToken">Gives up: whether it is done is not known then.</param>
-    /// <exception cref="EtcdException">The store was not reached: whether it is done is not known.</exception>
+    /// <summary>Sends a command and waits for the result.</summary>
+    /// <param name="command">The command to execute.</param>
+    /// <param name="timeout">
+    /// How long to wait for a leader to handle the command; null for 10 seconds. After that it is withdrawn, and
+    /// refused with AO-MST-4301.
+    /// </param>
+    /// <param name="cancellationToken">Stops waiting; the outcome of the command is then unknown.</param>
+    /// <exception cref="EtcdException">etcd could not be reached; the outcome of the command is unknown.</exception>
     public async Task<MigrationReply> AskAsync(
         MigrationCommand command, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {

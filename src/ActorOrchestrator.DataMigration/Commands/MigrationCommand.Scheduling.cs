@@ -4,7 +4,7 @@ namespace ActorOrchestrator.DataMigration;
 public abstract partial record MigrationCommand
 {
     /// <summary>Adds a source.</summary>
-    /// <param name="Config">Its file.</param>
+    /// <param name="Config">The source's configuration.</param>
     /// <param name="Worker">A free worker that is to serve it; empty leaves the choice to the master.</param>
     public sealed record AddSource(SourceConfig Config, string Worker = "") : MigrationCommand
     {
@@ -13,7 +13,7 @@ public abstract partial record MigrationCommand
     }
 
     /// <summary>Replaces the configuration of a source that no task or relay uses.</summary>
-    /// <param name="Config">Its file.</param>
+    /// <param name="Config">The source's configuration.</param>
     public sealed record UpdateSource(SourceConfig Config) : MigrationCommand
     {
         internal override ImmutableArray<string> Resources => [$"source:{Config.SourceId}"];
@@ -28,13 +28,13 @@ public abstract partial record MigrationCommand
 
     /// <summary>Moves a source to another worker. Its tasks pause meanwhile.</summary>
     /// <param name="Source">Its id.</param>
-    /// <param name="Worker">A worker with room.</param>
+    /// <param name="Worker">A worker with free capacity.</param>
     public sealed record TransferSource(string Source, string Worker) : MigrationCommand
     {
         internal override ImmutableArray<string> Resources => [$"source:{Source}", $"worker:{Worker}"];
     }
 
-    /// <summary>Says where a source may be served. It counts from the next placement on.</summary>
+    /// <summary>Sets which workers may serve a source. It applies from the next placement.</summary>
     /// <param name="Source">Its id.</param>
     /// <param name="Weight">How much of a worker's capacity it takes; 1 at least.</param>
     /// <param name="Pin">The only worker that may serve it; empty for any.</param>
@@ -62,13 +62,13 @@ public abstract partial record MigrationCommand
         internal override ImmutableArray<string> Resources => ["rebalance:"];
     }
 
-    /// <summary>Makes a worker known. It may be repeated.</summary>
+    /// <summary>Registers a worker. It is safe to repeat.</summary>
     /// <param name="Name">Its name.</param>
     /// <param name="Address">Where others reach it.</param>
-    /// <param name="Capacity">The sum of weights that it serves; 1 at least.</param>
+    /// <param name="Capacity">The maximum total weight of the sources that it serves; at least 1.</param>
     public sealed record AddWorker(string Name, string Address, int Capacity = 1) : MigrationCommand
     {
-        /// <summary>What sources can require of it.</summary>
+        /// <summary>Labels that sources can require.</summary>
         public ImmutableSortedDictionary<string, string> Labels
         {
             get => field ?? ImmutableSortedDictionary<string, string>.Empty;
@@ -78,14 +78,16 @@ public abstract partial record MigrationCommand
         internal override ImmutableArray<string> Resources => [$"worker:{Name}"];
     }
 
-    /// <summary>Forgets a worker that is offline.</summary>
+    /// <summary>Removes a worker that is offline.</summary>
     /// <param name="Name">Its name.</param>
     public sealed record RemoveWorker(string Name) : MigrationCommand
     {
         internal override ImmutableArray<string> Resources => [$"worker:{Name}"];
     }
 
-    /// <summary>Says whether a worker gets new sources, and whether it keeps those that it has.</summary>
+    /// <summary>
+    /// Cordons or drains a worker: sets whether it gets new sources, and whether it keeps its current ones.
+    /// </summary>
     /// <param name="Name">Its name.</param>
     /// <param name="Cordon">No new sources.</param>
     /// <param name="Drain">Its sources go elsewhere, one by one; no new ones either.</param>
@@ -94,29 +96,31 @@ public abstract partial record MigrationCommand
         internal override ImmutableArray<string> Resources => [$"worker:{Name}"];
     }
 
-    /// <summary>Has workers copy the log of a source to their disks.</summary>
+    /// <summary>Makes workers copy the log of a source to their disks.</summary>
     /// <param name="Source">Its id.</param>
     public sealed record StartRelay(string Source) : MigrationCommand
     {
-        /// <summary>Which workers; none means the one that serves the source, whoever that is.</summary>
+        /// <summary>The workers that relay; empty means whichever worker serves the source.</summary>
         public ImmutableArray<string> Workers { get => field.IsDefault ? [] : field; init; }
 
         internal override ImmutableArray<string> Resources =>
             [$"source:{Source}", .. Workers.Select(worker => $"worker:{worker}")];
     }
 
-    /// <summary>Ends what <see cref="StartRelay"/> has begun.</summary>
+    /// <summary>Stops a relay that <see cref="StartRelay"/> started.</summary>
     /// <param name="Source">Its id.</param>
     public sealed record StopRelay(string Source) : MigrationCommand
     {
-        /// <summary>Which workers; none ends the relay of the worker that serves the source.</summary>
+        /// <summary>
+        /// The workers that stop relaying; empty stops the relay of the worker that serves the source.
+        /// </summary>
         public ImmutableArray<string> Workers { get => field.IsDefault ? [] : field; init; }
 
         internal override ImmutableArray<string> Resources =>
             [$"source:{Source}", .. Workers.Select(worker => $"worker:{worker}")];
     }
 
-    /// <summary>Pauses relays, or lets them go on.</summary>
+    /// <summary>Pauses or resumes relays.</summary>
     /// <param name="Stage">Running or paused.</param>
     public sealed record SetRelayStage(Stage Stage) : MigrationCommand
     {

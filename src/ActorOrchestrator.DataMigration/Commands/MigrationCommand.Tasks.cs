@@ -4,8 +4,8 @@ namespace ActorOrchestrator.DataMigration;
 public abstract partial record MigrationCommand
 {
     /// <summary>Starts a task on its sources. Sources that have a subtask already keep it.</summary>
-    /// <param name="Config">Its file.</param>
-    /// <param name="RemoveMeta">Whether it begins anew, without checkpoints of an earlier life.</param>
+    /// <param name="Config">The task's configuration.</param>
+    /// <param name="RemoveMeta">Whether to start from scratch, discarding the checkpoints of earlier runs.</param>
     public sealed record StartTask(TaskConfig Config, bool RemoveMeta = false) : MigrationCommand
     {
         /// <summary>Only these sources; none means all.</summary>
@@ -17,7 +17,7 @@ public abstract partial record MigrationCommand
     }
 
     /// <summary>Replaces the configuration of a task that is paused.</summary>
-    /// <param name="Config">Its file.</param>
+    /// <param name="Config">The task's configuration.</param>
     public sealed record UpdateTask(TaskConfig Config) : MigrationCommand
     {
         /// <summary>Only these sources; none means all.</summary>
@@ -26,7 +26,7 @@ public abstract partial record MigrationCommand
         internal override ImmutableArray<string> Resources => [$"task:{Config.Name}"];
     }
 
-    /// <summary>Ends a task, and removes all that belongs to it but its data.</summary>
+    /// <summary>Stops a task, and removes everything that belongs to it except its data.</summary>
     /// <param name="Task">Its name.</param>
     public sealed record StopTask(string Task) : MigrationCommand
     {
@@ -36,7 +36,7 @@ public abstract partial record MigrationCommand
         internal override ImmutableArray<string> Resources => [$"task:{Task}"];
     }
 
-    /// <summary>Pauses a task, or lets it go on.</summary>
+    /// <summary>Pauses or resumes a task.</summary>
     /// <param name="Task">Its name.</param>
     /// <param name="Stage">Running, paused or stopped.</param>
     public sealed record SetTaskStage(string Task, Stage Stage) : MigrationCommand
@@ -47,32 +47,34 @@ public abstract partial record MigrationCommand
         internal override ImmutableArray<string> Resources => [$"task:{Task}"];
     }
 
-    /// <summary>Forgets where the dump files of a task lie.</summary>
+    /// <summary>Forgets which workers hold the dump files of a task.</summary>
     /// <param name="Task">Its name.</param>
     public sealed record RemoveLoadTasks(string Task) : MigrationCommand
     {
         internal override ImmutableArray<string> Resources => [$"task:{Task}"];
     }
 
-    /// <summary>Replaces a statement that a subtask cannot get past, or skips it.</summary>
+    /// <summary>Replaces or skips a statement that blocks a subtask.</summary>
     /// <param name="Task">Its name.</param>
     /// <param name="Source">The source.</param>
     /// <param name="Position">Where the statement is, as the error shows it.</param>
-    /// <param name="Statement">What is read instead; empty for nothing.</param>
-    /// <param name="Revert">Whether an earlier replacement is taken back instead.</param>
+    /// <param name="Statement">The replacement statement; empty to skip it.</param>
+    /// <param name="Revert">Whether to undo an earlier replacement instead.</param>
     public sealed record ReplaceStatement(
         string Task, string Source, string Position, string Statement = "", bool Revert = false) : MigrationCommand
     {
         internal override ImmutableArray<string> Resources => [$"task:{Task}"];
     }
 
-    /// <summary>Says what a table of a source looks like, when a task sees it wrong. That counts when the subtask goes
-    /// on; what is downstream stays as it is.</summary>
+    /// <summary>
+    /// Overrides the schema that a task tracks for a source table. It takes effect when the subtask resumes; the
+    /// downstream table is not changed.
+    /// </summary>
     /// <param name="Task">Its name. Its subtask on the source has to be paused.</param>
     /// <param name="Source">The source.</param>
-    /// <param name="Table">The table there.</param>
+    /// <param name="Table">The table on the source.</param>
     /// <param name="Statement">Its CREATE TABLE statement, 65,536 characters at most.</param>
-    /// <param name="Sync">Whether the lock of the table takes it as it is, too; only in optimistic mode.</param>
+    /// <param name="Sync">Whether the table's lock also accepts the schema as is; only in optimistic mode.</param>
     public sealed record SetSchema(
         string Task, string Source, TableName Table, string Statement, bool Sync = false) : MigrationCommand
     {

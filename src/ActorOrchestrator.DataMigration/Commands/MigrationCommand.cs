@@ -37,7 +37,7 @@ public abstract partial record MigrationCommand
     /// for the next tick.</summary>
     internal abstract ImmutableArray<string> Resources { get; }
 
-    /// <summary>Decides a lock that does not resolve by itself.</summary>
+    /// <summary>Resolves a shard DDL lock that is stuck.</summary>
     /// <param name="Lock">Its id, such as <c>task-`db`.`t`</c>.</param>
     public sealed record Unlock(string Lock) : MigrationCommand
     {
@@ -47,7 +47,7 @@ public abstract partial record MigrationCommand
         /// <summary>Pessimistic: removes the lock even if nobody executes the DDLs.</summary>
         public bool Force { get; init; }
 
-        /// <summary>Optimistic: the source of the one table that is decided.</summary>
+        /// <summary>Optimistic: the source of the one table to unlock.</summary>
         public string Source { get => field ?? ""; init; }
 
         /// <summary>Optimistic: the table of that source, such as <c>`db`.`t`</c>; empty if it is the only one that
@@ -60,14 +60,14 @@ public abstract partial record MigrationCommand
         internal override ImmutableArray<string> Resources => [$"lock:{LockId.Parse(Lock)?.ToString() ?? Lock}"];
     }
 
-    /// <summary>Ends an operation that is before its point of no return.</summary>
+    /// <summary>Cancels an operation that has not passed its point of no return.</summary>
     /// <param name="Id">Its id.</param>
     public sealed record CancelOperation(string Id) : MigrationCommand
     {
         internal override ImmutableArray<string> Resources => [$"operation:{Id}"];
     }
 
-    /// <summary>Deletes keys that belong to nothing any more.</summary>
+    /// <summary>Deletes orphaned keys.</summary>
     public sealed record CleanAudit : MigrationCommand
     {
         internal override ImmutableArray<string> Resources => ["audit:"];

@@ -130,7 +130,7 @@ internal static class ConfigurationCatalogue
         new(
             "AO-CFG-4131",
             "A file needs a feature of DM that is not supported.",
-            "Without it the target would get other data than the file asks for.",
+            "Without it, the target would get different data than the file specifies.",
             "Follow the message; docs/guides/from-dm.md lists these features."),
         new(
             "AO-CFG-4132",

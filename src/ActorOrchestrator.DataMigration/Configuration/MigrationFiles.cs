@@ -9,7 +9,7 @@ namespace ActorOrchestrator.DataMigration;
 public static class MigrationFiles
 {
     /// <summary>Reads a <c>source.yaml</c>.</summary>
-    /// <param name="path">The file. Relative paths in it start in its folder.</param>
+    /// <param name="path">The file. Paths in it are relative to its folder.</param>
     /// <param name="key">Decrypts a password that <c>dmctl encrypt</c> has made; null for none.</param>
     /// <exception cref="FormatException">It is invalid; the message has all errors.</exception>
     /// <exception cref="IOException">It cannot be read.</exception>

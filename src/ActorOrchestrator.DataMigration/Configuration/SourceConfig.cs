@@ -5,27 +5,32 @@ namespace ActorOrchestrator.DataMigration;
 
 /// <summary>One upstream, as <c>source.yaml</c> describes it.</summary>
 /// <param name="SourceId">Its name; 1 to 32 characters.</param>
-/// <param name="Flavor">What it is: <c>event-log</c>, <c>mysql</c> or <c>mariadb</c>. The last two are read alike: the
-/// server is asked what it is.</param>
+/// <param name="Flavor">
+/// <c>event-log</c>, <c>mysql</c> or <c>mariadb</c>. The last two are equivalent: the actual flavor is detected from
+/// the server.
+/// </param>
 /// <param name="Enable">Whether it is served at all.</param>
 /// <param name="EnableRelay">Whether the worker that serves it copies its log first.</param>
 public sealed record SourceConfig(
     string SourceId, string Flavor = "event-log", bool Enable = true, bool EnableRelay = false) : Stored
 {
-    /// <summary>Where it is.</summary>
+    /// <summary>The location of the upstream.</summary>
     public Upstream From { get => field ?? new Upstream(); init; }
 
-    /// <summary>Where it may be served.</summary>
+    /// <summary>Which workers may serve it.</summary>
     public SourcePlacement Placement { get => field ?? new SourcePlacement(); init; }
 
-    /// <summary>When copies of its log lose their oldest files. It can change at any time.</summary>
+    /// <summary>When the oldest relay log files are purged. It can be changed at any time.</summary>
     public SourcePurge Purge { get => field ?? new SourcePurge(); init; }
 
-    /// <summary>Events that no task takes. A task that runs already goes on as it began.</summary>
+    /// <summary>
+    /// Event filters for all tasks on this source. A task that is already running keeps the filters that it started
+    /// with.
+    /// </summary>
     public ImmutableArray<EventFilter> Filters { get => field.IsDefault ? [] : field; init; }
 
-    /// <summary>Whether capitals count in patterns of schemas and tables, in all tasks on this source.</summary>
-    /// <value>The default is false: each task says it for itself.</value>
+    /// <summary>Whether schema and table patterns are case-sensitive in all tasks on this source.</summary>
+    /// <value>The default is false: each task's own setting applies.</value>
     [JsonConverter(typeof(StoredFlag))]
     public bool CaseSensitive { get; init; }
 
@@ -36,8 +41,8 @@ public sealed record SourceConfig(
         : this with { From = From with { Directory = Path.GetFullPath(From.Directory, folder) } };
 }
 
-/// <summary>Where an upstream is.</summary>
-/// <param name="Directory">Of the event log.</param>
+/// <summary>The location of an upstream.</summary>
+/// <param name="Directory">The directory of the event log.</param>
 public sealed record Upstream(string Directory = "") : Stored
 {
     /// <summary>The MySQL or MariaDB server.</summary>
@@ -55,14 +60,14 @@ public sealed record Upstream(string Directory = "") : Stored
     public bool EnableGtid { get; init; }
 }
 
-/// <summary>When a worker deletes the oldest files of its copy of a log. What a task could still read stays.</summary>
-/// <param name="Interval">Seconds between two looks; 1 to 86,400.</param>
+/// <summary>When a worker purges its oldest relay log files. Files that a task may still read are kept.</summary>
+/// <param name="Interval">Seconds between checks; 1 to 86,400.</param>
 /// <param name="Expires">Hours after which a file that was copied is deleted; 87,600 at most, 0 for never.</param>
 /// <param name="RemainSpace">Gigabytes: while the disk has less free space, files are deleted whatever their age; 0 for
 /// never.</param>
 public sealed record SourcePurge(int Interval = 3_600, int Expires = 0, int RemainSpace = 15) : Stored;
 
-/// <summary>Where a source may be served, until somebody changes it by a command.</summary>
+/// <summary>Which workers may serve a source, until a command changes it.</summary>
 /// <param name="Weight">How much of a worker's capacity it takes; 1 at least.</param>
 /// <param name="Pin">The only worker that may serve it; empty for any.</param>
 public sealed record SourcePlacement(int Weight = 1, string Pin = "") : Stored

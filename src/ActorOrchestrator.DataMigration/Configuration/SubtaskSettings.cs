@@ -21,15 +21,15 @@ public sealed record SubtaskSettings : Stored
     /// <value>The default is null: not at all.</value>
     public TimeSpan? SafeModeDuration { get; init; }
 
-    /// <summary>The most connections that read the full copy.</summary>
+    /// <summary>The maximum number of connections that read the full copy.</summary>
     /// <value>The default is null: the connector decides. 1 to 1,024.</value>
     public int? DumpThreads { get; init; }
 
-    /// <summary>The most connections that write the full copy.</summary>
+    /// <summary>The maximum number of connections that write the full copy.</summary>
     /// <value>The default is null: the connector decides. 1 to 1,024.</value>
     public int? LoadThreads { get; init; }
 
-    /// <summary>The most connections that write changes.</summary>
+    /// <summary>The maximum number of connections that write changes.</summary>
     /// <value>The default is null: the connector decides. 1 to 1,024.</value>
     public int? SyncThreads { get; init; }
 
@@ -55,8 +55,8 @@ public sealed record SubtaskSettings : Stored
     public ImmutableArray<string> TrashTableRules { get => field.IsDefaultOrEmpty ? TrashTables : field; init; }
 }
 
-/// <summary>A place in a binlog, between two transactions.</summary>
-/// <param name="BinlogName">The file, such as <c>mysql-bin.000007</c>; empty if the GTID set says it all.</param>
+/// <summary>A position in a binlog, between two transactions.</summary>
+/// <param name="BinlogName">The file, such as <c>mysql-bin.000007</c>; empty if the GTID set is sufficient.</param>
 /// <param name="BinlogPos">The offset in the file, in bytes; 4 at least.</param>
 /// <param name="BinlogGtid">The transactions before that place; empty if they are not known.</param>
 public sealed record BinlogMeta(string BinlogName = "", long BinlogPos = 4, string BinlogGtid = "") : Stored;

@@ -5,7 +5,7 @@ namespace ActorOrchestrator.DataMigration;
 
 /// <summary>A migration of sources into one downstream, as <c>task.yaml</c> describes it.</summary>
 /// <param name="Name">1 to 64 characters.</param>
-/// <param name="TaskMode">What is moved.</param>
+/// <param name="TaskMode">Whether the task migrates existing data, changes, or both.</param>
 /// <param name="ShardMode">How DDLs of sharded tables are coordinated.</param>
 /// <param name="MetaSchema">Where checkpoints are kept downstream.</param>
 public sealed record TaskConfig(
@@ -15,7 +15,7 @@ public sealed record TaskConfig(
     /// <summary>Where the rows go.</summary>
     public TargetDatabase TargetDatabase { get => field ?? new TargetDatabase(); init; }
 
-    /// <summary>Its sources, with the names of the rules that hold for them.</summary>
+    /// <summary>Its sources, with the names of the rules that apply to them.</summary>
     [JsonPropertyName("mysql-instances")]
     public ImmutableArray<TaskInstance> Instances { get => field.IsDefault ? [] : field; init; }
 
@@ -26,7 +26,7 @@ public sealed record TaskConfig(
         init;
     }
 
-    /// <summary>Lists of what is moved at all, by name.</summary>
+    /// <summary>The block and allow lists, by name.</summary>
     public ImmutableSortedDictionary<string, BlockAllowList> BlockAllowList
     {
         get => field ?? ImmutableSortedDictionary<string, BlockAllowList>.Empty;
@@ -47,7 +47,7 @@ public sealed record TaskConfig(
         init;
     }
 
-    /// <summary>Whether capitals count in patterns of schemas and tables.</summary>
+    /// <summary>Whether schema and table patterns are case-sensitive.</summary>
     /// <value>The default is false: <c>shop</c> matches <c>SHOP</c>.</value>
     [JsonConverter(typeof(StoredFlag))]
     public bool CaseSensitive { get; init; }
@@ -65,7 +65,7 @@ public sealed record TaskConfig(
 
 /// <summary>Where the rows of a task go.</summary>
 /// <param name="Kind"><c>files</c>, <c>memory</c>, or <c>mysql</c> for any server with that protocol.</param>
-/// <param name="Directory">Of the files; of a store in memory its name in the process.</param>
+/// <param name="Directory">The directory of the files; for an in-memory store, its name in the process.</param>
 public sealed record TargetDatabase(string Kind = "files", string Directory = "") : Stored
 {
     /// <summary>The server of kind <c>mysql</c>.</summary>
@@ -84,7 +84,7 @@ public sealed record TaskInstance(string SourceId, string BlockAllowList = "") :
     /// <summary>Names of its filters.</summary>
     public ImmutableArray<string> FilterRules { get => field.IsDefault ? [] : field; init; }
 
-    /// <summary>Names of its filters by values.</summary>
+    /// <summary>The names of its expression filters.</summary>
     public ImmutableArray<string> ExpressionFilters { get => field.IsDefault ? [] : field; init; }
 
     /// <summary>Where it starts, safe mode, online DDL and more.</summary>
@@ -94,13 +94,13 @@ public sealed record TaskInstance(string SourceId, string BlockAllowList = "") :
 
 /// <summary>Tables that match go to one target.</summary>
 /// <param name="SchemaPattern">Such as <c>shard_*</c>.</param>
-/// <param name="TablePattern">Such as <c>t_*</c>; empty changes the schema alone.</param>
+/// <param name="TablePattern">Such as <c>t_*</c>; empty routes the schema only.</param>
 /// <param name="TargetSchema">The schema downstream.</param>
 /// <param name="TargetTable">The table downstream; empty keeps its name.</param>
 public sealed record RouteRule(
     string SchemaPattern, string TablePattern = "", string TargetSchema = "", string TargetTable = "") : Stored;
 
-/// <summary>What is moved at all: first by schema, then by table. Names may be patterns.</summary>
+/// <summary>Selects what is migrated: first by schema, then by table. Names may be patterns.</summary>
 public sealed record BlockAllowList : Stored
 {
     /// <summary>Only these schemas; none means all.</summary>
@@ -125,16 +125,16 @@ public sealed record TableRule(string DbName, string TblName) : Stored;
 [JsonConverter(typeof(KebabEnum<TaskMode>))]
 public enum TaskMode
 {
-    /// <summary>What is there, then all changes.</summary>
+    /// <summary>The existing data, then all changes.</summary>
     All,
 
-    /// <summary>What is there.</summary>
+    /// <summary>Only the existing data.</summary>
     Full,
 
     /// <summary>Changes from a position on.</summary>
     Incremental,
 
-    /// <summary>Nothing: what is there is copied to the worker's folder, and stays there.</summary>
+    /// <summary>Only a dump: the existing data is copied to the worker's folder, and is not loaded.</summary>
     Dump,
 }
 
@@ -142,7 +142,7 @@ public enum TaskMode
 [JsonConverter(typeof(KebabEnum<ShardMode>))]
 public enum ShardMode
 {
-    /// <summary>Not at all: no two tables go to one target.</summary>
+    /// <summary>No coordination: no two tables go to one target.</summary>
     None,
 
     /// <summary>All shards wait for each other at each DDL.</summary>

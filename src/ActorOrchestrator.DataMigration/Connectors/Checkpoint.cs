@@ -1,19 +1,20 @@
 namespace ActorOrchestrator.DataMigration.Connectors;
 
-/// <summary>How far a subtask is, as its target stores it.</summary>
-/// <param name="Epoch">The highest one that has written: lower ones are refused.</param>
-/// <param name="Number">Of its last batch: the next one names it.</param>
+/// <summary>The progress of a subtask, as stored in its target.</summary>
+/// <param name="Epoch">The highest epoch that has written; lower ones are refused.</param>
+/// <param name="Number">The number of the last batch; the next batch refers to it.</param>
 public sealed record Checkpoint(long Epoch, long Number)
 {
-    /// <summary>Of a subtask that has never written.</summary>
+    /// <summary>The checkpoint of a subtask that has never written.</summary>
     public static Checkpoint None { get; } = new(0, 0);
 
     /// <summary>What the subtask remembers, opaque to the target: one note, and one more for each table.</summary>
     public ImmutableSortedDictionary<string, string> Notes { get; init; } =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 
-    /// <summary>The highest position of a row that may have been written without its checkpoint; null for none. Rows up
-    /// to there come again in safe mode. The notes of the next batch remember it, so the target can then forget it.
+    /// <summary>
+    /// The highest position of a row that may have been written without its checkpoint; null for none. Rows up to that
+    /// position are replayed in safe mode. The notes of the next batch remember it, so the target can then forget it.
     /// </summary>
     public LogPosition? SafeModeUntil { get; init; }
 

@@ -14,10 +14,10 @@ public sealed class ConnectorContext
     /// <summary>The source's id.</summary>
     public string Source => Config.Source;
 
-    /// <summary><c>from</c> of the source's file.</summary>
+    /// <summary>The <c>from</c> section of the source's file.</summary>
     public Upstream From => Config.From;
 
-    /// <summary><c>target-database</c> of the task's file.</summary>
+    /// <summary>The <c>target-database</c> section of the task's file.</summary>
     public TargetDatabase To => Config.To;
 
     /// <summary>The schema for checkpoints in the target.</summary>

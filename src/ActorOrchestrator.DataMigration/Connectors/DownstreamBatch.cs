@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.DataMigration.Connectors;
 
-/// <summary>What a subtask writes at once: DDLs or rows, never both, and how far it is afterwards.</summary>
+/// <summary>One write of a subtask: DDLs or rows, never both, and the resulting checkpoint.</summary>
 /// <param name="Task">The task.</param>
 /// <param name="Source">The source.</param>
 /// <param name="Epoch">Grows whenever the source gets another worker; AO-WRK-4231 if a higher one has written.</param>
@@ -13,7 +13,7 @@ public sealed record DownstreamBatch(string Task, string Source, long Epoch, lon
     /// <summary>Changes, in the order of the log.</summary>
     public ImmutableArray<RowChange> Rows { get; init; } = [];
 
-    /// <summary>Notes of the checkpoint that are new or different; null for those that are gone.</summary>
+    /// <summary>Checkpoint notes that are new or changed; a null value removes a note.</summary>
     public ImmutableArray<KeyValuePair<string, string?>> Notes { get; init; } = [];
 
     /// <summary>Whether the rows come from a full copy: all are new, and their order does not matter.</summary>
@@ -30,12 +30,14 @@ public sealed record DownstreamBatch(string Task, string Source, long Epoch, lon
 
 /// <summary>A DDL for a downstream table, or for a whole schema if the table's name is empty.</summary>
 /// <remarks>Each shard sends its own CREATE TABLE, so the table may exist. Its schema may not exist yet.</remarks>
-/// <param name="Target">Which.</param>
-/// <param name="Sql">One statement in MySQL's default syntax and in a normal form: without comments, places of
-/// columns and partitions, and with names of columns in lower case.</param>
-/// <param name="Position">Of the statement in the log of its source.</param>
-/// <param name="Time">What CURRENT_TIMESTAMP is, Unix milliseconds; 0 if unknown.</param>
-/// <param name="IsSkipped">Whether it is only noted, and must not be executed.</param>
+/// <param name="Target">The downstream table or schema.</param>
+/// <param name="Sql">
+/// One statement in MySQL's default syntax and in a normal form: without comments, column positions and partitions, and
+/// with column names in lower case.
+/// </param>
+/// <param name="Position">The position of the statement in its source's log.</param>
+/// <param name="Time">The value of CURRENT_TIMESTAMP, in Unix milliseconds; 0 if unknown.</param>
+/// <param name="IsSkipped">Whether it is only recorded, and must not be executed.</param>
 public sealed record DdlChange(
     TableName Target, string Sql, LogPosition Position, long Time = 0, bool IsSkipped = false)
 {

@@ -13,10 +13,14 @@ public interface ISource : IAsyncDisposable
     /// <see cref="BeginCopyAsync"/> and <see cref="GetTablesAsync"/>; none by default.</summary>
     ImmutableArray<string> Databases => [];
 
-    /// <summary>Says how far it is. Called after every step of the subtask; it must not wait for a server.</summary>
+    /// <summary>
+    /// Reports the source's progress. Called after every step of the subtask; it must not wait for a server.
+    /// </summary>
     SourceProgress GetProgress();
 
-    /// <summary>Says where a task with <c>task-mode: incremental</c> begins. Called until that is stored.</summary>
+    /// <summary>
+    /// Finds the position where a task with <c>task-mode: incremental</c> begins. Called until that position is stored.
+    /// </summary>
     ValueTask<LogPosition> FindStartAsync(CancellationToken cancellationToken);
 
     /// <summary>The tables at a position of the log; those that are not moved may be left out. Called when an
@@ -33,16 +37,18 @@ public interface ISource : IAsyncDisposable
     /// <returns>True once the copy is complete and durable; until then it is called again at once.</returns>
     ValueTask<bool> ContinueCopyAsync(CancellationToken cancellationToken);
 
-    /// <summary>The complete copy on this worker, also one of an earlier process; null if there is none.</summary>
+    /// <summary>The complete copy on this worker, even if an earlier process made it; null if there is none.</summary>
     ValueTask<FullCopy?> FindCopyAsync(CancellationToken cancellationToken);
 
     /// <summary>Deletes the copy, complete or not, if there is one.</summary>
     ValueTask DeleteCopyAsync(CancellationToken cancellationToken);
 
-    /// <summary>Says what to read next: before the first read, and to go back for tables that have waited.</summary>
+    /// <summary>Sets the read position: before the first read, and to go back for tables that have waited.</summary>
     /// <param name="part">The copy or the log; each has positions of its own.</param>
-    /// <param name="position">Any that a source has given for this subtask, also within a transaction. A copy begins at
-    /// <see cref="LogPosition.Start"/>. What was skipped or read ahead behind it has to be read again.</param>
+    /// <param name="position">
+    /// Any position that a source has returned for this subtask, even within a transaction. A copy begins at
+    /// <see cref="LogPosition.Start"/>. Anything after it that was skipped or read ahead must be read again.
+    /// </param>
     /// <param name="cancellationToken">Ends the subtask.</param>
     ValueTask SeekAsync(SourcePart part, LogPosition position, CancellationToken cancellationToken);
 
@@ -73,7 +79,7 @@ public sealed record FullCopy(string Id, LogPosition Position)
     /// here up to where rows of the log need <see cref="LogEvent.Row.NeedsSafeMode"/>.</summary>
     public string Note { get; init; } = "";
 
-    /// <summary>Whether it lies in the worker's folder, so that the source should stay on this worker.</summary>
+    /// <summary>Whether it is stored in the worker's folder, so that the source should stay on this worker.</summary>
     /// <value>The default is true.</value>
     public bool IsOnWorker { get; init; } = true;
 }

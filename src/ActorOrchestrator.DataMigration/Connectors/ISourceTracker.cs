@@ -1,7 +1,9 @@
 namespace ActorOrchestrator.DataMigration.Connectors;
 
 /// <summary>What a subtask knows after the last event that its source has returned.</summary>
-/// <remarks>Ask only during a call of the source: read bytes ahead, but decode rows when they are asked for.</remarks>
+/// <remarks>
+/// Use it only during a call to the source: you may read bytes ahead, but decode rows only when they are requested.
+/// </remarks>
 public interface ISourceTracker
 {
     /// <summary>The <see cref="FullCopy.Note"/> of the copy that was loaded; empty for none.</summary>

@@ -10,14 +10,17 @@ namespace ActorOrchestrator.DataMigration.Connectors;
 /// </remarks>
 public interface ITarget : IAsyncDisposable
 {
-    /// <summary>How it wants its batches. Read once, after the checkpoint.</summary>
+    /// <summary>The target's preferred batch sizes. Read once, after the checkpoint.</summary>
     BatchOptions Batching => new();
 
     /// <summary>Updates and deletes that this object has committed although they found no row. Read after each commit,
     /// for the status.</summary>
     long UnmatchedRows => 0;
 
-    /// <summary>The first call. The first commit follows even if nothing is new, to fence earlier workers.</summary>
+    /// <summary>
+    /// Reads the stored checkpoint; always the first call. The first commit follows even if nothing is new, to fence
+    /// earlier workers.
+    /// </summary>
     /// <returns><see cref="Checkpoint.None"/> if the subtask has never written.</returns>
     ValueTask<Checkpoint> ReadCheckpointAsync(CancellationToken cancellationToken);
 
@@ -28,8 +31,10 @@ public interface ITarget : IAsyncDisposable
     ValueTask CommitAsync(DownstreamBatch batch, CancellationToken cancellationToken);
 }
 
-/// <summary>How a target wants its batches. A batch grows beyond these sizes to keep an upstream transaction whole, up
-/// to 100,000 rows or 64 MiB.</summary>
+/// <summary>
+/// A target's preferred batch sizes. A batch grows beyond these sizes to keep an upstream transaction whole, up to
+/// 100,000 rows or 64 MiB.
+/// </summary>
 /// <param name="Rows">Rows that fill a batch; 1 to 100,000.</param>
 /// <param name="Bytes">Bytes of values that fill a batch; 1 to 64 MiB.</param>
 /// <param name="ReadsAhead">Whether the subtask reads the next batch while one with rows is being committed.</param>

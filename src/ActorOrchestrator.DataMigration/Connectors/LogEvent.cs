@@ -1,9 +1,11 @@
 namespace ActorOrchestrator.DataMigration.Connectors;
 
 /// <summary>One event of a source's log, or one row of a full copy.</summary>
-/// <param name="Begin">Before the event: reading from here gives it again.</param>
-/// <param name="End">Behind it: the position that people, checkpoints and locks know the event by. It is greater than
-/// <paramref name="Begin"/>, except for a <see cref="Heartbeat"/>.</param>
+/// <param name="Begin">The position before the event: reading from here returns it again.</param>
+/// <param name="End">
+/// The position after the event, which identifies it to operators, checkpoints and locks. It is greater than
+/// <paramref name="Begin"/>, except for a <see cref="Heartbeat"/>.
+/// </param>
 /// <param name="Time">When it happened, Unix milliseconds; 0 if the log does not say.</param>
 public abstract record LogEvent(LogPosition Begin, LogPosition End, long Time)
 {
@@ -11,7 +13,9 @@ public abstract record LogEvent(LogPosition Begin, LogPosition End, long Time)
     public sealed record Row(LogPosition Begin, LogPosition End, long Time, TableName Table)
         : LogEvent(Begin, End, Time)
     {
-        /// <summary>What the row was: all columns that the log has, at least those of the table's key.</summary>
+        /// <summary>
+        /// The old values of the row: all columns that the log has, at least those of the table's key.
+        /// </summary>
         public RowFields? Key { get; init; }
 
         /// <summary>All columns of a new row; of a changed one, at least those that have changed.</summary>
@@ -28,7 +32,7 @@ public abstract record LogEvent(LogPosition Begin, LogPosition End, long Time)
     /// <summary>A statement was executed. It ends an open transaction.</summary>
     public sealed record Ddl(LogPosition Begin, LogPosition End, long Time, string Sql) : LogEvent(Begin, End, Time)
     {
-        /// <summary>The schema of names that have none.</summary>
+        /// <summary>The default schema for unqualified names.</summary>
         public string Schema { get; init; } = "";
 
         /// <summary>The settings under which a server executed it; null for any other source. With them, a table that

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace ActorOrchestrator.DataMigration.Connectors;
 
-/// <summary>A place in a source's log, or in a full copy.</summary>
+/// <summary>A position in a source's log, or in a full copy.</summary>
 /// <remarks>
 /// <para>A plain position, <c>000001.jsonl:120</c>, orders by the file's name, then by the offset.</para>
 /// <para>A counted position, <c>binlog.000007:4711#12.3@0-1-58</c>, has a <see cref="Transaction"/>. That and
@@ -97,7 +97,7 @@ public readonly partial record struct LogPosition(string File, long Offset) : IC
     public override int GetHashCode() =>
         Transaction > 0 ? HashCode.Combine(Transaction, Step) : HashCode.Combine(File, Offset);
 
-    /// <summary>The text that checkpoints, locks and operators know it by.</summary>
+    /// <summary>The text form that checkpoints, locks and operators use.</summary>
     public override string ToString()
     {
         if (Transaction is 0)

@@ -1,18 +1,18 @@
 namespace ActorOrchestrator.DataMigration.Connectors;
 
 /// <summary>A change of one row: a new one has no key, a deleted one no values.</summary>
-/// <param name="Kind">What it has in common with others; compare it by reference.</param>
+/// <param name="Kind">The metadata that it shares with similar changes; compare it by reference.</param>
 /// <param name="Key">Old values of <see cref="RowKind.KeyNames"/>, as in <see cref="RowFields"/>.</param>
 /// <param name="Values">New values of <see cref="RowKind.Names"/>.</param>
-/// <param name="Position">Of the event in the log of its source, or in the full copy.</param>
-/// <param name="Time">Of the event, Unix milliseconds: what CURRENT_TIMESTAMP is.</param>
+/// <param name="Position">The position of the event in its source's log, or in the full copy.</param>
+/// <param name="Time">The time of the event in Unix milliseconds, which is the value of CURRENT_TIMESTAMP.</param>
 public sealed record RowChange(
     RowKind Kind, ImmutableArray<string> Key, ImmutableArray<string> Values, LogPosition Position, long Time);
 
-/// <summary>What changes of rows have in common, so that it is worked out once.</summary>
+/// <summary>Metadata that row changes share, so that it is computed only once.</summary>
 /// <remarks>Generated columns may be among the names. A target that computes them itself ignores them.</remarks>
 /// <param name="Target">The downstream table.</param>
-/// <param name="Origin">Where they come from.</param>
+/// <param name="Origin">The upstream table that the rows come from.</param>
 /// <param name="KeyNames">All columns of the old row that the log has, in lower case; empty for new rows.</param>
 /// <param name="Names">Columns of the new row, in lower case; empty for deleted rows.</param>
 public sealed record RowKind(

@@ -3,8 +3,8 @@ namespace ActorOrchestrator.DataMigration.Connectors;
 /// <summary>Why a subtask cannot continue. Sources and targets throw it; <c>ao dm status</c> shows it.</summary>
 /// <param name="code">Such as AO-WRK-4212.</param>
 /// <param name="message">What is wrong, and what to type. It is stored in etcd, so it must not contain secrets.</param>
-/// <param name="isPassing">Whether it may heal by itself.</param>
-/// <param name="cause">What is behind it.</param>
+/// <param name="isPassing">Whether the failure is transient.</param>
+/// <param name="cause">The underlying exception.</param>
 public sealed class RunnerException(string code, string message, bool isPassing = false, Exception? cause = null)
     : Exception($"{code}  {message}", cause)
 {

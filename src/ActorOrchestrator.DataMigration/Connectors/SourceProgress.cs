@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.DataMigration.Connectors;
 
-/// <summary>How far a source is with making the copy, reading the copy, or reading the log.</summary>
+/// <summary>A source's progress in making the copy, reading the copy, or reading the log.</summary>
 public sealed record SourceProgress
 {
     /// <summary>Bytes that are done.</summary>
@@ -15,7 +15,7 @@ public sealed record SourceProgress
     /// <summary>Rows of the whole copy, or an estimate; 0 if unknown.</summary>
     public long RowsKnown { get; init; }
 
-    /// <summary>Why it does not read what is there, as a sentence; empty if it does.</summary>
+    /// <summary>Why it is not reading available data, as a sentence; empty if it is not blocked.</summary>
     public string Hindrance { get; init; } = "";
 
     /// <summary>Sentences that an operator should read. The status shows the first 10.</summary>

@@ -35,7 +35,7 @@ public static class MigrationExtensions
 
     /// <summary>Lets the process serve sources: it moves their data while it holds its session.</summary>
     /// <param name="orchestrator">The orchestrator. Its member gets the name of the worker.</param>
-    /// <param name="worker">Who it is.</param>
+    /// <param name="worker">The worker's name and options.</param>
     /// <param name="options">How the cluster behaves; all members need the same.</param>
     /// <exception cref="ArgumentException">Options are wrong; the message has all errors.</exception>
     public static OrchestratorOptions AddMigrationWorker(

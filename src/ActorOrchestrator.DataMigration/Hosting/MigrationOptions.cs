@@ -11,23 +11,23 @@ public sealed record MigrationOptions
     /// <value>The default is null: they are stored unencrypted, with a warning.</value>
     public SecretKey? SecretKey { get; init; }
 
-    /// <summary>How long a source waits for the worker that it has lost before it goes elsewhere.</summary>
+    /// <summary>How long a source waits for its lost worker to return before it moves to another one.</summary>
     /// <value>The default is 0; 0 to 1 hour.</value>
     public TimeSpan HoldForLast { get; init; }
 
-    /// <summary>A worker that was lost so often within <see cref="FlapWindow"/> is chosen last.</summary>
-    /// <value>The default is 0: no worker is. 0 to 8.</value>
+    /// <summary>A worker that was lost this many times within <see cref="FlapWindow"/> is chosen last.</summary>
+    /// <value>The default is 0: disabled. 0 to 8.</value>
     public int FlapLosses { get; init; }
 
     /// <summary>See <see cref="FlapLosses"/>.</summary>
     /// <value>The default is 5 minutes; 1 second to 1 day.</value>
     public TimeSpan FlapWindow { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>After so long without a loss a worker is chosen as others are.</summary>
+    /// <summary>After this long without a loss, a worker is chosen normally again.</summary>
     /// <value>The default is 1 minute; 1 second to 1 day.</value>
     public TimeSpan FlapQuiet { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>How often one source is moved automatically.</summary>
+    /// <summary>The maximum number of automatic moves of one source per minute.</summary>
     /// <value>The default is 0: without a limit. 0 to 16.</value>
     public int MovesPerMinuteMax { get; init; }
 

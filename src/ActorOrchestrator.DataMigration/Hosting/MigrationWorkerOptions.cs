@@ -10,11 +10,11 @@ public sealed record MigrationWorkerOptions(string Name, string Folder)
     /// <value>The default is empty.</value>
     public string Address { get; init; } = "";
 
-    /// <summary>How many sources it serves; exactly: the sum of their weights.</summary>
+    /// <summary>How many sources it serves; more precisely, the maximum sum of their weights.</summary>
     /// <value>The default is 1; 1 to 1,000.</value>
     public int Capacity { get; init; } = 1;
 
-    /// <summary>What sources can require of their worker, such as <c>zone=a</c>.</summary>
+    /// <summary>Labels that sources can require of their worker, such as <c>zone=a</c>.</summary>
     /// <value>The default is none.</value>
     public ImmutableSortedDictionary<string, string> Labels { get; init; } =
         ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);

@@ -138,7 +138,7 @@ internal sealed class DmKeys
     /// <param name="cluster">1 to 32 of <c>a-z</c>, <c>0-9</c> and <c>-</c>.</param>
     public static DmKeys Of(string cluster) => new(KeyPrefix.Of($"/dm/{cluster}/"));
 
-    /// <summary>What the reports of one worker begin with.</summary>
+    /// <summary>Key prefix of a worker's reports.</summary>
     public KeyPrefix ReportsOf(string worker) => Root.Below($"report/{KeyPath.Join(worker)}");
 
     /// <summary>What a worker says of a subtask.</summary>

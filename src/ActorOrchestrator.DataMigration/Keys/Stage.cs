@@ -3,8 +3,10 @@ using ActorOrchestrator.DataMigration.Keys;
 
 namespace ActorOrchestrator.DataMigration;
 
-/// <summary>Where a subtask or a relay is. <see cref="Running"/>, <see cref="Paused"/> and <see cref="Stopped"/> can be
-/// wanted of it.</summary>
+/// <summary>
+/// The stage of a subtask or a relay. <see cref="Running"/>, <see cref="Paused"/> and <see cref="Stopped"/> can be
+/// requested.
+/// </summary>
 [JsonConverter(typeof(KebabEnum<Stage>))]
 public enum Stage
 {
@@ -17,21 +19,21 @@ public enum Stage
     /// <summary>At work.</summary>
     Running,
 
-    /// <summary>Holds, by order or because of an error.</summary>
+    /// <summary>Paused by a command or by an error.</summary>
     Paused,
 
-    /// <summary>Ended by order.</summary>
+    /// <summary>Stopped by a command.</summary>
     Stopped,
 
     /// <summary>All is done.</summary>
     Finished,
 
-    /// <summary>About to hold.</summary>
+    /// <summary>About to pause.</summary>
     Pausing,
 
-    /// <summary>About to go on.</summary>
+    /// <summary>About to resume.</summary>
     Resuming,
 
-    /// <summary>About to end.</summary>
+    /// <summary>About to stop.</summary>
     Stopping,
 }

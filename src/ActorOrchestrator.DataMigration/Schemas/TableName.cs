@@ -4,7 +4,7 @@ using ActorOrchestrator.DataMigration.Schemas;
 namespace ActorOrchestrator.DataMigration;
 
 /// <summary>A table in a schema. As text <c>`db`.`t`</c>, with quotes inside of names doubled.</summary>
-/// <param name="Schema">The schema, which some call database.</param>
+/// <param name="Schema">The schema, also known as the database.</param>
 /// <param name="Table">The table in it.</param>
 [JsonConverter(typeof(TableNameJson))]
 public readonly record struct TableName(string Schema, string Table) : IComparable<TableName>
@@ -28,7 +28,7 @@ public readonly record struct TableName(string Schema, string Table) : IComparab
     public static bool operator >=(TableName left, TableName right) => left.CompareTo(right) >= 0;
 
     /// <summary>Reads <c>`db`.`t`</c>, <c>db.t</c>, or a mixture of both.</summary>
-    /// <exception cref="FormatException">It is no such text.</exception>
+    /// <exception cref="FormatException">The text is not a table name.</exception>
     public static TableName Parse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);

@@ -9,7 +9,7 @@ internal static class WorkerCatalogue
             "AO-WRK-4202",
             "A worker no longer serves a source.",
             "Its session was lost, or the leader has given the source or the task to another worker.",
-            "Nothing: its write was refused, and the worker that now serves the source continues."),
+            "No action is needed: its write was refused, and the worker that now serves the source continues."),
         new(
             "AO-WRK-4206",
             "A source is now bound to another worker.",
@@ -19,7 +19,7 @@ internal static class WorkerCatalogue
             "AO-WRK-4208",
             "A source is still served by another worker.",
             "That worker has not stopped yet, or its lease has not expired.",
-            "Nothing: it is taken over once it is free, within one session TTL."),
+            "No action is needed: it is taken over once it is free, within one session TTL."),
         new(
             "AO-WRK-4219",
             "The runner of a subtask has failed.",

@@ -2,7 +2,7 @@ using ActorOrchestrator.MySql.Positions;
 
 namespace ActorOrchestrator.MySql.Events;
 
-/// <summary>Something that the log says. Events are immutable and own their bytes: keep or queue them freely.</summary>
+/// <summary>A binlog event. Events are immutable and own their bytes: keep or queue them freely.</summary>
 /// <remarks>Every transaction, a single DDL statement too, is enclosed by a <see cref="BeginEvent"/> and a
 /// <see cref="CommitEvent"/>.</remarks>
 public abstract record BinlogEvent
@@ -10,10 +10,10 @@ public abstract record BinlogEvent
     /// <summary>When its statement began. The Unix epoch for events without a time, such as heartbeats.</summary>
     public DateTimeOffset Timestamp { get; init; }
 
-    /// <summary>The server on which it first happened.</summary>
+    /// <summary>The id of the server where it originated.</summary>
     public uint ServerId { get; init; }
 
-    /// <summary>Where it ends, for people. To resume, use the checkpoint of a <see cref="CommitEvent"/>.</summary>
+    /// <summary>Its end position, for display. To resume, use the checkpoint of a <see cref="CommitEvent"/>.</summary>
     public BinlogPosition Position { get; init; }
 }
 
@@ -33,7 +33,7 @@ public enum TransactionOutcome
     /// <summary>Its rows took effect.</summary>
     Committed,
 
-    /// <summary>Only its changes of tables without transactions, such as MyISAM, took effect.</summary>
+    /// <summary>Only its changes to non-transactional tables, such as MyISAM, took effect.</summary>
     RolledBack,
 
     /// <summary>A later <see cref="XaEvent"/> commits its rows or rolls them back.</summary>

@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.MySql.Positions;
 
-/// <summary>A place between two transactions, where reading can start. Store its text to resume later.</summary>
+/// <summary>A position between two transactions, where reading can start. Store its text to resume later.</summary>
 /// <param name="Position">File and offset. Always set in events; only informative where there are GTIDs.</param>
 /// <param name="Gtids">The transactions before it. If set, the client starts and resumes by GTID, also on another
 /// server. If null, it uses the position, and later checkpoints have no GTIDs either.</param>

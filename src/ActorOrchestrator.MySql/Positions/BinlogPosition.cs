@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace ActorOrchestrator.MySql.Positions;
 
-/// <summary>A place in the log of one server. Files order by number: 1000000 comes after 999999.</summary>
+/// <summary>A position in the log of one server. Files order by number: 1000000 comes after 999999.</summary>
 /// <param name="File">The file's name, such as <c>binlog.000001</c>.</param>
 /// <param name="Offset">Bytes from the start of the file; the first event is at 4.</param>
 public readonly record struct BinlogPosition(string File, long Offset) : IComparable<BinlogPosition>

@@ -50,7 +50,7 @@ public sealed class CharacterSet
     /// <summary><c>utf8mb4</c>.</summary>
     public static CharacterSet Utf8 { get; } = Known["utf8mb4"];
 
-    /// <summary>The servers' name of it.</summary>
+    /// <summary>Its name in MySQL and MariaDB.</summary>
     public string Name { get; }
 
     /// <summary>Whether the client has a table to decode it.</summary>

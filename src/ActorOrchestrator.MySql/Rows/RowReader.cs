@@ -38,10 +38,10 @@ public sealed class RowReader
         }
     }
 
-    /// <summary>The row before the change, one value a column; empty for inserts. Valid until the next row.</summary>
+    /// <summary>The row before the change, one value per column; empty for inserts. Valid until the next row.</summary>
     public ReadOnlySpan<BinlogValue> Before => _before;
 
-    /// <summary>The row after the change, one value a column; empty for deletes. Valid until the next row.</summary>
+    /// <summary>The row after the change, one value per column; empty for deletes. Valid until the next row.</summary>
     public ReadOnlySpan<BinlogValue> After => _after;
 
     /// <summary>Moves to the first or next row; false after the last.</summary>

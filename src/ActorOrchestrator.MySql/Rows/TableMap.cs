@@ -32,8 +32,10 @@ public sealed record TableColumn
     /// <summary>How values are stored.</summary>
     public BinlogType Type { get; init; }
 
-    /// <summary>The most bytes of CHAR and VARCHAR, the digits of DECIMAL, the bits of BIT, the bytes of ENUM and
-    /// SET, or the bytes of the length of BLOB, JSON and geometries.</summary>
+    /// <summary>
+    /// The maximum bytes of CHAR and VARCHAR, the digits of DECIMAL, the bits of BIT, the bytes of ENUM and SET, or the
+    /// bytes of the length of BLOB, JSON and geometries.
+    /// </summary>
     public int Length { get; init; }
 
     /// <summary>The digits after the point of DECIMAL and of times.</summary>

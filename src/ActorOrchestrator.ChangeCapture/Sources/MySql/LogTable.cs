@@ -80,7 +80,7 @@ internal sealed partial class LogTable
 
     private static string Element(TableColumn column, int index) => index < column.Elements.Length
         ? column.Elements[index]
-        : throw new FormatException("The log does not name this member. Convert the column to utf8mb4.");
+        : throw new FormatException("The log lacks the name of this ENUM or SET value. Convert the column to utf8mb4.");
 
     private static string Elements(TableColumn column, ulong bits) => string.Join(
         ',', Enumerable.Range(0, 64).Where(bit => (bits >> bit & 1) is 1).Select(bit => Element(column, bit)));

@@ -131,7 +131,8 @@ internal sealed class LogWindow
         QualifiedName[] own = [.. head.Tables.Where(_spec.Filter.Passes)];
         if (query.ChangesRows && (own is not [] || head.Tables.IsEmpty))
         {
-            throw Unknown($"The change before {query.Position} was logged as SQL: set binlog_format = 'ROW' for all.");
+            throw Unknown(
+                $"The change before {query.Position} was logged as SQL: set binlog_format = 'ROW' for all sessions.");
         }
 
         // The rows of a chunk may have the columns of before or after it, so they are read again.

@@ -75,7 +75,8 @@ internal static class ServerCheck
             .. TableCheck.Of(spec, [.. tables]),
             .. int.Parse(readers, CultureInfo.InvariantCulture) < Limits.LogReaders ? (Finding[])[] :
             [
-                Wrong(server, $"{readers} connections read its whole log already. Put more tables into fewer feeds.")
+                Wrong(server,
+                    $"{readers} connections are already reading its whole log. Put more tables into fewer feeds.")
                     with { IsWarning = true },
             ],
         ];

@@ -19,11 +19,11 @@ internal static class SourceFailures
                 ("AO-CAP-8102", $"{at} has purged the log that this feed needs. {SourceAdvice.StartOver}", true),
             BinlogErrorKind.ServerIdTaken => (
                 "AO-CAP-8106",
-                $"Something else reads the log of {at} with the server id {server.ServerId}. If it lasts, set "
+                $"Something else reads the log of {at} with the server id {server.ServerId}. If this persists, set "
                 + "source.server-id.",
                 false),
             BinlogErrorKind.TlsFailed => (
-                "AO-CAP-8104", $"{at}: {failure.Detail} The file says how in source.tls: off, required or verify.",
+                "AO-CAP-8104", $"{at}: {failure.Detail} Set source.tls in the file to off, required or verify.",
                     false),
             BinlogErrorKind.MissingPrivilege or BinlogErrorKind.BinlogOff or BinlogErrorKind.NotRowFormat
                 or BinlogErrorKind.InvalidOptions or BinlogErrorKind.LoginUnsupported =>

@@ -28,7 +28,6 @@ internal sealed class SqlSession : IDisposable
         _variables = variables.ToDictionary(row => row[0] ?? "", row => row[^1] ?? "", StringComparer.Ordinal);
     }
 
-    /// <summary>Of its server.</summary>
     public BinlogOptions Options { get; }
 
     public bool IsMariaDb => _variables.ContainsKey("gtid_slave_pos");

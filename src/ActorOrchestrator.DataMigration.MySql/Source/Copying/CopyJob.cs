@@ -13,8 +13,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
 /// </remarks>
 internal sealed class CopyJob(SourceScope scope, CopyFolder folder) : IAsyncDisposable
 {
-    private const string DdlsWait = "Run no DDL on the moved tables now: it would wait for the full copy, and their "
-        + "users behind it. The privilege BINLOG ADMIN avoids this for later copies.";
+    private const string DdlsWait = "Do not run DDL on the moved tables now: it would wait for the full copy, and "
+        + "block other queries on them. The privilege BINLOG ADMIN avoids this for later copies.";
 
     private readonly CancellationTokenSource _stop = new();
     private readonly List<TableChunk> _chunks = [];

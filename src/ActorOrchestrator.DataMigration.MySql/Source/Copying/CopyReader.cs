@@ -71,7 +71,7 @@ internal sealed class CopyReader : IDisposable
             }
         }
 
-        return _row == _size.RowsKnown ? null : throw _folder.Damaged("it has other rows than its manifest says");
+        return _row == _size.RowsKnown ? null : throw _folder.Damaged("its rows do not match its manifest");
     }
 
     public void Dispose() => _decompressor.Dispose();

@@ -103,7 +103,8 @@ internal sealed class RowDecoders(SourceScope scope, bool isMariaDb)
         }
 
         return schema.Columns.Where((column, at) => !Fits(column, map.Columns[at]))
-            .Select(column => $"have another column where the task expects {Quoted.Write(column.Name)} {column.Type}")
+            .Select(column =>
+                $"have a different column where the task expects {Quoted.Write(column.Name)} {column.Type}")
             .FirstOrDefault();
     }
 

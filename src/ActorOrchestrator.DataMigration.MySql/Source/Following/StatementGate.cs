@@ -68,8 +68,8 @@ internal sealed class StatementGate(SourceScope scope)
             string problem = query.IsSqlExact ? "failed halfway upstream" : "has bytes that are not text";
             throw new RunnerException(
                 "AO-SRC-4618",
-                $"The statement about {statement.Tables[0]} at {end} {problem}. Say what it did: ao dm statement "
-                + $"replace|skip {scope.Arguments}.")
+                $"The statement about {statement.Tables[0]} at {end} {problem}. Replace it with its actual effect, or "
+                + $"skip it: ao dm statement replace|skip {scope.Arguments}.")
             {
                 Statement = end.ToString(),
             };

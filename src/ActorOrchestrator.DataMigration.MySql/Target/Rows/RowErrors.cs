@@ -47,7 +47,7 @@ internal static class RowErrors
 
     public static RunnerException NoTransactions(TableName table) => new(
         "AO-TGT-4713",
-        $"{table} on the target has no transactions, so a crash would lose or repeat rows. Type ALTER TABLE {table} "
+        $"{table} on the target is not transactional, so a crash would lose or repeat rows. Type ALTER TABLE {table} "
         + $"ENGINE=InnoDB there, {Resume}");
 
     private static string Subject(RowChange row) => $"The row of {row.Kind.Origin.Table} at {row.Position}";

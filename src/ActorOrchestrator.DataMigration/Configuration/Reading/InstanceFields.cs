@@ -97,7 +97,8 @@ internal sealed partial class InstanceFields(TaskConfig task, int index)
     {
         if (Own.IsSet(unit) && Own.IsSet($"{unit}-config-name"))
         {
-            findings.Add(Own.PathOf(unit), "AO-CFG-4110", $"stands beside {unit}-config-name.", "Keep one of the two.");
+            findings.Add(Own.PathOf(unit), "AO-CFG-4110",
+                $"is set together with {unit}-config-name.", "Keep one of the two.");
         }
 
         return (int?)(Own.Number($"{unit}-thread", Limits.ConfiguredThreads, findings)

@@ -11,7 +11,8 @@ internal sealed class IdleSettings(TaskConfig task, bool readsServer)
     private const string Unknown = "unknown setting; check the spelling";
     private const string Batching = "the target sizes its batches, and commits each with its checkpoint";
     private const string AnsiQuotes = "each statement is read in the sql_mode that the log names";
-    private const string CopyFiles = "the full copy lies in the worker's folder, in its own format, until it is loaded";
+    private const string CopyFiles =
+        "the full copy is stored in the worker's folder, in its own format, until it is loaded";
 
     private string? Writers => task.TargetDatabase.Server is null ? "this target has one writer" : null;
 

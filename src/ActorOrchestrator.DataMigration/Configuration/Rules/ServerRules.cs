@@ -65,7 +65,7 @@ internal static class ServerRules
                     $"{path}.session.{name}",
                     SessionVariables.IsTiDbs(name)
                         ? "such variables are only sent to TiDB"
-                        : "the task chooses what keeps values exact");
+                        : "the task sets it itself, to keep values exact");
             }
         }
     }

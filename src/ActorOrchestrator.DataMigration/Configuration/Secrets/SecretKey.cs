@@ -25,7 +25,7 @@ public sealed class SecretKey
 
     /// <summary>Reads a key, such as the output of <c>openssl rand -hex 32</c>.</summary>
     /// <param name="text">64 hexadecimal digits, as in DM's key file. White space around them is ignored.</param>
-    /// <exception cref="FormatException">It is anything else.</exception>
+    /// <exception cref="FormatException">The text is not 64 hexadecimal digits.</exception>
     public static SecretKey Parse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);

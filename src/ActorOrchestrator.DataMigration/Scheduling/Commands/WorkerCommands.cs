@@ -19,7 +19,7 @@ internal static class WorkerCommands
 
         if (command.Capacity < 1)
         {
-            return new Ruling.Refuse("AO-SCH-4038", $"Capacity {command.Capacity} is below 1: nothing fits into it.");
+            return new Ruling.Refuse("AO-SCH-4038", $"Capacity {command.Capacity} is below 1: no source would fit.");
         }
 
         PatchGroup group = tick.Group($"worker/{command.Name}").Mutate(

@@ -7,12 +7,12 @@ internal static class OptimismCatalogue
     [
         new(
             "AO-DDL-5101",
-            "An info does not have one schema for each of its DDLs.",
+            "A shard DDL info record does not have one schema for each of its DDLs.",
             "The worker that sent it is broken or much older than the leader.",
             "Update the worker."),
         new(
             "AO-DDL-5102",
-            "An info lacks the schema before its DDLs.",
+            "A shard DDL info record lacks the schema before its DDLs.",
             "The worker that sent it is broken or much older than the leader.",
             "Update the worker."),
         new(

@@ -42,6 +42,6 @@ internal static class PessimismCatalogue
             "AO-DDL-5010",
             "A worker could not report that it has reached or executed a DDL.",
             "Another instruction from the leader came first. The worker rereads the state and reports again.",
-            "Nothing, as long as `ao dm lock list` shows that the lock is making progress."),
+            "No action is needed as long as `ao dm lock list` shows that the lock is making progress."),
     ];
 }

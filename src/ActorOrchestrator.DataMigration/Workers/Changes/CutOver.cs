@@ -51,5 +51,5 @@ internal sealed record CutOver(TableName Real, TableName? Ghost, GhostRun? Run)
             "AO-DDL-5151",
             $"The online schema change of {Real} cannot be followed: {flaw}. " + (Ghost is null
                 ? "If this is a step of a cut-over, skip it."
-                : $"Put an ALTER TABLE {Real} with the tool's changes in the place of the cut-over."));
+                : $"Replace the cut-over with an ALTER TABLE {Real} that has the tool's changes."));
 }

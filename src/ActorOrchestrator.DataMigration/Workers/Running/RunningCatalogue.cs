@@ -24,7 +24,7 @@ internal static class RunningCatalogue
             "Correct the file, or add the connector to MigrationWorkerOptions.Connectors on all workers."),
         new(
             "AO-WRK-4243",
-            "A dump has the name of a task that has moved data.",
+            "A dump task has the same name as a task that has already moved data.",
             "With task-mode: dump it would overwrite that task's checkpoint.",
             "Give the dump another task name."),
         new(

@@ -51,12 +51,12 @@ internal static class SyncCatalogue
             "AO-WRK-4231",
             "A worker tried to write for a source that now belongs to another worker.",
             "Its lease expired, and its source was reassigned.",
-            "Nothing: the batch was refused, and nothing is lost or duplicated."),
+            "No action is needed: the batch was refused, and nothing is lost or duplicated."),
         new(
             "AO-WRK-4232",
             "A batch does not follow the newest checkpoint.",
             "The answer to the previous batch was lost.",
-            "Nothing: the subtask reads the checkpoint, and continues from there."),
+            "No action is needed: the subtask reads the checkpoint, and continues from there."),
         new(
             "AO-WRK-4234",
             "A DDL conflicts with the downstream table.",

@@ -31,7 +31,7 @@ internal sealed class DdlReader(string sql, TextModes modes = TextModes.None)
                 { Kind: TokenKind.Text } => Quoted.Text(token.Text),
                 { Kind: TokenKind.Name } => Quoted.Write(token.Text),
                 { Kind: TokenKind.Symbol, Text: "||" } when modes.HasFlag(TextModes.PipesAsConcat) =>
-                    throw NotSupported("|| in the place of CONCAT()", token.At),
+                    throw NotSupported("|| instead of CONCAT()", token.At),
 
                 // The text is sent as UTF-8, whichever bytes it came in.
                 { Text: ['_', ..] and not "_binary" } when at + 1 < _at
