@@ -4,7 +4,6 @@ using System.Security.Cryptography;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Running.Actors;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Running.Root;

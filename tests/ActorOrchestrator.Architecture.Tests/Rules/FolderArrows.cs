@@ -3,9 +3,18 @@ using System.Text.RegularExpressions;
 namespace ActorOrchestrator.Architecture.Tests.Rules;
 
 /// <summary>Inside the core, a folder uses only the folders before it.</summary>
+/// <remarks>
+/// In <c>Running/</c> an actor, its loop and its protocol share a folder, but not a layer. Messages go both ways
+/// between loops, so all protocols rank before all loops. <c>LoopActor</c> starts every actor and is the base class of
+/// each, so all actors rank with it, after the loops. A loop is used only in its own folder: others start it by its
+/// spec and talk to it by its protocol.
+/// </remarks>
 internal static partial class FolderArrows
 {
     public const string Core = "src/ActorOrchestrator/";
+
+    private const string Protocols = "Running/*/*Protocol.cs";
+    private const string Actors = "Running/Actors";
 
     /// <summary>What users see, what decides, what runs, hosting. The root holds limits and the list of errors.
     /// </summary>
@@ -15,9 +24,9 @@ internal static partial class FolderArrows
         "Api/Commands",
         "Deciding/Pacing", "Deciding/Campaign", "Deciding/Orders", "Deciding/Watcher", "Deciding/State",
         "Deciding/Reactor", "Deciding/Txn",
-        "Running/Loops", "Running/Protocols", "Running/Diagnostics", "Running/Context", "Running/Campaign",
+        "Running/Loops", Protocols, "Running/Diagnostics", "Running/Context", "Running/Campaign",
         "Running/Watcher", "Running/State", "Running/Reactor", "Running/Txn", "Running/Tree", "Running/Root",
-        "Running/Actors",
+        Actors,
         "Hosting",
     ];
 
@@ -28,19 +37,46 @@ internal static partial class FolderArrows
             .ToLookup(one => one.type.Groups["name"].Value, one => one.source, StringComparer.Ordinal);
         foreach (SourceFile source in sources)
         {
-            int rank = Order.IndexOf(FolderOf(source));
-            IEnumerable<string> found = rank < 0
+            IEnumerable<string> found = !Order.Contains(FolderOf(source))
                 ? [$"{source.Path}: give the folder {FolderOf(source)} its place in {nameof(FolderArrows)}."]
                 : from name in Name.Matches(CodeOf(source)).Select(word => word.Value).Distinct()
                   from home in homes[name]
-                  where Order.IndexOf(FolderOf(home)) > rank && Sees(source, home)
-                  select $"{source.Path}: uses {name} of {FolderOf(home)}, which comes later.";
+                  let why = WhyForbidden(source, name, home)
+                  where why is not null && Sees(source, home)
+                  select $"{source.Path}: uses {name} of {FolderOf(home)}, {why}.";
             foreach (string violation in found.Distinct())
             {
                 yield return violation;
             }
         }
     }
+
+    private static string? WhyForbidden(SourceFile source, string name, SourceFile home)
+    {
+        if (Order.IndexOf(LayerOf(home)) > Order.IndexOf(LayerOf(source)))
+        {
+            return "which comes later";
+        }
+
+        bool isLoop = IsRunning(home) && name is not "Loop" && name.EndsWith("Loop", StringComparison.Ordinal);
+        if (isLoop && !FolderOf(home).Equals(FolderOf(source), StringComparison.Ordinal))
+        {
+            return "which other folders know only by its spec and its protocol";
+        }
+
+        return null;
+    }
+
+    private static string LayerOf(SourceFile source) => source.Name switch
+    {
+        _ when !IsRunning(source) => FolderOf(source),
+        var name when name.EndsWith("Protocol.cs", StringComparison.Ordinal) => Protocols,
+        var name when name.EndsWith("Actor.cs", StringComparison.Ordinal) => Actors,
+        _ => FolderOf(source),
+    };
+
+    private static bool IsRunning(SourceFile source) =>
+        source.Path.StartsWith($"{Core}Running/", StringComparison.Ordinal);
 
     private static string FolderOf(SourceFile source) => string.Join('/', source.Path[Core.Length..].Split('/')[..^1]);
 

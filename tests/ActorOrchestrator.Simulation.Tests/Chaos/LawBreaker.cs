@@ -2,12 +2,11 @@ using ActorOrchestrator.Api.Patches;
 using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.Reactor;
 using ActorOrchestrator.Running.State;
 using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Running.Watcher;
-using static ActorOrchestrator.Running.Protocols.TxnProtocol;
+using static ActorOrchestrator.Running.Txn.TxnProtocol;
 
 namespace ActorOrchestrator.Simulation.Tests.Chaos;
 

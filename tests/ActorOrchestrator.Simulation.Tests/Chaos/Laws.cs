@@ -2,7 +2,8 @@ using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.Txn;
 
 namespace ActorOrchestrator.Simulation.Tests.Chaos;
 

@@ -5,7 +5,7 @@ using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Model.Writes;
 using Google.Protobuf;
-using static ActorOrchestrator.Running.Protocols.TxnProtocol;
+using static ActorOrchestrator.Running.Txn.TxnProtocol;
 
 namespace ActorOrchestrator.Tests.Hand;
 

@@ -1,4 +1,3 @@
-using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.Watcher;
 using ActorOrchestrator.Testing;
 using Google.Protobuf;

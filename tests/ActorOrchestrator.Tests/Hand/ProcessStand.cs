@@ -5,7 +5,7 @@ using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Model;
 using Microsoft.Extensions.Logging;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Tests.Hand;
 

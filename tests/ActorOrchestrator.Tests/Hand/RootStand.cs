@@ -3,10 +3,10 @@ using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.Root;
+using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Testing.Model;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Tests.Hand;
 

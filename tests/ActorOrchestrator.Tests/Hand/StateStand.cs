@@ -1,7 +1,9 @@
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Reactor;
 using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Running.Watcher;
 
 namespace ActorOrchestrator.Tests.Hand;
 

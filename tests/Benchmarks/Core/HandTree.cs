@@ -1,8 +1,8 @@
 using ActorOrchestrator;
 using ActorOrchestrator.Deciding.Watcher;
-using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.Reactor;
 using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Watcher;
 using Google.Protobuf;
 
 namespace Benchmarks.Core;

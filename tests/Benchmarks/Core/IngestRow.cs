@@ -3,7 +3,7 @@ using ActorOrchestrator;
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Watcher;
 using Benchmarks.Etcd;
 using Google.Protobuf;
 

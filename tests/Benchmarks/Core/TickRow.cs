@@ -2,7 +2,6 @@ using ActorOrchestrator;
 using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.State;
 using ActorOrchestrator.Running.Txn;
 

@@ -1,7 +1,7 @@
 using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Loops;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Campaign;
 

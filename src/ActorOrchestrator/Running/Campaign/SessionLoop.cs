@@ -2,7 +2,7 @@ using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Campaign;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using static ActorOrchestrator.Running.Protocols.ReactorProtocol;
+using static ActorOrchestrator.Running.Reactor.ReactorProtocol;
 
 namespace ActorOrchestrator.Running.Reactor;
 

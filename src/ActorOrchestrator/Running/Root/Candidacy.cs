@@ -2,9 +2,9 @@ using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
 using static ActorOrchestrator.OrchestratorProtocol;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Root;
 

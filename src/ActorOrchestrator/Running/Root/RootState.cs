@@ -1,6 +1,6 @@
 using System.Globalization;
 using ActorOrchestrator.Running.Context;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Root;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Root;
 

@@ -1,7 +1,8 @@
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Running.Root;

@@ -1,6 +1,6 @@
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.State;
 
 namespace ActorOrchestrator.Running.Root;
 

@@ -1,8 +1,8 @@
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
-using static ActorOrchestrator.Running.Protocols.TreeProtocol;
+using ActorOrchestrator.Running.Tree;
+using static ActorOrchestrator.Running.Tree.TreeProtocol;
 
 namespace ActorOrchestrator.Running.Root;
 

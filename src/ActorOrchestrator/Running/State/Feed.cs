@@ -5,8 +5,8 @@ using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
-using static ActorOrchestrator.Running.Protocols.WatcherProtocol;
+using ActorOrchestrator.Running.Tree;
+using static ActorOrchestrator.Running.Watcher.WatcherProtocol;
 
 namespace ActorOrchestrator.Running.State;
 

@@ -3,7 +3,8 @@ using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.Txn;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Running.State;

@@ -2,7 +2,7 @@ using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Reactor;
 
 namespace ActorOrchestrator.Running.State;
 

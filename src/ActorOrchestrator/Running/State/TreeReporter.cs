@@ -3,7 +3,7 @@ using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
 
 namespace ActorOrchestrator.Running.State;
 

@@ -3,8 +3,8 @@ using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
-using static ActorOrchestrator.Running.Protocols.TxnProtocol;
+using ActorOrchestrator.Running.Watcher;
+using static ActorOrchestrator.Running.Txn.TxnProtocol;
 
 namespace ActorOrchestrator.Running.State;
 

@@ -3,8 +3,10 @@ using ActorOrchestrator.Deciding.Pacing;
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
-using static ActorOrchestrator.Running.Protocols.TreeProtocol;
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Running.Watcher;
+using static ActorOrchestrator.Running.Tree.TreeProtocol;
 
 namespace ActorOrchestrator.Running.Tree;
 

@@ -1,7 +1,7 @@
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
-using static ActorOrchestrator.Running.Protocols.TxnProtocol;
+using ActorOrchestrator.Running.Tree;
+using static ActorOrchestrator.Running.Txn.TxnProtocol;
 
 namespace ActorOrchestrator.Running.Txn;
 

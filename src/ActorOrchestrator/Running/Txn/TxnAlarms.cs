@@ -2,7 +2,7 @@ using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
 
 namespace ActorOrchestrator.Running.Txn;
 

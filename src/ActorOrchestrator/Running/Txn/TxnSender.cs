@@ -5,7 +5,6 @@ using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
 
 namespace ActorOrchestrator.Running.Txn;
 

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Running.Protocols;
 
 namespace ActorOrchestrator.Running.Txn;
 

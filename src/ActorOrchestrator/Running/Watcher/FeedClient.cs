@@ -2,7 +2,6 @@ using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
 
 namespace ActorOrchestrator.Running.Watcher;
 

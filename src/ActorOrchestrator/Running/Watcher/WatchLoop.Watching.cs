@@ -1,7 +1,7 @@
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd.Protocol;
-using static ActorOrchestrator.Running.Protocols.WatcherProtocol;
+using static ActorOrchestrator.Running.Watcher.WatcherProtocol;
 
 namespace ActorOrchestrator.Running.Watcher;
 

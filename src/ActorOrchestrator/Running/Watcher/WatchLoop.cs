@@ -3,7 +3,7 @@ using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using static ActorOrchestrator.Running.Protocols.WatcherProtocol;
+using static ActorOrchestrator.Running.Watcher.WatcherProtocol;
 
 namespace ActorOrchestrator.Running.Watcher;
 

@@ -1,6 +1,6 @@
 using ActorOrchestrator.Testing.Model;
 using ActorOrchestrator.Tests.Hand;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Tests.Running.Campaign;
 

@@ -1,6 +1,6 @@
 using ActorOrchestrator.Running.Reactor;
 using ActorOrchestrator.Tests.Hand;
-using static ActorOrchestrator.Running.Protocols.ReactorProtocol;
+using static ActorOrchestrator.Running.Reactor.ReactorProtocol;
 
 namespace ActorOrchestrator.Tests.Running.Reactor;
 

@@ -1,5 +1,5 @@
 using ActorOrchestrator.Tests.Hand;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Tests.Running.Root;
 

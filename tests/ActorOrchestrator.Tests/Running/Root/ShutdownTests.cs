@@ -1,7 +1,7 @@
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.OrchestratorProtocol;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Tests.Running.Root;
 

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.State;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.OrchestratorProtocol;
 

@@ -1,8 +1,8 @@
 using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.OrchestratorProtocol;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Tests.Running.Root;
 

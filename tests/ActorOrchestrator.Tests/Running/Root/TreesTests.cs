@@ -1,7 +1,6 @@
-using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Tests.Hand;
-using static ActorOrchestrator.Running.Protocols.CampaignProtocol;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Tests.Running.Root;
 

@@ -1,4 +1,5 @@
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.State;
 using ActorOrchestrator.Tests.Hand;
 
 namespace ActorOrchestrator.Tests.Running.State;

@@ -1,4 +1,5 @@
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.OrchestratorProtocol;
 

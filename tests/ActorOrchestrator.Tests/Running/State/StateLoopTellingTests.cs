@@ -1,4 +1,6 @@
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.OrchestratorProtocol;
 

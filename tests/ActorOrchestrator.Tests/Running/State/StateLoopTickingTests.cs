@@ -1,4 +1,7 @@
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Running.Watcher;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.OrchestratorProtocol;
 

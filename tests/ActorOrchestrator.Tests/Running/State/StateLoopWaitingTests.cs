@@ -1,6 +1,10 @@
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Running.Watcher;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.OrchestratorProtocol;
 

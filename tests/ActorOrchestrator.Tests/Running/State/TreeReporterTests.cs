@@ -1,5 +1,5 @@
-using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Tests.Hand;
 
 namespace ActorOrchestrator.Tests.Running.State;

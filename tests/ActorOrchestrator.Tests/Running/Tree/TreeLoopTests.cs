@@ -1,9 +1,10 @@
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Tests.Hand;
-using static ActorOrchestrator.Running.Protocols.TreeProtocol;
+using static ActorOrchestrator.Running.Tree.TreeProtocol;
 
 namespace ActorOrchestrator.Tests.Running.Tree;
 

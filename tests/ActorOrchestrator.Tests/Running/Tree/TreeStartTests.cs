@@ -1,6 +1,6 @@
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Tests.Hand;
 using ActorOrchestrator.Tests.Hosting;

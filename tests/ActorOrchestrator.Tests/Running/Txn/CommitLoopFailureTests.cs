@@ -1,8 +1,8 @@
 using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Tree;
 using ActorOrchestrator.Tests.Hand;
-using static ActorOrchestrator.Running.Protocols.TxnProtocol;
+using static ActorOrchestrator.Running.Txn.TxnProtocol;
 
 namespace ActorOrchestrator.Tests.Running.Txn;
 

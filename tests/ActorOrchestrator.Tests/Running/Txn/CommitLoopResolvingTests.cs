@@ -1,5 +1,5 @@
 using ActorOrchestrator.Tests.Hand;
-using static ActorOrchestrator.Running.Protocols.TxnProtocol;
+using static ActorOrchestrator.Running.Txn.TxnProtocol;
 
 namespace ActorOrchestrator.Tests.Running.Txn;
 

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Protocols;
+using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Tests.Hand;
 
 namespace ActorOrchestrator.Tests.Running.Txn;

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Running.Protocols;
 using ActorOrchestrator.Running.Txn;
 using ActorOrchestrator.Tests.Hand;
 

@@ -1,7 +1,7 @@
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Tests.Hand;
-using static ActorOrchestrator.Running.Protocols.WatcherProtocol;
+using static ActorOrchestrator.Running.Watcher.WatcherProtocol;
 
 namespace ActorOrchestrator.Tests.Running.Watcher;
 

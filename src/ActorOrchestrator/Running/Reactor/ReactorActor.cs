@@ -1,7 +1,7 @@
-using ActorOrchestrator.Running.Reactor;
+using ActorOrchestrator.Running.Actors;
 using Akka.Actor;
 
-namespace ActorOrchestrator.Running.Actors;
+namespace ActorOrchestrator.Running.Reactor;
 
 /// <summary>Runs the user's reactor. <see cref="ReactLoop"/> decides.</summary>
 internal sealed class ReactorActor(ReactorSpec spec) : LoopActor(spec)

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace ActorOrchestrator.Running.Protocols;
+namespace ActorOrchestrator.Running.Reactor;
 
 /// <summary>The conversation between the state of a tree and its reactor: one question, one answer.</summary>
 internal static class ReactorProtocol

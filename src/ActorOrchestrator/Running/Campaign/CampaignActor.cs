@@ -1,7 +1,7 @@
-using ActorOrchestrator.Running.Campaign;
+using ActorOrchestrator.Running.Actors;
 using Akka.Actor;
 
-namespace ActorOrchestrator.Running.Actors;
+namespace ActorOrchestrator.Running.Campaign;
 
 /// <summary>Stands in the election under one session, and leads. <see cref="CampaignLoop"/> decides.</summary>
 internal sealed class CampaignActor(CampaignSpec spec) : LoopActor(spec)

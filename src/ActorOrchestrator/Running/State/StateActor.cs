@@ -1,7 +1,7 @@
-using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Running.Actors;
 using Akka.Actor;
 
-namespace ActorOrchestrator.Running.Actors;
+namespace ActorOrchestrator.Running.State;
 
 /// <summary>Keeps the snapshot of a tree and decides when it ticks. <see cref="StateLoop"/> decides.</summary>
 internal sealed class StateActor(StateSpec spec) : LoopActor(spec)

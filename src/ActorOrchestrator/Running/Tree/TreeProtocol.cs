@@ -1,6 +1,6 @@
 using ActorOrchestrator.Deciding.Txn;
 
-namespace ActorOrchestrator.Running.Protocols;
+namespace ActorOrchestrator.Running.Tree;
 
 /// <summary>The conversation between a tree and the orchestrator.</summary>
 internal static class TreeProtocol

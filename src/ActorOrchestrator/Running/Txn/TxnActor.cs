@@ -1,7 +1,7 @@
-using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Running.Actors;
 using Akka.Actor;
 
-namespace ActorOrchestrator.Running.Actors;
+namespace ActorOrchestrator.Running.Txn;
 
 /// <summary>Commits the groups of a tree as fenced transactions. <see cref="CommitLoop"/> decides.</summary>
 internal sealed class TxnActor(TxnSpec spec) : LoopActor(spec)

@@ -3,7 +3,7 @@ using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 
-namespace ActorOrchestrator.Running.Protocols;
+namespace ActorOrchestrator.Running.Watcher;
 
 /// <summary>The conversation between the watcher of a tree and its state.</summary>
 internal static class WatcherProtocol

@@ -1,7 +1,7 @@
-using ActorOrchestrator.Running.Root;
+using ActorOrchestrator.Running.Actors;
 using Akka.Actor;
 
-namespace ActorOrchestrator.Running.Actors;
+namespace ActorOrchestrator.Running.Root;
 
 /// <summary>The root: session, campaign, and which trees run. <see cref="OrchestratorLoop"/> decides.</summary>
 internal sealed class OrchestratorActor(OrchestratorSpec spec) : LoopActor(spec)

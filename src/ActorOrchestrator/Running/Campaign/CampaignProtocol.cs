@@ -2,7 +2,7 @@ using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 
-namespace ActorOrchestrator.Running.Protocols;
+namespace ActorOrchestrator.Running.Campaign;
 
 /// <summary>What session and campaign tell the orchestrator, and what it tells them.</summary>
 internal static class CampaignProtocol

@@ -3,7 +3,7 @@ using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd.Protocol;
 
-namespace ActorOrchestrator.Running.Protocols;
+namespace ActorOrchestrator.Running.Txn;
 
 /// <summary>The conversation between the state and the transactions of a tree.</summary>
 internal static class TxnProtocol

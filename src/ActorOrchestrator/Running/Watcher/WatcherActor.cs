@@ -1,7 +1,7 @@
-using ActorOrchestrator.Running.Watcher;
+using ActorOrchestrator.Running.Actors;
 using Akka.Actor;
 
-namespace ActorOrchestrator.Running.Actors;
+namespace ActorOrchestrator.Running.Watcher;
 
 /// <summary>Streams the keys of a prefix and every change to the state. <see cref="WatchLoop"/> decides.</summary>
 internal sealed class WatcherActor(WatcherSpec spec) : LoopActor(spec)

@@ -1,7 +1,7 @@
-using ActorOrchestrator.Running.Campaign;
+using ActorOrchestrator.Running.Actors;
 using Akka.Actor;
 
-namespace ActorOrchestrator.Running.Actors;
+namespace ActorOrchestrator.Running.Campaign;
 
 /// <summary>Holds one session: lease, local deadline, member key. <see cref="SessionLoop"/> decides.</summary>
 internal sealed class SessionActor(SessionSpec spec) : LoopActor(spec)

@@ -1,6 +1,6 @@
 using ActorOrchestrator.Running.Loops;
 
-namespace ActorOrchestrator.Running.Protocols;
+namespace ActorOrchestrator.Running.State;
 
 /// <summary>What the state of a tree is told by its parent, and answers to it. Users' commands are those of
 /// <see cref="OrchestratorProtocol"/>.</summary>

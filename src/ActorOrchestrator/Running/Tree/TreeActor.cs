@@ -1,7 +1,7 @@
-using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Running.Actors;
 using Akka.Actor;
 
-namespace ActorOrchestrator.Running.Actors;
+namespace ActorOrchestrator.Running.Tree;
 
 /// <summary>Parent of the four actors that serve one reactor. <see cref="TreeLoop"/> decides.</summary>
 internal sealed class TreeActor(TreeSpec spec) : LoopActor(spec)
