@@ -25,7 +25,7 @@ internal sealed partial class WatchLoop
         Ask();
     }
 
-    /// <summary>W13: who is slow is not sent more; the stream is simply not read.</summary>
+    /// <summary>Backpressure: stop reading the watch while the state is behind.</summary>
     private void Ask()
     {
         if (!_isAsking && _window.IsOpen)
@@ -115,7 +115,7 @@ internal sealed partial class WatchLoop
         }
 
         TimeSpan silent = _tree.Now - _heardAt;
-        // Who was not asked had no reason to answer: a look that comes a moment too early asks nothing.
+        // Silence counts only after a progress request. A timer that fires a moment early has not sent one yet.
         if (silent >= _tree.Options.WatchSilent && _isAsking && _isProbed)
         {
             _tree.Telemetry.WatchReplaced("AO-WAT-2007", "nothing came, not even the progress that was asked for");
