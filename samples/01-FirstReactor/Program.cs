@@ -8,8 +8,7 @@ builder.Services.AddEmbeddedEtcd("data");
 builder.Services.AddActorOrchestrator("shop", o =>
 {
     o.MemberId = $"worker-{Environment.ProcessId}";
-    o.UseEmbeddedEtcd().AddReactor<ShardAssigner>(
-        ShardAssigner.Prefix, configure: reactor => reactor.Advanced.IdleTickInterval = TimeSpan.FromSeconds(10));
+    o.UseEmbeddedEtcd().AddReactor<ShardAssigner>(ShardAssigner.Prefix);
 });
 builder.Build().Run();
 

@@ -11,8 +11,15 @@ if (etcd is null)
 
 builder.Services.AddActorOrchestrator("shards", o =>
 {
-    _ = etcd is null ? o.UseEmbeddedEtcd() : o.UseEtcd(etcd);
-    o.AddReactor<ShardAssigner>(
-        ShardAssigner.Prefix, configure: reactor => reactor.Advanced.IdleTickInterval = TimeSpan.FromSeconds(10));
+    if (etcd is null)
+    {
+        o.UseEmbeddedEtcd();
+    }
+    else
+    {
+        o.UseEtcd(etcd);
+    }
+
+    o.AddReactor<ShardAssigner>(ShardAssigner.Prefix);
 });
 builder.Build().Run();
