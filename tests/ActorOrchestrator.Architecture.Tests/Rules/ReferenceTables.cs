@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace ActorOrchestrator.Architecture.Tests.Rules;
 
-/// <summary>A10: names of instruments and ids of log events stand once in the code, and in docs/reference/.</summary>
+/// <summary>A10: names of instruments and ids of log events stand once in the code, and on their page.</summary>
 internal static partial class ReferenceTables
 {
     /// <summary>Names of instruments that the source makes.</summary>
@@ -15,9 +15,10 @@ internal static partial class ReferenceTables
 
     /// <summary>What the reference lacks, and what is declared twice.</summary>
     /// <param name="names">All declarations, with their files.</param>
-    /// <param name="isListed">Whether a table of the reference has the name.</param>
+    /// <param name="page">The page that must list them.</param>
+    /// <param name="isListed">Whether a table of that page has the name.</param>
     public static IEnumerable<string> Violations(
-        IEnumerable<(string Path, string Name)> names, Func<string, bool> isListed)
+        IEnumerable<(string Path, string Name)> names, string page, Func<string, bool> isListed)
     {
         foreach (IGrouping<string, (string Path, string Name)> same in names.GroupBy(n =>
             n.Name, StringComparer.Ordinal))
@@ -29,13 +30,15 @@ internal static partial class ReferenceTables
 
             if (!isListed(same.Key))
             {
-                yield return $"{same.First().Path}: {same.Key} is in no table of docs/reference/.";
+                yield return $"{same.First().Path}: {same.Key} is in no table of {page}.";
             }
         }
     }
 
+    // Besides the meter's own methods: the helpers that declare the gauges of subtasks and the metrics of the server.
     [GeneratedRegex(
-        @"\.Create(Observable)?(Histogram|Counter|Gauge|UpDownCounter)(<\w+>)?\(\s*""(?<name>[^""]+)""",
+        @"(\.Create(Observable)?(Histogram|Counter|Gauge|UpDownCounter)(<\w+>)?\(\s*"""
+            + @"|\b(Add|Histogram|Counter|Gauge)\(\s*""(?=actororchestrator\.|etcd_))(?<name>[^""]+)""",
         RegexOptions.ExplicitCapture,
         1000)]
     private static partial Regex InstrumentPattern();

@@ -92,6 +92,7 @@ public sealed partial class NodeTelemetryTests
         Assert.Empty(documented.Select(name => $"ActorOrchestrator {name}").Except(names, StringComparer.Ordinal));
     }
 
+    /// <summary>The orchestrator's section of the page; this member runs no migration, feed or Akka.Cluster.</summary>
     private static string Reference()
     {
         var folder = new DirectoryInfo(AppContext.BaseDirectory);
@@ -100,7 +101,9 @@ public sealed partial class NodeTelemetryTests
             folder = folder.Parent ?? throw new DirectoryNotFoundException("The tests are not in a checkout.");
         }
 
-        return File.ReadAllText(Path.Combine(folder.FullName, "docs", "reference", "metrics.md"));
+        return File.ReadAllText(Path.Combine(folder.FullName, "docs", "reference", "metrics.md"))
+            .Split("\n## ")
+            .Single(section => section.StartsWith("The orchestrator\n", StringComparison.Ordinal));
     }
 
     private static string NameOf(ByteString span) => OtlpReceiver.Fields(span, 5).Single().ToStringUtf8();

@@ -50,6 +50,9 @@ public sealed class InstrumentsTests : IDisposable
     public void The_reference_has_every_instrument_with_kind_and_unit()
     {
         string[] rows = [.. File.ReadLines(Checkout.PathOf("docs/reference/metrics.md"))
+            .SkipWhile(line => line is not "## The orchestrator")
+            .Skip(1)
+            .TakeWhile(line => !line.StartsWith("## ", StringComparison.Ordinal))
             .Where(line => line.StartsWith("| `", StringComparison.Ordinal))
             .Select(line => string.Join('|', line.Split('|')[1..3]).Trim())];
         List<string> made = [];

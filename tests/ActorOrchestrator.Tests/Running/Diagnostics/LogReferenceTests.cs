@@ -9,16 +9,16 @@ namespace ActorOrchestrator.Tests.Running.Diagnostics;
 
 /// <summary>
 /// Goal: who reads a log line finds its id in the reference, and every warning leads to the catalogue of errors.
-/// Method: <c>docs/reference/logs.md</c> is printed from the attributes of the log methods.
+/// Method: the orchestrator's table in <c>docs/reference/logs.md</c> is printed from the attributes of the log methods.
 /// </summary>
 public sealed class LogReferenceTests
 {
-    private const string Head = """
-        # Log events of an orchestrator
+    private const string Page = "docs/reference/logs.md";
 
-        The category is `ActorOrchestrator.{orchestrator}`, and `ActorOrchestrator.{orchestrator}.{reactor}` for what
-        happens to one reactor. `{Code}` is explained in the [catalogue of errors](../errors.md). Keys may be named,
-        values never. This file is printed from the code.
+    private const string Head = """
+        ## The orchestrator
+
+        Messages may contain keys, but never values. This table is generated from the code.
 
         | id | level | name | message |
         | --- | --- | --- | --- |
@@ -38,6 +38,12 @@ public sealed class LogReferenceTests
     [Fact]
     public void The_reference_is_what_the_code_logs()
     {
+        string page = File.ReadAllText(Checkout.PathOf(Page));
+        int start = page.IndexOf("## The orchestrator\n", StringComparison.Ordinal);
+        Assert.True(start >= 0, $"{Page} has no section for the orchestrator.");
+        int end = page.IndexOf("\n## ", start, StringComparison.Ordinal);
+        Assert.True(end >= 0, $"{Page} has no section after that of the orchestrator.");
+
         var text = new StringBuilder(Head.ReplaceLineEndings("\n"));
         foreach (LoggerMessageAttribute one in Events)
         {
@@ -45,7 +51,7 @@ public sealed class LogReferenceTests
                 CultureInfo.InvariantCulture, $"| {one.EventId} | {one.Level} | {one.EventName} | {one.Message} |\n");
         }
 
-        Checkout.Is("docs/reference/logs.md", text.ToString());
+        Checkout.Is(Page, $"{page[..start]}{text}{page[end..]}");
     }
 
     [Fact]
