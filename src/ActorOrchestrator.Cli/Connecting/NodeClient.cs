@@ -37,7 +37,9 @@ internal sealed class NodeClient(TimeSpan timeout, ApiToken? token = null) : IDi
     private async Task<T> SendAsync<T>(
         MemberInfo member, HttpMethod method, string path, JsonTypeInfo<T> contract, CancellationToken stop)
     {
-        if (!Uri.TryCreate(member.Address + DashboardApi.Root + path, UriKind.Absolute, out Uri? uri))
+        // On Unix a path alone is an absolute URI too, and a member of an Akka.Cluster publishes akka.tcp://.
+        if (!Uri.TryCreate(member.Address + DashboardApi.Root + path, UriKind.Absolute, out Uri? uri)
+            || uri.Scheme is not ("http" or "https"))
         {
             throw Silent(member,
                 "it publishes no API address; an application needs the dashboard and OrchestratorOptions.Address");

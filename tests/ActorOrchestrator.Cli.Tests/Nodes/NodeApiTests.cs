@@ -98,6 +98,21 @@ public sealed class NodeApiTests
         Assert.Equal("Healthy", await (await api.GetAsync("/livez", accept: null)).Content.ReadAsStringAsync());
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("akka.tcp://shop@127.0.0.1:4053")]
+    public async Task A_member_without_an_HTTP_address_is_named_with_what_it_lacks(string address)
+    {
+        await using NodeApiHost api = await NodeApiHost.StartAsync(_ => Status());
+        using var client = new NodeClient(Limits.Timeout);
+
+        CliException refused = await Assert.ThrowsAsync<CliException>(() =>
+            client.GetAsync(api.Member with { Address = address }, "/status", ApiJson.Default.NodeStatus, default));
+
+        Assert.Equal("AO-CLI-9201", refused.Fault.Code);
+        Assert.Contains("publishes no API address", refused.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Who_comes_back_to_the_stream_gets_what_was_missed_and_what_comes()
     {
