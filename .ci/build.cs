@@ -3,44 +3,42 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
-using System.Xml.Linq;
 
 // The one program behind build.sh, build.ps1 and .ci/run, so that they cannot drift apart.
 const string Solution = "ActorOrchestrator.sln";
 const string Ao = "src/ActorOrchestrator.Cli", Dashboard = "src/ActorOrchestrator.Dashboard";
-const string Results = "artifacts/test-results";
+const string Runner = "tests/Runner";
 const string Help = """
     usage: ./build.sh [target...]      targets run in the order given; without one: build
 
       run [argument...]     starts a whole cluster on this machine and shows it at work; the arguments are ao dev's
-      test                  builds and runs all tests; --unit leaves out what is slow or needs a server,
-                            --filter EXPRESSION runs what dotnet test selects by it
+      test                  installs missing servers, builds, and runs all tests but the slow ones
+        --slow              runs the slow ones: second transport, contracts on MySQL, packaging
+        --unit              runs the quick tests that need no server
+        --filter EXPRESSION runs what dotnet test selects by it
       bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, migration,
                             mysql or capture with the rows wanted
       pack                  packs all packages into artifacts/packages
       format                checks the formatting; --fix repairs it
       install               installs what the tests need: Debian packages, and MySQL where micromamba is
-      restore, build, help
+      build                 compiles everything with the analyzers, which run and test leave out
+      restore, help
     """;
 
-XNamespace trxSchema = "http://microsoft.com/schemas/VisualStudio/TeamTest/2010";
 string program = Path.Combine(Ao, "bin", "Debug", "net10.0", OperatingSystem.IsWindows() ? "ao.exe" : "ao");
 string dotnet = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
-string home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
-string mysql = Path.Combine(home, ".cache", "actororchestrator", "mysql");
-string? filter = null;
-bool unit = false, fix = false, interrupted = false;
+bool fix = false, interrupted = false;
 string[] passedOn = [];
 Process? child = null;
-List<string> asked = [];
+List<string> asked = [], selection = [];
 Dictionary<string, Func<int>[]> targets = new()
 {
     ["run"] = [BuildAo, Run],
-    ["test"] = [Install, InstallMySql, Restore, Build, Test],
+    ["test"] = [BuildRunner, Install, Restore, Compile, Test],
     ["bench"] = [Restore, Bench],
     ["pack"] = [Pack],
     ["format"] = [Restore, Format],
-    ["install"] = [Install, InstallMySql],
+    ["install"] = [BuildRunner, Install],
     ["restore"] = [Restore],
     ["build"] = [Restore, Build],
     ["help"] = [() => Say(Help)],
@@ -55,9 +53,9 @@ for (int i = 0; i < args.Length; i++)
             passedOn = args[(i + 1)..] is ["--", .. var rest] ? rest : args[(i + 1)..];
             i = args.Length;
             break;
-        case "--unit": unit = true; break;
+        case "--unit" or "--slow": selection.Add(args[i]); break;
         case "--fix": fix = true; break;
-        case "--filter" when i + 1 < args.Length: filter = args[++i]; break;
+        case "--filter" when i + 1 < args.Length: selection.AddRange(args[i], args[++i]); break;
         case ['-', ..] option: return Fail($"Unknown option '{option}': type ./build.sh help.", exit: 2);
         case var target when targets.ContainsKey(target): asked.Add(target); break;
         case var target:
@@ -82,11 +80,14 @@ using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, signa
 return InTurn([.. asked.DefaultIfEmpty("build").SelectMany(target => targets[target]).Distinct()]);
 
 int Restore() => Restoring(Solution);
-int Build() => Building(Solution);
 int Restoring(string what) => Timed("Restoring", "restore", what, "--nologo", "-v", "q");
 
 // Not dotnet build: its summary would stand above what ao or the tests print.
-int Building(string what) => Timed("Building", "msbuild", what, "-nologo", "-v:q");
+int Build() => Timed("Building and analyzing", "msbuild", Solution, "-nologo", "-v:q", "-m");
+int Compile() => Compiling(Solution);
+
+// Analyzers take longer than the compiler. MSBuild remembers that they were left out, so build catches up on them.
+int Compiling(string what) => Timed("Building", "msbuild", what, "-nologo", "-v:q", "-m", "-p:RunAnalyzers=false");
 
 // A step that may take minutes says so before it begins. What it prints itself are warnings and errors.
 int Timed(string step, params string[] arguments)
@@ -109,7 +110,7 @@ int BuildAo()
         return 0;
     }
 
-    int exit = InTurn(() => Restoring(Ao), () => Building(Ao));
+    int exit = InTurn(() => Restoring(Ao), () => Compiling(Ao));
     if (exit == 0)
     {
         File.WriteAllText(stamp, sources);
@@ -138,87 +139,29 @@ int Run()
 
 int Bench() => Dotnet(["run", "-c", "Release", "--project", "tests/Benchmarks", "--", .. passedOn]);
 
-// One run for each project: so a project that crashes, or finds nothing to run, is seen.
-int Test()
-{
-    Directory.CreateDirectory(Results).Delete(recursive: true); // Results of an earlier run must not be counted.
-    int exit = 0, passed = 0, failed = 0, skipped = 0;
-    string[] selected = filter is null ? [] : ["--filter", filter];
-    string[] withoutServer = HasMySql() ? [] : Projects("tests", "NeedsMySql", LeftOut());
-    string[] projects = [.. Projects("tests", "IsTestProject", LeftOut()).Except(withoutServer)];
-    foreach (string project in projects.TakeWhile(_ => !interrupted))
-    {
-        string name = Path.GetFileNameWithoutExtension(project);
-        string trx = Path.Combine(Results, name + ".trx");
-        int ended = Dotnet(["test", project, "--no-build", "--nologo", "--results-directory", Results, .. selected,
-            "--logger", $"trx;LogFileName={name}.trx", "--blame-hang-timeout", "5m", "--blame-hang-dump-type", "none"]);
-        XElement? results = File.Exists(trx) ? XDocument.Load(trx).Root : null;
-        int Count(string counter) => (int?)results?.Descendants(trxSchema + "Counters").First().Attribute(counter) ?? 0;
-        passed += Count("passed");
-        failed += Count("failed");
-        skipped += Count("total") - Count("executed");
-        bool silent = filter is null && Count("total") == 0;
-        exit = silent ? Fail($"{name} produced no results.") : ended == 0 ? exit : ended;
-    }
+int BuildRunner() =>
+    Timed("Building the test runner", "msbuild", Runner, "-restore", "-nologo", "-v:q", "-p:RunAnalyzers=false");
 
-    foreach (string project in withoutServer)
-    {
-        Say($"Not run: {Path.GetFileNameWithoutExtension(project)}. It needs MySQL 8.4, which micromamba installs.");
-    }
-
-    exit = passed + failed == 0 ? Fail("No test ran.") : exit;
-    Say($"{passed} passed, {failed} failed{(skipped > 0 ? $", {skipped} skipped" : "")}");
-    return exit;
-}
-
-string[] LeftOut() => unit ? ["NeedsEtcd", "NeedsMariaDb", "NeedsMySql", "NeedsChromium", "SlowTests"] : [];
+int Install() => Dotnet([$"{Runner}/bin/Debug/net10.0/Runner.dll", "install", .. selection]);
+int Test() => Dotnet([$"{Runner}/bin/Debug/net10.0/Runner.dll", "run", .. selection]);
 
 int Pack() => Dotnet("pack", "src/Packages.proj", "-c", "Release", "--nologo", "-o", "artifacts/packages");
 
-// The solution does not hold this file, so its folder is named.
+// The build fails on the analyzers and on the rules of style, so checking looks only at what it does not see:
+// white space, and the order of imports. Repairing applies the rules of style too.
 int Format()
 {
     string[] verify = fix ? [] : ["--verify-no-changes"];
+    string[] styleRules = fix ? [] : ["--diagnostics", "IMPORTS"];
     return InTurn(
-        () => Dotnet(["format", Solution, "--no-restore", .. verify]),
-        () => Dotnet(["format", "whitespace", ".ci", "--folder", .. verify]),
+        () => Dotnet(["format", "whitespace", "--folder", "--exclude", "**/bin", "**/obj", .. verify]),
+        () => Dotnet(["format", "style", Solution, "--no-restore", .. styleRules, .. verify]),
         () => OnPath("node") ? Start(["node", $"{Dashboard}/Page/build.mjs", fix ? "--fix" : "--check"])
             : Fail("The page cannot be checked: install Node.js 20.19 or later."));
 }
 
-// A test project says what it needs, such as <NeedsEtcd>true</NeedsEtcd>; nothing else is installed.
-bool IsNeeded(string need) => Projects("tests", need, LeftOut()) is not [];
-
-int Install() => Missing() is [] || (OnPath("apt-get") && Start(["sh", ".ci/install-debian.sh", .. Missing()]) == 0)
-    ? 0
-    : Fail($"Programs are missing: type \"sudo apt-get install {string.Join(' ', Missing())}\", then repeat.");
-
-string[] Missing() => [.. new (string Need, string Tool, string Package)[]
-    {
-        ("NeedsEtcd", "etcd", "etcd-server"), ("NeedsEtcd", "etcdctl", "etcd-client"),
-        ("NeedsEtcd", "node", "nodejs"), ("NeedsEtcd", "npm", "npm"), ("NeedsMariaDb", "mariadbd", "mariadb-server"),
-        ("NeedsChromium", Environment.GetEnvironmentVariable("AO_CHROMIUM") ?? "chromium", "chromium"),
-    }
-    .Where(e => !OnPath(e.Tool) && IsNeeded(e.Need)).Select(e => e.Package)];
-
-bool HasMySql() => File.Exists(Path.Combine(mysql, "bin", "mysqld"));
-
-int InstallMySql() =>
-    !HasMySql() && IsNeeded("NeedsMySql") && OnPath("micromamba") ? Start(["sh", ".ci/install-mysql.sh", mysql]) : 0;
-
 bool OnPath(string tool) => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)
-    .Append("/usr/sbin")
     .Any(folder => File.Exists(Path.Combine(folder, tool)) || File.Exists(Path.Combine(folder, tool + ".exe")));
-
-// What a project is stands in its own file.
-string[] Projects(string folder, string wanted, params string[] unwanted)
-{
-    static bool Says(string path, string name) => name is "IsTestProject"
-        ? path.EndsWith(".Tests.csproj", StringComparison.Ordinal)
-        : XDocument.Load(path).Descendants(name).Any(property => (bool)property);
-    return [.. Directory.GetDirectories(folder).SelectMany(f => Directory.GetFiles(f, "*.csproj")).Order()
-        .Where(path => Says(path, wanted) && !unwanted.Any(name => Says(path, name)))];
-}
 
 int InTurn(params Func<int>[] steps) => steps.Select(step => step()).FirstOrDefault(exit => exit != 0);
 

@@ -1,7 +1,10 @@
 #!/bin/sh
-# Installs the Debian packages that build.cs names. Tests start their own servers, so no service is started.
+# Installs the Debian packages that tests/Runner names. Tests start their own servers, so no service is started.
 set -eu
-[ "$(id -u)" = 0 ] || exec sudo -n sh "$0" "$@" # -n: asks for no password.
+if [ "$(id -u)" != 0 ]; then
+    [ -t 0 ] || exec sudo -n sh "$0" "$@" # Without a terminal, sudo must not ask for a password.
+    exec sudo sh "$0" "$@"
+fi
 
 # A policy that the machine has already is kept.
 policy=/usr/sbin/policy-rc.d

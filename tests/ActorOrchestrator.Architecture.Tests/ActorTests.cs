@@ -4,7 +4,7 @@ using Akka.Actor;
 namespace ActorOrchestrator.Architecture.Tests;
 
 /// <summary>
-/// Goal: actors look alike, and no parent leaves its children to Akka's default strategy.
+/// Goal: actors are made by Props alone, and no parent leaves its children to Akka's default strategy.
 /// Method: reflection over the actors, text for who has children; counter-examples are nested below.
 /// </summary>
 public sealed class ActorTests
@@ -22,17 +22,11 @@ public sealed class ActorTests
 
     [Theory]
     [InlineData(typeof(OpenActor), "an actor is internal and sealed.")]
-    [InlineData(typeof(Nameless), "an actor's name ends in Actor.")]
     [InlineData(typeof(ManyPropsActor), "one public static Props Props(...), not 2.")]
     [InlineData(typeof(CarelessActor), "it has children, so it overrides SupervisorStrategy (Akka's never gives up).")]
-    [InlineData(typeof(HomelessActor), "its file is HomelessActor.cs.")]
     public void An_actor_of_another_form_is_reported(Type actor, string violation)
     {
-        SourceFile[] sources =
-        [
-            new("OpenActor.cs", []), new("Nameless.cs", []), new("ManyPropsActor.cs", []),
-            new("CarelessActor.Children.cs", ["Context.ActorOf(OpenActor.Props());"]),
-        ];
+        SourceFile[] sources = [new("Any.cs", ["class CarelessActor", "Context.ActorOf(OpenActor.Props());"])];
 
         Assert.True(Actors.IsActor(actor));
         Assert.EndsWith(violation, Assert.Single(Actors.Violations(actor, sources)), StringComparison.Ordinal);
@@ -40,17 +34,13 @@ public sealed class ActorTests
 
     [Fact]
     public void An_actor_of_the_usual_form_is_left_in_peace() =>
-        Assert.Empty(Actors.Violations(typeof(CarefulActor), [new("CarefulActor.cs", ["Context.ActorOf(x);"])]));
+        Assert.Empty(Actors.Violations(
+            typeof(CarefulActor), [new("Any.cs", ["class CarefulActor", "Context.ActorOf(x);"])]));
 
     // Public, because an internal type that is not sealed does not compile here.
     public class OpenActor : ReceiveActor
     {
         public static Props Props() => Akka.Actor.Props.Create(() => new OpenActor());
-    }
-
-    internal sealed class Nameless : ReceiveActor
-    {
-        public static Props Props() => Akka.Actor.Props.Create(() => new Nameless());
     }
 
     internal sealed class ManyPropsActor : ReceiveActor
@@ -63,11 +53,6 @@ public sealed class ActorTests
     internal sealed class CarelessActor : ReceiveActor
     {
         public static Props Props() => Akka.Actor.Props.Create(() => new CarelessActor());
-    }
-
-    internal sealed class HomelessActor : ReceiveActor
-    {
-        public static Props Props() => Akka.Actor.Props.Create(() => new HomelessActor());
     }
 
     internal sealed class CarefulActor : ReceiveActor

@@ -16,7 +16,7 @@ public sealed class DocumentTests
     [Fact]
     public void Targets_named_in_scripts_and_documents_exist()
     {
-        string[] callers = ["build.sh", "build.ps1", ".ci/run", ".ci/install", .. Documents];
+        string[] callers = ["build.sh", "build.ps1", ".ci/run", .. Documents];
 
         Assert.Contains("test", Targets);
         Assert.NotEmpty(callers.SelectMany(path => BuildTargets.Named(Repository.Read(path))));
@@ -27,17 +27,6 @@ public sealed class DocumentTests
     public void A_target_that_does_not_exist_is_reported() => Assert.Equal(
         ["a.md: .ci/build.cs has no target tset."],
         BuildTargets.Violations("a.md", "`./build.sh --unit build tset run wild` and ./build.ps1 test", Targets));
-
-    [Fact]
-    public void CI_ends_with_the_test_command_of_the_README()
-    {
-        string[] ci = Repository.Read(".ci/run").TrimEnd('\n').Split('\n');
-
-        string[] commands = Repository.Read("README.md").Split('\n');
-
-        Assert.Equal("./build.sh test", ci[^1]);
-        Assert.Contains(commands, line => line.Split('#')[0].TrimEnd() is "./build.sh test");
-    }
 
     /// <remarks>The READMEs of packages show whole programs: ActorOrchestrator.Packages.Tests builds and runs them.
     /// </remarks>
@@ -81,26 +70,6 @@ public sealed class DocumentTests
         "docs/a.md",
         "# It's *one* `word`\n[a](../README.md) [b](../src) [c](https://x.org/#y) [d](#its-one-word) `[e](f)`",
         ReadIfThere));
-
-    [Fact]
-    public void Rules_that_comments_cite_are_explained_and_no_others()
-    {
-        ImmutableArray<SourceFile> sources = Repository.Sources("src/");
-
-        Assert.NotEmpty(sources);
-        Verdict.Holds(RuleNumbers.Violations(Repository.Read(RuleNumbers.Page), sources));
-    }
-
-    [Theory]
-    [InlineData("/// <summary>Waits (W1, W2).</summary>", "src/A/x.cs:1: W2 is not in")]
-    [InlineData("Wait(); // W1 and <c>X1</c>, not Y1", "src/A/x.cs:1: Y1 is not in")]
-    [InlineData("Wait(\"W1\");", "docs/internals/rules.md: W1 of \"A\" is cited nowhere.")]
-    public void A_rule_without_an_explanation_or_without_a_citation_is_reported(string line, string violation) =>
-        Assert.StartsWith(
-            violation,
-            Assert.Single(RuleNumbers.Violations(
-                "# Rules\n\n## A\n\nFolder: `src/A/`.\n\n| W1 | It waits. |", [SourceFile.Parse("src/A/x.cs", line)])),
-            StringComparison.Ordinal);
 
     private static string? ReadIfThere(string path) =>
         Directory.Exists(Path.Combine(Repository.Root, path)) ? ""

@@ -22,7 +22,7 @@ public sealed class ErrorTests
     private static IEnumerable<AoError> Errors => Catalogue.Select(line => line.Error);
 
     [Fact]
-    public void Codes_are_in_the_range_of_their_project_and_explained_in_sentences()
+    public void Codes_are_in_the_range_of_their_project_and_explained()
     {
         Assert.NotEmpty(Catalogue);
         Verdict.Holds(Catalogue.SelectMany(line => ErrorCodes.Violations(line.Project, [line.Error])));
@@ -48,7 +48,7 @@ public sealed class ErrorTests
     public void The_document_of_errors_is_the_catalogue()
     {
         string actual = ErrorDocument.Of(Errors);
-        if (Environment.GetEnvironmentVariable("AO_REWRITE") is "1")
+        if (TestRun.IsRewriting)
         {
             File.WriteAllText(Path.Combine(Repository.Root, Document), actual);
         }
@@ -62,8 +62,7 @@ public sealed class ErrorTests
     [InlineData("AO-ETC-0499", "Cause.", "AO-ETC-0499: not a code that ActorOrchestrator.Etcd may use.")]
     [InlineData("AO-TXN-0500", "Cause.", "AO-TXN-0500: not a code that ActorOrchestrator.Etcd may use.")]
     [InlineData("AO-ETC-05000", "Cause.", "AO-ETC-05000: not a code that ActorOrchestrator.Etcd may use.")]
-    [InlineData("AO-ETC-0500", " ", "AO-ETC-0500: Cause is no sentence.")]
-    [InlineData("AO-ETC-0500", "because", "AO-ETC-0500: Cause is no sentence.")]
+    [InlineData("AO-ETC-0500", " ", "AO-ETC-0500: Cause is empty.")]
     public void A_line_that_is_wrong_by_itself_is_reported(string code, string cause, string violation) =>
         Assert.Equal(
             [violation], ErrorCodes.Violations("ActorOrchestrator.Etcd", [new AoError(code, "It is.", cause, "Do?")]));

@@ -36,7 +36,7 @@ public sealed class LayoutTests
     [InlineData(
         "tests/X.Tests/X.Tests.csproj",
         "<ProjectReference Include='../Y.Tests/Y.Tests.csproj' />",
-        "X.Tests: tests do not reference tests, not tests/Y.Tests/Y.Tests.csproj either.")]
+        "X.Tests: must not reference tests/Y.Tests/Y.Tests.csproj; what tests share is in tests/Support.")]
     [InlineData(
         "samples/01-X/X.csproj",
         "<ProjectReference Include='../02-Y/Y.csproj' />",

@@ -48,7 +48,7 @@ public sealed class PublicApiTests
         ImmutableSortedSet<string> actual = PublicApi.Of(
             assembly.GetTypes().Concat(assembly.GetForwardedTypes()).Where(type => !Repository.IsFromProto(type)));
         string path = Path.Combine(Repository.Root, project.Folder, "PublicApi.txt");
-        if (Environment.GetEnvironmentVariable("AO_REWRITE") is "1")
+        if (TestRun.IsRewriting)
         {
             File.WriteAllText(path, string.Concat(actual.Select(line => line + "\n")));
         }

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Architecture.Tests;
 /// <summary>The checkout that these tests were built from, as text and as assemblies.</summary>
 internal static class Repository
 {
-    public static readonly string Root = FindRoot();
+    public static readonly string Root = Checkout.Root;
 
     /// <summary>What .gitignore leaves out, as far as it is a folder.</summary>
     private static readonly ImmutableHashSet<string> NotOurs = ImmutableHashSet.Create(
@@ -85,15 +85,4 @@ internal static class Repository
         .Where(file => !NotOurs.Contains(file.Name)) // In a worktree .git is a file.
         .Select(file => Path.GetRelativePath(Root, file.FullName).Replace('\\', '/'))
         .Concat(folder.EnumerateDirectories().Where(sub => !NotOurs.Contains(sub.Name)).SelectMany(FilesBelow));
-
-    private static string FindRoot()
-    {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(folder.FullName, "ActorOrchestrator.sln")))
-        {
-            folder = folder.Parent ?? throw new DirectoryNotFoundException("No ActorOrchestrator.sln above the tests.");
-        }
-
-        return folder.FullName;
-    }
 }

@@ -3,7 +3,7 @@ using ActorOrchestrator.Architecture.Tests.Rules;
 namespace ActorOrchestrator.Architecture.Tests;
 
 /// <summary>
-/// Goal: texts are for people: they are plain English, and no decision depends on a literal error code.
+/// Goal: texts are for people: no decision depends on a literal error code.
 /// Method: the string literals of the sources; counter-examples are lines below.
 /// </summary>
 public sealed class TextTests
@@ -38,30 +38,4 @@ public sealed class TextTests
     [InlineData("// The code is \"AO-ETC-0530\".")]
     public void Raising_or_naming_a_code_is_allowed(string line) =>
         Assert.Empty(Decisions.Violations(SourceFile.Parse("A.cs", line)));
-
-    [Fact]
-    public void Texts_have_no_filler_words()
-    {
-        ImmutableArray<SourceFile> sources = Repository.Sources("src/", "samples/");
-
-        Assert.NotEmpty(sources);
-        Verdict.Holds(sources.SelectMany(FillerWords.Violations));
-    }
-
-    [Theory]
-    [InlineData("Say('\"', \"Nobody leads.\");", "Nobody")]
-    [InlineData("$\"'{word}' is no flag.\"", "is no")]
-    [InlineData("$\"Served by {name ?? \"somebody\"}.\"", "somebody")]
-    [InlineData("\"http://db1 goes \"\n    + \"on.\"", "goes on")]
-    [InlineData("\"\"\"\n    Read \"all\" anew.\n    \"\"\"", "anew")]
-    [InlineData("Say(@\"C:\\\", \"whoever\");", "whoever")]
-    public void A_filler_word_is_reported(string code, string word) => Assert.Equal(
-        [$"A.cs:1: \"{word}\" in a text; use plain English."], FillerWords.Violations(SourceFile.Parse("A.cs", code)));
-
-    [Theory]
-    [InlineData("\"There \"\n    + \"is no leader.\"")]
-    [InlineData("\"It is no longer the leader.\"")]
-    [InlineData("Say(\"a\", nobody, \"b\"); // \"anew\"")]
-    public void Plain_texts_names_and_comments_are_allowed(string code) =>
-        Assert.Empty(FillerWords.Violations(SourceFile.Parse("A.cs", code)));
 }

@@ -11,13 +11,13 @@ internal sealed record Example(string Name, string Code, string[] Packages)
     /// <summary>The first program of the project's README, and the one that each package's README shows.</summary>
     public static Example[] All =>
     [
-        .. Checkout.CodeOf("README.md").Take(1)
-            .Select(code => new Example("Readme", code, Checkout.PackagesToAdd("README.md"))),
-        .. from id in Checkout.Packages
+        .. Published.CodeOf("README.md").Take(1)
+            .Select(code => new Example("Readme", code, Published.PackagesToAdd("README.md"))),
+        .. from id in Published.Packages
            let readme = $"src/{id}/README.md"
-           let blocks = Checkout.CodeOf(readme)
+           let blocks = Published.CodeOf(readme)
            where blocks.Length > 0
-           select new Example($"{id}.Example", string.Concat(blocks), Checkout.PackagesToAdd(readme)),
+           select new Example($"{id}.Example", string.Concat(blocks), Published.PackagesToAdd(readme)),
     ];
 
     /// <summary>Writes a project into a folder.</summary>

@@ -14,7 +14,7 @@ public sealed class OperateTests(PackedFeed feed)
     public void Flags_in_the_files_of_docs_operate_exist()
     {
         string[][] commands = [.. OfCompose(), OfUnit()];
-        Command terminal = feed.Open("operate");
+        UserShell terminal = feed.Open("operate");
 
         Assert.Equal(["etcd", "node", "node", "node", "node"], commands.Select(command => command[0]).Order());
         Assert.All(commands.ToLookup(command => command[0]), verb =>

@@ -16,14 +16,14 @@ public sealed class PackageTests(PackedFeed feed)
     [Fact]
     public void Each_project_that_is_packable_has_a_package_without_a_warning()
     {
-        Assert.Contains("ActorOrchestrator.Cli", Checkout.Packages);
-        Assert.All(Checkout.Packages, id => Assert.True(File.Exists(PathOf(id)), $"{id} was not packed."));
+        Assert.Contains("ActorOrchestrator.Cli", Published.Packages);
+        Assert.All(Published.Packages, id => Assert.True(File.Exists(PathOf(id)), $"{id} was not packed."));
         Assert.DoesNotContain("warning", feed.Output, StringComparison.OrdinalIgnoreCase);
     }
 
     [Fact]
     public void Each_package_has_a_licence_an_icon_a_description_and_a_README_that_says_how_to_install_it() =>
-        Assert.All(Checkout.Packages, id =>
+        Assert.All(Published.Packages, id =>
         {
             using ZipArchive package = ZipFile.OpenRead(PathOf(id));
             XElement about = AboutOf(package);
@@ -40,7 +40,7 @@ public sealed class PackageTests(PackedFeed feed)
     [Fact]
     public void Packages_want_the_exact_version_of_each_other_and_a_minimum_of_all_else()
     {
-        XElement[] wanted = [.. Checkout.Packages.SelectMany(DependenciesOf)];
+        XElement[] wanted = [.. Published.Packages.SelectMany(DependenciesOf)];
 
         Assert.Contains(wanted, package => IdOf(package) is "Akka");
         Assert.Contains(wanted, package => IdOf(package) is "ActorOrchestrator.Etcd");
@@ -61,7 +61,7 @@ public sealed class PackageTests(PackedFeed feed)
             id is "Akka" || id.StartsWith("ActorOrchestrator", StringComparison.Ordinal));
         Assert.Equal(
             ["ActorOrchestrator.DataMigration.MySql"],
-            Checkout.Packages.Where(id => DependenciesOf(id).Any(package => IdOf(package) is "MySqlConnector")));
+            Published.Packages.Where(id => DependenciesOf(id).Any(package => IdOf(package) is "MySqlConnector")));
     }
 
     [Fact]
@@ -87,7 +87,7 @@ public sealed class PackageTests(PackedFeed feed)
     public void The_address_is_that_of_an_origin_on_the_web_or_the_given_one(
         string origin, string? given, string? published)
     {
-        new Command(feed.Clone).Run("git", "remote", "set-url", "origin", origin);
+        new UserShell(feed.Clone).Run("git", "remote", "set-url", "origin", origin);
 
         using ZipArchive package = ZipFile.OpenRead(Repack(given is null ? [] : [$"-p:RepositoryUrl={given}"]));
 
@@ -111,9 +111,9 @@ public sealed class PackageTests(PackedFeed feed)
     private string Repack(params string[] properties)
     {
         string folder = Path.Combine(feed.Clone, "artifacts", "again");
-        new Command(feed.Clone).Run("dotnet",
+        new UserShell(feed.Clone).Run("dotnet",
             ["pack", $"src/{Small}", "-c", "Release", "--nologo", "--no-build", "-o", folder, .. properties]);
-        return Path.Combine(folder, $"{Small}.{Checkout.Version}.nupkg");
+        return Path.Combine(folder, $"{Small}.{Published.Version}.nupkg");
     }
 
     private string PathOf(string id) => Path.Combine(feed.Packages, $"{id}.{feed.Version}.nupkg");

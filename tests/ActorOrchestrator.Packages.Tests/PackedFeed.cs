@@ -14,7 +14,7 @@ public sealed class PackedFeed : IDisposable
 
     public PackedFeed()
     {
-        Version = $"{Checkout.Version}-test.{_root.Name.Split('-')[^1]}x";
+        Version = $"{Published.Version}-test.{_root.Name.Split('-')[^1]}x";
         Clone = Path.Combine(_root.FullName, "clone");
         Users = Directory.CreateDirectory(Path.Combine(_root.FullName, "users")).FullName;
         Packages = Directory.CreateDirectory(Path.Combine(_root.FullName, "packages")).FullName;
@@ -22,7 +22,7 @@ public sealed class PackedFeed : IDisposable
         _ao = new Lazy<string>(InstallAo);
 
         // The checkout was analyzed when it was built; that takes longer than to compile it.
-        Output = new Command(Clone).Run("dotnet", "pack", "src/Packages.proj", "-c", "Release", "--nologo",
+        Output = new UserShell(Clone).Run("dotnet", "pack", "src/Packages.proj", "-c", "Release", "--nologo",
             "-o", Packages, $"-p:Version={Version}", "-p:RunAnalyzers=false");
         File.WriteAllText(Path.Combine(Users, "nuget.config"), $"""
             <configuration>
@@ -30,7 +30,7 @@ public sealed class PackedFeed : IDisposable
               <fallbackPackageFolders><add key="machine" value="{PackageRoot}" /></fallbackPackageFolders>
             </configuration>
             """);
-        Checkout.VersionsWith(Version).Save(Path.Combine(Users, "Directory.Packages.props"));
+        Published.VersionsWith(Version).Save(Path.Combine(Users, "Directory.Packages.props"));
     }
 
     /// <summary>The version of the packages.</summary>
@@ -55,7 +55,7 @@ public sealed class PackedFeed : IDisposable
         .Single(metadata => metadata.Key is "NuGetPackageRoot").Value!;
 
     /// <summary>A terminal of a user, in a new folder.</summary>
-    internal Command Open(string folder, params (string Name, string Value)[] environment) => new(
+    internal UserShell Open(string folder, params (string Name, string Value)[] environment) => new(
         Directory.CreateDirectory(Path.Combine(Users, folder)).FullName,
         [("NUGET_PACKAGES", Path.Combine(_root.FullName, "unpacked")), .. environment]);
 
@@ -71,7 +71,7 @@ public sealed class PackedFeed : IDisposable
     // What is not committed yet is tested too: the clone gets the files as they are.
     private void CloneCheckout()
     {
-        var here = new Command(Checkout.Root);
+        var here = new UserShell(Checkout.Root);
         here.Run("git", "clone", "--quiet", "--no-checkout", Checkout.Root, Clone);
         string files = here.Run("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard");
         foreach (string file in files.Split('\0', StringSplitOptions.RemoveEmptyEntries)

@@ -18,8 +18,8 @@ public sealed class PageTests(PackedFeed feed)
     public void Without_Node_it_is_built_and_says_how_to_get_the_page_but_is_not_packed()
     {
         string folder = Directory.CreateDirectory(Path.Combine(feed.Users, "without-node")).FullName;
-        new Command(folder).Run("sh", "-c", "echo 'exit 127' > node && chmod +x node");
-        var terminal = new Command(feed.Clone, ("PATH", $"{folder}:{Environment.GetEnvironmentVariable("PATH")}"));
+        new UserShell(folder).Run("sh", "-c", "echo 'exit 127' > node && chmod +x node");
+        var terminal = new UserShell(feed.Clone, ("PATH", $"{folder}:{Environment.GetEnvironmentVariable("PATH")}"));
         string[] options =
         [
             $"src/{Project}", "-c", "Release", "--no-restore", "-o", folder, $"-p:Version={feed.Version}",

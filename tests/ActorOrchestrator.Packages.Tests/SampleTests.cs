@@ -33,7 +33,7 @@ public sealed class SampleTests(PackedFeed feed)
     [Fact]
     public void The_cron_service_passes_its_tests_outside_of_the_checkout()
     {
-        Command terminal = feed.Open("cron");
+        UserShell terminal = feed.Open("cron");
         string folder = Path.Combine(feed.Users, "cron");
         File.WriteAllText(Path.Combine(folder, "Directory.Build.props"), Settings);
         Copy("samples/Cron", Path.Combine(folder, "samples", "Cron"));

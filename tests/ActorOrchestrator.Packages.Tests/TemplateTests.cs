@@ -10,7 +10,7 @@ public sealed class TemplateTests(PackedFeed feed)
     [Fact]
     public void A_new_service_passes_its_tests_and_runs()
     {
-        Command terminal = feed.Open("new");
+        UserShell terminal = feed.Open("new");
         string folder = Path.Combine(feed.Users, "new", "My-Shop");
         string package = Path.Combine(feed.Packages, $"ActorOrchestrator.Templates.{feed.Version}.nupkg");
         string[] hive = ["--debug:custom-hive", Path.Combine(feed.Users, "hive")];
@@ -18,7 +18,7 @@ public sealed class TemplateTests(PackedFeed feed)
         terminal.Run("dotnet", ["new", "actororchestrator", "--name", "My-Shop", .. hive]);
         string[] sources = [.. Directory.GetFiles(folder, "*.*", SearchOption.AllDirectories).Select(File.ReadAllText)];
 
-        Command service = feed.Open("new/My-Shop");
+        UserShell service = feed.Open("new/My-Shop");
         string tests = service.Run("dotnet", "test");
         string output = service.RunUntil(
             "shard 5 → ", _ => { }, Path.Combine(folder, "My-Shop", "bin", "Debug", "net10.0", "My-Shop"));

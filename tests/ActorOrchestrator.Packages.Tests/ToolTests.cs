@@ -13,7 +13,7 @@ public sealed class ToolTests(PackedFeed feed)
     [Fact]
     public void Ao_is_installed_and_merges_tables()
     {
-        Command terminal = feed.Open("dev");
+        UserShell terminal = feed.Open("dev");
 
         Assert.Contains(feed.Version, terminal.Run(feed.Ao, "version"), StringComparison.Ordinal);
         terminal.Run(feed.Ao, "dev", "--once");
@@ -34,7 +34,7 @@ public sealed class ToolTests(PackedFeed feed)
     [Fact]
     public void Other_runtimes_get_a_portable_package()
     {
-        Command terminal = feed.Open("portable");
+        UserShell terminal = feed.Open("portable");
         string folder = Path.Combine(feed.Users, "portable");
 
         ZipFile.ExtractToDirectory(

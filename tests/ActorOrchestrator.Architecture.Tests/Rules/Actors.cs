@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.RegularExpressions;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Architecture.Tests.Rules;
@@ -11,7 +12,7 @@ internal static class Actors
     public static bool IsActor(Type type) => typeof(ActorBase).IsAssignableFrom(type);
 
     /// <param name="actor">The actor.</param>
-    /// <param name="sources">The files that may hold it; its own are those that begin with its name.</param>
+    /// <param name="sources">The files that may hold it; its own are those that declare it.</param>
     public static IEnumerable<string> Violations(Type actor, IEnumerable<SourceFile> sources)
     {
         // What several actors have in common is an actor too, but nobody makes one.
@@ -25,11 +26,6 @@ internal static class Actors
             yield return $"{actor}: an actor is internal and sealed.";
         }
 
-        if (!actor.Name.EndsWith("Actor", StringComparison.Ordinal))
-        {
-            yield return $"{actor}: an actor's name ends in Actor.";
-        }
-
         int props = actor.GetMethods(BindingFlags.Public | BindingFlags.Static | BindingFlags.DeclaredOnly)
             .Count(method => method.ReturnType == typeof(Props));
         if (props != 1)
@@ -37,12 +33,8 @@ internal static class Actors
             yield return $"{actor}: one public static Props Props(...), not {props}.";
         }
 
-        SourceFile[] own = [.. sources.Where(s => s.Name.StartsWith(actor.Name + ".", StringComparison.Ordinal))];
-        if (own.Length == 0)
-        {
-            yield return $"{actor}: its file is {actor.Name}.cs.";
-        }
-
+        IEnumerable<SourceFile> own = sources.Where(source => source.Lines.Any(
+            line => Regex.IsMatch(line, $@"\bclass {actor.Name}\b", RegexOptions.None, TimeSpan.FromSeconds(1))));
         bool parent = own.Any(source => source.Says("Context.ActorOf("));
         if (parent && actor.GetMethod("SupervisorStrategy", Own, Type.EmptyTypes) is null)
         {

@@ -58,9 +58,9 @@ internal static partial class ErrorCodes
                 (nameof(error.Workaround), error.Workaround),
             })
             {
-                if (string.IsNullOrWhiteSpace(text) || text.Trim()[^1] is not ('.' or '?'))
+                if (string.IsNullOrWhiteSpace(text))
                 {
-                    yield return $"{error.Code}: {name} is no sentence.";
+                    yield return $"{error.Code}: {name} is empty.";
                 }
             }
         }

@@ -65,8 +65,8 @@ internal static class ProjectArrows
         .Select(reference => $"{project.Name}: a sample references what users can, not {reference}.");
 
     private static IEnumerable<string> OfTests(ProjectFile project) => project.References
-        .Where(reference => reference.StartsWith("tests/", StringComparison.Ordinal))
-        .Select(reference => $"{project.Name}: tests do not reference tests, not {reference} either.");
+        .Where(reference => reference.EndsWith(".Tests.csproj", StringComparison.Ordinal))
+        .Select(reference => $"{project.Name}: must not reference {reference}; what tests share is in tests/Support.");
 
     private static IEnumerable<string> OfAkka(ProjectFile project)
     {

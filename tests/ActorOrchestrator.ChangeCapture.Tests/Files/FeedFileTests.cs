@@ -6,6 +6,7 @@ using ActorOrchestrator.ChangeCapture.Messages;
 namespace ActorOrchestrator.ChangeCapture.Tests.Files;
 
 /// <summary>Goal: a file means what it says, or is refused. Method: texts, and changes made by hand.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class FeedFileTests
 {
     private const string Head = "name: shop\nsource: { type: mysql, hosts: db, user: u }\ntables: ['*.*']\n"

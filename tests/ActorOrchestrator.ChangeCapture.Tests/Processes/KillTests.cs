@@ -1,7 +1,6 @@
 using System.Text.Json;
 using ActorOrchestrator.ChangeCapture.Tests.Sinks;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Processes;
 
@@ -49,12 +48,12 @@ public sealed class KillTests : IAsyncLifetime
         async Task<FeedView> ReachAsync(int rows, string? former = null)
         {
             FeedView? feed = null;
-            await Rig.UntilAsync(
+            await RealTime.UntilAsync(
                 async () => (feed = (await new FeedClient(etcd).ListAsync()).FirstOrDefault())
                     is { Capture: { } on, Since: not null }
                     && !on.Equals(former, StringComparison.Ordinal) && (feed.Snapshot?.Rows ?? int.MaxValue) >= rows
                         && feed.Changes > 0,
-                () => Task.FromResult($"{feed}\n{string.Join('\n', _running.Values.Select(one => one.Output))}"));
+                () => $"{feed}\n{string.Join('\n', _running.Values.Select(one => one.Output))}");
             return feed!;
         }
 
@@ -77,8 +76,7 @@ public sealed class KillTests : IAsyncLifetime
         }
 
         await server.ExecuteAsync("INSERT w.t VALUES (-1, 0, 0)");
-        await Rig.UntilAsync(() => Task.FromResult(hook.Requests.Last()
-            .Body.Contains("\"a\":-1", StringComparison.Ordinal)), () => Task.FromResult("No last row."));
+        await RealTime.UntilAsync(() => hook.Requests.Last().Body.Contains("\"a\":-1", StringComparison.Ordinal));
         JsonElement[] all = [.. hook.Requests.SelectMany(request => JsonElement.Parse(request.Body).EnumerateArray())];
         Assert.Equal(
             await Writers.RowsAsync(server, "w"),

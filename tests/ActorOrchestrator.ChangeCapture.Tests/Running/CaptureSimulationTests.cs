@@ -14,11 +14,11 @@ public sealed class CaptureSimulationTests
     [Fact]
     public async Task Takeover_drain_pause_and_removal_lose_nothing()
     {
-        for (int seed = 1; seed <= (TestServers.IsLong ? 1_000 : 100); seed++)
+        await Seeds.ForEachAsync(100, async seed =>
         {
             await using var world = new World(await TestCluster.StartAsync(0, seed));
             await world.PlayAsync(new Random(seed), crashes: seed % 2 is 0);
-        }
+        });
     }
 
     [Fact]

@@ -103,8 +103,8 @@ public sealed class SinkTests
         await using Rig rig = await Rig.StartAsync(null, capture => capture.AddSink<Echo>("echo").AddFeed(
             FeedDefinition.Parse($"name: shop\n{Source}sink: {{ type: echo, say: hello }}")));
         await rig.Etcd.Kv.PutAsync("/s/a", "1");
-        await Rig.UntilAsync(
-            async () => await rig.Feeds.ListAsync() is [{ Reason: "hello /s/a" }], () => Task.FromResult("No echo."));
+        await RealTime.UntilAsync(
+            async () => await rig.Feeds.ListAsync() is [{ Reason: "hello /s/a" }], () => "No echo.");
 
         await rig.ApplyAsync($"{Source}sink: {{ type: other }}");
 
@@ -120,10 +120,10 @@ public sealed class SinkTests
         string position = (await rig.LiveAsync()).Position!;
         string stored = (await rig.Etcd.Kv.GetAsync(Key))!.Value.ToStringUtf8();
         await rig.Etcd.Kv.PutAsync(Key, "{");
-        await Rig.UntilAsync(
+        await RealTime.UntilAsync(
             async () => (await rig.Etcd.Kv.GetAsync("/cdc/default/status/shop"))!.Value.ToStringUtf8()
                 .Contains("8304", StringComparison.Ordinal),
-            () => Task.FromResult("The capture has not noticed."));
+            () => "The capture has not noticed.");
 
         await rig.Etcd.Kv.CompactAsync((await rig.Etcd.Kv.PutAsync(Key, stored)).Header.Revision);
         await rig.Feeds.ResumeAsync(Rig.Feed);

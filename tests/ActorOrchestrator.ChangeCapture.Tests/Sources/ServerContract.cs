@@ -3,6 +3,7 @@ using ActorOrchestrator.ChangeCapture.Tests.Support;
 namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: what happens to a whole server is told, and healed. Method: servers of its own.</summary>
+[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class ServerContract
 {
     private const string Table = "CREATE DATABASE d; CREATE TABLE d.t (id INT PRIMARY KEY); INSERT d.t VALUES (1)";
@@ -28,14 +29,14 @@ public sealed class ServerContract
             feed => feed.Notes is [var note] && note.StartsWith("AO-CAP-8103", StringComparison.Ordinal));
         await server.ExecuteAsync("INSERT d.t VALUES (2)");
         await server.RestartAsync([FeedServer.Full, "--binlog-format=ROW"]);
-        await Rig.UntilAsync(
+        await RealTime.UntilAsync(
             async () =>
             {
                 await server.ExecuteAsync(
                     $"PURGE BINARY LOGS TO '{(await server.QueryAsync("SHOW BINARY LOGS"))[^1][0]}'");
                 return (await server.QueryAsync("SHOW BINARY LOGS")).Count is 1;
             },
-            () => Task.FromResult("The log was not purged."));
+            () => "The log was not purged.");
         await rig.Feeds.ResumeAsync(Rig.Feed);
         Assert.Equal("AO-CAP-8102", (await rig.UntilAsync(feed => feed.State is FeedState.Failed)).Code);
 
@@ -46,6 +47,7 @@ public sealed class ServerContract
 }
 
 /// <summary>Goal: a feed follows its source to a replica without a gap. Method: the source is killed.</summary>
+[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class FailoverContract
 {
     [Fact]
@@ -66,11 +68,11 @@ public sealed class FailoverContract
         await rig.StoryAsync(1);
         await rig.PauseAsync();
         await first.ExecuteAsync("INSERT d.t VALUES (2)");
-        await Rig.UntilAsync(
+        await RealTime.UntilAsync(
             async () => await second.ScalarAsync(
                 "SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'd'") is "1"
                 && await second.ScalarAsync("SELECT COUNT(*) FROM d.t") is "2",
-            () => Task.FromResult("The replica does not follow."));
+            () => "The replica does not follow.");
 
         await first.KillAsync();
         await second.ExecuteAsync("STOP REPLICA; INSERT d.t VALUES (3)");

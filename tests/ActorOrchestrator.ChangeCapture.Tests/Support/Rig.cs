@@ -12,8 +12,6 @@ internal sealed class Rig : IAsyncDisposable
 {
     public const string Feed = "shop";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
-
     private readonly IHost _host;
     private EtcdClient? _etcd;
 
@@ -57,17 +55,6 @@ internal sealed class Rig : IAsyncDisposable
         $"source: {{ type: mysql, hosts: '{string.Join(',', hosts.Select(one => $"{one.Host}:{one.Port}"))}', "
         + $"user: {hosts[0].User}, password: {Secret(hosts[0].Password)} }}\n";
 
-    public static async Task UntilAsync(Func<Task<bool>> holds, Func<Task<string>> what)
-    {
-        for (long began = TimeProvider.System.GetTimestamp(); !await holds(); await Task.Delay(20))
-        {
-            if (TimeProvider.System.GetElapsedTime(began) > Patience)
-            {
-                throw new TimeoutException(await what());
-            }
-        }
-    }
-
     public Task ApplyAsync(string feed) => Feeds.ApplyAsync(FeedDefinition.Parse(
         $"name: {Feed}\n{feed}\n{(feed.Contains("sink:", StringComparison.Ordinal) ? "" : "sink: { type: memory }")}"));
 
@@ -75,10 +62,10 @@ internal sealed class Rig : IAsyncDisposable
     public async Task<FeedView> UntilAsync(Func<FeedView, bool> holds)
     {
         FeedView feed = null!;
-        await UntilAsync(
+        await RealTime.UntilAsync(
             async () => holds(feed = await Feeds.GetAsync(Feed))
                 || (feed.State is FeedState.Failed ? throw new InvalidOperationException($"{feed}") : false),
-            () => Task.FromResult($"{feed}\n{string.Join('\n', Consumer.Story.TakeLast(20))}"));
+            () => $"{feed}\n{string.Join('\n', Consumer.Story.TakeLast(20))}");
         return feed;
     }
 

@@ -6,7 +6,6 @@ using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.ShardDdl;
-using ActorOrchestrator.Tests.Hosting;
 
 namespace ActorOrchestrator.Cli.Tests.Top;
 

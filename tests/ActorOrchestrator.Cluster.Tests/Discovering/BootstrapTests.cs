@@ -38,7 +38,7 @@ public sealed class BootstrapTests : Scene
     {
         await using WebApplication one = Web(), other = Web();
         Node[] nodes = await Task.WhenAll(BootstrapAsync(one), BootstrapAsync(other));
-        await Wait.UntilAsync(() => nodes.All(node => node.Up is 2), () => nodes[0].Log);
+        await RealTime.UntilAsync(() => nodes.All(node => node.Up is 2), () => nodes[0].Log);
 
         Node outside = await StartAsync(akka => akka.WithRemoting("127.0.0.1", 0).WithEtcdDiscovery()
             .AddHocon(Client, HoconAddMode.Prepend)

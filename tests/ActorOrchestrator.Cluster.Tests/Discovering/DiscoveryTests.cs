@@ -34,15 +34,15 @@ public sealed class DiscoveryTests : Scene
         Node seeker = await StartAsync(akka => akka.WithEtcdDiscovery());
 
         node.CutFromEtcd();
-        await Wait.UntilAsync(async () => await PortsAsync(seeker) is "");
+        await RealTime.UntilAsync(async () => await PortsAsync(seeker) is "");
         Assert.Equal(HealthStatus.Degraded, (await node.HealthAsync("etcd-discovery")).Status);
         await Assert.ThrowsAsync<EtcdException>(
             () => Discovery.Get(node.System).Default.Lookup("shop", TimeSpan.FromMilliseconds(200)));
         node.Line.Accept();
-        await Wait.UntilAsync(async () => await PortsAsync(seeker) is "1");
+        await RealTime.UntilAsync(async () => await PortsAsync(seeker) is "1");
 
         await Etcd.Kv.DeleteAsync(KeyRange.Prefix("/akka/discovery/"));
-        await Wait.UntilAsync(async () => await PortsAsync(seeker) is "1");
+        await RealTime.UntilAsync(async () => await PortsAsync(seeker) is "1");
     }
 
     private static async Task<IEnumerable<ServiceDiscovery.ResolvedTarget>> FindAsync(Node node, string? portName) =>
@@ -55,7 +55,7 @@ public sealed class DiscoveryTests : Scene
     {
         Node node = await StartAsync(akka => akka.WithEtcdDiscovery(o =>
             (o.ServiceName, o.Host, o.Port, o.PortName, o.Ttl) = (service, host, port, portName, ttl)));
-        await Wait.UntilAsync(async () => (await node.HealthAsync("etcd-discovery")).Status is HealthStatus.Healthy);
+        await RealTime.UntilAsync(async () => (await node.HealthAsync("etcd-discovery")).Status is HealthStatus.Healthy);
         return node;
     }
 }

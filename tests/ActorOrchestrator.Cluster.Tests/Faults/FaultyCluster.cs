@@ -39,9 +39,9 @@ internal sealed class FaultyCluster : IAsyncDisposable
         static bool IsWhole(ToolProcess node) => !node.HasExited
             && node.Output.Split('\n').LastOrDefault(line => line.StartsWith("up ", StringComparison.Ordinal))
                 is "up 3 of 3";
-        await Wait.UntilAsync(() => _nodes.All(IsWhole), () => Logs);
+        await RealTime.UntilAsync(() => _nodes.All(IsWhole), () => Logs);
         long seen = Ledger.Writes;
-        await Wait.UntilAsync(() => Ledger.Writes > seen + 3, () => Logs);
+        await RealTime.UntilAsync(() => Ledger.Writes > seen + 3, () => Logs);
     }
 
     /// <summary>Does it to the node of the singleton, and repairs the cluster.</summary>
@@ -52,13 +52,13 @@ internal sealed class FaultyCluster : IAsyncDisposable
         int victim = Array.FindIndex(_nodes, node => node.Id == before.Process);
         int[] others = [.. _nodes.Where((_, at) => at != victim).Select(node => node.Id)];
         await InflictAsync(fault, victim);
-        await Wait.UntilAsync(() => Ledger.Last.Token > before.Token, () => $"{fault}\n{Logs}");
+        await RealTime.UntilAsync(() => Ledger.Last.Token > before.Token, () => $"{fault}\n{Logs}");
         Ledger.Tenure next = Ledger.Last;
         Repair(fault, victim);
         if (fault is not Fault.EtcdAway)
         {
             // A node that has lost must end by itself, however late it learns of it.
-            await Wait.UntilAsync(() => _nodes[victim].HasExited, () => $"{fault}\n{Logs}");
+            await RealTime.UntilAsync(() => _nodes[victim].HasExited, () => $"{fault}\n{Logs}");
             await _nodes[victim].DisposeAsync();
             Start(victim);
         }
@@ -81,7 +81,7 @@ internal sealed class FaultyCluster : IAsyncDisposable
             processes.Average(process => Process.GetProcessById(process.Id).TotalProcessorTime.TotalSeconds * 100),
         ];
         double[] before = Read();
-        await Wait.ForAsync(time);
+        await RealTime.DelayAsync(time);
         double[] rates = [.. Read().Zip(before, (now, then) => (now - then) / time.TotalSeconds)];
         return string.Create(
             CultureInfo.InvariantCulture,
@@ -119,7 +119,7 @@ internal sealed class FaultyCluster : IAsyncDisposable
             default:
                 await _server.KillAsync();
                 await (fault is Fault.KillWhileEtcdAway ? _nodes[victim].KillAsync() : Task.CompletedTask);
-                await Wait.ForAsync(_ttl * 3);
+                await RealTime.DelayAsync(_ttl * 3);
                 await _server.RestartAsync();
                 break;
         }

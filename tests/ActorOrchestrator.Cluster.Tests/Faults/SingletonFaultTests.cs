@@ -13,17 +13,17 @@ namespace ActorOrchestrator.Cluster.Tests.Faults;
 [Collection(nameof(SingletonFaultTests))]
 public sealed class SingletonFaultTests(ITestOutputHelper log)
 {
-    private static readonly bool IsLong = Environment.GetEnvironmentVariable("AO_LONG") is "1";
-
     private readonly ConcurrentBag<(Fault Fault, Ledger.Tenure Next)> _takeovers = [];
 
     [Fact]
     public async Task No_fault_lets_two_singletons_write()
     {
         Fault[] all = Enum.GetValues<Fault>();
-        Fault[][] plans = IsLong ? [.. Enumerable.Repeat<Fault[]>([.. all, .. all, .. all], 5)] : [all[..3], all[3..]];
+        Fault[][] plans = TestRun.IsLong
+            ? [.. Enumerable.Repeat<Fault[]>([.. all, .. all, .. all], 5)]
+            : [all[..3], all[3..]];
 
-        await Task.WhenAll(plans.Select((plan, seed) => RunAsync(IsLong ? Shuffled(plan, seed) : plan)));
+        await Task.WhenAll(plans.Select((plan, seed) => RunAsync(TestRun.IsLong ? Shuffled(plan, seed) : plan)));
 
         foreach (IGrouping<Fault, Ledger.Tenure> runs in _takeovers.GroupBy(one => one.Fault, one => one.Next))
         {
@@ -48,11 +48,11 @@ public sealed class SingletonFaultTests(ITestOutputHelper log)
     private async Task RunAsync(Fault[] plan)
     {
         await using FaultyCluster cluster = await FaultyCluster.StartAsync(
-            TimeSpan.FromSeconds(IsLong ? 10 : 5), TimeSpan.FromSeconds(IsLong ? 7 : 4));
+            TimeSpan.FromSeconds(TestRun.IsLong ? 10 : 5), TimeSpan.FromSeconds(TestRun.IsLong ? 7 : 4));
         await cluster.WholeAsync();
-        if (IsLong)
+        if (TestRun.IsLong)
         {
-            await Wait.ForAsync(TimeSpan.FromMinutes(1));
+            await RealTime.DelayAsync(TimeSpan.FromMinutes(1));
             log.WriteLine(await cluster.IdleCostAsync(TimeSpan.FromMinutes(1)));
         }
 

@@ -26,7 +26,7 @@ public abstract class FormationScene : Scene
         .WithEtcdLease(lease => lease.Ttl = TimeSpan.FromSeconds(2))
         .WithEtcdFormation(configure));
 
-    internal static Task UpAsync(params Node[] nodes) => Wait.UntilAsync(
+    internal static Task UpAsync(params Node[] nodes) => RealTime.UntilAsync(
         () => nodes.All(node => node.Up == nodes.Length), () => string.Join("\n\n", nodes.Select(node => node.Log)));
 
     /// <summary>For etcd it is a crash: the node cannot tell it of its end.</summary>
@@ -88,7 +88,7 @@ public sealed class FormationTests : FormationScene
 
         await CrashAsync(goes);
 
-        await Wait.UntilAsync(async () => (await KeysAsync(Nodes)).Length is 1);
+        await RealTime.UntilAsync(async () => (await KeysAsync(Nodes)).Length is 1);
         Assert.StartsWith($"{stays.Cluster.SelfAddress}#", (await KeysAsync(Nodes))[0].Value.ToStringUtf8());
     }
 
@@ -122,7 +122,7 @@ public sealed class FormationOutageTests : FormationScene
             EtcdExtension.Get(node.System).Shared.SessionAsync(TimeSpan.FromSeconds(2))));
         Array.ForEach(members, node => node.CutFromEtcd());
         Network.Cut(2);
-        await Wait.UntilAsync(async () => (await Etcd.Lease.LeasesAsync()).Leases.Count is 0);
+        await RealTime.UntilAsync(async () => (await Etcd.Lease.LeasesAsync()).Leases.Count is 0);
 
         Node late = await StartAsync(2);
         await late.LoggedAsync("but no member answers");
@@ -155,7 +155,7 @@ public sealed class FormationOutageTests : FormationScene
         await UpAsync(old);
         Task terminated = old.System.WhenTerminated;
         await Etcd.Kv.DeleteAsync(KeyRange.Prefix("/akka/cluster/"));
-        await Wait.UntilAsync(async () => (await KeysAsync("/akka/cluster/")).Length is 2);
+        await RealTime.UntilAsync(async () => (await KeysAsync("/akka/cluster/")).Length is 2);
 
         old.CutFromEtcd();
         await Etcd.Kv.DeleteAsync(KeyRange.Prefix(Nodes));
@@ -181,7 +181,7 @@ public sealed class FormationOutageTests : FormationScene
 
         Node node = await StartAsync(1, formation => formation.JoinTimeout = TimeSpan.FromSeconds(5));
         Task terminated = node.System.WhenTerminated;
-        await Wait.UntilAsync(async () => (await KeysAsync(Nodes)).Length is 2);
+        await RealTime.UntilAsync(async () => (await KeysAsync(Nodes)).Length is 2);
         await Etcd.Kv.DeleteAsync($"{Nodes}pretender");
 
         await RealTime.Expect(terminated, "the end of the node");

@@ -3,6 +3,7 @@ using ActorOrchestrator.Cluster.Forming;
 namespace ActorOrchestrator.Cluster.Tests.Forming;
 
 /// <summary>Goal: a node founds only where no other may be a member. Method: tables; the node is a#1.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class JoinPlanTests
 {
     [Theory]

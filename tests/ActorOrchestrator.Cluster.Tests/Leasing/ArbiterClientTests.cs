@@ -74,8 +74,8 @@ public sealed class ArbiterClientTests : Scene
         await small.LoggedAsync("AO-CLU-0201");
 
         small.Line.Accept();
-        await Wait.UntilAsync(() => small.Line.Down.Forwarded > 0);
-        await Task.WhenAny(minority, Wait.ForAsync(TimeSpan.FromMilliseconds(500)));
+        await RealTime.UntilAsync(() => small.Line.Down.Forwarded > 0);
+        await Task.WhenAny(minority, RealTime.DelayAsync(TimeSpan.FromMilliseconds(500)));
 
         Assert.Equal((true, false), (await Of(large).DecideAsync(A, [C]), await minority));
     }

@@ -88,7 +88,7 @@ public sealed class EtcdLeaseTests : Scene
         await one.Acquire(lost.SetResult);
 
         node.Line.Up.Pause();
-        await Wait.UntilAsync(() => other.Acquire());
+        await RealTime.UntilAsync(() => other.Acquire());
 
         Assert.False(one.CheckLease());
         await RealTime.Expect(lost.Task, "the loss");
@@ -108,7 +108,7 @@ public sealed class EtcdLeaseTests : Scene
         // As an etcd does that comes back: the lease lives on, although its holder has given it up.
         await using EtcdSession prolonged = await Etcd.Lease.OpenSessionAsync(new() { LeaseId = old.Lease });
         node.CutFromEtcd();
-        await Wait.UntilAsync(() => !lease.CheckLease());
+        await RealTime.UntilAsync(() => !lease.CheckLease());
         Task<bool> again = lease.Acquire();
         await node.LoggedAsync("AO-CLU-0201");
         node.Line.Accept();
@@ -122,7 +122,7 @@ public sealed class EtcdLeaseTests : Scene
     {
         Node node = await StartAsync(akka => akka.WithEtcdLease(o =>
             (o.Ttl, o.OperationTimeout) = (TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(2))));
-        await Wait.UntilAsync(async () => await Record.ExceptionAsync(() => Of(node, "me", "warm").Acquire()) is null);
+        await RealTime.UntilAsync(async () => await Record.ExceptionAsync(() => Of(node, "me", "warm").Acquire()) is null);
         await using IEtcdWatcher changes = Etcd.Watch.Open(new WatchSpec(KeyRange.Prefix($"{Prefix}job/")));
         await changes.Created;
         AkkaLease lease = Of(node, "me");

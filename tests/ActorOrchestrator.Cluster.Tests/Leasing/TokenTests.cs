@@ -18,7 +18,7 @@ public sealed class TokenTests : Scene
         Node first = await StartAsync(Singleton);
         FencingToken old = await TokenAsync(first, "any");
         Node second = await StartAsync(Singleton);
-        await Wait.UntilAsync(() => first.Up is 2 && second.Up is 2);
+        await RealTime.UntilAsync(() => first.Up is 2 && second.Up is 2);
         Assert.True(await WritesAsync(old));
 
         await first.StopAsync();
@@ -38,7 +38,7 @@ public sealed class TokenTests : Scene
 
         await Etcd.Kv.DeleteAsync(KeyRange.Single(old.Key));
 
-        await Wait.UntilAsync(async () => await TryTokenAsync(node) is { } next && await WritesAsync(next));
+        await RealTime.UntilAsync(async () => await TryTokenAsync(node) is { } next && await WritesAsync(next));
         Assert.False(await WritesAsync(old));
     }
 
@@ -82,7 +82,7 @@ public sealed class TokenTests : Scene
     private static async Task<FencingToken?> TryTokenAsync(Node node)
     {
         Task<FencingToken> asked = TokenAsync(node, "any");
-        return await Task.WhenAny(asked, Wait.ForAsync(TimeSpan.FromSeconds(1))) == asked ? await asked : null;
+        return await Task.WhenAny(asked, RealTime.DelayAsync(TimeSpan.FromSeconds(1))) == asked ? await asked : null;
     }
 
     private async Task<bool> WritesAsync(FencingToken token) =>

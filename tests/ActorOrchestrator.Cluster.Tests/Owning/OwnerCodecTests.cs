@@ -8,6 +8,7 @@ using static ActorOrchestrator.OrchestratorProtocol;
 namespace ActorOrchestrator.Cluster.Tests.Owning;
 
 /// <summary>Goal: what travels arrives whole, and no reply is forgotten. Method: round trips, reflection.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class OwnerCodecTests
 {
     private static readonly EtcdKey Binary = new(ByteString.CopyFrom(0, 255, 47));

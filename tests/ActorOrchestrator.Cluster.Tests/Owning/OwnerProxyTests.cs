@@ -48,7 +48,7 @@ public sealed class OwnerProxyTests : Scene
         await MemberAsync("a");
 
         Assert.All(await Task.WhenAll(replies), reply => Assert.IsType<InputAccepted>(reply));
-        await Wait.UntilAsync(() => _inputs.Count >= orders.Length);
+        await RealTime.UntilAsync(() => _inputs.Count >= orders.Length);
         Assert.Equal(orders.Select(order => ("a", (object)order)), _inputs);
         Assert.Equal((0, 200), (meters["owner.pending"], meters["owner.commands answered"]));
     }
@@ -107,7 +107,7 @@ public sealed class OwnerProxyTests : Scene
         Assert.Equal("AO-CLU-0232", Assert.IsType<InputOutcomeUnknown>(await lost).Code);
         Assert.Equal("b", (await read).MemberId);
         await AskAsync(owner, new SendInput("last", "notes"));
-        await Wait.UntilAsync(() => _inputs.Contains(("b", "last")));
+        await RealTime.UntilAsync(() => _inputs.Contains(("b", "last")));
         Assert.DoesNotContain(("b", "lost"), _inputs);
         network.Heal();
     }

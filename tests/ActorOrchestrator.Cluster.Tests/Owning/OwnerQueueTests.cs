@@ -3,6 +3,7 @@ using ActorOrchestrator.Cluster.Owning;
 namespace ActorOrchestrator.Cluster.Tests.Owning;
 
 /// <summary>Goal: commands keep their order, are sent once, and end in time. Method: times by hand.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class OwnerQueueTests
 {
     private readonly OwnerQueue<char> _queue = new(4, TimeSpan.FromSeconds(30));

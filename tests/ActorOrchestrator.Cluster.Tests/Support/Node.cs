@@ -60,7 +60,7 @@ internal sealed class Node : IAsyncDisposable, ILoggerProvider, ILogger
     }
 
     public Task LoggedAsync(string text) =>
-        Wait.UntilAsync(() => Log.Contains(text, StringComparison.Ordinal), () => Log);
+        RealTime.UntilAsync(() => Log.Contains(text, StringComparison.Ordinal), () => Log);
 
     public async Task<HealthReportEntry> HealthAsync(string check) =>
         (await Get<HealthCheckService>().CheckHealthAsync(one => one.Name.Equals(check, StringComparison.Ordinal)))

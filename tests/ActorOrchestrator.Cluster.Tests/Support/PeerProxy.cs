@@ -131,7 +131,7 @@ internal sealed class PeerProxy : IAsyncDisposable
                 }
             }
 
-            await Wait.ForAsync(TimeSpan.FromMilliseconds(10));
+            await RealTime.DelayAsync(TimeSpan.FromMilliseconds(10));
         }
 
         throw new SocketException((int)SocketError.ConnectionAborted);

@@ -138,7 +138,7 @@ public sealed class ClusterTests : IAsyncLifetime
     public async Task The_leadership_of_etcd_is_moved_and_an_endpoint_is_defragmented()
     {
         ImmutableArray<string> urls =
-            [.. Interop.Tests.Servers.FreePorts.Take(4).Select(port => $"http://127.0.0.1:{port}")];
+            [.. FreePorts.Take(4).Select(port => $"http://127.0.0.1:{port}")];
         EmbeddedEtcd[] servers = await Task.WhenAll(Enumerable.Range(0, 2).Select(index =>
         {
             var options =

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using ActorOrchestrator.Tests.Hosting;
 
 namespace ActorOrchestrator.Dashboard.Tests.Api;
 

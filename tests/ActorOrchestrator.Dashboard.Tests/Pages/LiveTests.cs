@@ -129,6 +129,7 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
         await using App again = await _store.WatchAsync("/shop/", address: app.Address);
         await tab.ShowsAsync("Live");
         await using App other = await _store.JoinAsync("b");
+        await tab.GoAsync("journal"); // The overview shows only the newest events, and a busy machine adds some.
         await Expect(tab.Rows("Events").Filter(new() { HasText = "b joined." })).ToHaveCountAsync(1);
         await Expect(tab.Rows("Events").Filter(new() { HasText = "Its session has started." })).ToHaveCountAsync(2);
     }

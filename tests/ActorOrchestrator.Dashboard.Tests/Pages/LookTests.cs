@@ -1,4 +1,3 @@
-using ActorOrchestrator.Tests.Hosting;
 using Microsoft.Playwright;
 
 namespace ActorOrchestrator.Dashboard.Tests.Pages;
@@ -7,11 +6,10 @@ namespace ActorOrchestrator.Dashboard.Tests.Pages;
 /// Goal: every page can be read by everybody, in light and dark, from a phone to 4K.
 /// Method: axe audits each in Chromium. Pictures go to artifacts/pages; <c>AO_REWRITE=1</c> renews those of the docs.
 /// </summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
     : IClassFixture<LookTests.BusyCluster>, IClassFixture<Browser>
 {
-    private static readonly bool IsRewriting = Environment.GetEnvironmentVariable("AO_REWRITE") is "1";
-
     private static readonly ImmutableArray<(int Width, int Height, ColorScheme Scheme)> Screens =
     [
         (1280, 800, ColorScheme.Light), (1280, 800, ColorScheme.Dark), (360, 740, ColorScheme.Dark),
@@ -45,7 +43,7 @@ public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
             await tab.Page.ScreenshotAsync(
                 new() { Path = Checkout.PathOf($"artifacts/pages/{name}.png"), FullPage = true });
             faults.AddRange((await tab.AuditAsync()).Select(fault => $"{name}: {fault}"));
-            if (IsRewriting
+            if (TestRun.IsRewriting
                 && name is "overview-1280-light" or "locks-1280-light" or "election-1280-dark" or "trees-1280-dark")
             {
                 await tab.Page.ScreenshotAsync(new()
@@ -71,10 +69,10 @@ public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
         {
             await InitializeAsync();
             _traffic = WriteAsync();
-            await Task.Delay(TimeSpan.FromSeconds(IsRewriting ? 20 : 0));
+            await Task.Delay(TimeSpan.FromSeconds(TestRun.IsRewriting ? 20 : 0));
             await Store.Etcd.Kv.DeleteAsync((await Store.LeaderAsync("/dm/default/")).Key.ToStringUtf8());
             await App.UntilAsync("cluster/tenures", all => all.Rows("ending"), "resigned, keyDeleted, -");
-            await Task.Delay(TimeSpan.FromSeconds(IsRewriting ? 25 : 0));
+            await Task.Delay(TimeSpan.FromSeconds(TestRun.IsRewriting ? 25 : 0));
         }
 
         async Task IAsyncLifetime.DisposeAsync()

@@ -8,6 +8,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Reading;
 /// Goal: the cluster is polled once for all callers, not at all without any, and a command is followed by a new look.
 /// Method: the test ends each look by hand and gives it a number; the time since the last request is the test's too.
 /// </summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class ClusterObserverTests : IAsyncLifetime
 {
     private readonly Channel<TaskCompletionSource<long>> _begun = Channel.CreateUnbounded<TaskCompletionSource<long>>();

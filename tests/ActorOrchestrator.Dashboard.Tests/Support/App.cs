@@ -35,7 +35,7 @@ internal sealed class App : IAsyncDisposable
         Action<WebApplicationBuilder, string> add, Action<WebApplication, RouteGroupBuilder>? map = null,
         string? address = null)
     {
-        address ??= $"http://127.0.0.1:{Interop.Tests.Servers.FreePorts.Take(1)[0]}";
+        address ??= $"http://127.0.0.1:{FreePorts.Take(1)[0]}";
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.Configuration.Sources.Clear();
@@ -86,14 +86,10 @@ internal sealed class App : IAsyncDisposable
     /// <summary>Reads a route until what is made of its answer is as expected.</summary>
     public async Task UntilAsync<T>(string path, Func<JsonNode, T> read, T expected)
     {
-        T found = read(await GetAsync(path));
-        for (int tries = 0; tries < 600 && !Equals(found, expected); tries++)
-        {
-            await Task.Delay(100);
-            found = read(await GetAsync(path));
-        }
-
-        Assert.Equal(expected, found);
+        T? found = default;
+        await RealTime.UntilAsync(
+            async () => Equals(found = read(await GetAsync(path)), expected),
+            () => $"It gives {found}.", TimeSpan.FromMilliseconds(100), $"{path} gives {expected}");
     }
 
     public async ValueTask DisposeAsync()

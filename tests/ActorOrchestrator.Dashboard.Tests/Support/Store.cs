@@ -11,7 +11,7 @@ internal sealed class Store : IAsyncDisposable
 
     private Store() => Etcd = EtcdClient.Connect(Address);
 
-    public string Address { get; } = $"http://127.0.0.1:{Interop.Tests.Servers.FreePorts.Take(1)[0]}";
+    public string Address { get; } = $"http://127.0.0.1:{FreePorts.Take(1)[0]}";
 
     public string Folder => _folder.FullName;
 

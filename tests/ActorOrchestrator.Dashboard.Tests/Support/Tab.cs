@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using ActorOrchestrator.Tests.Hosting;
 using Microsoft.Playwright;
 
 namespace ActorOrchestrator.Dashboard.Tests.Support;

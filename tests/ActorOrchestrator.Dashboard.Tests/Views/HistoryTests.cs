@@ -8,6 +8,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Views;
 /// Goal: what is made of several looks is right and bounded: rates, events, tenures, the times of a lock's steps.
 /// Method: looks that are written by hand.
 /// </summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class HistoryTests
 {
     private static readonly DateTimeOffset Start = DateTimeOffset.UnixEpoch;

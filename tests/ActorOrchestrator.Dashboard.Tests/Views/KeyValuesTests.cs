@@ -7,6 +7,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Views;
 /// Goal: secrets that can be recognized are not shown, and everything else is shown byte by byte.
 /// Method: values as users and the control planes store them.
 /// </summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class KeyValuesTests
 {
     [Theory]

@@ -44,7 +44,7 @@ public sealed class SameTableContract(ServerFixture fixture, ITestOutputHelper o
     {
         await using Mirror mirror = await Mirror.OpenAsync(fixture.Server);
         IEnumerable<(string Sql, StatementHead Head)> statements =
-            from sql in SchemaServer.Lines("tiflow-ddl.txt").Where((_, at) => TestServers.IsLong || at / 30 % 8 is 0)
+            from sql in SchemaServer.Lines("tiflow-ddl.txt").Where((_, at) => TestRun.IsLong || at / 30 % 8 is 0)
             let head = StatementHead.Read(sql, "up")
             where head is { Kind: not null, Tables.IsEmpty: false }
                 && head.Tables.All(table => table is { Schema: "up", Table: not "" })
@@ -68,7 +68,7 @@ public sealed class SameTableContract(ServerFixture fixture, ITestOutputHelper o
         });
 
         output.WriteLine($"{taken} statements compared");
-        Assert.InRange(taken, TestServers.IsLong ? 600 : 40, 1_108);
+        Assert.InRange(taken, TestRun.IsLong ? 600 : 40, 1_108);
     }
 
     [Fact]

@@ -6,6 +6,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary><b>Goal</b>: the copy and the log behind it have each write once. <b>Method</b>: real servers; writers and
 /// DDLs run during the copy, and the worker's files are damaged.</summary>
 [Collection(nameof(SourceServers))]
+[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class SourceCopyContract(SourceServers servers)
 {
     private const string Reader = "SELECT, REPLICATION SLAVE, REPLICATION CLIENT";
@@ -19,7 +20,7 @@ public sealed class SourceCopyContract(SourceServers servers)
     public async Task Copies_under_four_writers_lose_and_repeat_nothing(string privileges, string engine)
     {
         const string Columns = "(id INT AUTO_INCREMENT PRIMARY KEY, v INT)";
-        for (int copy = 0; copy < (TestServers.IsLong ? 12 : 3); copy++)
+        for (int copy = 0; copy < (TestRun.IsLong ? 12 : 3); copy++)
         {
             await using Subtask subtask = await Subtask.OnAsync(
                 servers, $"CREATE TABLE t {Columns}; CREATE TABLE u {Columns} ENGINE = {engine}");

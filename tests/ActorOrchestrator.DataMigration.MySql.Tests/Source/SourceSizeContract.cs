@@ -5,6 +5,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 /// <summary><b>Goal</b>: memory does not grow with rows. <b>Method</b>: the live heap is sampled while they pass.
 /// AO_LONG=1 gives the full sizes; only there is a transaction larger than what the runner may hold.</summary>
 [Collection(nameof(SourceServers))]
+[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class SourceSizeContract(SourceServers servers, ITestOutputHelper output)
 {
     private const string Table = "CREATE TABLE t (id INT PRIMARY KEY, n INT, v VARCHAR(64))";
@@ -28,7 +29,7 @@ public sealed class SourceSizeContract(SourceServers servers, ITestOutputHelper 
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Table);
 
-        foreach (string insert in Inserts(TestServers.IsLong ? 10_000_000 : 250_000))
+        foreach (string insert in Inserts(TestRun.IsLong ? 10_000_000 : 250_000))
         {
             await subtask.WriteAsync(insert);
         }
@@ -43,10 +44,10 @@ public sealed class SourceSizeContract(SourceServers servers, ITestOutputHelper 
         await using Subtask subtask = await Subtask.OnAsync(servers, Table);
         await subtask.CatchUpAsync();
 
-        await subtask.WriteAsync($"BEGIN; {string.Concat(Inserts(TestServers.IsLong ? 1_000_000 : 150_000))} COMMIT");
+        await subtask.WriteAsync($"BEGIN; {string.Concat(Inserts(TestRun.IsLong ? 1_000_000 : 150_000))} COMMIT");
 
         // The runner commits 100,000 rows of a transaction while it reads as many more.
-        await AssertFlatAsync(subtask, megabytes: TestServers.IsLong ? 140 : 80);
+        await AssertFlatAsync(subtask, megabytes: TestRun.IsLong ? 140 : 80);
     }
 
     private static IEnumerable<string> Inserts(int rows) => Enumerable.Range(0, rows / 10_000).Select(at =>

@@ -9,6 +9,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
 /// Goal: changes that may depend on each other keep their lane and order; others are merged and spread.
 /// Method: a plan is shown as the numbers of its changes: groups in brackets, lanes between slashes.
 /// </summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class BatchPlannerTests
 {
     private readonly TestTable _t = new(new TableName("d", "t"), "id INT PRIMARY KEY, u INT");

@@ -9,6 +9,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
 /// Method: a proxy cuts or holds the worker's connections at a chosen query; a successor compares with a model.
 /// </summary>
 [Collection(nameof(TargetServer))]
+[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class TargetCrashContract(ServerFixture fixture) : TargetScene(fixture)
 {
     [Fact]
@@ -17,7 +18,7 @@ public sealed class TargetCrashContract(ServerFixture fixture) : TargetScene(fix
         RandomUpstream upstream = await UpstreamAsync(1);
         (TestWorker worker, CuttingProxy proxy) = await ProxiedAsync();
 
-        for (int round = 0; round < (TestServers.IsLong ? 300 : 5); round++)
+        for (int round = 0; round < (TestRun.IsLong ? 300 : 5); round++)
         {
             await worker.WriteAsync(upstream.Next(1200));
             Assert.Equal(upstream.Tables.Select(table => table.Text), await StoredAsync(upstream));
@@ -42,7 +43,7 @@ public sealed class TargetCrashContract(ServerFixture fixture) : TargetScene(fix
             int query = (int)fate;
             while (await CrashAsync(upstream, query, fate, "") is not null)
             {
-                query += TestServers.IsLong ? 1 : 9;
+                query += TestRun.IsLong ? 1 : 9;
             }
         }
 

@@ -9,6 +9,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
 /// Goal: names and values stay text, in SQL and in messages.
 /// Method: hostile inputs, and the exact text that they become.
 /// </summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class TargetTextTests
 {
     [Theory]

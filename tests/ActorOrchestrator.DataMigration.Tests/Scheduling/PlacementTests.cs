@@ -16,7 +16,7 @@ public sealed class PlacementTests
     [Fact]
     public void A_plan_takes_the_best_pair_until_none_is_left()
     {
-        for (int seed = 1; seed <= 60; seed++)
+        Seeds.ForEach(60, seed =>
         {
             Snapshot snapshot = TestClusters.Of(new Random(seed), workers: 8, capacity: 4, sources: 24);
 
@@ -33,7 +33,7 @@ public sealed class PlacementTests
             Assert.NotEmpty(slow);
             Assert.True(
                 slow.SequenceEqual(fast), $"Seed {seed}: {string.Join("; ", slow)} / {string.Join("; ", fast)}");
-        }
+        });
 
         static string TextOf(Placed placed) => $"{placed.Source.Id} {placed.Worker.Name} {placed.Score}";
         static Placed? Best(PlacementBoard board) => (

@@ -21,7 +21,7 @@ public sealed class SchedulingInvariantTests
     [Fact]
     public void Invariants_hold_whatever_happens()
     {
-        for (int seed = 1; seed <= 24; seed++)
+        Seeds.ForEach(24, seed =>
         {
             var random = new Random(seed);
             MigrationOptions options = seed % 3 == 0
@@ -39,7 +39,7 @@ public sealed class SchedulingInvariantTests
                     broken.Length == 0,
                     $"Seed {seed}: {string.Join(" ", broken)}\n{string.Join('\n', steps.TakeLast(12))}");
             }
-        }
+        });
     }
 
     private static SchedulingBench AtWork(MigrationOptions options)

@@ -11,6 +11,7 @@ namespace ActorOrchestrator.DataMigration.Tests.Simulation;
 /// Method: the watches of members are cut, the history that they need is compacted away, and they come back. Each test
 /// proves that they had to read everything anew.
 /// </summary>
+[Trait(Tier.Name, Tier.Full)]
 public sealed class CompactionTests
 {
     private static readonly DmKeys Keys = MigrationCluster.Keys;
@@ -56,7 +57,7 @@ public sealed class CompactionTests
     }
 
     [Theory]
-    [MemberData(nameof(MergeTests.Seeds), MemberType = typeof(MergeTests))]
+    [MemberData(nameof(MergeTests.Runs), MemberType = typeof(MergeTests))]
     public async Task A31_Pessimistic_and_optimistic_flows_go_on(int seed)
     {
         await using MergeSimulation simulation = await MergeSimulation.StartAsync(nodes: 3, rows: 6, seed);

@@ -1,24 +1,15 @@
-using System.Globalization;
 
 namespace ActorOrchestrator.DataMigration.Tests.Simulation;
 
 /// <summary>
 /// Goal: whatever dies, stands still or is cut off, the merged tables become what the sources have; each DDL changes
 /// them once.
-/// Method: whole clusters in virtual time, a pessimistic and an optimistic task side by side. <c>AO_SEEDS=1..500</c>
-/// runs more.
+/// Method: whole clusters in virtual time, a pessimistic and an optimistic task side by side.
 /// </summary>
+[Trait(Tier.Name, Tier.Full)]
 public sealed class MergeTests
 {
-    public static TheoryData<int> Seeds()
-    {
-        int[] range =
-        [
-            .. (Environment.GetEnvironmentVariable("AO_SEEDS") ?? "1..6").Split("..")
-                .Select(text => int.Parse(text, CultureInfo.InvariantCulture)),
-        ];
-        return [.. Enumerable.Range(range[0], range[^1] - range[0] + 1)];
-    }
+    public static TheoryData<int> Runs => [.. Seeds.Take(6)];
 
     [Fact]
     public async Task A45_Tables_of_three_sources_are_merged()
@@ -32,7 +23,7 @@ public sealed class MergeTests
     }
 
     [Theory]
-    [MemberData(nameof(Seeds))]
+    [MemberData(nameof(Runs))]
     public async Task Copies_of_logs_are_as_good_as_logs_whoever_makes_them(int seed)
     {
         await using MergeSimulation simulation =
@@ -45,7 +36,7 @@ public sealed class MergeTests
     }
 
     [Theory]
-    [MemberData(nameof(Seeds))]
+    [MemberData(nameof(Runs))]
     public async Task Shards_that_contradict_each_other_wait_until_one_gives_in(int seed)
     {
         await using MergeSimulation simulation =
@@ -57,7 +48,7 @@ public sealed class MergeTests
     }
 
     [Theory]
-    [MemberData(nameof(Seeds))]
+    [MemberData(nameof(Runs))]
     public async Task A46_Faults_lose_and_repeat_nothing(int seed)
     {
         await using MergeSimulation simulation = await MergeSimulation.StartAsync(nodes: 4, rows: 6, seed);

@@ -10,6 +10,7 @@ namespace ActorOrchestrator.DataMigration.Tests.Simulation;
 /// Goal: a leader that cannot write makes way for a member that can, and leads as long as it can write.
 /// Method: whole clusters in virtual time; a fault plan refuses what one member, or everybody, writes.
 /// </summary>
+[Trait(Tier.Name, Tier.Full)]
 public sealed class StoreTroubleTests
 {
     private const string Full = "AO-ETC-0522";

@@ -16,15 +16,15 @@ public sealed class ElectionSimulationTests
     public void Leaders_follow_each_other_whatever_happens(int first)
     {
         int tenures = 0;
-        for (int seed = first; seed < first + 15; seed++)
+        Seeds.ForEach(15, first: first, test: seed =>
         {
             var simulation = new ElectionSimulation(seed);
             simulation.Run(TimeSpan.FromSeconds(60));
             tenures += simulation.Tenures;
-        }
+        });
 
         // It would prove nothing if nobody ever led.
-        Assert.True(tenures > 90, $"There were only {tenures} tenures.");
+        Assert.True(Seeds.AreChosen || tenures > 90, $"There were only {tenures} tenures.");
     }
 
     [Fact]

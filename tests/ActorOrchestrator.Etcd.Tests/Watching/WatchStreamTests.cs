@@ -58,14 +58,14 @@ public sealed class WatchStreamTests
     [Fact]
     public void S11_twenty_watches_over_random_cuts_get_every_revision_once_and_in_order()
     {
-        for (int seed = 1; seed <= 20; seed++)
+        Seeds.ForEach(20, seed =>
         {
             var server = new WatchServer(new Random(seed), watches: 20, revisions: 200);
 
             Assert.All(server.Run(), revisions =>
                 Assert.Equal(Enumerable.Range(1, 200).Select(r => (long)r), revisions));
             Assert.True(server.Cuts > 0, $"seed {seed}: nothing was cut");
-        }
+        });
     }
 
     [Fact]

@@ -10,20 +10,14 @@ namespace ActorOrchestrator.EtcdServer.Tests.Golden;
 /// <summary>
 /// Goal: S18: a follower and a member that is alone agree on every answer, event and hash.
 /// Method: random steps with all request options, nested transactions, leases, compactions and watches; both in virtual
-/// time. AO_SEEDS says how many sequences there are; a failure names its seed and the step at which they part.
+/// time. A failure names its seed and the step at which they part.
 /// </summary>
 public sealed class AgreementTests
 {
     private const int Steps = 300;
 
-    private static int Sequences => int.TryParse(
-        Environment.GetEnvironmentVariable("AO_SEEDS"), System.Globalization.CultureInfo.InvariantCulture,
-        out int seeds)
-        ? seeds
-        : 40;
-
     [Fact]
-    public void One_member_and_three_agree_on_random_sequences() => Seeds.ForEach(Sequences, seed =>
+    public void One_member_and_three_agree_on_random_sequences() => Seeds.ForEach(40, seed =>
     {
         List<GoldenStep> steps = [];
         List<string> expected = OnModel(seed, steps);

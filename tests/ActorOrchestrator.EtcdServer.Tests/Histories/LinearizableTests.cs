@@ -11,6 +11,7 @@ namespace ActorOrchestrator.EtcdServer.Tests.Histories;
 /// Method: real threads on a server with a folder; <see cref="HistoryCheck"/> looks at what they asked and got. It is
 /// shown to find a lost write, a stale read and a wrong order.
 /// </summary>
+[Trait(Tier.Name, Tier.Full)]
 public sealed class LinearizableTests
 {
     private const int Clients = 6;
@@ -20,7 +21,7 @@ public sealed class LinearizableTests
     [Fact]
     public async Task Concurrent_clients_see_one_order_over_restarts()
     {
-        for (int seed = 1; seed <= 4; seed++)
+        await Seeds.ForEachAsync(4, async seed =>
         {
             DirectoryInfo folder = Directory.CreateTempSubdirectory("ao-history-");
             try
@@ -35,7 +36,7 @@ public sealed class LinearizableTests
             {
                 folder.Delete(recursive: true);
             }
-        }
+        });
     }
 
     [Fact]

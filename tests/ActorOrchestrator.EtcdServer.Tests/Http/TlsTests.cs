@@ -59,14 +59,9 @@ public sealed class TlsTests : IDisposable
         await client.Kv.PutAsync(new PutRequest());
     }
 
-    [Fact]
+    [UnixFact]
     public async Task A_withdrawn_authority_is_not_trusted_though_only_a_link_has_changed()
     {
-        if (OperatingSystem.IsWindows())
-        {
-            return; // Only administrators can make links there.
-        }
-
         // As Kubernetes mounts a secret: ca.pem is a link into a folder that is a link, too.
         _folder.Write("server", "127.0.0.1");
         _folder.Write("1/ca", "old");

@@ -16,7 +16,7 @@ public sealed class LeaseOracleTests
     [Fact]
     public void Random_requests_are_answered_as_by_a_naive_table()
     {
-        for (int seed = 1; seed <= Runs; seed++)
+        Seeds.ForEach(Runs, seed =>
         {
             var random = new Random(seed);
             var world = new LeaseWorld();
@@ -29,7 +29,7 @@ public sealed class LeaseOracleTests
                     Assert.Fail($"Seed {seed}, step {step}: {asked} was answered '{answered}', not '{expected}'.");
                 }
             }
-        }
+        });
     }
 
     private static (string Asked, string Expected, string Answered) Ask(Random random, LeaseWorld world, Naive oracle)

@@ -21,7 +21,7 @@ public sealed class LeasePromiseTests
     {
         int ended = 0;
         int taken = 0;
-        for (int seed = 1; seed <= Runs; seed++)
+        Seeds.ForEach(Runs, seed =>
         {
             var cluster = new Cluster(seed);
             for (int step = 0; step < StepsPerRun; step++)
@@ -31,10 +31,12 @@ public sealed class LeasePromiseTests
 
             ended += cluster.Ended;
             taken += cluster.CheckpointsTakenBack;
-        }
+        });
 
         // The runs have seen what they are for.
-        Assert.True(ended > Runs && taken > Runs, $"{ended} leases ended, {taken} checkpoints were taken back.");
+        Assert.True(
+            Seeds.AreChosen || (ended > Runs && taken > Runs),
+            $"{ended} leases ended, {taken} checkpoints were taken back.");
     }
 
     private sealed class Cluster

@@ -11,20 +11,8 @@ public sealed class DisturbedStoreTests
     [InlineData(0, 300, 60, 8)]
     [InlineData(1000, 100, 120, 30)]
     [InlineData(2000, 10, 1500, 400)]
-    public void Disturbances_change_no_answer(int firstSeed, int histories, int requests, int keyCount)
-    {
-        for (int seed = firstSeed; seed < firstSeed + histories; seed++)
-        {
-            try
-            {
-                Run(new Random(seed), requests, keyCount);
-            }
-            catch (Exception failure)
-            {
-                throw new InvalidOperationException($"Seed {seed}: {failure.Message}", failure);
-            }
-        }
-    }
+    public void Disturbances_change_no_answer(int firstSeed, int histories, int requests, int keyCount) =>
+        Seeds.ForEach(histories, seed => Run(new Random(seed), requests, keyCount), firstSeed);
 
     private static void Run(Random random, int requests, int keyCount)
     {

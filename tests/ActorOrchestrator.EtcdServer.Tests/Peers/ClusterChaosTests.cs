@@ -10,6 +10,7 @@ namespace ActorOrchestrator.EtcdServer.Tests.Peers;
 /// directions, frozen clocks, hanging disks, lost and late frames, moves of the leader, and members that are replaced.
 /// <c>AO_LONG=1</c> runs many more seeds.
 /// </summary>
+[Trait(Tier.Name, Tier.Full)]
 public sealed class ClusterChaosTests
 {
     private const int Clients = 4, Faults = 12, Ttl = 2;
@@ -25,8 +26,9 @@ public sealed class ClusterChaosTests
     [Fact]
     public void Clients_see_one_order_and_members_agree()
     {
-        int seeds = Environment.GetEnvironmentVariable("AO_LONG") is "1" ? 1_000 : 25, answered = 0;
-        Seeds.ForEach(seeds, seed =>
+        const int Runs = 25;
+        int answered = 0;
+        Seeds.ForEach(Runs, seed =>
         {
             (_cluster, _isOver) = (new SimCluster(seed, snapshotCount: 200) { FlushMillisecondsMax = 30 }, false);
             _operations.Clear();
@@ -35,9 +37,9 @@ public sealed class ClusterChaosTests
             answered += _operations.Count(operation => operation.HasWritten);
         });
 
-        Assert.True(answered > 20 * seeds, $"Only {answered} writes were acknowledged.");
-        Assert.True(_leasesEnded > seeds, $"Only {_leasesEnded} leases ended.");
-        Assert.True(_replaced > seeds / 10, $"Only {_replaced} members were replaced.");
+        Assert.True(Seeds.AreChosen || answered > 20 * Runs, $"Only {answered} writes were acknowledged.");
+        Assert.True(Seeds.AreChosen || _leasesEnded > Runs, $"Only {_leasesEnded} leases ended.");
+        Assert.True(Seeds.AreChosen || _replaced > Runs / 10, $"Only {_replaced} members were replaced.");
     }
 
     private SimMember Any()

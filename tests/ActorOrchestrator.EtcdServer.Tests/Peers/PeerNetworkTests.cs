@@ -8,6 +8,7 @@ namespace ActorOrchestrator.EtcdServer.Tests.Peers;
 /// why.
 /// Method: real servers in this process, on loopback.
 /// </summary>
+[Trait(Tier.Name, Tier.Full)]
 public sealed class PeerNetworkTests
 {
     [Fact]

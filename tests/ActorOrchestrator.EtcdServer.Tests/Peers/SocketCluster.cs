@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using ActorOrchestrator.EtcdServer.Hosting;
 using ActorOrchestrator.EtcdServer.Tests.Http;
 using ActorOrchestrator.Testing;
@@ -9,8 +7,6 @@ namespace ActorOrchestrator.EtcdServer.Tests.Peers;
 /// <summary>Servers in this process, with temporary folders, which reach each other on free loopback ports.</summary>
 internal sealed class SocketCluster(string scheme = "http") : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
-
     private readonly List<IAsyncDisposable> _started = [];
     private readonly Dictionary<string, string> _urls = new(StringComparer.Ordinal);
 
@@ -19,17 +15,14 @@ internal sealed class SocketCluster(string scheme = "http") : IAsyncDisposable
     public RecordingLog Log { get; } = new();
 
     public static Task ReadyAsync(params EmbeddedEtcd[] servers) =>
-        Task.WhenAll(servers.Select(server => server.Ready)).WaitAsync(Patience);
+        Task.WhenAll(servers.Select(server => server.Ready)).WaitAsync(RealTime.Patience);
 
     /// <summary>Where a member is called; the same each time.</summary>
     public string UrlOf(string name)
     {
-        while (!_urls.ContainsKey(name))
+        if (!_urls.ContainsKey(name))
         {
-            using var free = new TcpListener(IPAddress.Loopback, 0);
-            free.Start();
-            string url = $"{scheme}://127.0.0.1:{((IPEndPoint)free.LocalEndpoint).Port}";
-            _ = _urls.ContainsValue(url) || _urls.TryAdd(name, url);
+            _urls[name] = $"{scheme}://127.0.0.1:{FreePorts.Take(1)[0]}";
         }
 
         return _urls[name];
@@ -62,21 +55,15 @@ internal sealed class SocketCluster(string scheme = "http") : IAsyncDisposable
     public EtcdClient Connect(EmbeddedEtcd server)
     {
         var client = new EtcdClient(
-            new EtcdClientOptions { Endpoints = { server.Address!.Endpoints[0] }, CallDeadline = Patience });
+            new EtcdClientOptions { Endpoints = { server.Address!.Endpoints[0] }, CallDeadline = RealTime.Patience });
         _started.Insert(0, client);
         return client;
     }
 
     /// <summary>Waits for a line of any member's log.</summary>
-    public async Task LoggedAsync(int eventId, string text)
-    {
-        using var patience = new CancellationTokenSource(Patience);
-        while (!Log.Of(eventId).Any(line => line.Contains(text, StringComparison.Ordinal)))
-        {
-            Assert.False(patience.IsCancellationRequested, $"'{text}' is not in: {string.Join(' ', Log.Of(eventId))}");
-            await Task.Delay(TimeSpan.FromMilliseconds(20), ServerParts.Clock);
-        }
-    }
+    public Task LoggedAsync(int eventId, string text) => RealTime.UntilAsync(
+        () => Log.Of(eventId).Any(line => line.Contains(text, StringComparison.Ordinal)),
+        () => string.Join('\n', Log.Of(eventId)), what: $"a line with '{text}'");
 
     public async ValueTask DisposeAsync()
     {

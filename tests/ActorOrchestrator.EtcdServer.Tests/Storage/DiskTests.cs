@@ -92,15 +92,14 @@ public sealed class DiskTests : IDisposable
     [Fact]
     public void What_cannot_be_written_is_refused_by_name()
     {
-        if (OperatingSystem.IsWindows() || Environment.IsPrivilegedProcess)
-        {
-            return;
-        }
+        // Root ignores the mode of a file, but is refused like everybody when it opens a folder for writing.
+        string obstacle = Directory.CreateDirectory(new DataFolder(At("data")).Lock).FullName;
 
-        File.SetUnixFileMode(_folder, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        ServerException refused = Assert.Throws<ServerException>(() =>
+            MemberDisk.Open(new FileDisk(), At("data"), Folders.Identity, new MemberDiskOptions(), out _));
 
-        Assert.Equal("AO-RFT-6006", Assert.Throws<ServerException>(() =>
-            MemberDisk.Open(new FileDisk(), At("data"), Folders.Identity, new MemberDiskOptions(), out _)).Code);
+        Assert.Equal("AO-RFT-6006", refused.Code);
+        Assert.Contains(obstacle, refused.Message, StringComparison.Ordinal);
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);

@@ -12,7 +12,7 @@ public sealed class WatchIndexTests
     [Fact]
     public void Who_watches_a_key_is_found_and_nobody_else()
     {
-        for (int seed = 1; seed <= 10; seed++)
+        Seeds.ForEach(10, seed =>
         {
             var random = new Random(seed);
             var index = new WatchIndex<string>();
@@ -41,7 +41,7 @@ public sealed class WatchIndexTests
                     all.Where(one => one.Keys.Contains(key)).Select(one => one.Member).Order(),
                     found.Order());
             }
-        }
+        });
     }
 
     [Fact]

@@ -15,13 +15,8 @@ public sealed class WatchOracleTests
     private const int Steps = 400;
 
     [Fact]
-    public void Every_watch_gets_what_a_filter_over_the_history_gives()
-    {
-        for (int seed = 1; seed <= 15; seed++)
-        {
-            new Run(seed).Go();
-        }
-    }
+    public void Every_watch_gets_what_a_filter_over_the_history_gives() =>
+        Seeds.ForEach(15, seed => new Run(seed).Go());
 
     private sealed class Run
     {

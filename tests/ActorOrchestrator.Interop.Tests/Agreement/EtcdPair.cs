@@ -1,6 +1,5 @@
 using System.Buffers;
 using ActorOrchestrator.Etcd.Channels.H2;
-using ActorOrchestrator.Interop.Tests.Servers;
 using ActorOrchestrator.Testing.Model;
 using Google.Protobuf;
 

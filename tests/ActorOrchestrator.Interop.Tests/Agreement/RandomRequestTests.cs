@@ -1,5 +1,4 @@
 using ActorOrchestrator.EtcdServer.Tests.Mvcc;
-using ActorOrchestrator.Interop.Tests.Servers;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Interop.Tests.Agreement;
@@ -12,9 +11,10 @@ public sealed class RandomRequestTests
 {
     private const int Steps = 1_500;
 
+    public static TheoryData<int> Runs => [.. Seeds.Take(2)];
+
     [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
+    [MemberData(nameof(Runs))]
     public Task Keys_transactions_and_leases_are_answered_as_by_etcd(int seed) => CompareAsync(
         seed,
         async (pair, random) =>
@@ -36,8 +36,7 @@ public sealed class RandomRequestTests
         EtcdErrorTexts.LeaseNotFound, EtcdErrorTexts.KeyNotFound);
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
+    [MemberData(nameof(Runs))]
     public Task Users_roles_and_tokens_are_answered_as_by_etcd(int seed) => CompareAsync(
         seed,
         (pair, random) =>
@@ -71,7 +70,10 @@ public sealed class RandomRequestTests
             }
 
             pair.Compare(seed);
-            Assert.All(met, error => Assert.Contains($"{error.Status} {error.Text}", answers));
+            if (!Seeds.AreChosen)
+            {
+                Assert.All(met, error => Assert.Contains($"{error.Status} {error.Text}", answers));
+            }
         }
     }
 

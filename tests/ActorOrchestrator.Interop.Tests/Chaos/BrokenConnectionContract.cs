@@ -1,5 +1,3 @@
-using ActorOrchestrator.Interop.Tests.Servers;
-
 namespace ActorOrchestrator.Interop.Tests.Chaos;
 
 /// <summary>

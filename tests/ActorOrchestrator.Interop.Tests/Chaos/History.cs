@@ -1,5 +1,4 @@
 using ActorOrchestrator.Etcd.Tests.Contract;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Chaos;
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using ActorOrchestrator.Etcd.Tests.Contract;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Chaos;
 

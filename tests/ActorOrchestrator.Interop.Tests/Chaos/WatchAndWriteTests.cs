@@ -1,8 +1,7 @@
-using ActorOrchestrator.Interop.Tests.Servers;
-
 namespace ActorOrchestrator.Interop.Tests.Chaos;
 
 /// <summary>On a real etcd.</summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class WatchAndWriteTests : BrokenConnectionContract
 {
     private protected override ServerProcessOptions Servers => new();
@@ -15,6 +14,7 @@ public sealed class WatchAndWriteEmbeddedTests : BrokenConnectionContract
 }
 
 /// <summary>On one of three embedded members, which leads at first.</summary>
+[Trait(Tier.Name, Tier.Slow)]
 public sealed class WatchAndWriteThreeMembersTests : WatchAndWriteContract
 {
     private protected override ServerProcessOptions Servers => ServerProcessOptions.ThreeEmbedded;

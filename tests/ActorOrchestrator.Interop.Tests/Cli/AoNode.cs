@@ -1,6 +1,5 @@
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Dashboard.Contracts;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Cli;
 
@@ -56,16 +55,9 @@ internal sealed class AoNode : IAsyncDisposable
     /// <summary>Asks how it is until it is as wanted.</summary>
     public async Task<NodeStatus> UntilAsync(Func<NodeStatus, bool> wanted, string what)
     {
-        using var patience = new CancellationTokenSource(RealTime.Patience, RealTime.Clock);
-        NodeStatus status = await StatusAsync();
-        while (!wanted(status))
-        {
-            Assert.False(patience.IsCancellationRequested, $"Not within {RealTime.Patience}: {what}. It is {status}");
-            await Task.Delay(Pause, RealTime.Clock);
-            status = await StatusAsync();
-        }
-
-        return status;
+        NodeStatus? status = null;
+        await RealTime.UntilAsync(async () => wanted(status = await StatusAsync()), () => $"{status}", Pause, what);
+        return status!;
     }
 
     /// <summary>SIGTERM, as an operator stops it.</summary>

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Cli;
 

@@ -1,6 +1,5 @@
 using ActorOrchestrator.Cli;
 using ActorOrchestrator.Cli.Dev;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Cli;
 

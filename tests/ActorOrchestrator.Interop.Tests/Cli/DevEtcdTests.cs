@@ -1,7 +1,6 @@
 using ActorOrchestrator.Cli;
 using ActorOrchestrator.Cli.Dev;
 using ActorOrchestrator.Cli.Top;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Cli;
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Cli;
 

@@ -1,6 +1,4 @@
 using ActorOrchestrator.Etcd.Tests.Contract;
-using ActorOrchestrator.Interop.Tests.Net;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Contracts;
 
@@ -16,7 +14,7 @@ public class EtcdServers : IAsyncLifetime
 
     /// <summary>Whether a follower of three embedded members is tested too; by default only with AO_LONG=1.
     /// </summary>
-    protected virtual bool HasThreeMembers => !UsesGrpc && Environment.GetEnvironmentVariable("AO_LONG") is "1";
+    protected virtual bool HasThreeMembers => !UsesGrpc && TestRun.IsLong;
 
     /// <summary>Runs a test on one server after the other.</summary>
     public async Task RunAsync(Func<EtcdUnderTest, Task> test)

@@ -1,8 +1,6 @@
 using ActorOrchestrator.DotnetEtcd;
 using ActorOrchestrator.Etcd.Tests.Contract;
 using ActorOrchestrator.Interop.Tests.Chaos;
-using ActorOrchestrator.Interop.Tests.Net;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Contracts;
 

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Cli;
-using ActorOrchestrator.Interop.Tests.Servers;
 using Xunit.Abstractions;
 
 namespace ActorOrchestrator.Interop.Tests.Faults;

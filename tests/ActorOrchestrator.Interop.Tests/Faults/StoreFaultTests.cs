@@ -1,6 +1,4 @@
 using ActorOrchestrator.Interop.Tests.Cli;
-using ActorOrchestrator.Interop.Tests.Net;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Faults;
 
@@ -13,27 +11,13 @@ namespace ActorOrchestrator.Interop.Tests.Faults;
 [Collection(Lanes.Work)]
 public sealed class StoreFaultTests
 {
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task When_etcd_is_killed_and_comes_back_so_do_all_members_and_the_work(bool isThreeEmbedded)
-    {
-        await using WorkCluster cluster = await WorkCluster.StartAsync(
-            isThreeEmbedded ? ServerProcessOptions.ThreeEmbedded : new(), "a", "b", "c");
-        string old = await cluster.BeginAsync();
+    [Fact]
+    public Task When_etcd_is_killed_and_comes_back_so_do_all_members_and_the_work() => KillTheStoreAsync(new());
 
-        await cluster.Store.KillAsync();
-        foreach (AoNode node in cluster.Nodes)
-        {
-            await node.UntilAsync(status => status.SessionRemaining <= TimeSpan.Zero, $"{node.Name} has no session");
-            Assert.False((await node.StatusAsync()).IsLeader);
-        }
-
-        await cluster.Store.RestartAsync();
-        await cluster.AddJobsAsync();
-        await cluster.FinishAsync();
-        await cluster.Journal.UntilAsync(() => cluster.Journal.Candidates == 3, $"all are back, after {old} led");
-    }
+    [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
+    public Task When_three_embedded_members_are_killed_and_come_back_so_do_all_members_and_the_work() =>
+        KillTheStoreAsync(ServerProcessOptions.ThreeEmbedded);
 
     [Fact]
     public async Task When_the_leader_of_three_embedded_members_is_killed_the_work_is_finished_without_it()
@@ -74,6 +58,24 @@ public sealed class StoreFaultTests
         await cluster.AddJobsAsync();
         await cluster.FinishAsync();
         Assert.Equal(["far", cluster.Journal.Owner!], cluster.Journal.Assigners);
+    }
+
+    private static async Task KillTheStoreAsync(ServerProcessOptions store)
+    {
+        await using WorkCluster cluster = await WorkCluster.StartAsync(store, "a", "b", "c");
+        string old = await cluster.BeginAsync();
+
+        await cluster.Store.KillAsync();
+        foreach (AoNode node in cluster.Nodes)
+        {
+            await node.UntilAsync(status => status.SessionRemaining <= TimeSpan.Zero, $"{node.Name} has no session");
+            Assert.False((await node.StatusAsync()).IsLeader);
+        }
+
+        await cluster.Store.RestartAsync();
+        await cluster.AddJobsAsync();
+        await cluster.FinishAsync();
+        await cluster.Journal.UntilAsync(() => cluster.Journal.Candidates == 3, $"all are back, after {old} led");
     }
 
     private static void Cut(TcpProxy proxy, bool isMute)

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Interop.Tests.Cli;
-using ActorOrchestrator.Interop.Tests.Servers;
 using WorkAssignment;
 
 namespace ActorOrchestrator.Interop.Tests.Faults;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using ActorOrchestrator.Etcd.Tests.Contract;
-using ActorOrchestrator.Interop.Tests.Servers;
 using WorkAssignment;
 
 namespace ActorOrchestrator.Interop.Tests.Faults;

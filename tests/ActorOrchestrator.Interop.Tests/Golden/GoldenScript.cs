@@ -19,7 +19,7 @@ internal sealed class GoldenScript(int seed, GoldenVersion version)
 
     private readonly Random _random = new(seed);
     private readonly HashSet<long> _deletes = [];
-    private long _compacted;
+    private readonly HashSet<long> _compactions = [];
     private long _asked;
     private bool _compactsNext;
 
@@ -29,7 +29,11 @@ internal sealed class GoldenScript(int seed, GoldenVersion version)
     /// <summary>Learns from an answer, since steps name revisions.</summary>
     public void Learn(IMessage? response)
     {
-        _compacted = response is CompactionResponse ? _asked : _compacted;
+        if (response is CompactionResponse)
+        {
+            _compactions.Add(_asked);
+        }
+
         long revision = (response as IEtcdResponse)?.Header?.Revision ?? 0;
         if (revision > Revision)
         {
@@ -67,7 +71,7 @@ internal sealed class GoldenScript(int seed, GoldenVersion version)
         < 89 => new GoldenStep.Call(new LeaseRevokeRequest { ID = Lease() }),
         < 92 => new GoldenStep.Call(new LeaseTimeToLiveRequest { ID = Lease(), Keys = true }),
         < 93 => new GoldenStep.Call(new LeaseLeasesRequest()),
-        < 95 => new GoldenStep.Call(Hash()),
+        < 95 => Hash(),
         < 98 => new GoldenStep.Watch(Watch()),
         _ => new GoldenStep.Sync(),
     };
@@ -144,10 +148,14 @@ internal sealed class GoldenScript(int seed, GoldenVersion version)
         return new CompactionRequest { Revision = revision, Physical = true };
     }
 
-    private HashKVRequest Hash()
+    // For the target of a compaction, etcd 3.4 has no hash. Since 3.5.5 it answers with the one that it computed
+    // during that compaction, which covers more history than is left.
+    private GoldenStep Hash()
     {
         long revision = SomeRevision();
-        return new HashKVRequest { Revision = revision == _compacted && !version.HashesTheCompacted ? 0 : revision };
+        return _compactions.Contains(revision)
+            ? new GoldenStep.Sync()
+            : new GoldenStep.Call(new HashKVRequest { Revision = revision });
     }
 
     private TxnRequest Transaction()

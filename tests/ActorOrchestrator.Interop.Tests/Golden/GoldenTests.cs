@@ -1,4 +1,3 @@
-using ActorOrchestrator.Interop.Tests.Servers;
 using ActorOrchestrator.Testing.Model;
 
 namespace ActorOrchestrator.Interop.Tests.Golden;
@@ -13,12 +12,12 @@ public sealed class GoldenTests
 {
     private const int Steps = 400;
 
-    public static TheoryData<int> Seeds => [1, 2, 3, 4, 5, 6, 119];
+    public static TheoryData<int> Runs => [.. Seeds.Take(6, regressions: [119])];
 
     private static GoldenVersion Newest => new(new Version(3, 6));
 
     [Theory]
-    [MemberData(nameof(Seeds))]
+    [MemberData(nameof(Runs))]
     public async Task The_same_steps_get_the_same_answers(int seed)
     {
         List<Running> servers = [];

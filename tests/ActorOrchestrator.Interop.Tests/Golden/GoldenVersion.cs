@@ -10,7 +10,4 @@ internal sealed record GoldenVersion(Version Version)
         { Major: 3, Minor: 5 } => Version >= new Version(3, 5, 16),
         _ => true,
     };
-
-    /// <summary>Whether the compacted revision itself has a hash.</summary>
-    public bool HashesTheCompacted => Version >= new Version(3, 5, 5);
 }

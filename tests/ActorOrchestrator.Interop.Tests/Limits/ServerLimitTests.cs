@@ -1,5 +1,4 @@
 using ActorOrchestrator.Etcd.Tests.Contract;
-using ActorOrchestrator.Interop.Tests.Servers;
 using ActorOrchestrator.Testing.Model;
 using Google.Protobuf;
 

@@ -1,7 +1,5 @@
 using ActorOrchestrator.Etcd.Tests.Contract;
 using ActorOrchestrator.Interop.Tests.Chaos;
-using ActorOrchestrator.Interop.Tests.Net;
-using ActorOrchestrator.Interop.Tests.Servers;
 using Xunit.Abstractions;
 
 namespace ActorOrchestrator.Interop.Tests.Members;
@@ -19,7 +17,6 @@ public sealed class MemberFaultTests(ITestOutputHelper log) : IAsyncLifetime
     private const int Puts = 30;
     private const int Reads = 20;
 
-    private static readonly bool IsLong = Environment.GetEnvironmentVariable("AO_LONG") is "1";
     private static readonly TimeSpan Standstill = TimeSpan.FromSeconds(5);
 
     // A put through a member that hears nothing ends soon, and its writer turns to another member.
@@ -52,7 +49,7 @@ public sealed class MemberFaultTests(ITestOutputHelper log) : IAsyncLifetime
         ];
         await using var client = new WatchedClient(_cluster.Address.Endpoints);
         await using var load = new Load(client.Client, Prefix, writers: 8, Deadline, Load.Gentle);
-        int rounds = IsLong ? 50 : faults.Length;
+        int rounds = TestRun.IsLong ? 50 : faults.Length;
         for (int round = 0; round < rounds; round++)
         {
             await load.MoreAsync(Puts, Fate.Acknowledged);

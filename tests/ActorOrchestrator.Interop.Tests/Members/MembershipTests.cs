@@ -1,4 +1,3 @@
-using ActorOrchestrator.Interop.Tests.Servers;
 using Xunit.Abstractions;
 
 namespace ActorOrchestrator.Interop.Tests.Members;

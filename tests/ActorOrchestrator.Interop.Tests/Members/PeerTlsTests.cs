@@ -1,6 +1,5 @@
 using ActorOrchestrator.Cli;
 using ActorOrchestrator.Etcd.Tests.Contract;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Members;
 

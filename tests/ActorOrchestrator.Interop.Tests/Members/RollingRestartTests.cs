@@ -1,6 +1,5 @@
 using ActorOrchestrator.Cli;
 using ActorOrchestrator.Interop.Tests.Chaos;
-using ActorOrchestrator.Interop.Tests.Servers;
 using Xunit.Abstractions;
 
 namespace ActorOrchestrator.Interop.Tests.Members;

@@ -4,7 +4,6 @@ using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.Interop.Tests.Cli;
-using ActorOrchestrator.Interop.Tests.Servers;
 using Xunit.Abstractions;
 
 namespace ActorOrchestrator.Interop.Tests.Migration;
@@ -29,16 +28,19 @@ public sealed class MigrationChaosTests(ITestOutputHelper output) : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-chaos-");
     private readonly Random _random = new(1);
 
-    public static TheoryData<string> Servers() => ["etcd", "ao"];
-
     private static TimeSpan Length => TimeSpan.FromSeconds(int.Parse(
         Environment.GetEnvironmentVariable("AO_CHAOS") ?? "12", CultureInfo.InvariantCulture));
 
-    [Theory]
-    [MemberData(nameof(Servers))]
-    public async Task Processes_that_are_killed_lose_and_repeat_nothing(string server)
+    [Fact]
+    public Task Processes_that_are_killed_lose_and_repeat_nothing() => KillProcessesAsync(EtcdBinary.Embedded);
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
+    public Task Processes_that_are_killed_lose_and_repeat_nothing_on_a_real_etcd() =>
+        KillProcessesAsync(EtcdBinary.First);
+
+    private async Task KillProcessesAsync(EtcdBinary binary)
     {
-        EtcdBinary binary = server is "ao" ? EtcdBinary.Embedded : EtcdBinary.First;
         await using ServerProcess etcd = await ServerProcess.StartAsync(new() { Binary = binary });
         await using var client = EtcdClient.Connect($"{etcd.Endpoint}");
         var nodes = new Dictionary<string, AoNode>(StringComparer.Ordinal);

@@ -1,8 +1,6 @@
 using System.Threading.Channels;
 using ActorOrchestrator.DotnetEtcd;
 using ActorOrchestrator.EtcdServer;
-using ActorOrchestrator.Interop.Tests.Net;
-using ActorOrchestrator.Interop.Tests.Servers;
 using Google.Protobuf;
 using Grpc.Core;
 using Theirs = Etcdserverpb;

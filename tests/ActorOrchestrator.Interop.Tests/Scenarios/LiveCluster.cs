@@ -1,5 +1,4 @@
 using ActorOrchestrator.Etcd.Tests.Contract;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Scenarios;
 
@@ -48,16 +47,13 @@ internal sealed class LiveCluster : IAsyncDisposable
     }
 
     /// <summary>Waits for something. Looks all the time that no two members say that they lead (L9).</summary>
-    public async Task UntilAsync(Func<bool> wanted, string what)
-    {
-        using var patience = new CancellationTokenSource(RealTime.Patience, RealTime.Clock);
-        while (!wanted())
+    public Task UntilAsync(Func<bool> wanted, string what) => RealTime.UntilAsync(
+        () =>
         {
-            Assert.False(patience.IsCancellationRequested, $"Not within {RealTime.Patience}: {what}.");
             AssertOneLeader();
-            await Task.Delay(Pause, RealTime.Clock);
-        }
-    }
+            return wanted();
+        },
+        every: Pause, what: what);
 
     /// <summary>Waits until one leads.</summary>
     public async Task<LiveMember> LeaderAsync(LiveMember? except = null)
@@ -72,25 +68,18 @@ internal sealed class LiveCluster : IAsyncDisposable
     /// <summary>The members in the order in which they stand in the election, as soon as there are so many.</summary>
     public async Task<string[]> QueueAsync(int count)
     {
-        using var patience = new CancellationTokenSource(RealTime.Patience, RealTime.Clock);
-        while (true)
-        {
-            RangeResponse candidates = await ReadAsync("/app/__ao__/owner/");
-            if (candidates.Kvs.Count == count)
-            {
-                RangeResponse members = await ReadAsync("/app/__ao__/member/");
-                return
-                [
-                    .. from candidate in candidates.Kvs
-                       orderby candidate.CreateRevision
-                       join member in members.Kvs on candidate.Lease equals member.Lease
-                       select member.Key.ToText().Split('/')[^1],
-                ];
-            }
-
-            Assert.False(patience.IsCancellationRequested, $"Not {count} candidates: {candidates}");
-            await Task.Delay(Pause, RealTime.Clock);
-        }
+        RangeResponse candidates = new();
+        await RealTime.UntilAsync(
+            async () => (candidates = await ReadAsync("/app/__ao__/owner/")).Kvs.Count == count,
+            () => $"{candidates}", Pause, $"{count} candidates");
+        RangeResponse members = await ReadAsync("/app/__ao__/member/");
+        return
+        [
+            .. from candidate in candidates.Kvs
+               orderby candidate.CreateRevision
+               join member in members.Kvs on candidate.Lease equals member.Lease
+               select member.Key.ToText().Split('/')[^1],
+        ];
     }
 
     public async Task PutAsync(EtcdKey key, string value) => await Etcd.Kv.PutAsync(key.Bytes.ToText(), value);

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using ActorOrchestrator.Interop.Tests.Servers;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Interop.Tests.Scenarios;

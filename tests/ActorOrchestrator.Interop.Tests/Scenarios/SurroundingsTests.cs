@@ -1,5 +1,3 @@
-using ActorOrchestrator.Interop.Tests.Net;
-using ActorOrchestrator.Interop.Tests.Servers;
 using Google.Protobuf;
 using static ActorOrchestrator.OrchestratorProtocol;
 using PermissionType = ActorOrchestrator.Etcd.Protocol.Permission.Types.Type;
@@ -28,11 +26,7 @@ public sealed class SurroundingsTests
             o.RequestTimeout = TimeSpan.FromMilliseconds(500);
             App.Idle(o);
         });
-        using var patience = new CancellationTokenSource(RealTime.Patience, RealTime.Clock);
-        while (member.Log.Of(SessionRefused).Count == 0)
-        {
-            await Task.Delay(Pause, RealTime.Clock, patience.Token);
-        }
+        await RealTime.UntilAsync(() => member.Log.Of(SessionRefused).Count > 0);
 
         OrchestratorStatus status = await member.AskAsync(new GetStatus());
         await RealTime.Expect(member.DisposeAsync().AsTask(), "the end of the host");

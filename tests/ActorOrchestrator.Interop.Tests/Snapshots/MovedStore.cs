@@ -1,4 +1,3 @@
-using ActorOrchestrator.Interop.Tests.Servers;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Interop.Tests.Snapshots;

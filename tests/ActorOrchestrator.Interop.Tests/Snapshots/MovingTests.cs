@@ -1,5 +1,4 @@
 using ActorOrchestrator.Cli;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Snapshots;
 

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Interop.Tests.Chaos;
-using ActorOrchestrator.Interop.Tests.Servers;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Interop.Tests.Tls;

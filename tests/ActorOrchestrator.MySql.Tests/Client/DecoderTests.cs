@@ -10,6 +10,7 @@ using ActorOrchestrator.MySql.Wire;
 namespace ActorOrchestrator.MySql.Tests.Client;
 
 /// <summary>Goal: what a healthy server rarely sends is read or refused. Method: events written by hand.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class DecoderTests
 {
     // The type, then the body. The table is d.t (INT, DECIMAL(4,2), VARCHAR(9), TIME(2), JSON).
@@ -39,7 +40,7 @@ public sealed class DecoderTests
 
         foreach ((byte[] victim, int at) in events.SelectMany(one => one.Select((_, at) => (one, at))))
         {
-            for (int value = 0; value < 256; value += value is < 20 or > 240 || at == 0 || TestServers.IsLong ? 1 : 17)
+            for (int value = 0; value < 256; value += value is < 20 or > 240 || at == 0 || TestRun.IsLong ? 1 : 17)
             {
                 byte[] damaged = [.. victim[..at], (byte)value, .. value == victim[at] ? [] : victim[(at + 1)..]];
                 try

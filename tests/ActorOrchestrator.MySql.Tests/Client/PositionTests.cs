@@ -3,6 +3,7 @@ using ActorOrchestrator.MySql.Positions;
 namespace ActorOrchestrator.MySql.Tests.Client;
 
 /// <summary>Goal: positions and GTID sets have one text. Method: examples, and a plain set as the model.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class PositionTests
 {
     private const string A = "3e11fa47-71ca-11e1-9e33-c80aa9429562";

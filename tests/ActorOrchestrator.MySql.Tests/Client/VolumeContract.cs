@@ -7,6 +7,7 @@ using Xunit.Abstractions;
 namespace ActorOrchestrator.MySql.Tests.Client;
 
 /// <summary>Goal: a large transaction streams. Method: read one, a million rows with AO_LONG; print the rate.</summary>
+[Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class VolumeContract(BinlogServer fixture, ITestOutputHelper output) : BinlogRig(fixture)
 {
     [Theory]
@@ -14,7 +15,7 @@ public sealed class VolumeContract(BinlogServer fixture, ITestOutputHelper outpu
     [InlineData(true)]
     public async Task A_large_transaction_arrives_in_small_events(bool isCompressed)
     {
-        long count = TestServers.IsLong ? 1 << 20 : 1 << 14;
+        long count = TestRun.IsLong ? 1 << 20 : 1 << 14;
         await RunAsync($"""
             CREATE TABLE a (id BIGINT, n INT, name VARCHAR(40), price DECIMAL(12,2), made DATETIME(3));
             SET GLOBAL {Compression} = {isCompressed}

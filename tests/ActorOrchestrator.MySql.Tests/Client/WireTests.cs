@@ -4,6 +4,7 @@ using ActorOrchestrator.MySql.Wire;
 namespace ActorOrchestrator.MySql.Tests.Client;
 
 /// <summary>Goal: options, packets and logins keep their bounds and secrets. Method: streams in memory.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class WireTests
 {
     private static readonly BinlogOptions Options = new() { User = "u", Password = "secret" };

@@ -9,7 +9,7 @@ public sealed class MemoryStorageTests
     [Fact]
     public void It_answers_like_a_list()
     {
-        for (int seed = 0; seed < 20; seed++)
+        Seeds.ForEach(20, first: 0, test: seed =>
         {
             var random = new Random(seed);
             var storage = new MemoryStorage(ConfState.Of(1));
@@ -28,7 +28,7 @@ public sealed class MemoryStorageTests
             }
 
             Assert.All(given, pair => Assert.Equal(pair.Copy, pair.Entries.ToArray()));
-        }
+        });
     }
 
     [Fact]

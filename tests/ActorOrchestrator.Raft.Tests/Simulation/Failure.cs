@@ -44,7 +44,7 @@ internal sealed record Failure(RunPlan Plan, Exception Cause, int Step, long At)
         return string.Create(
             CultureInfo.InvariantCulture,
             $"""
-            Seed {Plan.Seed} fails at step {Step}, {At} ms. Keep it in testdata/seeds.txt.
+            Seed {Plan.Seed} fails at step {Step}, {At} ms.
             {(Cause is LawBrokenException ? Cause.Message : Cause)}
             {Plan.Members} members, {Plan with { Faults = [] }}
             {string.Join('\n', Plan.Faults)}

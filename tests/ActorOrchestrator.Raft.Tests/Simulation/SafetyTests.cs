@@ -13,16 +13,13 @@ public sealed class SafetyTests
     private const int SeedsToNotice = 200;
 
     [Fact]
-    public void No_schedule_breaks_an_invariant()
+    public void No_schedule_breaks_an_invariant() => Seeds.ForEach(SeedsUsual, seed =>
     {
-        foreach (int seed in Seeds.Take(SeedsUsual))
+        if (Failure.Of(Plans.RunPlan.Make(seed)) is { } failure)
         {
-            if (Failure.Of(Plans.RunPlan.Make(seed)) is { } failure)
-            {
-                Assert.Fail(failure.Shorten().Tell());
-            }
+            Assert.Fail(failure.Shorten().Tell());
         }
-    }
+    });
 
     [Theory]
     [InlineData(nameof(Cheat.SendUnsynced), Laws.Law.Promise)]

@@ -5,6 +5,7 @@ namespace ActorOrchestrator.Simulation.Tests.Chaos;
 /// Method: each seed is a cluster, a plan of faults and an order of things, in virtual time. That the laws are looked
 /// at is shown by wrapped loops that break them.
 /// </summary>
+[Trait(Tier.Name, Tier.Full)]
 public sealed class ChaosTests
 {
     // Half of the laws are noticed with the first seeds; this is enough for the rarest of them.
@@ -12,12 +13,13 @@ public sealed class ChaosTests
 
     private static readonly TimeSpan Faults = TimeSpan.FromMinutes(1.5);
 
+    // 1 and 9: progress from before a watch was created moved it past events that it had not seen.
+    // 14: a revision was written and compacted in one step, so the checks never saw it.
     [Fact]
-    public Task No_fault_breaks_a_law() => Seeds.RunAsync("chaos", 12, seed =>
+    public void No_fault_breaks_a_law() => Seeds.ForEach(12, regressions: [1, 9, 14], test: seed =>
     {
         string? broken = Broken(seed, Law.None);
         Assert.True(broken is null, broken);
-        return Task.CompletedTask;
     });
 
     [Theory]

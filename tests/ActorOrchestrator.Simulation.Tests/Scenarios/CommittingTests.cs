@@ -15,14 +15,14 @@ public sealed class CommittingTests
 
     [Fact]
     public Task S04_No_increment_is_lost_or_doubled_when_answers_are_lost() =>
-        Seeds.RunAsync("S04", 40, seed => AddTogetherAsync(seed, times: 30, Interleaved(seed)
+        Seeds.ForEachAsync(40, seed => AddTogetherAsync(seed, times: 30, Interleaved(seed)
             .With(new FaultTrigger.Chance(0.05), new Fault.DropResponse(), new FaultMatch("Txn"))
             .With(new FaultTrigger.Chance(0.05), new Fault.DropRequest(), new FaultMatch("Txn"))
             .With(new FaultTrigger.Chance(0.05), new Fault.Reorder(), new FaultMatch("Txn"))));
 
     [Fact]
     public Task S04_What_follows_a_claim_is_done_once_by_whoever_has_claimed() =>
-        Seeds.RunAsync("S04-then", 20, async seed =>
+        Seeds.ForEachAsync(20, async seed =>
         {
             List<long> done = [];
             await using TestCluster cluster = await TestCluster.StartAsync(
@@ -68,7 +68,7 @@ public sealed class CommittingTests
 
     [Fact]
     public Task S07_A_tree_finishes_when_its_last_groups_are_committed_and_not_before() =>
-        Seeds.RunAsync("S07", 20, async seed =>
+        Seeds.ForEachAsync(20, async seed =>
         {
             SingleKey<string> first = App.Texts.At("1");
             SingleKey<string> second = App.Texts.At("2");

@@ -16,7 +16,7 @@ public sealed class LeadingTests
 
     [Fact]
     public Task S10_A_leader_without_its_lease_stops_before_the_next_one_begins() =>
-        Seeds.RunAsync("S10", 25, async seed =>
+        Seeds.ForEachAsync(25, async seed =>
         {
             await using TestCluster cluster = await TestCluster.StartAsync(
                 members: 3, seed, Sign, new ModelEtcdOptions { Latency = TimeSpan.FromMilliseconds(1 + (seed % 7)) });
@@ -62,7 +62,7 @@ public sealed class LeadingTests
 
     [Fact]
     public Task S10_A_leader_that_stands_still_is_none_and_writes_nothing_when_it_goes_on() =>
-        Seeds.RunAsync("S10-still", 20, async seed =>
+        Seeds.ForEachAsync(20, async seed =>
         {
             await using TestCluster cluster = await TestCluster.StartAsync(members: 2, seed, Sign);
             TestMember old = await cluster.LeaderAsync();
@@ -102,7 +102,7 @@ public sealed class LeadingTests
 
     [Fact]
     public Task S11_Leaders_follow_each_other_in_the_order_of_the_queue() =>
-        Seeds.RunAsync("S11", 20, async seed =>
+        Seeds.ForEachAsync(20, async seed =>
         {
             await using TestCluster cluster = await TestCluster.StartAsync(members: 0, seed, Sign);
             for (int i = 1; i <= 3; i++)

@@ -52,7 +52,7 @@ public sealed class LeavingTests
 
     [Fact]
     public Task S13_A_campaign_that_succeeds_after_a_drain_began_is_never_seen() =>
-        Seeds.RunAsync("S13", 60, async seed =>
+        Seeds.ForEachAsync(60, async seed =>
         {
             TimeSpan instant = await AboutToWinAsync(seed);
             await using TestCluster cluster = await TestCluster.StartAsync(members: 1, seed);
@@ -99,7 +99,7 @@ public sealed class LeavingTests
 
     [Fact]
     public Task S15_Who_is_evicted_never_leads_until_that_is_cancelled() =>
-        Seeds.RunAsync("S15", 40, async seed =>
+        Seeds.ForEachAsync(40, async seed =>
         {
             TimeSpan instant = await AboutToWinAsync(seed);
             List<FenceToken?> ticks = [];

@@ -79,7 +79,7 @@ public sealed class MigrationTests
 
     [Fact]
     public Task S18_A_migration_goes_on_where_a_crash_has_left_it() =>
-        Seeds.RunAsync("S18", 30, async seed =>
+        Seeds.ForEachAsync(30, async seed =>
         {
             await using TestCluster cluster = await TestCluster.StartAsync(members: 2, seed, o =>
             {

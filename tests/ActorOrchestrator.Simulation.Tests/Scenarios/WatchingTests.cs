@@ -43,7 +43,7 @@ public sealed class WatchingTests
 
     [Fact]
     public Task S02_Every_revision_after_the_list_is_applied_once_and_in_order() =>
-        Seeds.RunAsync("S02", 25, async seed =>
+        Seeds.ForEachAsync(25, async seed =>
         {
             var slow = new Fault.Delay(Before: Millisecond, After: TimeSpan.FromMilliseconds(40));
             FaultPlan faults = new FaultPlan(seed, [])

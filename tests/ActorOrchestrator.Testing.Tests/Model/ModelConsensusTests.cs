@@ -123,10 +123,7 @@ public sealed class ModelConsensusTests
     [Fact]
     public void After_any_faults_the_members_agree_and_have_every_acknowledged_write()
     {
-        for (int seed = 1; seed <= 25; seed++)
-        {
-            Storm(seed);
-        }
+        Seeds.ForEach(25, seed => Storm(seed));
 
         Assert.Equal(Storm(1), Storm(1));
     }

@@ -71,15 +71,15 @@ public sealed class HoconFileTests : IDisposable
         Assert.Empty(Read(Good));
 
         int refused = 0;
-        for (int seed = 0; seed < 3_000; seed++)
+        await Seeds.ForEachAsync(3_000, first: 0, test: async seed =>
         {
             string text = Changed(new Random(seed), pieces);
 
             // A thread of its own: a text by which the parser hangs ends the test, and not the whole run.
             refused += (await Task.Run(() => Read(text)).WaitAsync(Hosts.Long)).Count > 0 ? 1 : 0;
-        }
+        });
 
-        Assert.InRange(refused, 500, 2_900);
+        Assert.True(Seeds.AreChosen || refused is >= 500 and <= 2_900, $"{refused} texts were refused.");
     }
 
     private static string Changed(Random random, string[] pieces)

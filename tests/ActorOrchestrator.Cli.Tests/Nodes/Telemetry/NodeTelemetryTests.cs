@@ -93,18 +93,8 @@ public sealed partial class NodeTelemetryTests
     }
 
     /// <summary>The orchestrator's section of the page; this member runs no migration, feed or Akka.Cluster.</summary>
-    private static string Reference()
-    {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(folder.FullName, "ActorOrchestrator.sln")))
-        {
-            folder = folder.Parent ?? throw new DirectoryNotFoundException("The tests are not in a checkout.");
-        }
-
-        return File.ReadAllText(Path.Combine(folder.FullName, "docs", "reference", "metrics.md"))
-            .Split("\n## ")
-            .Single(section => section.StartsWith("The orchestrator\n", StringComparison.Ordinal));
-    }
+    private static string Reference() => Checkout.Read("docs/reference/metrics.md").Split("\n## ")
+        .Single(section => section.StartsWith("The orchestrator\n", StringComparison.Ordinal));
 
     private static string NameOf(ByteString span) => OtlpReceiver.Fields(span, 5).Single().ToStringUtf8();
 

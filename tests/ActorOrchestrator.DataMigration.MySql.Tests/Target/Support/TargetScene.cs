@@ -81,17 +81,12 @@ public abstract class TargetScene(ServerFixture fixture) : IAsyncLifetime
     /// <summary>Waits until a query has a row. Only the server knows when one of its sessions waits.</summary>
     internal async Task<string> UntilAsync(string query)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        while (true)
-        {
-            if (await Server.ScalarAsync(query, patience.Token) is { } found)
-            {
-                return found;
-            }
-
-            // InnoDB refreshes its list of transactions only after 100 ms without a reader.
-            await Task.Delay(TimeSpan.FromMilliseconds(120), TimeProvider.System, patience.Token);
-        }
+        // InnoDB refreshes its list of transactions only after 100 ms without a reader.
+        string? found = null;
+        await RealTime.UntilAsync(
+            async () => (found = await Server.ScalarAsync(query)) is not null,
+            every: TimeSpan.FromMilliseconds(120), what: query);
+        return found!;
     }
 }
 

@@ -18,14 +18,8 @@ public sealed class OptimistPropertyTests
     ];
 
     [Fact]
-    public void All_tables_end_as_one_and_meanwhile_all_rows_fit()
-    {
-        // The first ones have found something once.
-        foreach (int seed in (int[])[2, 12, 47, 82, 93, 130, 233, 345, .. Enumerable.Range(3, 9)])
-        {
-            Run(seed);
-        }
-    }
+    public void All_tables_end_as_one_and_meanwhile_all_rows_fit() =>
+        Seeds.ForEach(9, Run, first: 3, regressions: [2, 12, 47, 82, 93, 130, 233, 345]);
 
     private static void Run(int seed)
     {

@@ -1,6 +1,5 @@
 using System.Text;
 using ActorOrchestrator.DataMigration.Workers;
-using ActorOrchestrator.Tests.Hosting;
 using static ActorOrchestrator.DataMigration.Tests.Workers.EventLog.RunnerRig;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;

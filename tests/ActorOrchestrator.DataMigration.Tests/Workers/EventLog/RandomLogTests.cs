@@ -20,7 +20,7 @@ public sealed class RandomLogTests
     [InlineData(ShardMode.Optimistic)]
     public async Task The_downstream_equals_a_replay_of_all_shards(ShardMode mode)
     {
-        for (int seed = 0; seed < Runs; seed++)
+        await Seeds.ForEachAsync(Runs, first: 0, test: async seed =>
         {
             var random = new Random(seed);
             var rig = new RunnerRig(mode);
@@ -68,7 +68,7 @@ public sealed class RandomLogTests
             // Writing a row twice does not show in the rows, but here.
             Assert.Equal((seed, shards.Sum(shard => shard.RowEvents)), (seed, runner.Status.Rows));
             Assert.Equal(ddls, history.Count(line => line.StartsWith("Executed", StringComparison.Ordinal)));
-        }
+        });
     }
 
     /// <summary>One upstream table as it is in its own database. The first column after the key is <c>a</c>.</summary>

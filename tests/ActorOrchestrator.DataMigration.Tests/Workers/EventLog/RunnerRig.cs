@@ -54,13 +54,8 @@ internal sealed class RunnerRig
         Files.Write($"s1/schema/{table}.sql", 0, System.Text.Encoding.UTF8.GetBytes($"CREATE TABLE {table} {columns}"));
 
     /// <summary>Adds lines to the log; <c>'</c> stands for <c>"</c>.</summary>
-    public void Log(params string[] lines)
-    {
-        foreach (string line in lines)
-        {
-            Files.Append("s1/log/000001.jsonl", $"{line.Replace('\'', '"')}\n");
-        }
-    }
+    public void Log(params string[] lines) =>
+        Files.Append("s1/log/000001.jsonl", string.Concat(lines.Select(line => $"{line.Replace('\'', '"')}\n")));
 
     public static string Insert(string table, int id, string a) =>
         string.Create(

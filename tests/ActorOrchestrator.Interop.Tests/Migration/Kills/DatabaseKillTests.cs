@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.LocalServers;
-using ActorOrchestrator.Interop.Tests.Servers;
 using MySqlConnector;
 using Xunit.Abstractions;
 
@@ -19,9 +18,8 @@ namespace ActorOrchestrator.Interop.Tests.Migration.Kills;
 public sealed class DatabaseKillTests(ITestOutputHelper log)
 {
     private static readonly string[] Modes = ["pessimistic", "optimistic"];
-    private static readonly bool IsLong = Environment.GetEnvironmentVariable("AO_LONG") is "1";
-    private static readonly int Rounds = IsLong ? 20 : 3;
-    private static readonly int Alters = IsLong ? 24 : 4;
+    private static readonly int Rounds = TestRun.IsLong ? 20 : 3;
+    private static readonly int Alters = TestRun.IsLong ? 24 : 4;
 
     [Fact]
     public async Task A_merge_under_load_is_exact_although_workers_leaders_and_servers_are_killed()
@@ -36,7 +34,7 @@ public sealed class DatabaseKillTests(ITestOutputHelper log)
         ShardWriter[] shards =
         [
             .. new[] { east, east, west, west }
-                .Select((server, at) => new ShardWriter(server, at + 1, IsLong ? 100_000 : 15_000, Alters)),
+                .Select((server, at) => new ShardWriter(server, at + 1, TestRun.IsLong ? 100_000 : 15_000, Alters)),
         ];
         await Task.WhenAll([cluster.StartAsync(), .. shards.Select(shard => shard.CreateAsync())]);
         using var stop = new CancellationTokenSource();

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli;
 using ActorOrchestrator.Interop.Tests.Cli;
-using ActorOrchestrator.Interop.Tests.Servers;
 
 namespace ActorOrchestrator.Interop.Tests.Migration.Kills;
 

@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using ActorOrchestrator.Cli.LocalServers;
-using ActorOrchestrator.Interop.Tests.Servers;
 using MySqlConnector;
 using static System.FormattableString;
 

@@ -1,0 +1,81 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using ActorOrchestrator.TestRunner;
+
+// .ci/build.cs starts this in the root of the checkout: "install [option...]" before the build, "run" after it.
+const int Interrupted = 130;
+
+Selection selection;
+try
+{
+    selection = Selection.Parse(args.AsSpan(1));
+}
+catch (FormatException wrong)
+{
+    await Console.Error.WriteLineAsync(wrong.Message);
+    return 2;
+}
+
+ImmutableArray<TestProject> projects = TestProject.FindAll();
+return args[0] is "install" ? Install() : await RunAsync();
+
+int Install()
+{
+    var setup = new Setup
+    {
+        IsCi = Environment.GetEnvironmentVariable("CI")?.ToLowerInvariant() is not (null or "" or "0" or "false"),
+        Output = Console.Out,
+        Keyboard = Console.IsInputRedirected || Console.IsOutputRedirected ? null : Console.In,
+        HasProgram = Need.Exists,
+        Execute = command =>
+        {
+            using var process = Process.Start(command[0], command[1..]);
+            process.WaitForExit();
+            return process.ExitCode;
+        },
+    };
+    return selection.IsUnit || setup.Install(projects.SelectMany(project => project.Needs)) ? 0 : 1;
+}
+
+async Task<int> RunAsync()
+{
+    using var stop = new CancellationTokenSource();
+    using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
+    using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
+
+    // Results of an earlier run must not be counted; those of test stay while test --slow runs.
+    string folder = Path.Combine("artifacts", selection.IsSlow ? "test-results-slow" : "test-results");
+    Directory.CreateDirectory(folder).Delete(recursive: true);
+    Directory.CreateDirectory(folder);
+
+    long began = Stopwatch.GetTimestamp();
+    var plan = Plan.Of(projects, selection, project => TestProject.TiersIn(project.Assembly));
+    if (selection is { IsUnit: false, Filter: null }) // For a few tests it costs more than it saves.
+    {
+        Console.Write("Compiling ahead of time … ");
+        await new ReadyToRun(Path.Combine("artifacts", "ready-to-run"))
+            .ApplyAsync(plan.Jobs.Select(job => Path.GetDirectoryName(job.Project.Assembly)!));
+        Console.WriteLine($"{Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s");
+    }
+
+    Console.WriteLine($"Testing {plan.Jobs.Length} projects; results go to {folder} …");
+    var dotnet = new DotnetTest(folder);
+    ImmutableArray<ProjectResult> results =
+        await Lanes.RunAsync(plan.Jobs, job => dotnet.RunAsync(job, stop.Token), stop.Token);
+    if (stop.IsCancellationRequested)
+    {
+        await Console.Error.WriteLineAsync("Interrupted.");
+        return Interrupted;
+    }
+
+    var report = new Report(results, plan.NotRun, IsFiltered: selection.Filter is not null);
+    Console.WriteLine($"{Stopwatch.GetElapsedTime(began).TotalSeconds,6:0} s  in all");
+    Console.WriteLine(string.Join(Environment.NewLine, report.Lines()));
+    return report.HasPassed ? 0 : 1;
+
+    void Stop(PosixSignalContext signal)
+    {
+        signal.Cancel = true;
+        stop.Cancel();
+    }
+}

@@ -1,0 +1,49 @@
+namespace ActorOrchestrator.TestRunner;
+
+/// <summary>Which tests were asked for. Classes say where they belong by the trait <c>Tier</c> of tests/Support.
+/// </summary>
+/// <param name="IsUnit"><c>--unit</c>: quick tests without a server.</param>
+/// <param name="IsSlow"><c>--slow</c>: what a run without options leaves out.</param>
+/// <param name="Filter"><c>--filter</c>: an expression of <c>dotnet test</c>. Alone, it searches all tiers.</param>
+internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, string? Filter = null)
+{
+    /// <exception cref="FormatException">An option is unknown, or the options contradict each other.</exception>
+    public static Selection Parse(ReadOnlySpan<string> options)
+    {
+        Selection selection = options switch
+        {
+            [] => new(),
+            ["--unit", .. var rest] => Parse(rest) with { IsUnit = true },
+            ["--slow", .. var rest] => Parse(rest) with { IsSlow = true },
+            ["--filter", var filter, .. var rest] => Parse(rest) with { Filter = filter },
+            _ => throw new FormatException($"Unknown option '{options[0]}': type ./build.sh help."),
+        };
+        return selection is { IsUnit: true, IsSlow: true }
+            ? throw new FormatException("No test is both --unit and --slow: give one of them.")
+            : selection;
+    }
+
+    /// <summary>Whether a project is worth starting.</summary>
+    /// <param name="project">The project.</param>
+    /// <param name="tiers">The tiers that its classes name.</param>
+    public bool Includes(TestProject project, IReadOnlySet<string> tiers) => this switch
+    {
+        { IsSlow: true } => project.IsSlow || tiers.Contains("Slow"),
+        { IsUnit: true } => !project.IsSlow && (project.Needs.IsEmpty || tiers.Contains("Unit")),
+        _ => !project.IsSlow || Filter is not null,
+    };
+
+    /// <summary>The expression that selects in a project; null selects all.</summary>
+    /// <remarks>The expressions for no option and for <c>--slow</c> are each other's negation, so no test is in
+    /// neither, whatever its traits say.</remarks>
+    public string? ExpressionFor(TestProject project)
+    {
+        string? tier = this switch
+        {
+            { IsUnit: true } => project.Needs.IsEmpty ? "Tier!=Slow&Tier!=Full" : "Tier=Unit",
+            { IsSlow: true } => project.IsSlow ? null : "Tier=Slow",
+            _ => Filter is null ? "Tier!=Slow" : null,
+        };
+        return tier is not null && Filter is not null ? $"({tier})&({Filter})" : tier ?? Filter;
+    }
+}

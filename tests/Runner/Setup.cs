@@ -1,0 +1,83 @@
+namespace ActorOrchestrator.TestRunner;
+
+/// <summary>Installs the programs that tests need, after saying which. On a terminal it asks first.</summary>
+internal sealed class Setup
+{
+    /// <summary>Whether a missing program fails the run. Elsewhere its tests are named as not run.</summary>
+    public required bool IsCi { get; init; }
+
+    public required TextWriter Output { get; init; }
+
+    /// <summary>Where a person answers; null without a terminal.</summary>
+    public required TextReader? Keyboard { get; init; }
+
+    /// <summary>Whether a package manager is on this machine.</summary>
+    public required Func<string, bool> HasProgram { get; init; }
+
+    /// <summary>Runs a command on the terminal, and returns its exit code.</summary>
+    public required Func<string[], int> Execute { get; init; }
+
+    /// <returns>Whether the run may continue.</returns>
+    public bool Install(IEnumerable<Need> needs)
+    {
+        Need[] missing = [.. needs.Distinct().Where(need => !need.IsInstalled())];
+        List<(string What, string[] Command)> steps = [];
+        string[] packages = [.. missing.SelectMany(need => need.DebianPackages)];
+        if (packages is not [] && HasProgram("apt-get"))
+        {
+            steps.Add((
+                $"{string.Join(' ', packages)}: with apt-get, as root; no service is started",
+                ["sh", ".ci/install-debian.sh", .. packages]));
+        }
+
+        if (missing.Any(need => need.DebianPackages.IsEmpty) && HasProgram("micromamba"))
+        {
+            steps.Add((
+                $"{Need.MySql.Name}: with micromamba from conda-forge, into {Need.MySqlFolder}",
+                ["sh", ".ci/install-mysql.sh", Need.MySqlFolder]));
+        }
+
+        if (steps is not [] && IsAllowed(steps.Select(step => step.What)))
+        {
+            foreach ((_, string[] command) in steps)
+            {
+                if (Execute(command) is not 0 and int exit)
+                {
+                    Output.WriteLine($"{command[1]} failed with exit code {exit}.");
+                }
+            }
+        }
+
+        Need[] still = [.. missing.Where(need => !need.IsInstalled())];
+        foreach (Need need in still)
+        {
+            Output.WriteLine($"{need.Name} is missing{(IsCi ? "" : ", so its tests will not run")}. {Advice(need)}");
+        }
+
+        return !IsCi || still is [];
+    }
+
+    private static string Advice(Need need) => need switch
+    {
+        { DebianPackages.IsEmpty: true } => "Install micromamba, then type ./build.sh install.",
+        { Property: "NeedsNode" } => "Install it from https://nodejs.org; Debian 12's is too old.",
+        _ => $"On Debian, type sudo apt-get install {string.Join(' ', need.DebianPackages)}.",
+    };
+
+    private bool IsAllowed(IEnumerable<string> steps)
+    {
+        Output.WriteLine("The tests need programs that are missing. To be installed:");
+        foreach (string step in steps)
+        {
+            Output.WriteLine($"  {step}");
+        }
+
+        if (Keyboard is null || IsCi)
+        {
+            return true;
+        }
+
+        Output.Write("Install them? [y/N] ");
+        return Keyboard.ReadLine()?.Trim().ToLowerInvariant() is "y" or "yes";
+    }
+}

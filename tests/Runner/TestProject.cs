@@ -1,0 +1,56 @@
+using System.Reflection.Metadata;
+using System.Reflection.PortableExecutable;
+using System.Xml.Linq;
+
+namespace ActorOrchestrator.TestRunner;
+
+/// <summary>What a test project says about itself in its project file.</summary>
+/// <param name="Name">Of its folder, its project file and its assembly.</param>
+/// <param name="Needs">Programs, such as <c>&lt;NeedsEtcd&gt;true&lt;/NeedsEtcd&gt;</c>.</param>
+/// <param name="IsSlow"><c>SlowTests</c>: all of it runs only in <c>--slow</c>.</param>
+/// <param name="MostlyWaits"><c>MostlyWaits</c>: for leases and elections, so it runs beside those that compute.
+/// </param>
+internal sealed record TestProject(
+    string Name, ImmutableArray<Need> Needs, bool IsSlow = false, bool MostlyWaits = false)
+{
+    public string Assembly => Path.Combine("tests", Name, "bin", "Debug", "net10.0", $"{Name}.dll");
+
+    public static ImmutableArray<TestProject> FindAll() =>
+    [
+        .. from folder in Directory.GetDirectories("tests", "*.Tests").Order(StringComparer.Ordinal)
+           from file in Directory.GetFiles(folder, "*.csproj")
+           select Parse(Path.GetFileNameWithoutExtension(file), XDocument.Load(file)),
+    ];
+
+    public static TestProject Parse(string name, XDocument file)
+    {
+        bool Says(string property) => file.Descendants(property).Any(value => (bool)value);
+        return new(name, [.. Need.All.Where(need => Says(need.Property))], Says("SlowTests"), Says("MostlyWaits"));
+    }
+
+    /// <summary>The values of the trait <c>Tier</c> in a built assembly. Asking <c>dotnet test</c> takes seconds.
+    /// </summary>
+    public static ImmutableHashSet<string> TiersIn(string assembly)
+    {
+        using var image = new PEReader(File.OpenRead(assembly));
+        MetadataReader metadata = image.GetMetadataReader();
+        ImmutableHashSet<string> tiers = [];
+        foreach (CustomAttribute attribute in metadata.CustomAttributes.Select(metadata.GetCustomAttribute))
+        {
+            if (attribute.Constructor.Kind is HandleKind.MemberReference
+                && metadata.GetMemberReference((MemberReferenceHandle)attribute.Constructor).Parent is
+                { Kind: HandleKind.TypeReference } type
+                && metadata.GetString(metadata.GetTypeReference((TypeReferenceHandle)type).Name) is "TraitAttribute")
+            {
+                BlobReader arguments = metadata.GetBlobReader(attribute.Value);
+                arguments.ReadUInt16(); // The prolog of every attribute.
+                if (arguments.ReadSerializedString() is "Tier" && arguments.ReadSerializedString() is { } tier)
+                {
+                    tiers = tiers.Add(tier);
+                }
+            }
+        }
+
+        return tiers;
+    }
+}

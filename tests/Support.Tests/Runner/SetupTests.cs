@@ -1,0 +1,77 @@
+using ActorOrchestrator.TestRunner;
+
+namespace ActorOrchestrator.TestSupport.Tests.Runner;
+
+/// <summary>Goal: nothing is installed unannounced, or against an answer; in CI nothing may stay missing.</summary>
+public sealed class SetupTests
+{
+    private readonly StringWriter _output = new();
+    private bool _isInstalled;
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("y\n", false)]
+    [InlineData(" Yes\n", false)]
+    [InlineData("n\n", true)]
+    public void What_is_missing_is_listed_before_it_is_installed(string? answer, bool isCi)
+    {
+        Assert.True(Install(answer, isCi));
+
+        Assert.Matches(
+            @"(?s)^[^\n]*To be installed:\s+a-server: with apt-get, as root.*ran sh \S+debian\.sh a-server\s+$",
+            $"{_output}");
+        Assert.Equal(answer is not null && !isCi, $"{_output}".Contains("[y/N]", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("n\n")]
+    [InlineData("\n")]
+    [InlineData("")]
+    public void Without_a_yes_nothing_is_installed_and_the_run_continues(string answer)
+    {
+        Assert.True(Install(answer, isCi: false));
+
+        Assert.False(_isInstalled);
+        Assert.Contains("A is missing, so its tests will not run.", $"{_output}", StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, 100)]
+    [InlineData(false, 0)]
+    public void In_CI_a_program_that_cannot_be_installed_fails_the_run(bool hasInstaller, int exitCode)
+    {
+        Assert.False(Install(answer: null, isCi: true, hasInstaller, exitCode));
+        Assert.True(Install(answer: null, isCi: false, hasInstaller, exitCode));
+
+        Assert.Contains("type sudo apt-get install a-server", $"{_output}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void If_all_is_there_nothing_is_said_or_asked()
+    {
+        _isInstalled = true;
+
+        Assert.True(Install("n\n", isCi: false));
+
+        Assert.Empty($"{_output}");
+    }
+
+    private bool Install(string? answer, bool isCi, bool hasInstaller = true, int exitCode = 0)
+    {
+        var setup = new Setup
+        {
+            IsCi = isCi,
+            Output = _output,
+            Keyboard = answer is null ? null : new StringReader(answer),
+            HasProgram = _ => hasInstaller,
+            Execute = command =>
+            {
+                _output.WriteLine($"ran {string.Join(' ', command)}");
+                _isInstalled = exitCode == 0;
+                return exitCode;
+            },
+        };
+        var need = new Need("NeedsA", "A", ["a-server"], () => _isInstalled);
+        return setup.Install([need, need, new Need("NeedsB", "B", ["b-server"], () => true)]);
+    }
+}

@@ -1,0 +1,66 @@
+using System.Runtime.CompilerServices;
+
+namespace ActorOrchestrator.TestSupport;
+
+/// <summary>Waiting by the machine's clock: real servers know no other.</summary>
+public static class RealTime
+{
+    /// <summary>No test asserts on it. It only ends a run that hangs, with a message instead of in silence.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(25);
+
+    public static TimeProvider Clock => TimeProvider.System;
+
+    /// <summary>Waits for a signal that must come.</summary>
+    /// <param name="signal">What is waited for.</param>
+    /// <param name="what">Says it in the message when it does not come.</param>
+    public static async Task Expect(Task signal, string what)
+    {
+        try
+        {
+            await signal.WaitAsync(Patience, Clock);
+        }
+        catch (TimeoutException hang) when (!signal.IsCompleted)
+        {
+            throw new TimeoutException($"Not within {Patience}: {what}.", hang);
+        }
+    }
+
+    /// <inheritdoc cref="Expect(Task, string)"/>
+    public static async Task<T> Expect<T>(Task<T> signal, string what)
+    {
+        await Expect((Task)signal, what);
+        return await signal;
+    }
+
+    /// <summary>Polls for a condition that must come true, and that sends no signal.</summary>
+    /// <param name="holds">Checks once.</param>
+    /// <param name="details">What was found instead, for the message.</param>
+    /// <param name="every">The pause between two checks; 25 milliseconds by default.</param>
+    /// <param name="what">The condition, for the message.</param>
+    public static async Task UntilAsync(
+        Func<Task<bool>> holds, Func<string>? details = null, TimeSpan? every = null,
+        [CallerArgumentExpression(nameof(holds))] string what = "")
+    {
+        long began = Clock.GetTimestamp();
+        while (!await holds())
+        {
+            if (Clock.GetElapsedTime(began) > Patience)
+            {
+                throw new TimeoutException($"Not within {Patience}: {what}\n{details?.Invoke()}");
+            }
+
+            await DelayAsync(every ?? PollInterval);
+        }
+    }
+
+    /// <inheritdoc cref="UntilAsync(Func{Task{bool}}, Func{string}, TimeSpan?, string)"/>
+    public static Task UntilAsync(
+        Func<bool> holds, Func<string>? details = null, TimeSpan? every = null,
+        [CallerArgumentExpression(nameof(holds))] string what = "") =>
+        UntilAsync(() => Task.FromResult(holds()), details, every, what);
+
+    /// <summary>Lets a fault last. Everything else waits for a condition.</summary>
+    public static Task DelayAsync(TimeSpan time) => Task.Delay(time, Clock);
+}

@@ -1,0 +1,19 @@
+namespace ActorOrchestrator.TestSupport;
+
+/// <summary>Which command runs a test class, such as <c>[Trait(Tier.Name, Tier.Slow)]</c>.</summary>
+/// <remarks>A class without the trait runs in <c>./build.sh test</c>; it also runs in <c>--unit</c> if its project
+/// needs no server.</remarks>
+public static class Tier
+{
+    public const string Name = "Tier";
+
+    /// <summary>Runs in <c>--unit</c> too: it needs no server, although others in its project do.</summary>
+    public const string Unit = "Unit";
+
+    /// <summary>Is left out of <c>--unit</c>, also if it needs no server: it takes many seconds.</summary>
+    public const string Full = "Full";
+
+    /// <summary>Runs only in <c>--slow</c>: it repeats other tests on a second transport, server or screen, or keeps
+    /// up a load for a minute.</summary>
+    public const string Slow = "Slow";
+}
