@@ -20,12 +20,12 @@ internal sealed class SocketCluster(string scheme = "http") : IAsyncDisposable
     /// <summary>Where a member is called; the same each time.</summary>
     public string UrlOf(string name)
     {
-        if (!_urls.ContainsKey(name))
+        if (!_urls.TryGetValue(name, out string? url))
         {
-            _urls[name] = $"{scheme}://127.0.0.1:{FreePorts.Take(1)[0]}";
+            _urls[name] = url = $"{scheme}://127.0.0.1:{FreePorts.Take(1)[0]}";
         }
 
-        return _urls[name];
+        return url;
     }
 
     /// <summary>Starts a member of an initial cluster, such as <c>a,b,c</c>.</summary>
