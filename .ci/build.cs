@@ -34,7 +34,7 @@ List<string> asked = [], selection = [];
 Dictionary<string, Func<int>[]> targets = new()
 {
     ["run"] = [BuildAo, Run],
-    ["test"] = [BuildRunner, Install, Restore, Compile, Test],
+    ["test"] = [BuildRunner, Prepare, Restore, Compile, Test],
     ["bench"] = [Restore, Bench],
     ["pack"] = [Pack],
     ["format"] = [Restore, Format],
@@ -56,11 +56,18 @@ for (int i = 0; i < args.Length; i++)
         case "--unit" or "--slow": selection.Add(args[i]); break;
         case "--fix": fix = true; break;
         case "--filter" when i + 1 < args.Length: selection.AddRange(args[i], args[++i]); break;
+        case "--filter": return Fail("--filter needs an expression, such as FullyQualifiedName~Raft.", exit: 2);
+        case "--help" or "-h": return Say(Help);
         case ['-', ..] option: return Fail($"Unknown option '{option}': type ./build.sh help.", exit: 2);
         case var target when targets.ContainsKey(target): asked.Add(target); break;
         case var target:
             return Fail($"Unknown target '{target}'; the targets are {string.Join(", ", targets.Keys)}.", exit: 2);
     }
+}
+
+if (selection is not [] && !asked.Contains("test"))
+{
+    return Fail($"{selection[0]} is an option of the target test: type ./build.sh help.", exit: 2);
 }
 
 // Ctrl+C reaches the child by itself. This process only has to outlive it, to hand on its exit code.
@@ -142,8 +149,10 @@ int Bench() => Dotnet(["run", "-c", "Release", "--project", "tests/Benchmarks", 
 int BuildRunner() =>
     Timed("Building the test runner", "msbuild", Runner, "-restore", "-nologo", "-v:q", "-p:RunAnalyzers=false");
 
-int Install() => Dotnet([$"{Runner}/bin/Debug/net10.0/Runner.dll", "install", .. selection]);
-int Test() => Dotnet([$"{Runner}/bin/Debug/net10.0/Runner.dll", "run", .. selection]);
+int Install() => CallRunner("install");
+int Prepare() => CallRunner("prepare");
+int Test() => CallRunner("run");
+int CallRunner(string verb) => Dotnet([$"{Runner}/bin/Debug/net10.0/Runner.dll", verb, .. selection]);
 
 int Pack() => Dotnet("pack", "src/Packages.proj", "-c", "Release", "--nologo", "-o", "artifacts/packages");
 

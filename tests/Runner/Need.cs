@@ -14,7 +14,8 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
         Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify),
         ".cache", "actororchestrator", "mysql");
 
-    public static readonly Need Etcd = new("NeedsEtcd", "etcd", ["etcd-server", "etcd-client"], HasEtcd);
+    public static readonly Need Etcd =
+        new("NeedsEtcd", "etcd", ["etcd-server", "etcd-client"], HasEtcd) { ChosenBy = IfSet("AO_ETCD") };
 
     public static readonly Need MariaDb =
         new("NeedsMariaDb", "MariaDB", ["mariadb-server"], () => Exists("mariadbd") || Exists("/usr/sbin/mariadbd"));
@@ -23,11 +24,17 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
         new("NeedsMySql", "MySQL 8.4", [], () => Exists(Path.Combine(MySqlFolder, "bin", "mysqld")));
 
     public static readonly Need Chromium =
-        new("NeedsChromium", "Chromium", ["chromium"], () => Exists(Variable("AO_CHROMIUM") ?? "chromium"));
+        new("NeedsChromium", "Chromium", ["chromium"], () => Exists(Variable("AO_CHROMIUM") ?? "chromium"))
+        {
+            ChosenBy = IfSet("AO_CHROMIUM"),
+        };
 
     public static readonly Need Node = new("NeedsNode", "Node.js 20.19 or later", ["nodejs", "npm"], HasNode);
 
     public static readonly ImmutableArray<Need> All = [Etcd, MariaDb, MySql, Chromium, Node];
+
+    /// <summary>The variable that names the program, if it is set. Installing a package would not help then.</summary>
+    public string? ChosenBy { get; init; }
 
     /// <summary>Whether a path, or a name on the PATH, is a file.</summary>
     public static bool Exists(string program) => (Variable("PATH") ?? "").Split(Path.PathSeparator)
@@ -36,6 +43,8 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
 
     private static string? Variable(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
+
+    private static string? IfSet(string name) => Variable(name) is null ? null : name;
 
     private static bool HasEtcd() => (Variable("AO_ETCD") ?? "etcd")
         .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)

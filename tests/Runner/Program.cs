@@ -2,7 +2,8 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using ActorOrchestrator.TestRunner;
 
-// .ci/build.cs starts this in the root of the checkout: "install [option...]" before the build, "run" after it.
+// .ci/build.cs starts this in the root of the checkout: "prepare [option...]" before the build and "run [option...]"
+// after it, or "install" alone.
 const int Interrupted = 130;
 
 Selection selection;
@@ -17,7 +18,7 @@ catch (FormatException wrong)
 }
 
 ImmutableArray<TestProject> projects = TestProject.FindAll();
-return args[0] is "install" ? Install() : await RunAsync();
+return args[0] is "run" ? await RunAsync() : Install();
 
 int Install()
 {
@@ -25,7 +26,7 @@ int Install()
     {
         IsCi = Environment.GetEnvironmentVariable("CI")?.ToLowerInvariant() is not (null or "" or "0" or "false"),
         Output = Console.Out,
-        Keyboard = Console.IsInputRedirected || Console.IsOutputRedirected ? null : Console.In,
+        Keyboard = Console.IsInputRedirected ? null : Console.In,
         HasProgram = Need.Exists,
         Execute = command =>
         {
@@ -34,7 +35,9 @@ int Install()
             return process.ExitCode;
         },
     };
-    return selection.IsUnit || setup.Install(projects.SelectMany(project => project.Needs)) ? 0 : 1;
+    Need[] needs = selection.IsUnit ? [] : [.. projects.SelectMany(project => project.Needs)];
+    bool mayContinue = setup.Install(needs) && (args[0] is "prepare" || needs.All(need => need.IsInstalled()));
+    return mayContinue ? 0 : 1;
 }
 
 async Task<int> RunAsync()

@@ -22,7 +22,8 @@ internal sealed class Setup
     {
         Need[] missing = [.. needs.Distinct().Where(need => !need.IsInstalled())];
         List<(string What, string[] Command)> steps = [];
-        string[] packages = [.. missing.SelectMany(need => need.DebianPackages)];
+        string[] packages =
+            [.. missing.Where(need => need.ChosenBy is null).SelectMany(need => need.DebianPackages)];
         if (packages is not [] && HasProgram("apt-get"))
         {
             steps.Add((
@@ -57,8 +58,10 @@ internal sealed class Setup
         return !IsCi || still is [];
     }
 
-    private static string Advice(Need need) => need switch
+    private string Advice(Need need) => need switch
     {
+        { ChosenBy: { } variable } => $"Correct or unset {variable}, which names a program that was not found.",
+        { DebianPackages.IsEmpty: true } when HasProgram("micromamba") => "Type ./build.sh install to try again.",
         { DebianPackages.IsEmpty: true } => "Install micromamba, then type ./build.sh install.",
         { Property: "NeedsNode" } => "Install it from https://nodejs.org; Debian 12's is too old.",
         _ => $"On Debian, type sudo apt-get install {string.Join(' ', need.DebianPackages)}.",
@@ -77,7 +80,7 @@ internal sealed class Setup
             return true;
         }
 
-        Output.Write("Install them? [y/N] ");
+        Output.WriteLine("Install them? [y/N]"); // A whole line, which a pipe passes on.
         return Keyboard.ReadLine()?.Trim().ToLowerInvariant() is "y" or "yes";
     }
 }

@@ -56,7 +56,15 @@ public sealed class SetupTests
         Assert.Empty($"{_output}");
     }
 
-    private bool Install(string? answer, bool isCi, bool hasInstaller = true, int exitCode = 0)
+    [Fact]
+    public void A_variable_that_names_a_missing_program_is_blamed_and_no_package_is_installed()
+    {
+        Assert.False(Install(answer: null, isCi: true, chosenBy: "AO_A"));
+
+        Assert.StartsWith("A is missing. Correct or unset AO_A,", $"{_output}", StringComparison.Ordinal);
+    }
+
+    private bool Install(string? answer, bool isCi, bool hasInstaller = true, int exitCode = 0, string? chosenBy = null)
     {
         var setup = new Setup
         {
@@ -71,7 +79,7 @@ public sealed class SetupTests
                 return exitCode;
             },
         };
-        var need = new Need("NeedsA", "A", ["a-server"], () => _isInstalled);
+        var need = new Need("NeedsA", "A", ["a-server"], () => _isInstalled) { ChosenBy = chosenBy };
         return setup.Install([need, need, new Need("NeedsB", "B", ["b-server"], () => true)]);
     }
 }
