@@ -55,7 +55,8 @@ public sealed class DiscoveryTests : Scene
     {
         Node node = await StartAsync(akka => akka.WithEtcdDiscovery(o =>
             (o.ServiceName, o.Host, o.Port, o.PortName, o.Ttl) = (service, host, port, portName, ttl)));
-        await RealTime.UntilAsync(async () => (await node.HealthAsync("etcd-discovery")).Status is HealthStatus.Healthy);
+        await RealTime.UntilAsync(
+            async () => (await node.HealthAsync("etcd-discovery")).Status is HealthStatus.Healthy);
         return node;
     }
 }

@@ -122,7 +122,8 @@ public sealed class EtcdLeaseTests : Scene
     {
         Node node = await StartAsync(akka => akka.WithEtcdLease(o =>
             (o.Ttl, o.OperationTimeout) = (TimeSpan.FromMinutes(10), TimeSpan.FromSeconds(2))));
-        await RealTime.UntilAsync(async () => await Record.ExceptionAsync(() => Of(node, "me", "warm").Acquire()) is null);
+        await RealTime.UntilAsync(
+            async () => await Record.ExceptionAsync(() => Of(node, "me", "warm").Acquire()) is null);
         await using IEtcdWatcher changes = Etcd.Watch.Open(new WatchSpec(KeyRange.Prefix($"{Prefix}job/")));
         await changes.Created;
         AkkaLease lease = Of(node, "me");
