@@ -14,6 +14,6 @@ public static class Tier
     public const string Full = "Full";
 
     /// <summary>Runs only in <c>--slow</c>: it repeats other tests on a second transport, server or screen, or keeps
-    /// up a load for a minute.</summary>
+    /// up a heavy load.</summary>
     public const string Slow = "Slow";
 }

@@ -8,8 +8,8 @@ internal static class TestServers
 
     public static ServerKind Kind => ServerKind.MySql;
 #else
-    /// <summary>The tier of a contract that is repeated on MySQL only in <c>--slow</c>. Contracts on values and DDL,
-    /// where the servers differ most, do not name it: they always run on both.</summary>
+    /// <summary>The tier of a contract that is repeated on MySQL only in <c>--slow</c>. Contracts on values and on
+    /// the DDL of a target do not name it: they always run on both.</summary>
     public const string ContractTier = Tier.Full;
 
     public static ServerKind Kind => ServerKind.MariaDb;
