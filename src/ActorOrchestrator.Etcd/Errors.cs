@@ -54,5 +54,11 @@ internal static class Errors
             "A candidate key cannot be watched.",
             "etcd refuses the watch: the user may not read the key, or the server has no watches.",
             "Grant read permission for the keys of the election. The leadership or lock counts as lost until then."),
+        new(
+            "AO-ETC-0646",
+            "The thread pool of this process is full.",
+            "Its threads are blocked or busy, so queued work waits for seconds. Leases are renewed without the pool; "
+                + "ticks, commits and requests are late.",
+            "Find the blocking calls with dotnet-stack, and await them or give them threads of their own."),
     ];
 }

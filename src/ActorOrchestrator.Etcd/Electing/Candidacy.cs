@@ -26,7 +26,7 @@ internal sealed partial class Candidacy
     private Candidacy(QueueCalls queue, EtcdSession session, FencingToken token)
     {
         _queue = queue;
-        _lost = new LossSignal(queue.Calls);
+        _lost = new LossSignal(queue.Calls.SingleThreaded, queue.Calls.Log);
         _ended = new TaskCompletionSource<TenureEnd>(queue.Calls.Continuations);
         Session = session;
         Token = token;
@@ -227,7 +227,7 @@ internal sealed partial class Candidacy
             _isOver = true;
         }
 
-        _lost.Fire();
+        _lost.Fire(isUrgent: end is not TenureEnd.GivenBack && Session.IsLossUrgent);
         return end;
     }
 

@@ -46,7 +46,7 @@ public sealed class Leadership : IAsyncDisposable
     /// Fires when the tenure is over: the session is lost, the key was deleted, or the leader resigns. On resignation,
     /// it fires before the key is deleted.
     /// </summary>
-    /// <remarks>Callbacks run on the thread pool and are not awaited.</remarks>
+    /// <remarks>Callbacks are not awaited, and run as those of <see cref="EtcdSession.Lost"/> do.</remarks>
     public CancellationToken Lost => _own.Lost;
 
     /// <summary>Completes with how the tenure ended; never fails.</summary>

@@ -16,6 +16,7 @@ namespace ActorOrchestrator.Etcd;
 /// The monotonic clock may fall behind while a machine is suspended. Work that must never be done twice needs a fencing
 /// token, see <see cref="Leadership.Token"/>.
 /// </para>
+/// <para>With the client's own transport, neither renewal nor the deadline needs the thread pool.</para>
 /// <para>All members are thread-safe.</para>
 /// </remarks>
 public sealed partial class EtcdSession : IAsyncDisposable
@@ -35,7 +36,7 @@ public sealed partial class EtcdSession : IAsyncDisposable
     {
         _calls = calls;
         _leases = leases;
-        _lost = new LossSignal(calls);
+        _lost = new LossSignal(calls.SingleThreaded, calls.Log);
         _ended = new TaskCompletionSource<SessionEnd>(calls.Continuations);
         _clock = clock;
         LeaseId = leaseId;
@@ -63,12 +64,20 @@ public sealed partial class EtcdSession : IAsyncDisposable
     /// Fires when the session is over for any reason, before the server can let the lease expire and before it is
     /// revoked. <see cref="Ended"/> says why.
     /// </summary>
-    /// <remarks>Callbacks run on the thread pool and are not awaited.</remarks>
+    /// <remarks>Callbacks are not awaited. When the session is lost, they run on a thread of their own, so that a full
+    /// thread pool does not delay them; that holds for 256 sessions of a client, and others use the pool.</remarks>
     public CancellationToken Lost => _lost.Token;
 
     /// <summary>Completes with the reason when the session is over; never fails. A session that its owner closes is
     /// over when <see cref="CloseAsync"/> has its answer.</summary>
     public Task<SessionEnd> Ended => _ended.Task;
+
+    /// <summary>Whether those who listen for its loss get a thread of their own.</summary>
+    internal bool IsLossUrgent { get; set; }
+
+    /// <summary>How this process has itself kept the lease from being renewed in time; null if it has not. Set before
+    /// the session ends with <see cref="SessionEnd.DeadlinePassed"/>.</summary>
+    internal string? OwnDelay { get; set; }
 
     /// <summary>Whether keys under the lease may outlive the session: it goes on, or was given away.</summary>
     internal bool LeaseMayLive
@@ -231,7 +240,7 @@ public sealed partial class EtcdSession : IAsyncDisposable
             _end = end;
         }
 
-        _lost.Fire();
+        _lost.Fire(isUrgent: end is SessionEnd.DeadlinePassed or SessionEnd.LeaseGone && IsLossUrgent);
         return true;
     }
 

@@ -20,6 +20,10 @@ internal sealed class KeepAliveSchedule(LeaseClock clock, TimeSpan? margin, Time
     /// <summary>When the request that has no answer yet was sent; null if there is none.</summary>
     public TimeSpan? SentAt { get; private set; }
 
+    /// <summary>The longest time by which a step was taken too late since the last answer, if that has cost a whole
+    /// renewal. It is the process that stood still then, not the server.</summary>
+    public TimeSpan? Stall { get; private set; }
+
     /// <summary>Whether a request waits for a stream that takes it.</summary>
     public bool WantsSending => _askedAt is not null && SentAt is null;
 
@@ -38,6 +42,11 @@ internal sealed class KeepAliveSchedule(LeaseClock clock, TimeSpan? margin, Time
     /// <summary>Takes the step that is due. An answer that has been missed is asked for again.</summary>
     public KeepAliveStep Advance(TimeSpan now)
     {
+        if (now - WakeAt > (Stall ?? Third))
+        {
+            Stall = now - WakeAt;
+        }
+
         if (Clock.IsLostAt(now))
         {
             return KeepAliveStep.Lost;
@@ -69,6 +78,7 @@ internal sealed class KeepAliveSchedule(LeaseClock clock, TimeSpan? margin, Time
         // Only the first interval is shorter: it sets the lease off against the others.
         _nextAt = sent + (Third * (_spread is { } part ? 0.5 + (part / 2) : 1));
         _spread = null;
+        Stall = null;
         _askedAt = null;
         SentAt = null;
         return true;

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorOrchestrator.Etcd.Channels;
 using Microsoft.Extensions.Logging;
 
@@ -14,6 +15,7 @@ internal sealed partial class KeepAliveStream
         EtcdSession? lost = null;
         KeepAliveLine? silent = null;
         KeepAliveLine? next = null;
+        TimeSpan? stall;
         lock (_gate)
         {
             if (lease.Timer is null)
@@ -39,17 +41,36 @@ internal sealed partial class KeepAliveStream
             }
 
             lease.Arm(now);
+            stall = lease.Schedule.Stall;
         }
 
         // L1: the endpoint takes requests and does not answer them; the next line is opened at another.
-        GiveUp(silent);
+        GiveUp(silent, blamesEndpoint: stall is null);
         Go(next);
-        lost?.End(SessionEnd.DeadlinePassed);
+        TimeSpan? poolWait = _timers is ThreadTimers && !calls.SingleThreaded ? _pool.Probe() : null;
+        if (lost is not null)
+        {
+            lost.OwnDelay = OwnDelayOf(stall, poolWait);
+            lost.End(SessionEnd.DeadlinePassed);
+        }
     }
 
-    private void GiveUp(KeepAliveLine? silent)
+    private static string? OwnDelayOf(TimeSpan? stall, TimeSpan? poolWait) => (stall, poolWait) switch
     {
-        if (silent?.Open is { Endpoint: var endpoint })
+        ({ } time, _) => string.Create(
+            CultureInfo.InvariantCulture,
+            $"this process stood still for {time.TotalSeconds:F1} s, and did not renew its lease in time"),
+
+        // A login, and any transport but the client's own, need the pool.
+        (_, { } time) => string.Create(
+            CultureInfo.InvariantCulture,
+            $"the lease was not renewed while this process's thread pool was full for {time.TotalSeconds:F1} s"),
+        _ => null,
+    };
+
+    private void GiveUp(KeepAliveLine? silent, bool blamesEndpoint)
+    {
+        if (blamesEndpoint && silent?.Open is { Endpoint: var endpoint })
         {
             LogSilent(calls.Log, endpoint);
             calls.Suspect(endpoint, "a keep-alive was not answered");

@@ -9,12 +9,19 @@ namespace ActorOrchestrator.Etcd.Leasing;
 /// <para><b>States.</b> No stream, until a lease asks; opening; open; waiting to open again after a failure. A stream
 /// without leases is closed after 5 seconds.</para>
 /// <para><b>Pure part.</b> What a lease needs, and when, is <see cref="KeepAliveSchedule"/>'s.</para>
+/// <para><b>Threads.</b> Timers fire on a thread of their own, and the transport reads the stream on another. Nothing
+/// between a timer and the end of a session may wait for the thread pool.</para>
 /// <para><b>Failure.</b> A stream that ends is opened again after a backoff; one that does not answer a lease within a
 /// third of its TTL is given up at once, and its endpoint suspected. Neither is the loss of a lease: its local deadline
 /// is. Nothing is called under the lock that could call back.</para>
 /// </remarks>
 internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
 {
+    // Each loss starts a thread, so a client that loses thousands of sessions at once leaves the rest to the pool.
+    private const int MaxUrgentSessions = 256;
+
+    private readonly TimeProvider _timers = ThreadTimers.For(calls.Time);
+    private readonly PoolWatch _pool = new(calls.Time, calls.Log);
     private readonly Lock _gate = new();
     private readonly Dictionary<long, KeptLease> _leases = [];
     private KeepAliveLine? _line;
@@ -44,8 +51,8 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
                 throw new InvalidOperationException($"Lease {session.LeaseId:x} already has a session in this client.");
             }
 
-            lease.Timer = calls.Time.CreateTimer(
-                _ => Tick(lease), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            session.IsLossUrgent = _leases.Count <= MaxUrgentSessions;
+            lease.Timer = _timers.CreateTimer(_ => Tick(lease), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
             _idle?.Dispose();
             _idle = null;
         }
@@ -148,7 +155,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
 
             DropLine();
             TimeSpan wait = Backoff.Doubling(Limits.KeepAliveRetryFirst, Limits.KeepAliveRetryLast, ++_failures);
-            _pause = calls.Time.CreateTimer(
+            _pause = _timers.CreateTimer(
                 _ => EndPause(), null, Backoff.Spread(wait, calls.NextRandom()), Timeout.InfiniteTimeSpan);
         }
     }

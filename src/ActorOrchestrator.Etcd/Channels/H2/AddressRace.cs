@@ -53,7 +53,9 @@ internal static class AddressRace
         finally
         {
             // Who is cancelled ends soon.
-            await over.CancelAsync().ConfigureAwait(false);
+#pragma warning disable CA1849 // CancelAsync would need the thread pool, which a keep-alive connection does without.
+            over.Cancel();
+#pragma warning restore CA1849
             await Task.WhenAll(running.Select(DropAsync)).ConfigureAwait(false);
         }
     }

@@ -36,7 +36,12 @@ internal sealed partial class H2Connection
     {
         try
         {
-            H2Link link = await H2Connector.ConnectAsync(Endpoint, _options, _closing.Token).ConfigureAwait(false);
+            Task<H2Link> connecting = H2Connector.ConnectAsync(Endpoint, _options, _slot.HasOwnThread, _closing.Token);
+
+            // An await would leave the connection's own thread, and the read loop would block another one.
+            H2Link link = _slot.HasOwnThread
+                ? connecting.GetAwaiter().GetResult()
+                : await connecting.ConfigureAwait(false);
             lock (_gate)
             {
                 _link = link;

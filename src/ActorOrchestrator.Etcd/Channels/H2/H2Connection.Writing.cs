@@ -132,7 +132,11 @@ internal sealed partial class H2Connection : IThreadPoolWorkItem
 
     private void Wake(bool wake)
     {
-        if (wake)
+        if (wake && _slot.HasOwnThread)
+        {
+            _ = WriteAllAsync();
+        }
+        else if (wake)
         {
             _ = ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
         }

@@ -20,7 +20,8 @@ internal enum Admission
 /// <remarks>
 /// <para><b>Threads.</b> Callers frame their messages into the output themselves, under the gate; a writer that is
 /// woken once sends all that has gathered. One loop reads, calls the sinks, and ends all calls when the connection
-/// ends; no sink is ever called under the gate.</para>
+/// ends; no sink is ever called under the gate. In a slot with its own thread, the loop blocks that thread, and callers
+/// are the writer.</para>
 /// <para><b>Failure.</b> Whoever notices one notes it and breaks the link; the read loop then sees that.</para>
 /// </remarks>
 internal sealed partial class H2Connection : IAsyncDisposable
@@ -82,7 +83,7 @@ internal sealed partial class H2Connection : IAsyncDisposable
     private EtcdEndpoint Endpoint => _slot.Endpoint;
 
     /// <summary>Connects, on another thread: even the start of it may take time.</summary>
-    public void Start() => _run = Task.Run(RunAsync);
+    public void Start() => _run = _slot.HasOwnThread ? OwnThread.RunAsync(RunAsync).Unwrap() : Task.Run(RunAsync);
 
     /// <summary>Ends the connection and all its calls, and waits until nothing of it is left.</summary>
     public async ValueTask DisposeAsync()

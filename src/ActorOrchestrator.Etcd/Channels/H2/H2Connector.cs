@@ -9,34 +9,56 @@ namespace ActorOrchestrator.Etcd.Channels.H2;
 internal static class H2Connector
 {
     /// <summary>Connects, and waits until the peer has shown that it speaks HTTP/2.</summary>
+    /// <param name="endpoint">Where to.</param>
+    /// <param name="options">Of the transport.</param>
+    /// <param name="blocks">Whether to do without the thread pool: each step then blocks a thread of its own, and so do
+    /// the reads of the link.</param>
+    /// <param name="closing">Gives up.</param>
     /// <returns>A link whose unread bytes begin with the peer's SETTINGS.</returns>
     /// <exception cref="TimeoutException">It took longer than <see cref="H2TransportOptions.ConnectTimeout"/>.
     /// </exception>
     public static async Task<H2Link> ConnectAsync(
-        EtcdEndpoint endpoint, H2TransportOptions options, CancellationToken closing)
+        EtcdEndpoint endpoint, H2TransportOptions options, bool blocks, CancellationToken closing)
     {
-        using var timeout = new CancellationTokenSource(options.ConnectTimeout, options.Time);
+        TimeProvider time = blocks ? ThreadTimers.For(options.Time) : options.Time;
+        using var timeout = new CancellationTokenSource(options.ConnectTimeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, closing);
         var progress = new Progress();
         try
         {
             IPAddress[] addresses = IPAddress.TryParse(endpoint.Host, out IPAddress? address)
                 ? [address]
-                : await options.Resolve(endpoint.Host, either.Token).ConfigureAwait(false);
+                : await ResolveAsync(endpoint.Host, options, blocks, either.Token).ConfigureAwait(false);
             return await AddressRace.RunAsync(
                 addresses,
-                (one, stop) => ConnectAsync(one, endpoint, options.Tls, progress, stop),
-                options.Time,
+                (one, stop) => blocks ? OwnThread.RunAsync(() => TryAsync(one, stop)).Unwrap() : TryAsync(one, stop),
+                time,
                 either.Token).ConfigureAwait(false);
         }
         catch (Exception e) when (timeout.IsCancellationRequested && !closing.IsCancellationRequested)
         {
             throw new TimeoutException($"{progress.Waiting} took longer than {options.ConnectTimeout}", e);
         }
+
+        Task<H2Link> TryAsync(IPAddress address, CancellationToken stop) =>
+            ConnectAsync(address, endpoint, options.Tls, blocks, progress, stop);
+    }
+
+    private static Task<IPAddress[]> ResolveAsync(
+        string host, H2TransportOptions options, bool blocks, CancellationToken cancellationToken)
+    {
+        if (options.Resolve is { } resolve)
+        {
+            return resolve(host, cancellationToken);
+        }
+
+        return blocks
+            ? OwnThread.RunAsync(() => Dns.GetHostAddresses(host)).WaitAsync(cancellationToken)
+            : Dns.GetHostAddressesAsync(host, cancellationToken);
     }
 
     private static async Task<H2Link> ConnectAsync(
-        IPAddress address, EtcdEndpoint endpoint, EtcdTlsOptions tls, Progress progress,
+        IPAddress address, EtcdEndpoint endpoint, EtcdTlsOptions tls, bool blocks, Progress progress,
         CancellationToken cancellationToken)
     {
         var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
@@ -44,15 +66,28 @@ internal static class H2Connector
         try
         {
             socket.NoDelay = true;
-            await socket.ConnectAsync(new IPEndPoint(address, endpoint.Port), cancellationToken).ConfigureAwait(false);
-            if (endpoint.Tls)
+            var remote = new IPEndPoint(address, endpoint.Port);
+            using CancellationTokenRegistration unblock = blocks ? cancellationToken.Register(socket.Dispose) : default;
+            if (blocks)
             {
-                progress.Waiting = "TLS";
-                link = await SecureAsync(endpoint, tls, socket, cancellationToken).ConfigureAwait(false);
+#pragma warning disable CA1849 // ConnectAsync would complete on the thread pool.
+                socket.Connect(remote);
+#pragma warning restore CA1849
             }
             else
             {
-                link = new H2Link(socket, new NetworkStream(socket, ownsSocket: false), certificate: null);
+                await socket.ConnectAsync(remote, cancellationToken).ConfigureAwait(false);
+            }
+
+            var plain = new SocketStream(socket, blocks);
+            if (endpoint.Tls)
+            {
+                progress.Waiting = "TLS";
+                link = await SecureAsync(endpoint, tls, plain, cancellationToken).ConfigureAwait(false);
+            }
+            else
+            {
+                link = new H2Link(socket, plain, certificate: null);
             }
 
             progress.Waiting = "the peer's HTTP/2 preface";
@@ -68,18 +103,17 @@ internal static class H2Connector
     }
 
     private static async Task<H2Link> SecureAsync(
-        EtcdEndpoint endpoint, EtcdTlsOptions tls, Socket socket, CancellationToken cancellationToken)
+        EtcdEndpoint endpoint, EtcdTlsOptions tls, SocketStream plain, CancellationToken cancellationToken)
     {
         // Read for each connection: who replaces the files does not restart the client.
-        TlsFiles files = await TlsFiles.ReadAsync(tls, cancellationToken).ConfigureAwait(false);
-        var plain = new TlsSocket(socket);
+        var files = TlsFiles.Read(tls);
         var secure = new SslStream(plain, leaveInnerStreamOpen: false);
         try
         {
             SslClientAuthenticationOptions options = files.ToOptions(tls.ServerName ?? endpoint.Host);
             await secure.AuthenticateAsClientAsync(options, cancellationToken).ConfigureAwait(false);
             return secure.NegotiatedApplicationProtocol == SslApplicationProtocol.Http2
-                ? new H2Link(socket, secure, files.Certificate)
+                ? new H2Link(plain.Socket, secure, files.Certificate)
                 : throw new AuthenticationException("the peer did not agree to HTTP/2 (ALPN h2)");
         }
         catch (Exception e)

@@ -41,7 +41,7 @@ internal sealed class H2Link(Socket socket, Stream stream, X509Certificate2? cer
         try
         {
             // What was written is still sent, but nothing more is received.
-            socket.Shutdown(SocketShutdown.Send);
+            socket.Shutdown(SocketShutdown.Both);
         }
         catch (Exception e) when (e is SocketException or ObjectDisposedException)
         {

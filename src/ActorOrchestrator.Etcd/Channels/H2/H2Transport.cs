@@ -2,7 +2,8 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Etcd.Channels.H2;
 
-/// <summary>Carries calls over HTTP/2 as far as gRPC needs it: one connection per endpoint and lane.</summary>
+/// <summary>Carries calls over HTTP/2 as far as gRPC needs it: one connection per endpoint and lane, and one more
+/// for the stream that renews leases.</summary>
 /// <remarks>
 /// <para>Made because a call of <see cref="System.Net.Http.SocketsHttpHandler"/> alone costs more than a whole call
 /// may.</para>
@@ -39,7 +40,8 @@ internal sealed class H2Transport(H2TransportOptions options) : IEtcdTransport
     {
         ArgumentNullException.ThrowIfNull(endpoint);
         ArgumentNullException.ThrowIfNull(sink);
-        return new H2Stream(this, SlotOf(endpoint, head.Lane), head, sink);
+        bool renews = head.Lane is CallLane.Streams && ReferenceEquals(head.Method, EtcdMethods.LeaseKeepAlive);
+        return new H2Stream(this, SlotOf(endpoint, head.Lane, hasOwnThread: renews), head, sink);
     }
 
     /// <inheritdoc/>
@@ -111,11 +113,11 @@ internal sealed class H2Transport(H2TransportOptions options) : IEtcdTransport
         }
     }
 
-    private H2Slot SlotOf(EtcdEndpoint endpoint, CallLane lane)
+    private H2Slot SlotOf(EtcdEndpoint endpoint, CallLane lane, bool hasOwnThread)
     {
         foreach (H2Slot slot in Volatile.Read(ref _slots))
         {
-            if (slot.Is(endpoint, lane))
+            if (slot.Is(endpoint, lane, hasOwnThread))
             {
                 return slot;
             }
@@ -123,12 +125,12 @@ internal sealed class H2Transport(H2TransportOptions options) : IEtcdTransport
 
         lock (_gate)
         {
-            if (_slots.FirstOrDefault(slot => slot.Is(endpoint, lane)) is { } known)
+            if (_slots.FirstOrDefault(slot => slot.Is(endpoint, lane, hasOwnThread)) is { } known)
             {
                 return known;
             }
 
-            var added = new H2Slot(endpoint, lane, options.KeepAliveInterval);
+            var added = new H2Slot(endpoint, lane, hasOwnThread, options.KeepAliveInterval);
             IEnumerable<H2Slot> kept = _slots.Length < H2Limits.Slots
                 ? _slots
                 : _slots.Where(slot => slot.Current is { TakesCalls: true });

@@ -11,8 +11,8 @@ internal sealed record H2TransportOptions
     /// <summary>Certificates, for endpoints with <c>https</c>.</summary>
     public EtcdTlsOptions Tls { get; init; } = new();
 
-    /// <summary>Finds the addresses of a name, the best first.</summary>
-    public Func<string, CancellationToken, Task<IPAddress[]>> Resolve { get; init; } = Dns.GetHostAddressesAsync;
+    /// <summary>Finds the addresses of a name, the best first; null asks the system.</summary>
+    public Func<string, CancellationToken, Task<IPAddress[]>>? Resolve { get; init; }
 
     /// <summary>How long connecting, with TLS and HTTP/2's greeting, may take.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(2);

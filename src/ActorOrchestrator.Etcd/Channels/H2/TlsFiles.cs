@@ -14,12 +14,12 @@ internal sealed record TlsFiles(
 {
     /// <summary>Reads the files that the options name.</summary>
     /// <exception cref="AuthenticationException">A file cannot be used; the text says which and why.</exception>
-    public static async Task<TlsFiles> ReadAsync(EtcdTlsOptions options, CancellationToken cancellationToken)
+    public static TlsFiles Read(EtcdTlsOptions options)
     {
         X509Certificate2Collection? authorities = null;
         if (options.CaFile is { } caFile)
         {
-            authorities = Parse(caFile, await ReadAsync(caFile, cancellationToken).ConfigureAwait(false));
+            authorities = Parse(caFile, Read(caFile));
         }
 
         if (options.CertificateFile is not { } certificateFile || options.KeyFile is not { } keyFile)
@@ -27,8 +27,8 @@ internal sealed record TlsFiles(
             return new TlsFiles(authorities, null, null);
         }
 
-        string certificates = await ReadAsync(certificateFile, cancellationToken).ConfigureAwait(false);
-        string key = await ReadAsync(keyFile, cancellationToken).ConfigureAwait(false);
+        string certificates = Read(certificateFile);
+        string key = Read(keyFile);
         X509Certificate2Collection chain = Parse(certificateFile, certificates);
         chain.RemoveAt(0);
         return new TlsFiles(authorities, WithKey(certificateFile, certificates, keyFile, key), chain);
@@ -64,11 +64,11 @@ internal sealed record TlsFiles(
         return policy;
     }
 
-    private static async Task<string> ReadAsync(string file, CancellationToken cancellationToken)
+    private static string Read(string file)
     {
         try
         {
-            return await File.ReadAllTextAsync(file, cancellationToken).ConfigureAwait(false);
+            return File.ReadAllText(file);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
