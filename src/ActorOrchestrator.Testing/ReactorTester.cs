@@ -2,6 +2,7 @@ using System.Buffers;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Api.Patches;
+using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Deciding.Orders;
 using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Deciding.State;
@@ -47,6 +48,7 @@ public sealed class ReactorTester
     private readonly EtcdState _state;
     private readonly TickAudit _audit;
     private readonly GroupEvaluator _evaluator;
+    private readonly FenceGate _gate = new(null, static () => true);
     private readonly List<object> _inputs = [];
     private readonly List<SettledGroup> _settled = [];
     private long _ticks;
@@ -85,11 +87,19 @@ public sealed class ReactorTester
     /// <summary>The fencing token that the reactor sees.</summary>
     public FenceToken? Fence { get; set; }
 
+    /// <summary>The member id that the reactor sees as its own.</summary>
+    /// <value>The default is <c>tester</c>.</value>
+    public string MemberId { get; set; } = Member;
+
     /// <summary>Whether the reactor is told that the process is stopping.</summary>
     public bool Draining { get; set; }
 
     /// <summary>All keys as they are now.</summary>
     public Snapshot Snapshot => _state.Look();
+
+    /// <summary>Ends the tenure for work that the reactor has started: <see cref="TickContext.Lost"/> fires, and
+    /// <see cref="TickContext.MayAct"/> says no.</summary>
+    public void Lose() => _gate.Close();
 
     /// <summary>Sends an input to the next tick.</summary>
     public void Send(object input) => _inputs.Add(input);
@@ -147,6 +157,9 @@ public sealed class ReactorTester
         var context = new TickContext(++_ticks, reasons, Clock.GetUtcNow())
         {
             Fence = Fence,
+            MemberId = MemberId,
+            MayAct = _gate.Ask,
+            Lost = _gate.Closed,
             Draining = Draining,
             Inputs = [.. _inputs],
             Settled = [.. _settled],

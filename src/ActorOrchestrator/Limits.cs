@@ -7,11 +7,7 @@ internal static class Limits
     /// changed.</summary>
     public const int GroupsPerTick = 10_000;
 
-    /// <summary>Keys that a <see cref="KeyReactor{TId, TValue}"/> looks at in one tick; the others are for the next.
-    /// </summary>
-    public const int KeysPerTick = 1_000;
-
-    /// <summary>How often one ticks when nothing changes and no key is due.</summary>
+    /// <summary>How often a KeyReactor ticks when nothing changes and no key is due.</summary>
     public static readonly TimeSpan KeyReactorIdle = TimeSpan.FromMinutes(1);
 
     /// <summary>For how much later a key may be due, that a process which stops waits for it: who looks whether

@@ -13,7 +13,7 @@ internal sealed class CaptureReactor(FeedKeys keys, string member, CaptureRecord
     public TickResult Tick(Snapshot snapshot, TickContext context)
     {
         var own = PatchGroup.Named("offer");
-        Func<bool> mayAct = context.MayAct ?? (static () => false);
+        Func<bool> mayAct = context.MayAct;
         if (context.Draining)
         {
             return context.Inputs.Any(input => input is Stopped)

@@ -47,6 +47,7 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
             Telemetry = new OrchestratorTelemetry(
                 Instruments, logs, "simulated", name, _ => TimeSpan.FromSeconds(1)),
             Board = Board,
+            IsSimulated = true,
             Events = new EventHub { Tap = onEvent },
             Fail = (code, reason, exit) => Failure = new MemberFailure(code, reason, exit),
         };

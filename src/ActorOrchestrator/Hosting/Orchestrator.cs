@@ -151,7 +151,11 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
             await _setting.Etcd.DisposeAsync().ConfigureAwait(false);
         }
 
-        _setting?.Reactors.Dispose();
+        if (_setting is not null)
+        {
+            await _setting.Reactors.DisposeAsync().ConfigureAwait(false);
+        }
+
         _instruments.Dispose();
     }
 

@@ -19,13 +19,31 @@ internal static class ChaosKeys
 }
 
 /// <summary>Writes groups as long as it is told to, under names that nobody else has.</summary>
-internal sealed class ChaosReactor(string name, Random random, Laws laws, Func<bool> isOn) : IReactor
+internal sealed class ChaosReactor(string name, Random random, Laws laws, Func<bool> isOn) : IReactor, IDisposable
 {
     private readonly HashSet<string> _open = new(StringComparer.Ordinal);
+    private TickContext? _first;
     private long _made;
+
+    /// <summary>Null unless it runs in the leader, and nobody ends a tenure behind the leader's back.</summary>
+    public Tenures? Tenures { get; init; }
+
+    public void Dispose()
+    {
+        if (_first is not null)
+        {
+            Tenures?.OnDisposed(_first);
+        }
+    }
 
     public TickResult Tick(Snapshot snapshot, TickContext context)
     {
+        if (_first is null)
+        {
+            _first = context;
+            Tenures?.OnFirstTick(context);
+        }
+
         laws.OnTick(snapshot, context, _open);
         if (!isOn() || context.Draining)
         {

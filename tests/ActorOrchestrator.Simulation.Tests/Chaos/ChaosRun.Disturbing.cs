@@ -19,7 +19,9 @@ internal sealed partial class ChaosRun
                 break;
             case 1 when !one.IsPaused:
                 one.Pause();
-                Etcd.Time.After(TimeSpan.FromSeconds(_random.Next(1, 25)), one.Resume);
+                var pause = TimeSpan.FromSeconds(_random.Next(1, 25));
+                _awakeAt[one.Name] = Etcd.Time.Elapsed + pause + TimeSpan.FromMilliseconds(1);
+                Etcd.Time.After(pause, one.Resume);
                 break;
             case 2:
                 Etcd.ChangeLeader(TimeSpan.FromMilliseconds(_random.Next(2_000)));
@@ -46,6 +48,10 @@ internal sealed partial class ChaosRun
                 break;
             case 10:
                 _ = one.Ask(new OrchestratorProtocol.Resync("owner"));
+                break;
+            case 11:
+                Etcd.Disconnect(one.Name);
+                Etcd.Time.After(TimeSpan.FromSeconds(_random.Next(1, 15)), () => Etcd.Reconnect(one.Name));
                 break;
         }
     }

@@ -11,7 +11,9 @@ internal sealed partial class ChaosRun
 
     private readonly Random _random;
     private readonly List<SimulatedProcess> _all = [];
+    private readonly Dictionary<string, TimeSpan> _awakeAt = new(StringComparer.Ordinal);
     private readonly StoreMirror _store;
+    private readonly Tenures _tenures;
     private readonly Law _broken;
 
     // An operator who deletes a leader's key, or a store that ends a lease early, can make two believe that they lead.
@@ -23,7 +25,7 @@ internal sealed partial class ChaosRun
     {
         _broken = broken;
         _random = new Random(seed);
-        _operatorsMeddle = broken is Law.Fenced || (broken is not Law.OneLeader && _random.Next(3) == 0);
+        _operatorsMeddle = broken is Law.Fenced || (broken is not (Law.OneLeader or Law.EndsFirst) && _random.Next(3) == 0);
         Etcd = new ModelEtcd(new ModelEtcdOptions
         {
             Seed = seed,
@@ -35,6 +37,7 @@ internal sealed partial class ChaosRun
         _store = new StoreMirror(Etcd);
         Laws = new Laws(
             _store, () => string.Create(CultureInfo.InvariantCulture, $"seed {seed} at {Etcd.Time.Elapsed}"));
+        _tenures = new Tenures(Laws, Runs);
     }
 
     public ModelEtcd Etcd { get; }
@@ -102,8 +105,15 @@ internal sealed partial class ChaosRun
             .AddReactor("owner", ChaosKeys.Prefix, () => Reactor("o"), ReactorScope.Owner, Pace)
             .AddReactor("member", ChaosKeys.Prefix, () => Reactor("m"), ReactorScope.Member, Pace);
 
-        ChaosReactor Reactor(string kind) => new($"{kind}-{name}", random, Laws, () => _isOn);
+        ChaosReactor Reactor(string kind) => new($"{kind}-{name}", random, Laws, () => _isOn)
+        {
+            Tenures = kind is "o" && !_operatorsMeddle ? _tenures : null,
+        };
     }
+
+    // A process that stands still can end nothing, and needs a moment when it wakes.
+    private bool Runs(string name) => Live.Any(process => process.Name.Equals(name, StringComparison.Ordinal))
+        && _awakeAt.GetValueOrDefault(name) <= Etcd.Time.Elapsed;
 
     private static void Pace(ReactorOptions reactor)
     {

@@ -34,6 +34,7 @@ public sealed class ChaosTests
     [InlineData(nameof(Law.OneLeader), "L9")]
     [InlineData(nameof(Law.NothingSilent), "L10")]
     [InlineData(nameof(Law.Contained), "L11")]
+    [InlineData(nameof(Law.EndsFirst), "L12")]
     public void A_tree_that_breaks_a_law_is_noticed(string law, string told)
     {
         string?[] all = [.. Enumerable.Range(1, SeedsToNotice).Select(seed => Broken(seed, Enum.Parse<Law>(law)))

@@ -38,4 +38,7 @@ internal enum Law
 
     /// <summary>L11: a faulty group stops nothing else.</summary>
     Contained,
+
+    /// <summary>L12: a leader's reactor has ended before its successor's first tick.</summary>
+    EndsFirst,
 }

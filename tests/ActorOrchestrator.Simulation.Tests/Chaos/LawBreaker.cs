@@ -31,6 +31,7 @@ internal static class LawBreaker
             settled.Groups.All(group => group.Quarantine is null)
                 ? settled
                 : throw new InvalidOperationException("A faulty patch ends the tree.")),
+        (Law.EndsFirst, ReactorSpec reactor) => reactor with { Gate = new FenceGate(null, static () => true) },
         _ => spec,
     };
 
@@ -67,7 +68,7 @@ internal static class LawBreaker
         yield return message;
         if (campaign.Setting.Board.Token is { } token)
         {
-            campaign.Setting.Board.Begin(token, new FenceGate(null, static () => true));
+            campaign.Setting.Board.Begin(token, new FenceGate(null, static () => true), campaign.Setting.NewSignal);
         }
     }
 

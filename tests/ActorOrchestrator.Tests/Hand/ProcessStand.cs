@@ -33,6 +33,7 @@ internal sealed class ProcessStand : ILoggerFactory
             Seed = 1,
             Telemetry = new OrchestratorTelemetry(new Instruments(), this, "test", name, _ => TimeSpan.FromSeconds(1)),
             Board = new LeadershipBoard(),
+            IsSimulated = true,
             Events = new EventHub(),
             Fail = (code, reason, _) => throw new InvalidOperationException($"{code}  {reason}"),
         };

@@ -83,7 +83,7 @@ internal sealed class RootStand
     {
         Register();
         Leading tenure = NewTenure();
-        Setting.Board.Begin(tenure.Token, tenure.Gate);
+        Setting.Board.Begin(tenure.Token, tenure.Gate, Setting.NewSignal);
         Tell(tenure, Campaign);
         return tenure;
     }

@@ -27,7 +27,10 @@ internal sealed class TreeStand
         Carrier = new HandCarrier(Time);
         var keys = TreeKeys.Of(App.Prefix, App.Reserved, "m", "r");
         var telemetry = new TreeTelemetry(new Instruments(), Log, "r", options.SlowTick);
-        Context = new TreeContext("r", ReactorScope.Owner, options, keys, Time, telemetry, new Pauses(new Random(1)));
+        Context = new TreeContext("r", ReactorScope.Owner, options, keys, Time, telemetry, new Pauses(new Random(1)))
+        {
+            Watchdog = new Watchdog(Time, Hangs.Add),
+        };
         Form = new SnapshotForm(keys, "inc", Codec.Json(MemberJson.Default.MemberInfo), TimeSpan.FromSeconds(5))
         {
             Views = views,
@@ -35,7 +38,9 @@ internal sealed class TreeStand
         IEtcdClient etcd = Etcd.CreateClient();
         Spec = new TreeSpec(
             new StateSpec(Context, Form, Permit, () => etcd.Status.Revision, Root),
-            new ReactorSpec(Context, () => throw new InvalidOperationException("No test of a loop runs a reactor.")),
+            new ReactorSpec(
+                Context, () => throw new InvalidOperationException("No test of a loop runs a reactor."), Permit.Gate,
+                () => new(singleThreaded: true, Log), "m"),
             state => new WatcherSpec(Context, etcd, TimeSpan.FromSeconds(5), state),
             (state, build) => new TxnSpec(Context, Permit, etcd, TimeSpan.FromSeconds(10), $"{build}", state),
             TimeSpan.FromSeconds(30));
@@ -50,6 +55,9 @@ internal sealed class TreeStand
     public HandPeer Root { get; } = new("root");
 
     public RecordingLog Log { get; } = new();
+
+    /// <summary>What the watchdog has reported.</summary>
+    public List<string> Hangs { get; } = [];
 
     public TreeContext Context { get; }
 

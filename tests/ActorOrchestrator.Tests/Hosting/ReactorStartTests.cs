@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.Running.Context;
@@ -65,7 +66,7 @@ public sealed class ReactorStartTests
     }
 
     [Fact]
-    public void Each_tree_gets_a_reactor_of_its_own_and_the_first_one_is_not_wasted()
+    public async Task Each_tree_gets_a_reactor_of_its_own_and_the_first_one_is_not_wasted()
     {
         var made = new List<Counted>();
         var reactor = new ReactorRegistration(
@@ -73,19 +74,72 @@ public sealed class ReactorStartTests
         var maker = new ReactorMaker(services: null);
 
         maker.MakeFirst(reactor);
-        IReactor[] taken = [maker.Make(reactor), maker.Make(reactor)];
+        IReactor[] taken = [maker.Make(reactor).Reactor, maker.Make(reactor).Reactor];
         maker.MakeFirst(reactor); // A tree was faster.
-        maker.Dispose();
+        await maker.DisposeAsync();
 
         Assert.Equal(made, taken);
         Assert.Equal([false, false], made.Select(one => one.IsDisposed));
         maker = new ReactorMaker(services: null);
         maker.MakeFirst(reactor);
-        maker.Dispose();
+        await maker.DisposeAsync();
         Assert.True(made[2].IsDisposed);
     }
 
+    [Fact]
+    public async Task Each_tenure_has_a_scope_that_is_disposed_of_after_its_reactor()
+    {
+        var log = new ConcurrentQueue<string>();
+        using IHost host = Hosts.Build(services => services.AddEmbeddedEtcd().AddSingleton(log).AddScoped<Ledger>()
+            .AddActorOrchestrator("a", o => o.UseEmbeddedEtcd().AddReactor<Bookkeeper>(Hosts.Prefix)));
+        await host.StartAsync().WaitAsync(Hosts.Long);
+        await RealTime.UntilAsync(() => log.Contains("tick"));
+
+        await host.Services.GetRequiredService<IOrchestrator>().AskAsync(new OrchestratorProtocol.Resign("a test"));
+        await RealTime.UntilAsync(() => log.Count(line => line is "tick") == 2);
+        await host.StopAsync().WaitAsync(Hosts.Long);
+
+        string[] tenure = ["ledger opened", "tick", "reactor ended", "ledger closed"];
+        Assert.Equal([.. tenure, .. tenure], log);
+    }
+
     private interface ITimeTable;
+
+    private sealed class Ledger : IAsyncDisposable
+    {
+        public Ledger(ConcurrentQueue<string> log)
+        {
+            Log = log;
+            log.Enqueue("ledger opened");
+        }
+
+        public ConcurrentQueue<string> Log { get; }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Task.Yield();
+            Log.Enqueue("ledger closed");
+        }
+    }
+
+    private sealed class Bookkeeper(Ledger ledger) : IReactor, IAsyncDisposable
+    {
+        public TickResult Tick(Snapshot snapshot, TickContext context)
+        {
+            if (context.Tick == 1)
+            {
+                ledger.Log.Enqueue("tick");
+            }
+
+            return TickResult.Nothing;
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Task.Yield();
+            ledger.Log.Enqueue("reactor ended");
+        }
+    }
 
     private sealed class Needy(ITimeTable times) : IReactor
     {

@@ -4,6 +4,7 @@ using ActorOrchestrator.Running.Reactor;
 using ActorOrchestrator.Running.State;
 using ActorOrchestrator.Running.Watcher;
 using Google.Protobuf;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Benchmarks.Core;
 
@@ -23,12 +24,15 @@ internal sealed class HandTree
         _random = new Random(seed);
         _keys = [.. Enumerable.Range(0, keys).Select(i => Store.Key(prefix.Text, i))];
         StateSpec state = HandLoops.State(prefix);
-        var counter = new ReactorSpec(state.Tree, () => new Ticks((snapshot, _) =>
+        var ticks = new Ticks((snapshot, _) =>
         {
             // Whoever looks at what has changed pays for it here, and has it in order.
             Ticks += snapshot.Changes.Count >= 0 ? 1 : 0;
             return TickResult.Nothing;
-        }));
+        });
+        var counter = new ReactorSpec(
+            state.Tree, () => new(ticks), state.Permit.Gate, () => new(singleThreaded: true, NullLogger.Instance),
+            "bench");
         _state = _loops.Add(state.Make);
         HandLoops.Carrier reactor = _loops.Add(counter.Make);
         _state.Tell(new StateProtocol.Connect(HandLoops.Nobody, reactor, HandLoops.Nobody), HandLoops.Nobody);

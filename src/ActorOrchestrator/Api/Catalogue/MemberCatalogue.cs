@@ -45,5 +45,12 @@ internal static class MemberCatalogue
             "Another process is registered under the same member id.",
             "Two processes have the same MemberId, or the old one hangs and its session is still alive.",
             "Give each process its own MemberId, or stop the other one."),
+        new(
+            "AO-SES-1506",
+            "This process was too late to keep its session.",
+            "It stood still: it was suspended, swapped out, throttled, or in a debugger or a garbage collection. Or "
+                + "its thread pool was full while a login, or a transport other than the built-in one, needed it.",
+            "Look at this process and its machine first: CPU limit, memory, blocking calls. Raise SessionTtl if "
+                + "pauses of that length are normal."),
     ];
 }

@@ -76,9 +76,12 @@ internal static class TreeCatalogue
             "Repair it. Nothing of the tick was committed, and a new reactor is called later."),
         new(
             "AO-REA-2503",
-            "A tick exceeds its time budget.",
-            "The reactor hangs or waits; it is never aborted.",
-            "Take a dump to see where, then restart the process. Make the reactor observe TickContext.Budget."),
+            "A reactor hangs.",
+            "A tick, patch, Then, view or Dispose has not returned within TickBudget, or within ResignDrain when the "
+                + "leader resigns. The process has given up its leadership or session, and fails its liveness check "
+                + "until that code returns.",
+            "Take a dump to see where, then restart the process. Move waiting out of the reactor, or raise "
+                + "TickBudget."),
         new(
             "AO-REA-2504",
             "A tick returned too many groups.",

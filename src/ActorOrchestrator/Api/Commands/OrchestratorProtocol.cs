@@ -93,6 +93,8 @@ public static class OrchestratorProtocol
     /// Sends each new snapshot to the sender, until the sender terminates or unsubscribes. After each one, the sender
     /// must send <see cref="ReadyForSnapshot"/> to receive the next, which is then the latest.
     /// </summary>
+    /// <remarks>It can be sent at any time, and outlives sessions and tenures. Snapshots come while the reactor runs in
+    /// this process; when it stops, the subscriber gets <see cref="SnapshotsPaused"/>.</remarks>
     public sealed record Subscribe(string? Reactor = null) : ICommand<ISubscribeReply>, ITreeCommand;
 
     /// <summary>Ends a subscription of the sender.</summary>
@@ -189,7 +191,17 @@ public static class OrchestratorProtocol
     public sealed record Released(int Count) : IQuarantineReply;
 
     /// <summary>Snapshots will come.</summary>
-    public sealed record Subscribed : ISubscribeReply;
+    public sealed record Subscribed : ISubscribeReply
+    {
+        /// <summary>Why the first one cannot come yet, such as that another member leads; empty if it can.</summary>
+        public string WaitsFor { get; init; } = "";
+    }
+
+    /// <summary>The reactor has stopped in this process, so the subscriber's last snapshot goes stale. Snapshots go on
+    /// when it runs again.</summary>
+    /// <param name="Reactor">The name of the reactor.</param>
+    /// <param name="Reason">Why it does not run.</param>
+    public sealed record SnapshotsPaused(string Reactor, string Reason) : ILocalMessage;
 
     /// <summary>No more snapshots will come.</summary>
     public sealed record Unsubscribed : ISubscribeReply;

@@ -33,7 +33,8 @@ public sealed class ReactorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan SlowTick { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(1);
 
-    /// <summary>A tick that takes this long counts as hung: the member is unhealthy. The tick is not aborted.</summary>
+    /// <summary>How long a tick, patch, <c>Then</c> or disposal may take. A second later it counts as hung: the process
+    /// gives up its leadership or session, and is not alive until the code returns.</summary>
     /// <value>The default is 30 seconds; 1 millisecond to 1 hour.</value>
     [Allowed("1ms", "1h")]
     [EditorBrowsable(EditorBrowsableState.Never)]

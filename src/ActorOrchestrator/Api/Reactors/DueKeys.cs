@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.Api.Reactors;
 
-/// <summary>Which ids are to be looked at, and when: each once, whoever asked for it. Not thread-safe.</summary>
+/// <summary>Which ids are to be reconciled, and when: each once. Times are monotonic. Not thread-safe.</summary>
 internal sealed class DueKeys<TId>
     where TId : notnull
 {
@@ -9,10 +9,10 @@ internal sealed class DueKeys<TId>
     private long _made;
 
     /// <summary>When the first one is due; null if none is.</summary>
-    public DateTimeOffset? Next => _waiting.Min?.At;
+    public TimeSpan? Next => _waiting.Min?.At;
 
     /// <summary>An id is due at a time, instead of any other.</summary>
-    public void Set(TId id, DateTimeOffset at)
+    public void Set(TId id, TimeSpan at)
     {
         Remove(id);
         var entry = new Entry(id, at, ++_made);
@@ -20,29 +20,35 @@ internal sealed class DueKeys<TId>
         _waiting.Add(entry);
     }
 
-    /// <summary>The ids that are due, the earliest first, at most so many.</summary>
-    public ImmutableArray<TId> Take(DateTimeOffset now, int most)
+    /// <summary>An id is due at a time, unless it has its place already.</summary>
+    public void Add(TId id, TimeSpan at)
     {
-        var taken = ImmutableArray.CreateBuilder<TId>();
-        while (taken.Count < most && _waiting.Min is { } first && first.At <= now)
+        if (!_entries.ContainsKey(id))
         {
-            taken.Add(first.Id);
-            Remove(first.Id);
+            Set(id, at);
         }
+    }
 
-        return taken.DrainToImmutable();
+    /// <summary>Takes the ids that are due, the earliest first, as far as they are enumerated.</summary>
+    public IEnumerable<TId> Take(TimeSpan now)
+    {
+        while (_waiting.Min is { } first && first.At <= now)
+        {
+            Remove(first.Id);
+            yield return first.Id;
+        }
     }
 
     /// <summary>An id is not due any more.</summary>
     public void Remove(TId id)
     {
-        if (_entries.Remove(id, out Entry? entry))
+        if (_entries.Count > 0 && _entries.Remove(id, out Entry? entry))
         {
             _waiting.Remove(entry);
         }
     }
 
-    private sealed record Entry(TId Id, DateTimeOffset At, long Number)
+    private sealed record Entry(TId Id, TimeSpan At, long Number)
     {
         public static IComparer<Entry> ByTime { get; } = Comparer<Entry>.Create(static (left, right) =>
             left.At.CompareTo(right.At) is var time and not 0 ? time : left.Number.CompareTo(right.Number));

@@ -17,6 +17,11 @@ namespace ActorOrchestrator;
 /// <b>When it ticks.</b> On changes and when a key is due; otherwise once a minute, unless
 /// <see cref="ReactorOptions.IdleTickInterval"/> is set. The rules of <see cref="IReactor"/> apply: it only computes.
 /// </para>
+/// <para>
+/// <b>Order.</b> Keys that have changed go first, then those that were requeued, then the sweep over all keys with
+/// which each tenure begins. Each kind gets a few milliseconds of a tick. While keys are left, the next tick follows at
+/// once, whatever <see cref="ReactorOptions.TickInterval"/> says.
+/// </para>
 /// <para><b>When the process stops.</b> It waits only for keys that are due within a second.</para>
 /// </remarks>
 /// <example>
@@ -35,11 +40,22 @@ namespace ActorOrchestrator;
 public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
     where TId : notnull, ISpanParsable<TId>
 {
+    // For each of the three kinds of work. Together they stay below what a tick may return.
+    private const int MaxGroups = 3_000;
+
+    // A change waits for the tick that is running, so ticks are short. One that writes also pays for round trips to
+    // etcd, and takes more keys to spread that cost.
+    private static readonly TimeSpan ReadBudget = TimeSpan.FromMilliseconds(2);
+    private static readonly TimeSpan WriteBudget = TimeSpan.FromMilliseconds(50);
+
     private readonly KeyFamily<TId, TValue> _keys;
+    private readonly DueKeys<TId> _changed = new();
     private readonly DueKeys<TId> _due = new();
     private readonly Dictionary<TId, int> _failures = [];
     private readonly Dictionary<TId, Look> _looks = [];
     private ImmutableHashSet<(string Id, long Registered)> _members = [];
+    private KeySweep<TId>? _sweep;
+    private bool _needsSweep;
     private bool _isWarm;
 
     /// <param name="keys">
@@ -64,20 +80,21 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
         ArgumentNullException.ThrowIfNull(snapshot);
         ArgumentNullException.ThrowIfNull(context);
         Learn(context);
-        Notice(snapshot, context.Now);
-        var groups = ImmutableArray.CreateBuilder<PatchGroup>();
-        int most = Limits.KeysPerTick;
-        while (groups.Count < Limits.KeysPerTick && most > 0 && _due.Take(context.Now, most: 1) is [var id])
-        {
-            most--;
-            groups.AddRange(LookAt(id, snapshot, context));
-        }
+        Notice(snapshot, context.Elapsed);
 
+        var groups = ImmutableArray.CreateBuilder<PatchGroup>();
+        Work(_changed.Take(context.Elapsed), snapshot, context, groups);
+        Work(_due.Take(context.Elapsed), snapshot, context, groups);
+        Work(_sweep?.Take() ?? [], snapshot, context, groups);
+        _sweep = _sweep is { IsOver: false } ? _sweep : null;
+
+        bool hasBacklog = _changed.Next is not null || _due.Next <= context.Elapsed || _sweep is not null
+            || _needsSweep;
+        TimeSpan? wait = hasBacklog ? TimeSpan.Zero : _due.Next - context.Elapsed;
         return new TickResult.Continue(groups.DrainToImmutable())
         {
-            RequeueAfter = _due.Next is { } next && !(context.Draining && next > context.Now + Limits.DrainWait)
-                ? Later(next - context.Now)
-                : null,
+            HasBacklog = hasBacklog,
+            RequeueAfter = wait is { } left && !(context.Draining && left > Limits.DrainWait) ? Later(left) : null,
         };
     }
 
@@ -100,7 +117,7 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
     /// <returns>The default is none.</returns>
     protected virtual IEnumerable<TId> Affected(KeyChange change, Snapshot snapshot) => [];
 
-    // A reactor may not answer a time of nothing, and one tick at a time leaves others room.
+    // A reactor may not answer a time of nothing.
     private static TimeSpan Later(TimeSpan left) =>
         TimeSpan.FromTicks(Math.Clamp(left.Ticks, TimeSpan.TicksPerMillisecond, TimeSpan.TicksPerDay));
 
@@ -135,54 +152,87 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
         _looks.Clear();
     }
 
-    private void Notice(Snapshot snapshot, DateTimeOffset now)
+    private void Notice(Snapshot snapshot, TimeSpan now)
     {
-        foreach (KeyChange change in snapshot.Changes)
+        ImmutableHashSet<(string, long)> members = FollowsMembers
+            ? [.. snapshot.Members.Select(member => (member.Id, member.CreateRevision))]
+            : [];
+        _needsSweep |= !members.SetEquals(_members);
+        _members = members;
+
+        // One that takes the place of another which threw is told the latest changes only, and must see all keys too.
+        if (!_isWarm || snapshot.Changes.IsInitial)
+        {
+            (_isWarm, _needsSweep) = (true, false);
+            _sweep = new KeySweep<TId>(IdsOf(ChangeSet.Initial(snapshot.Keys), snapshot));
+        }
+        else if (_needsSweep && _sweep is null)
+        {
+            // Not before the last one is over: members that come and go would keep it from ever reaching its end.
+            _needsSweep = false;
+            _sweep = new KeySweep<TId>(snapshot.All(_keys).Select(entry => entry.Key));
+        }
+
+        foreach (TId id in snapshot.Changes.IsInitial ? [] : IdsOf(snapshot.Changes, snapshot))
+        {
+            _changed.Add(id, now);
+        }
+    }
+
+    private IEnumerable<TId> IdsOf(ChangeSet changes, Snapshot snapshot)
+    {
+        foreach (KeyChange change in changes)
         {
             if (_keys.TryParse(change.Key, out TId? own))
             {
-                _due.Set(own, now);
+                yield return own;
                 continue;
             }
 
             foreach (TId id in Affected(change, snapshot))
             {
-                _due.Set(id, now);
+                yield return id;
             }
         }
+    }
 
-        ImmutableHashSet<(string, long)> members = FollowsMembers
-            ? [.. snapshot.Members.Select(member => (member.Id, member.CreateRevision))]
-            : [];
-
-        // One that takes the place of another which threw is told the latest changes only.
-        bool isLate = !_isWarm && !snapshot.Changes.IsInitial;
-        _isWarm = true;
-        if (isLate || !members.SetEquals(_members))
+    /// <summary>Reconciles one id at least, and more while the budget lasts.</summary>
+    private void Work(
+        IEnumerable<TId> ids, Snapshot snapshot, TickContext context, ImmutableArray<PatchGroup>.Builder groups)
+    {
+        long began = context.Clock?.GetTimestamp() ?? 0;
+        int before = groups.Count;
+        foreach (TId id in ids)
         {
-            _members = members;
-            foreach ((TId id, _) in snapshot.All(_keys))
+            groups.AddRange(LookAt(id, snapshot, context));
+            int added = groups.Count - before;
+            if (added >= MaxGroups || context.Clock?.GetElapsedTime(began) >= (added > 0 ? WriteBudget : ReadBudget))
             {
-                _due.Set(id, now);
+                return;
             }
         }
     }
 
     private ImmutableArray<PatchGroup> LookAt(TId id, Snapshot snapshot, TickContext context)
     {
+        // Whatever else has asked for this id is served too: twice in a tick, its groups would have one name.
+        _changed.Remove(id);
+        _due.Remove(id);
+        _sweep?.Skip(id);
+
         KeyResult result = Try(id, snapshot, context);
         if (!result.Groups.IsEmpty)
         {
             TimeSpan pause = Backoff.Doubled(Limits.FaultFirst, Limits.FaultLast, _failures.GetValueOrDefault(id));
-            _due.Set(id, context.Now + pause);
-            _looks[id] = new Look(context.Now, result);
+            _due.Set(id, context.Elapsed + pause);
+            _looks[id] = new Look(context.Elapsed, result);
             return result.Groups;
         }
 
         _failures.Remove(id);
         if (result.RequeueAfter is { } time)
         {
-            _due.Set(id, context.Now + time);
+            _due.Set(id, context.Elapsed + time);
         }
 
         return [];
@@ -217,7 +267,7 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
     }
 
     /// <summary>What a key was answered, until its groups have settled.</summary>
-    private readonly record struct Look(DateTimeOffset At, KeyResult Result);
+    private readonly record struct Look(TimeSpan At, KeyResult Result);
 }
 
 /// <summary>A reactor that needs no ticks without changes.</summary>

@@ -8,6 +8,8 @@ namespace ActorOrchestrator;
 /// <param name="Now">The wall clock, to be compared with times in the store.</param>
 public sealed record TickContext(long Tick, TickReasons Reasons, DateTimeOffset Now)
 {
+    private readonly TimeSpan? _elapsed;
+
     /// <summary>
     /// The fencing token of the tenure. Pass it with every action outside the store. Null for unfenced trees.
     /// </summary>
@@ -24,15 +26,39 @@ public sealed record TickContext(long Tick, TickReasons Reasons, DateTimeOffset 
     /// <summary>The outcome of the groups since the last tick.</summary>
     public ImmutableArray<SettledGroup> Settled { get; init; } = [];
 
-    /// <summary>Fires when the tick exceeds its time budget. It is not aborted.</summary>
+    /// <summary>Fires when the tick exceeds its time budget. A tick that has not returned a second later costs the
+    /// process its leadership or session.</summary>
     public CancellationToken Budget { get; init; }
 
     /// <summary>The trace that the tick belongs to.</summary>
     public ActivityContext Trace { get; init; }
 
-    /// <summary>Whether the tenure or session still holds, computed at each call. For work that a tick starts, never
-    /// for its decisions.</summary>
-    internal Func<bool>? MayAct { get; init; }
+    /// <summary>The member id of this process, as in <see cref="Snapshot.Members"/>.</summary>
+    public string MemberId { get; init; } = "";
+
+    /// <summary>A monotonic clock, for durations: setting the wall clock does not move it. Only differences between
+    /// ticks in one process have a meaning.</summary>
+    /// <value>Unless it is set, as in a context that a test makes, it follows <see cref="Now"/>.</value>
+    public TimeSpan Elapsed
+    {
+        get => _elapsed ?? Now - DateTimeOffset.UnixEpoch;
+        init => _elapsed = value;
+    }
+
+    /// <summary>Whether the tenure or session still holds. Work that a tick has started asks it before each action
+    /// outside the store; a tick never decides by it.</summary>
+    /// <remarks>Thread-safe, and computed from the clock at each call, so a process that wakes from a pause learns at
+    /// once that it was replaced. It can still be paused between the question and the action: only
+    /// <see cref="Fence"/> protects against that.</remarks>
+    public Func<bool> MayAct { get; init; } = static () => true;
+
+    /// <summary>Cancels work that this reactor has started. It is the same token in all ticks of an instance.</summary>
+    /// <remarks>It fires at the local deadline of the session, before another process can take over, when the tenure
+    /// ends in any other way, and before the reactor is disposed of. It needs no thread of the pool.</remarks>
+    public CancellationToken Lost { get; init; }
+
+    /// <summary>Measures the tick itself; null where no time passes in a tick.</summary>
+    internal TimeProvider? Clock { get; init; }
 
     /// <summary>The number of the tick, and its reasons.</summary>
     public override string ToString() => $"tick {Tick} ({Reasons})";

@@ -35,6 +35,10 @@ public abstract record TickResult
         /// </summary>
         public ImmutableArray<Effect> Effects { get; init; } = [];
 
+        /// <summary>Whether work is due that did not fit into this tick: the next one follows without a pause.
+        /// </summary>
+        internal bool HasBacklog { get; init; }
+
         /// <summary>The names of the groups.</summary>
         public override string ToString() => $"commit {TextOf(Groups)}";
     }

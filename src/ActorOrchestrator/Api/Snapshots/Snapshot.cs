@@ -34,7 +34,10 @@ public sealed partial class Snapshot
     /// <summary>The changes since the previous tick's snapshot.</summary>
     public ChangeSet Changes { get; }
 
-    /// <summary>The members that are registered below this prefix.</summary>
+    /// <summary>The members of the orchestrator.</summary>
+    /// <remarks>If their keys lie outside <see cref="Prefix"/>, a reactor has a second watch for them, and they may be
+    /// a moment older or newer than <see cref="Revision"/>. <c>ReadAsync</c> finds only those below the prefix.
+    /// </remarks>
     public MemberSet Members { get; }
 
     /// <summary>Keys whose value could not be read, with the reason.</summary>

@@ -61,7 +61,7 @@ internal readonly record struct TickFacts
 
     public TimeSpan? FaultUntil { get; init; }
 
-    /// <summary>Somebody asked for a tick: it need not be due.</summary>
+    /// <summary>A command or a backlog asks for a tick: it need not be due, and ignores the rate.</summary>
     public bool IsRequested { get; init; }
 
     /// <summary>Why a tick is due now.</summary>

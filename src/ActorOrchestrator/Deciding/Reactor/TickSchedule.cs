@@ -14,6 +14,9 @@ internal sealed class TickSchedule(ReactorOptions options)
     /// <summary>Whether a command has asked for a tick that has not started yet.</summary>
     public bool IsRequested { get; set; }
 
+    /// <summary>Whether the last tick has left work that is due. The next one then ignores the rate limit.</summary>
+    public bool HasBacklog { get; private set; }
+
     public bool IsPaused { get; private set; }
 
     /// <summary>Whether the reactor is told that the process is stopping.</summary>
@@ -45,7 +48,7 @@ internal sealed class TickSchedule(ReactorOptions options)
         | (hasInputs ? TickReasons.Input : TickReasons.None)
         | (IsRequested ? TickReasons.Requested : TickReasons.None)
         | (IsDraining ? TickReasons.Drain : TickReasons.None)
-        | (_requeueAt <= now ? TickReasons.Requeue : TickReasons.None)
+        | (HasBacklog || _requeueAt <= now ? TickReasons.Requeue : TickReasons.None)
         | (IdleAt <= now ? TickReasons.Timer : TickReasons.None);
 
     /// <summary>When a tick will be due if nothing happens; null for never.</summary>
@@ -65,11 +68,12 @@ internal sealed class TickSchedule(ReactorOptions options)
         Ticks++;
         _tickedAt = now;
         _rate.Take(now);
-        IsRequested = false;
+        IsRequested = HasBacklog = false;
     }
 
-    public void Succeed(TimeSpan now, TimeSpan? requeueAfter)
+    public void Succeed(TimeSpan now, TimeSpan? requeueAfter, bool hasBacklog = false)
     {
+        HasBacklog = hasBacklog;
         Faults = 0;
         FaultUntil = null;
         _requeueAt = requeueAfter is { } after

@@ -29,6 +29,8 @@ internal sealed partial class EtcdState(SnapshotForm form, TimeProvider time)
     /// <summary>Whether there is something that the last tick has not seen.</summary>
     public bool HasChanges => _hasNews || _log.HasChanges;
 
+    public MemberSet Members => _members.Members;
+
     /// <summary>When a vanished member is to be dropped; null if none is.</summary>
     public TimeSpan? NextDrop => _members.NextDrop;
 
@@ -50,6 +52,10 @@ internal sealed partial class EtcdState(SnapshotForm form, TimeProvider time)
 
     /// <summary>Nothing has happened up to this revision.</summary>
     public void Advance(long revision) => Revision = Math.Max(Revision, revision);
+
+    /// <summary>Takes a member key in; its state is null if it was deleted.</summary>
+    public void ApplyMember(EtcdKey key, KeyState? state) =>
+        _hasNews |= _members.Apply(key, state, time.GetElapsedTime(0));
 
     /// <summary>Drops members that have been away for too long.</summary>
     public void DropMembers() => _hasNews |= _members.Drop(time.GetElapsedTime(0));
@@ -149,7 +155,7 @@ internal sealed partial class EtcdState(SnapshotForm form, TimeProvider time)
         }
         else if (form.Keys.Members.Contains(change.Key))
         {
-            _hasNews |= _members.Apply(change.Key, change.State, time.GetElapsedTime(0));
+            ApplyMember(change.Key, change.State);
         }
     }
 

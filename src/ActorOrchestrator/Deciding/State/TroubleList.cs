@@ -21,6 +21,7 @@ internal sealed class TroubleList
 internal enum TroubleSource
 {
     Feed,
+    Members,
     Tick,
     Txn,
     SurplusGroups,

@@ -30,10 +30,10 @@ internal sealed partial class CampaignLoop
     {
         Leadership won = _leadership!;
         _phase = Phase.Leading;
-        _gate = new FenceGate(_session.Gate, () => won.IsLeader);
+        _gate = new FenceGate(_session.Gate, () => won.IsLeader, won.Lost);
         var token = new FenceToken(new EtcdKey(won.Token.Key), won.Token.CreateRevision, won.Token.LeaseId);
         _setting.Telemetry.LeadershipWon(token);
-        _setting.Board.Begin(token, _gate);
+        _setting.Board.Begin(token, _gate, _setting.NewSignal);
         _carrier.Parent.Tell(new Leading(token, _gate), _carrier.Self);
     }
 

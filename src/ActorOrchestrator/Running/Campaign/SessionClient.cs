@@ -89,10 +89,12 @@ internal sealed class SessionClient(IEtcdClient etcd, SessionOptions options, Et
     private async Task TellEndAsync(EtcdSession session)
     {
         SessionEnd end = await session.Ended.ConfigureAwait(false);
-        (string code, string reason) = end is SessionEnd.DeadlinePassed
-            ? ("AO-SES-1502", "etcd did not answer before the local deadline")
-            : ("AO-SES-1501", "etcd says that the lease is gone");
-        Tell(new Ended(code, reason));
+        Tell((end, session.OwnDelay) switch
+        {
+            (SessionEnd.DeadlinePassed, { } delay) => new Ended("AO-SES-1506", delay),
+            (SessionEnd.DeadlinePassed, _) => new Ended("AO-SES-1502", "etcd did not answer before the local deadline"),
+            _ => new Ended("AO-SES-1501", "etcd says that the lease is gone"),
+        });
     }
 
     /// <summary>Without the member key, no transaction of a member's tree passes any more.</summary>

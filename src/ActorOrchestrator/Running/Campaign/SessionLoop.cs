@@ -88,7 +88,7 @@ internal sealed class SessionLoop : Loop
         if (opened.Session is { } session)
         {
             _session = session;
-            _gate = new FenceGate(null, () => !session.IsLost);
+            _gate = new FenceGate(null, () => !session.IsLost, session.Lost);
             if (_isOver)
             {
                 _client.Close(session);

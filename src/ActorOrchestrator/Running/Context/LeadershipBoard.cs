@@ -1,5 +1,6 @@
 using ActorOrchestrator.Api.Leading;
 using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Etcd.Leasing;
 
 namespace ActorOrchestrator.Running.Context;
 
@@ -88,11 +89,15 @@ internal sealed class LeadershipBoard : ILeadership, ILeaderWorks
         }
     }
 
-    public void Begin(FenceToken token, FenceGate gate)
+    public void Begin(FenceToken token, FenceGate gate, Func<LossSignal> newSignal)
     {
+        var tenure = new Tenure(token, gate, newSignal(), newSignal());
+
+        // At the local deadline, without waiting for an actor: the thread pool may be full.
+        gate.Closed.UnsafeRegister(_ => tenure.End(), null);
         lock (_gate)
         {
-            _tenure = new Tenure(token, gate);
+            _tenure = tenure;
             _next.TrySetResult();
         }
     }
@@ -140,27 +145,23 @@ internal sealed class LeadershipBoard : ILeadership, ILeaderWorks
 
     private static TaskCompletionSource NewSignal() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private sealed class Tenure(FenceToken token, FenceGate gate)
+    private sealed class Tenure(FenceToken token, FenceGate gate, LossSignal over, LossSignal mustEnd)
     {
-        private readonly CancellationTokenSource _over = new();
-        private readonly CancellationTokenSource _mustEnd = new();
-
         public FenceToken Token => token;
 
         public FenceGate Gate => gate;
 
-        public CancellationToken Over => _over.Token;
+        public CancellationToken Over => over.Token;
 
         /// <summary>Fires before the leadership is given back.</summary>
-        public CancellationToken MustEnd => _mustEnd.Token;
+        public CancellationToken MustEnd => mustEnd.Token;
 
-        // Listeners are users' code: the campaign does not wait for them.
-        public void Leave() => _ = _mustEnd.CancelAsync();
+        public void Leave() => mustEnd.Fire(isUrgent: true);
 
         public void End()
         {
             Leave();
-            _ = _over.CancelAsync();
+            over.Fire(isUrgent: true);
         }
     }
 }

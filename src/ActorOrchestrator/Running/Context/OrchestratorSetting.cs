@@ -1,6 +1,7 @@
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Deciding.Pacing;
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Diagnostics;
 using Google.Protobuf;
@@ -47,6 +48,9 @@ internal sealed record OrchestratorSetting
     /// <summary>What users see of the leadership.</summary>
     public required LeadershipBoard Board { get; init; }
 
+    /// <summary>Whether all runs on one thread in virtual time.</summary>
+    public bool IsSimulated { get; init; }
+
     /// <summary>Where events go.</summary>
     public required EventHub Events { get; init; }
 
@@ -81,6 +85,9 @@ internal sealed record OrchestratorSetting
     /// <summary>D10.</summary>
     public TimeSpan MemberGrace =>
         Options.SessionTtl / 2 > Limits.MemberGraceMin ? Options.SessionTtl / 2 : Limits.MemberGraceMin;
+
+    /// <summary>Makes a token for users' code, whose listeners hold up nothing of the orchestrator.</summary>
+    public LossSignal NewSignal() => new(IsSimulated, Telemetry.Log);
 
     /// <summary>What this member says of itself.</summary>
     public ByteString MemberValue(string incarnation)

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Running.Context;
 /// <summary>Makes reactors. The first one of each is made when the process starts, so that a missing dependency is
 /// found then, and not by the first one that leads. It is not wasted: the first tree takes it.</summary>
 /// <param name="services">The container; null if there is none.</param>
-internal sealed class ReactorMaker(IServiceProvider? services) : IDisposable
+internal sealed class ReactorMaker(IServiceProvider? services) : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, Place> _places = new(StringComparer.Ordinal);
 
@@ -19,33 +19,38 @@ internal sealed class ReactorMaker(IServiceProvider? services) : IDisposable
         {
             if (!place.IsMade)
             {
-                place.Waiting = reactor.Make(services);
+                place.Waiting = ReactorInstance.Make(reactor, services);
                 place.IsMade = true;
             }
         }
     }
 
     /// <summary>Makes one for a tree.</summary>
-    public IReactor Make(ReactorRegistration reactor)
+    public ReactorInstance Make(ReactorRegistration reactor)
     {
         Place place = PlaceOf(reactor);
         lock (place.Gate)
         {
-            IReactor made = place.Waiting ?? reactor.Make(services);
+            ReactorInstance made = place.Waiting ?? ReactorInstance.Make(reactor, services);
             (place.Waiting, place.IsMade) = (null, true);
             return made;
         }
     }
 
     /// <summary>Disposes of those that no tree has taken.</summary>
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
         foreach (Place place in _places.Values)
         {
+            ReactorInstance? unused;
             lock (place.Gate)
             {
-                (place.Waiting as IDisposable)?.Dispose();
-                place.Waiting = null;
+                (unused, place.Waiting) = (place.Waiting, null);
+            }
+
+            if (unused is not null)
+            {
+                await unused.DisposeAsync().ConfigureAwait(false);
             }
         }
     }
@@ -60,6 +65,6 @@ internal sealed class ReactorMaker(IServiceProvider? services) : IDisposable
 
         public bool IsMade { get; set; }
 
-        public IReactor? Waiting { get; set; }
+        public ReactorInstance? Waiting { get; set; }
     }
 }

@@ -9,6 +9,9 @@ internal sealed record TreeContext(
     string Reactor, ReactorScope Scope, ReactorOptions Options, TreeKeys Keys, TimeProvider Time,
     TreeTelemetry Telemetry, Pauses Pauses)
 {
+    /// <summary>Around all calls of users' code.</summary>
+    public required Watchdog Watchdog { get; init; }
+
     /// <summary>On the monotonic clock.</summary>
     public TimeSpan Now => Time.GetElapsedTime(0);
 }

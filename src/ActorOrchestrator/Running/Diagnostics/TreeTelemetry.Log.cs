@@ -79,9 +79,10 @@ internal sealed partial class TreeTelemetry
     private partial void LogSlowTick(string code, TimeSpan elapsed);
 
     [LoggerMessage(
-        2501, LogLevel.Error, "{Code} Tick {Tick} exceeds its time budget and blocks the tree.",
+        2501, LogLevel.Error,
+        "{Code} The reactor hangs: {Reason}. Its fence is closed, and the process is not alive until it returns.",
         EventName = "TickOverBudget")]
-    private partial void LogTickOverBudget(string code, long tick);
+    private partial void LogHung(string code, string reason);
 
     [LoggerMessage(
         2502, LogLevel.Error,
@@ -94,6 +95,11 @@ internal sealed partial class TreeTelemetry
         2503, LogLevel.Error, "{Code} An effect of the reactor threw. It is not tried again.",
         EventName = "EffectThrew")]
     private partial void LogEffectThrew(string code, Exception fault);
+
+    [LoggerMessage(
+        2507, LogLevel.Error, "{Code} Disposing of the reactor or its scope threw. Work that it started may go on.",
+        EventName = "DisposeThrew")]
+    private partial void LogDisposeThrew(string code, Exception fault);
 
     [LoggerMessage(
         2504, LogLevel.Warning,

@@ -141,7 +141,9 @@ internal sealed partial class TreeTelemetry
 
     public void ViewBroken(string view, string reason) => LogViewBroken("AO-STA-2403", view, reason);
 
-    public void TickOverBudget(long tick) => LogTickOverBudget("AO-REA-2503", tick);
+    public void Hung(string reason) => LogHung("AO-REA-2503", reason);
+
+    public void DisposeThrew(Exception fault) => LogDisposeThrew("AO-REA-2502", fault);
 
     public void TreeFailed(Exception? cause) => LogTreeFailed("AO-TRE-2702", cause);
 

@@ -7,12 +7,14 @@ namespace ActorOrchestrator.Running.Reactor;
 /// configured (see <see cref="ReactorDispatcher"/>), so that a slow tick does not delay the other actors.
 /// <see cref="ReactLoop"/> has the logic, <see cref="ReactorProtocol"/> the messages.</summary>
 /// <remarks>
-/// <para><b>Receives.</b> Only <c>Tick</c>, with a snapshot, from the StateActor.</para>
+/// <para><b>Receives.</b> <c>Tick</c>, with a snapshot, from the StateActor. When the gate closes, it disposes of the
+/// reactor at once.</para>
 /// <para><b>Sends.</b> One reply to each tick: <c>Ticked</c> with the reactor's result, or <c>TickFaulted</c>.</para>
 /// <para><b>Failure.</b> An exception from the reactor does not stop the actor: it disposes of that instance, replies
 /// <c>TickFaulted</c>, and creates a new instance for the next tick. The StateActor backs off, and applies
 /// <see cref="ReactorOptions.ReactorFault"/> after too many faults in a row. If the actor itself throws, the TreeActor
-/// stops all four actors and starts new ones after a backoff.</para>
+/// stops all four actors and starts new ones after a backoff. If the reactor hangs, the tree's watchdog closes the
+/// gate and tells the OrchestratorActor.</para>
 /// </remarks>
 internal sealed class ReactorActor(ReactorSpec spec) : LoopActor(spec)
 {

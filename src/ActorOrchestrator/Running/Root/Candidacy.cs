@@ -19,7 +19,8 @@ internal sealed class Candidacy(
     private TimeSpan _workUntil;
     private bool _wasToldToStayOut;
 
-    private bool WantsToLead => !state.IsEvicted && _coolsDownUntil <= setting.Now && trees.Owners.Any();
+    private bool WantsToLead =>
+        !state.IsEvicted && _coolsDownUntil <= setting.Now && trees.Owners.Any() && !state.Hangs(ReactorScope.Owner);
 
     private IEnumerable<TreeSlot> OwnerTrees => trees.Live.Where(slot => slot.Scope is ReactorScope.Owner);
 
@@ -50,12 +51,20 @@ internal sealed class Candidacy(
             case WorkOver:
                 ContinueResign();
                 return true;
+            case TreesLate when state.IsResigning:
+                // A tree ends by itself unless users' code holds it up; then its watchdog has it dropped.
+                foreach (TreeSlot slot in OwnerTrees)
+                {
+                    slot.Watchdog!.Hurry();
+                }
+
+                return true;
             case CooledDown:
                 _coolsDownUntil = TimeSpan.MinValue;
                 Join();
                 return true;
             default:
-                return false;
+                return message is TreesLate;
         }
     }
 
@@ -86,6 +95,12 @@ internal sealed class Candidacy(
     {
         _coolsDownUntil = setting.Now + Limits.TreeCooldown;
         carrier.Remind<CooledDown>(Limits.TreeCooldown);
+        Withdraw();
+    }
+
+    /// <summary>Resigns without a tree that was dropped, whether or not that has begun.</summary>
+    public void Withdraw()
+    {
         if (state.IsResigning)
         {
             ContinueResign();
@@ -106,6 +121,7 @@ internal sealed class Candidacy(
         // The application stops seeing itself as the leader first; the gate stays open for the last groups.
         state.IsResigning = true;
         _workUntil = setting.Now + setting.Options.ResignDrain;
+        carrier.Remind<TreesLate>(setting.Options.ResignDrain);
         setting.Board.BeginResign();
         foreach (TreeSlot slot in OwnerTrees)
         {
@@ -197,6 +213,8 @@ internal sealed class Candidacy(
     }
 
     private sealed record WorkOver : IInnerMessage;
+
+    private sealed record TreesLate : IInnerMessage;
 
     private sealed record CooledDown : IInnerMessage;
 }

@@ -36,7 +36,7 @@ internal sealed class CommandRouter(ICarrier carrier, RootState state, Trees tre
                 carrier.Send(sender, command is SendInput ? Refusals.NoCodec : Refusals.NotOwner);
                 break;
             case ({ Tree: { } tree }, _):
-                tree.Tell(command is ReadyForSnapshot ? new Seen(command.Reactor) : command, sender);
+                tree.Tell(command, sender);
                 break;
             case (var slot, Explain):
                 carrier.Send(sender, new Explanation(WaitReason.Fenced, trees.WhyIdle(slot), TimeSpan.Zero, null));

@@ -10,10 +10,10 @@ namespace ActorOrchestrator.Running.Root;
 /// <para><b>Receives.</b> The application's commands; <c>SessionStarted</c>, <c>SessionLost</c> and
 /// <c>SessionClosed</c> from a SessionActor; <c>LeaderSeen</c>, <c>Leading</c>, <c>GivenBack</c> and <c>Retired</c>
 /// from the CampaignActor; <c>TreeReady</c>, <c>TreeFinished</c>, <c>TreeFailed</c>, <c>Fenced</c>, statuses and events
-/// from the trees.</para>
+/// from the trees; <c>TreeHung</c> from their watchdogs.</para>
 /// <para><b>Sends.</b> <c>CloseSession</c> to the member's SessionActor; <c>GiveBack</c> and <c>Rejoin</c> to the
 /// CampaignActor; <c>Finish</c>, <c>Stop</c>, status requests and their reactors' commands to the trees; replies to
-/// callers; events to subscribers and to the application's actors.</para>
+/// callers; snapshots and events to subscribers, and events to the application's actors.</para>
 /// <para><b>Failure.</b> Its strategy is one-for-one: a child that throws is stopped, and <see cref="Supervisor"/>
 /// decides what follows. A lost session stops the campaign and the trees that depended on it, and a new session is
 /// opened. A tree that gives up is started again later, stays off, makes the leader resign, or ends the session,

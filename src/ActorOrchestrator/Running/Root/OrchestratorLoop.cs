@@ -28,6 +28,7 @@ internal sealed class OrchestratorLoop : Loop
     private readonly Shutdown _shutdown;
     private readonly Supervisor _supervisor;
     private readonly StatusCollector _status;
+    private readonly Subscriptions _subscriptions;
     private readonly CommandRouter _router;
 
     public OrchestratorLoop(ICarrier carrier, OrchestratorSetting setting)
@@ -44,6 +45,7 @@ internal sealed class OrchestratorLoop : Loop
         _shutdown = new Shutdown(carrier, setting, _state, _sessions, _trees, _candidacy, _listeners);
         _supervisor = new Supervisor(carrier, setting, _state, _sessions, _trees, _candidacy, _shutdown, _listeners);
         _status = new StatusCollector(carrier, setting, _state, _trees, _listeners);
+        _subscriptions = new Subscriptions(carrier, _trees);
         _router = new CommandRouter(carrier, _state, _trees, _orders);
     }
 
@@ -63,9 +65,14 @@ internal sealed class OrchestratorLoop : Loop
         }
     }
 
-    public override bool Handle(object message, IPeer sender) =>
-        _supervisor.Handle(message, sender) || HandleRequest(message, sender) || HandleLife(message, sender)
-        || _candidacy.Handle(message, sender) || _shutdown.Handle(message, sender) || _status.Handle(message, sender);
+    public override bool Handle(object message, IPeer sender)
+    {
+        bool isKnown = _subscriptions.Handle(message, sender) || _supervisor.Handle(message, sender)
+            || HandleRequest(message, sender) || HandleLife(message, sender) || _candidacy.Handle(message, sender)
+            || _shutdown.Handle(message, sender) || _status.Handle(message, sender);
+        _subscriptions.Update();
+        return isKnown;
+    }
 
     public override void End()
     {
@@ -74,6 +81,7 @@ internal sealed class OrchestratorLoop : Loop
         _orders.Dispose();
         _candidacy.EndResign(TenureEnd.SessionLost);
         _shutdown.End();
+        _subscriptions.End();
     }
 
     private bool HandleRequest(object message, IPeer sender)

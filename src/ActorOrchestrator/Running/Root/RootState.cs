@@ -48,9 +48,14 @@ internal sealed class RootState(OrchestratorSetting setting)
     /// <summary>Whether the time for handing work over has run out (<see cref="Shutdown"/>).</summary>
     public bool IsOutOfTime { get; set; }
 
+    /// <summary>The reactors whose code has not returned, why, and since when (<see cref="Supervisor"/>).</summary>
+    public Dictionary<TreeSlot, (string Reason, TimeSpan At)> Hung { get; } = [];
+
     public bool IsLeading => Tenure is not null && !IsResigning;
 
     public Random Random { get; } = new(setting.Seed);
+
+    public bool Hangs(ReactorScope scope) => Hung.Keys.Any(slot => slot.Scope == scope);
 
     /// <summary>A name that no child has had: a stopped actor keeps its name for a while.</summary>
     public string NameChild(string kind) => string.Create(CultureInfo.InvariantCulture, $"{kind}-{++_children}");

@@ -19,7 +19,8 @@ internal sealed class Sessions(ICarrier carrier, OrchestratorSetting setting, Ro
 
     public void OpenMember()
     {
-        if (state.IsLeaving || _member is not null)
+        // A member whose reactor hangs would be given work that nobody does.
+        if (state.IsLeaving || _member is not null || state.Hangs(ReactorScope.Member))
         {
             return;
         }

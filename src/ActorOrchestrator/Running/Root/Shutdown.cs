@@ -112,7 +112,8 @@ internal sealed class Shutdown(
         setting.Telemetry.Drained(trees.Report);
         sessions.DropMember();
         candidacy.EndResign(TenureEnd.SessionLost);
-        carrier.AnswerAll(_askers, state.IsOutOfTime ? new DrainTimedOut(trees.Report) : new Drained(trees.Report));
+        bool isCut = state.IsOutOfTime || state.Hung.Count > 0;
+        carrier.AnswerAll(_askers, isCut ? new DrainTimedOut(trees.Report) : new Drained(trees.Report));
     }
 
     private sealed record TreesLate : IInnerMessage;

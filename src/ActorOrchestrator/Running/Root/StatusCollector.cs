@@ -69,7 +69,12 @@ internal sealed class StatusCollector(
         })])
     {
         PhaseSince = setting.Now - state.PhaseAt,
-        Troubles = [.. listeners.Troubles],
+        Troubles =
+        [
+            .. listeners.Troubles,
+            .. state.Hung.Select(hung => new Trouble(
+                "AO-REA-2503", $"{hung.Key.Name}: {hung.Value.Reason}", IsFatal: true, setting.Now - hung.Value.At)),
+        ],
     };
 
     private TreeStatus Idle(TreeSlot slot)

@@ -6,8 +6,8 @@ using static ActorOrchestrator.Running.Tree.TreeProtocol;
 
 namespace ActorOrchestrator.Running.Root;
 
-/// <summary>Decides what follows when a tree ends, fails or is fenced: a new tree, another leader, or a new session.
-/// </summary>
+/// <summary>Decides what follows when a tree ends, fails, hangs or is fenced: a new tree, another leader, or a new
+/// session.</summary>
 internal sealed class Supervisor(
     ICarrier carrier, OrchestratorSetting setting, RootState state, Sessions sessions, Trees trees, Candidacy candidacy,
     Shutdown shutdown, Listeners listeners)
@@ -29,6 +29,12 @@ internal sealed class Supervisor(
                 return true;
             case TreeFailed failed when trees.Find(sender) is { } slot:
                 OnTreeFailed(slot, failed);
+                return true;
+            case TreeHung hung:
+                OnHung(trees.Find(hung.Reactor)!, hung.Reason);
+                return true;
+            case HangOver over:
+                OnHangOver(trees.Find(over.Reactor)!);
                 return true;
             case Fenced when trees.Find(sender) is { Scope: ReactorScope.Standalone } slot:
                 // Its lease says nothing about the member's. A tree that is ending has had its lease replaced.
@@ -73,7 +79,9 @@ internal sealed class Supervisor(
         {
             if (one is OrchestratorEvent.TreeRestarted restarted)
             {
-                trees.Find(restarted.Reactor)!.Restarts++;
+                TreeSlot slot = trees.Find(restarted.Reactor)!;
+                slot.Restarts++;
+                slot.IsReady = false;
             }
 
             listeners.Forward(one);
@@ -130,6 +138,52 @@ internal sealed class Supervisor(
         }
     }
 
+    /// <summary>Gives the work to others without waiting for the tree. That is safe since its gate is closed: whatever
+    /// the code does when it returns, nothing of it is committed.</summary>
+    private void OnHung(TreeSlot slot, string reason)
+    {
+        state.Hung[slot] = (reason, setting.Now);
+        slot.Failure = (new Trouble("AO-REA-2503", reason, IsFatal: true, TimeSpan.Zero), setting.Now);
+        if (slot.Tree is not null)
+        {
+            trees.Drop(slot);
+        }
+
+        switch (slot.Scope)
+        {
+            case ReactorScope.Owner:
+                candidacy.Withdraw();
+                shutdown.Continue();
+                break;
+            case ReactorScope.Member:
+                EndIncarnation();
+                break;
+            default:
+                sessions.OnStandaloneFailed();
+                trees.Plan();
+                shutdown.Continue();
+                break;
+        }
+
+        if (!slot.Watchdog!.IsBusy(() => carrier.Send(carrier.Self, new HangOver(slot.Name))))
+        {
+            OnHangOver(slot);
+        }
+    }
+
+    private void OnHangOver(TreeSlot slot)
+    {
+        state.Hung.Remove(slot);
+        slot.Failure = null;
+        sessions.OpenMember();
+        if (slot.Scope is ReactorScope.Owner)
+        {
+            candidacy.Join();
+        }
+
+        trees.Plan();
+    }
+
     private void OnCrashed(IPeer child, string reason)
     {
         if (trees.Find(child) is { } slot)
@@ -162,6 +216,8 @@ internal sealed class Supervisor(
         slot.Failure = (new Trouble(code, reason, isFatal, TimeSpan.Zero), setting.Now);
         setting.Telemetry.TreeGivenUp(slot.Name, code, reason);
     }
+
+    private sealed record HangOver(string Reactor) : IInnerMessage;
 
     private sealed record GraceOver : IInnerMessage;
 }

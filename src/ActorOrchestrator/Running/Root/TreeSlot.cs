@@ -1,4 +1,5 @@
 using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
 
 namespace ActorOrchestrator.Running.Root;
@@ -13,6 +14,9 @@ internal sealed class TreeSlot(ReactorRegistration reactor)
     public ReactorScope Scope => reactor.Scope;
 
     public IPeer? Tree { get; set; }
+
+    /// <summary>Of its last tree.</summary>
+    public Watchdog? Watchdog { get; set; }
 
     /// <summary>Whether the tree was told to end.</summary>
     public bool IsEnding { get; set; }

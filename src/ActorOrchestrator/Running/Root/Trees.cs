@@ -6,6 +6,7 @@ using ActorOrchestrator.Deciding.Pacing;
 using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Running.Reactor;
 using ActorOrchestrator.Running.State;
@@ -43,7 +44,8 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
         TimeSpan? earliest = null;
         foreach (TreeSlot slot in Slots)
         {
-            bool isWanted = slot.OffBecause is null && TreePlan.IsWanted(slot.Scope, facts);
+            bool isWanted = slot.OffBecause is null && !state.Hung.ContainsKey(slot)
+                && TreePlan.IsWanted(slot.Scope, facts);
             if (isWanted && slot.Tree is null && slot.NotBefore > setting.Now)
             {
                 earliest = earliest < slot.NotBefore ? earliest : slot.NotBefore;
@@ -91,6 +93,7 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
     public string WhyIdle(TreeSlot slot) => slot switch
     {
         { OffBecause: { } off } => off,
+        _ when state.Hung.ContainsKey(slot) => "the reactor hangs",
         _ when state.IsLeaving => "this process is draining",
         { Scope: not ReactorScope.Standalone } when state.Session is null => "there is no session with etcd",
         { Scope: ReactorScope.Owner } when state.Tenure is null => state.IsEvicted
@@ -112,7 +115,9 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
 
         string id = (++slot.Made).ToString(CultureInfo.InvariantCulture);
         slot.IsEnding = slot.IsReady = false;
-        slot.Tree = carrier.Start($"tree-{IdText.Escape(slot.Name)}-{id}", SpecOf(slot.Reactor, permit, id));
+        TreeSpec spec = SpecOf(slot.Reactor, permit, id);
+        slot.Watchdog = spec.State.Tree.Watchdog;
+        slot.Tree = carrier.Start($"tree-{IdText.Escape(slot.Name)}-{id}", spec);
     }
 
     private TreeSpec SpecOf(ReactorRegistration reactor, WritePermit permit, string id)
@@ -123,9 +128,18 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
             Election = KeyPrefix.Own(setting.ElectionName),
             Members = KeyPrefix.Own(setting.MembersPath),
         };
+        TreeTelemetry telemetry = setting.Telemetry.Of(reactor.Name);
         var tree = new TreeContext(
-            reactor.Name, reactor.Scope, reactor.Options, keys, setting.Time, setting.Telemetry.Of(reactor.Name),
-            new Pauses(new Random(state.Random.Next())));
+            reactor.Name, reactor.Scope, reactor.Options, keys, setting.Time, telemetry,
+            new Pauses(new Random(state.Random.Next())))
+        {
+            Watchdog = new Watchdog(setting.Time, reason =>
+            {
+                permit.Gate.Close();
+                telemetry.Hung(reason);
+                carrier.Send(carrier.Self, new TreeProtocol.TreeHung(reactor.Name, reason));
+            }),
+        };
         var form = new SnapshotForm(keys, permit.Incarnation, options.MemberCodec, setting.MemberGrace)
         {
             Views = reactor.Views,
@@ -136,10 +150,18 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
             {
                 HasListeners = () => setting.Events.HasListeners || options.Shells.Count > 0,
             },
-            new ReactorSpec(tree, () => setting.Reactors.Make(reactor)),
+            new ReactorSpec(
+                tree, () => setting.Reactors.Make(reactor), permit.Gate, setting.NewSignal, setting.MemberId),
             peer => new WatcherSpec(tree, setting.Etcd, options.RequestTimeout, peer),
             (peer, build) => new TxnSpec(tree, permit, setting.Etcd, options.TxnTimeout, $"{id}.{build}", peer),
-            options.FinishTimeout);
+            options.FinishTimeout)
+        {
+            MemberWatcher = keys.Prefix.Contains(keys.Members) ? null : MemberWatcher,
+        };
+
+        WatcherSpec MemberWatcher(IPeer peer) => new(
+            tree with { Keys = keys with { Prefix = keys.Members }, Telemetry = setting.Telemetry.Of(reactor.Name) },
+            setting.Etcd, options.RequestTimeout, peer);
     }
 
     public sealed record PlanDue : IInnerMessage;

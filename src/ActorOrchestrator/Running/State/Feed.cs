@@ -16,8 +16,11 @@ internal sealed class Feed(ICarrier carrier, TreeContext tree, EtcdState state, 
     private readonly List<IPeer> _resyncAskers = [];
     private ResyncReason? _listReason;
     private long _heardOf;
+    private bool _hasKeys;
 
     public IPeer Watcher { get; set; } = null!;
+
+    public MemberFeed Members { get; } = new(carrier, tree, state, reporter.Troubles);
 
     public EtcdState State => state;
 
@@ -26,7 +29,7 @@ internal sealed class Feed(ICarrier carrier, TreeContext tree, EtcdState state, 
 
     public ImmutableArray<string> BrokenViews { get; private set; } = [];
 
-    /// <summary>Whether all keys were read once.</summary>
+    /// <summary>Whether all keys and the members were read once.</summary>
     public bool IsLoaded { get; private set; }
 
     /// <summary>Whether all keys are being read. W9: nothing is decided on the old ones in that time.</summary>
@@ -36,8 +39,15 @@ internal sealed class Feed(ICarrier carrier, TreeContext tree, EtcdState state, 
     public long Progress => Math.Max(_heardOf, state.Revision);
 
     /// <returns>False if the message is not the watcher's.</returns>
-    public bool Handle(object message)
+    public bool Handle(object message, IPeer sender)
     {
+        if (sender.Equals(Members.Watcher))
+        {
+            Members.Handle(message);
+            ReportLoaded();
+            return true;
+        }
+
         switch (message)
         {
             case Changed changed:
@@ -138,10 +148,11 @@ internal sealed class Feed(ICarrier carrier, TreeContext tree, EtcdState state, 
         (int changes, int missed) = state.CompleteList(revision);
         ReportFindings();
         carrier.AnswerAll(_resyncAskers, new OrchestratorProtocol.Resynced(revision, changes));
-        if (!IsLoaded)
+        if (!_hasKeys)
         {
-            IsLoaded = true;
-            carrier.TellParent(new StateProtocol.Loaded(revision));
+            _hasKeys = true;
+            Members.Start();
+            ReportLoaded();
             return;
         }
 
@@ -152,6 +163,15 @@ internal sealed class Feed(ICarrier carrier, TreeContext tree, EtcdState state, 
 
         reporter.Publish(
             new OrchestratorEvent.Resynced(tree.Reactor, _listReason ?? ResyncReason.Requested, revision, changes));
+    }
+
+    private void ReportLoaded()
+    {
+        if (!IsLoaded && _hasKeys && Members.IsLoaded)
+        {
+            IsLoaded = true;
+            carrier.TellParent(new StateProtocol.Loaded(state.Revision));
+        }
     }
 
     private void ReportFindings()

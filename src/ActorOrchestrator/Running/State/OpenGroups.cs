@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
 
 namespace ActorOrchestrator.Running.State;
@@ -134,10 +135,16 @@ internal sealed class OpenGroups(
     // A process that has lost its tenure must not act any more.
     private void Run(ImmutableArray<Action> effects)
     {
-        foreach (Action effect in effects.Length > 0 && spec.Permit.Gate.IsOpen ? effects : [])
+        foreach (Action effect in effects)
         {
+            if (!spec.Permit.Gate.IsOpen)
+            {
+                return;
+            }
+
             try
             {
+                using Watchdog.Call call = spec.Tree.Watchdog.Enter("a Then or effect", spec.Tree.Options.TickBudget);
                 effect();
             }
             catch (Exception fault)

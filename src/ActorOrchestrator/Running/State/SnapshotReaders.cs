@@ -5,13 +5,11 @@ using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Running.State;
 
-/// <summary>Serves snapshots to commands that wait for a revision, and to subscribers.</summary>
+/// <summary>Serves snapshots to commands that wait for a revision, and to the root for its subscribers.</summary>
 internal sealed class SnapshotReaders(ICarrier carrier, TreeContext tree, Feed feed)
 {
     private readonly List<(long AtLeast, IPeer Asker, TimeSpan Until)> _requests = [];
-
-    // What was sent last, and whether the subscriber is ready for the next one.
-    private readonly Dictionary<IPeer, (long Sent, bool IsReady)> _subscribers = [];
+    private (StateProtocol.WantSnapshot Has, IPeer Root)? _wanted;
 
     /// <returns>False if the message is not about snapshots.</returns>
     public bool Handle(object message, IPeer sender)
@@ -19,7 +17,6 @@ internal sealed class SnapshotReaders(ICarrier carrier, TreeContext tree, Feed f
         switch (message)
         {
             case GetSnapshot when _requests.Count >= Limits.Waiting:
-            case Subscribe when _subscribers.Count >= Limits.Waiting:
                 carrier.Send(sender, Refusals.QueueFull);
                 return true;
             case GetSnapshot request:
@@ -30,26 +27,11 @@ internal sealed class SnapshotReaders(ICarrier carrier, TreeContext tree, Feed f
                 Serve();
                 RemindOfOldest();
                 return true;
-            case Subscribe:
-                if (_subscribers.TryAdd(sender, (0, true)))
-                {
-                    carrier.Watch(sender);
-                }
-
-                carrier.Send(sender, new Subscribed());
-                return true;
-            case Unsubscribe:
-                _subscribers.Remove(sender);
-                carrier.Send(sender, new Unsubscribed());
-                return true;
-            case Seen when _subscribers.TryGetValue(sender, out var subscriber):
-                _subscribers[sender] = subscriber with { IsReady = true };
-                return true;
-            case ChildEnded ended:
-                _subscribers.Remove(ended.Child);
+            case StateProtocol.WantSnapshot want:
+                _wanted = (want, sender);
                 return true;
             default:
-                return message is Seen;
+                return false;
         }
     }
 
@@ -60,9 +42,11 @@ internal sealed class SnapshotReaders(ICarrier carrier, TreeContext tree, Feed f
             _requests.RemoveAll(request => TryAnswer(request.AtLeast, request.Asker, request.Until));
         }
 
-        if (_subscribers.Count > 0 && feed is { IsLoaded: true, IsListing: false })
+        if (_wanted is var (has, root) && feed is { IsLoaded: true, IsListing: false }
+            && (has.Revision != feed.State.Revision || has.Members != feed.State.Members))
         {
-            ServeSubscribers();
+            _wanted = null;
+            carrier.Send(root, new StateProtocol.NextSnapshot(tree.Reactor, feed.State.Look()));
         }
     }
 
@@ -87,20 +71,6 @@ internal sealed class SnapshotReaders(ICarrier carrier, TreeContext tree, Feed f
 
         carrier.Send(asker, isThere ? new SnapshotIs(feed.State.Look()) : Refusals.NotReady);
         return true;
-    }
-
-    private void ServeSubscribers()
-    {
-        Snapshot? now = null; // This runs after every message, and usually has nothing to send.
-        foreach ((IPeer subscriber, (long sent, bool isReady)) in _subscribers.ToArray())
-        {
-            if (isReady && sent < feed.State.Revision)
-            {
-                now ??= feed.State.Look();
-                _subscribers[subscriber] = (now.Revision, false);
-                carrier.Send(subscriber, new SnapshotIs(now));
-            }
-        }
     }
 
     private sealed record WaitOver : IInnerMessage;

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Running.State;
 /// outcome. <see cref="StateLoop"/> has the logic, <see cref="StateProtocol"/> the messages it exchanges with its
 /// parent.</summary>
 /// <remarks>
-/// <para><b>Receives.</b> Lists and changes from the WatcherActor; <c>Ticked</c> and <c>TickFaulted</c> from the
+/// <para><b>Receives.</b> Lists and changes from the WatcherActors; <c>Ticked</c> and <c>TickFaulted</c> from the
 /// ReactorActor; <c>Settled</c>, <c>AwaitBase</c>, <c>Troubled</c> and <c>Closed</c> from the TxnActor; <c>Connect</c>,
 /// <c>HandOver</c> and <c>GiveUp</c> from the TreeActor, which also forwards status requests and the application's
 /// commands.</para>

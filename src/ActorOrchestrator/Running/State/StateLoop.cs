@@ -18,6 +18,10 @@ namespace ActorOrchestrator.Running.State;
 /// </remarks>
 internal sealed class StateLoop : Loop
 {
+    // One message may bring a million keys for the views. A short TickBudget must not make that a hang.
+    private static readonly TimeSpan MinBudget = TimeSpan.FromSeconds(30);
+
+    private readonly TimeSpan _budget;
     private readonly ICarrier _carrier;
     private readonly TreeContext _tree;
     private readonly TickInbox _inbox = new();
@@ -34,6 +38,7 @@ internal sealed class StateLoop : Loop
     public StateLoop(ICarrier carrier, StateSpec spec)
     {
         (_carrier, _tree) = (carrier, spec.Tree);
+        _budget = _tree.Options.TickBudget > MinBudget ? _tree.Options.TickBudget : MinBudget;
         _reporter = new TreeReporter(carrier, _tree, spec.Root, spec.HasListeners);
         _feed = new Feed(carrier, _tree, new EtcdState(spec.Form, _tree.Time), _reporter);
         _txn = new TxnLink(carrier, _tree, _feed, _reporter.Troubles);
@@ -49,8 +54,9 @@ internal sealed class StateLoop : Loop
 
     public override bool Handle(object message, IPeer sender)
     {
-        bool isKnown = _feed.Handle(message) || HandleWork(message, sender) || _readers.Handle(message, sender)
-            || HandleCommand(message, sender);
+        using Watchdog.Call call = _tree.Watchdog.Enter("a view or codec", _budget);
+        bool isKnown = _feed.Handle(message, sender) || HandleWork(message, sender)
+            || _readers.Handle(message, sender) || HandleCommand(message, sender);
         _orders.SubmitAll();
         Advance();
         _inspector.UpdateMetrics();
@@ -93,6 +99,7 @@ internal sealed class StateLoop : Loop
         {
             case StateProtocol.Connect others:
                 (_feed.Watcher, _ticker.Reactor, _txn.Txn) = others;
+                _feed.Members.Watcher = others.MemberWatcher;
                 return true;
             case ReactorProtocol.Ticked ticked:
                 OnTicked(ticked);
@@ -131,9 +138,6 @@ internal sealed class StateLoop : Loop
                 return true;
             case Ticker.TickDue:
                 _ticker.OnTickDue();
-                return true;
-            case Ticker.BudgetOver:
-                _ticker.OnBudgetOver();
                 return true;
             case TxnLink.ChaseDue:
                 _txn.Chase();
@@ -179,7 +183,7 @@ internal sealed class StateLoop : Loop
         switch (isDone ? TickResult.Finish() : ticked.Result)
         {
             case TickResult.Continue go:
-                _ticker.Succeed(go.RequeueAfter);
+                _ticker.Succeed(go.RequeueAfter, go.HasBacklog);
                 _reporter.TickReturned(go.Groups.Length);
                 _groups.Take(new Origin(null, go.Effects), go.Groups, ticked.Trace);
                 break;

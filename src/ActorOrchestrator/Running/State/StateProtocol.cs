@@ -7,7 +7,18 @@ namespace ActorOrchestrator.Running.State;
 internal static class StateProtocol
 {
     /// <summary>The others of the tree. They were started after the state, since they must know it.</summary>
-    public sealed record Connect(IPeer Watcher, IPeer Reactor, IPeer Txn) : IInnerMessage;
+    public sealed record Connect(IPeer Watcher, IPeer Reactor, IPeer Txn) : IInnerMessage
+    {
+        /// <summary>Watches the members if they lie outside the reactor's prefix; else null.</summary>
+        public IPeer? MemberWatcher { get; init; }
+    }
+
+    /// <summary>Asks for one <see cref="NextSnapshot"/>, as soon as there is a snapshot with another revision or other
+    /// members. It replaces an earlier wish.</summary>
+    public sealed record WantSnapshot(long Revision, MemberSet? Members) : IInnerMessage;
+
+    /// <summary>For the subscribers of a reactor.</summary>
+    public sealed record NextSnapshot(string Reactor, Snapshot Snapshot) : IInnerMessage;
 
     /// <summary>Hand the work over: no more submissions. A member's reactor goes on until it finishes by
     /// itself.</summary>

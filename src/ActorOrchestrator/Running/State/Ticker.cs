@@ -12,7 +12,6 @@ internal sealed class Ticker(
 {
     private readonly TreeContext _tree = spec.Tree;
     private readonly Deadline<TickDue> _due = new(carrier);
-    private readonly Deadline<BudgetOver> _budget = new(carrier);
 
     public IPeer Reactor { get; set; } = null!;
 
@@ -43,7 +42,7 @@ internal sealed class Ticker(
         Revision = feed.State.Revision,
         IsPaused = Schedule.IsPaused,
         FaultUntil = Schedule.FaultUntil,
-        IsRequested = Schedule.IsRequested,
+        IsRequested = Schedule.IsRequested || Schedule.HasBacklog,
         Reasons = Reasons,
         DueAt = Schedule.DueAt(feed.State.NextDrop),
         RateAt = Schedule.RateAt,
@@ -70,20 +69,10 @@ internal sealed class Ticker(
     // Whether a tick is due is asked after every message anyway.
     public void OnTickDue() => _ = _due.IsReached(_tree.Now);
 
-    public void OnBudgetOver()
-    {
-        if (_budget.IsReached(_tree.Now))
-        {
-            _tree.Telemetry.TickOverBudget(Schedule.Ticks);
-            string reason = $"tick {Schedule.Ticks} takes longer than {_tree.Options.TickBudget}";
-            troubles.Set(TroubleSource.Tick, _tree.Now, "AO-REA-2503", reason, isFatal: true);
-        }
-    }
-
-    public void Succeed(TimeSpan? requeueAfter)
+    public void Succeed(TimeSpan? requeueAfter, bool hasBacklog = false)
     {
         End();
-        Schedule.Succeed(_tree.Now, requeueAfter);
+        Schedule.Succeed(_tree.Now, requeueAfter, hasBacklog);
     }
 
     /// <summary>The tick has decided nothing: the next one is told what this one was.</summary>
@@ -113,23 +102,19 @@ internal sealed class Ticker(
         var (context, causes) = inbox.Take(new TickContext(Schedule.Ticks, reasons, _tree.Time.GetUtcNow())
         {
             Fence = spec.Permit.Fence,
-            MayAct = spec.Permit.Gate.Ask,
+            Elapsed = _tree.Now,
             Draining = Schedule.IsDraining,
         });
         Current = new ReactorProtocol.Tick(feed.State.TakeSnapshot(), context, causes);
-        _budget.Set(_tree.Now, _tree.Options.TickBudget);
         carrier.Send(Reactor, Current);
     }
 
     private void End()
     {
-        _budget.Clear();
         troubles.Clear(TroubleSource.Tick);
         feed.QuarantineMalformed(Current!.Snapshot);
         Current = null;
     }
 
     public sealed record TickDue : IInnerMessage;
-
-    public sealed record BudgetOver : IInnerMessage;
 }

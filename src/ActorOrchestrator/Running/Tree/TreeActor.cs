@@ -4,6 +4,7 @@ using Akka.Actor;
 namespace ActorOrchestrator.Running.Tree;
 
 /// <summary>Supervises the four actors that serve one reactor: WatcherActor, StateActor, ReactorActor and TxnActor.
+/// A second WatcherActor follows the members if they lie outside the reactor's prefix.
 /// <see cref="TreeLoop"/> has the logic, <see cref="TreeProtocol"/> the messages.</summary>
 /// <remarks>
 /// <para><b>Receives.</b> <c>Finish</c>, <c>Stop</c>, status requests and the application's commands from the

@@ -30,6 +30,7 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
     private TreePhase _phase = TreePhase.Starting;
     private int _builds;
     private bool _byReactor;
+    private bool _waitsForDisposal;
     private FinishReport _report = FinishReport.None;
 
     public override bool ChildrenEndTogether => true;
@@ -69,7 +70,11 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
                 return true;
             case Finish or Stop when _state is null:
                 _phase = TreePhase.Finished;
-                Report();
+                ContinueAfterChildren();
+                return true;
+            case ReactorDisposed:
+                _waitsForDisposal = false;
+                ContinueAfterChildren();
                 return true;
             case Finish finish:
                 OnFinish(finish);
@@ -93,9 +98,10 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
         IPeer txn = Start("txn", parts.Txn(_state, ++_builds));
         IPeer reactor = Start("reactor", parts.Reactor);
         IPeer watcher = Start("watcher", parts.Watcher(_state));
+        IPeer? members = parts.MemberWatcher is { } make ? Start("members", make(_state)) : null;
 
         // The state must know the others before etcd's first answer can reach it.
-        _state.Tell(new StateProtocol.Connect(watcher, reactor, txn), carrier.Self);
+        _state.Tell(new StateProtocol.Connect(watcher, reactor, txn) { MemberWatcher = members }, carrier.Self);
         watcher.Tell(new WatcherProtocol.Start(), carrier.Self);
 
         IPeer Start(string name, LoopSpec spec)
@@ -122,7 +128,7 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
                 },
                 carrier.Self);
         }
-        else
+        else if (message is not StateProtocol.WantSnapshot) // The root asks again when the tree is ready.
         {
             sender.Tell(Refusals.NotReady, carrier.Self);
         }
@@ -137,7 +143,20 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
         }
 
         _state = null;
-        if (_children.Count > 0)
+        ContinueAfterChildren();
+    }
+
+    /// <summary>Reports the end or plans a rebuild, once the children have ended and the reactor is disposed of: no
+    /// successor may meet it. If it hangs, the watchdog has the root drop the tree.</summary>
+    private void ContinueAfterChildren()
+    {
+        if (_children.Count > 0 || _waitsForDisposal)
+        {
+            return;
+        }
+
+        _waitsForDisposal = tree.Watchdog.IsBusy(() => carrier.Send(carrier.Self, new ReactorDisposed()));
+        if (_waitsForDisposal)
         {
             return;
         }
@@ -235,6 +254,8 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
         tree.Telemetry.TreeFinished(_report);
         carrier.Parent.Tell(new TreeFinished(tree.Reactor, _report, _byReactor), carrier.Self);
     }
+
+    private sealed record ReactorDisposed : IInnerMessage;
 
     private sealed record RebuildDue : IInnerMessage;
 

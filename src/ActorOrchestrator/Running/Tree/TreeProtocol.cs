@@ -21,6 +21,9 @@ internal static class TreeProtocol
     /// <param name="What">What is to be done about it.</param>
     public sealed record TreeFailed(string Reactor, string Code, string Reason, TreeEnd What) : IInnerMessage;
 
+    /// <summary>Users' code in the tree has not returned. Its watchdog says so, and has closed the gate.</summary>
+    public sealed record TreeHung(string Reactor, string Reason) : IInnerMessage;
+
     /// <summary>A transaction was refused by the fence: the tenure or session is over for the store.</summary>
     public sealed record Fenced(FenceLoss Loss) : IInnerMessage;
 

@@ -16,5 +16,8 @@ internal record TreeSpec(
     StateSpec State, ReactorSpec Reactor, Func<IPeer, WatcherSpec> Watcher, Func<IPeer, int, TxnSpec> Txn,
     TimeSpan FinishTimeout) : LoopSpec
 {
+    /// <summary>Given the state; null if the members lie below the reactor's prefix.</summary>
+    public Func<IPeer, WatcherSpec>? MemberWatcher { get; init; }
+
     public override Loop Make(ICarrier carrier) => new TreeLoop(carrier, State.Tree, this);
 }

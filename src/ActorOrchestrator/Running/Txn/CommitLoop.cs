@@ -27,6 +27,7 @@ internal sealed class CommitLoop : Loop
     private readonly TxnWriter _writer;
     private readonly StateLink _state;
     private bool _pausesFirst;
+    private int _notApplied;
 
     public CommitLoop(ICarrier carrier, TxnSpec spec)
     {
@@ -131,7 +132,11 @@ internal sealed class CommitLoop : Loop
     {
         _carrier.Forget<StateLink.RetryDue>();
         _writer.BeginAttempt();
-        _packer.Begin(_pending.Evaluate(at, _tree.Now));
+        using (_tree.Watchdog.Enter("a patch or codec", _tree.Options.TickBudget))
+        {
+            _packer.Begin(_pending.Evaluate(at, _tree.Now));
+        }
+
         _tree.Telemetry.Evaluated(_pending.Count);
         WriteNext();
     }
@@ -179,7 +184,7 @@ internal sealed class CommitLoop : Loop
         switch (verdict)
         {
             case TxnVerdict.Committed:
-                _alarms.Conflicts = _alarms.Denials = 0;
+                _alarms.Conflicts = _alarms.Denials = _notApplied = 0;
                 _packer.OnCommitted();
                 _state.Report();
                 WriteNext();
@@ -211,6 +216,10 @@ internal sealed class CommitLoop : Loop
                 break;
             case TxnVerdict.NotApplied when _state.GivenUp is null && !_gate.IsOpen:
                 _state.CloseFenced(new TxnVerdict.Fenced(FenceLoss.KeyGone));
+                break;
+            case TxnVerdict.NotApplied when _state.GivenUp is null && ++_notApplied > 1:
+                // The store takes the small rival and fails the transaction itself at once, again and again.
+                _state.Pause(_tree.Pauses.AfterFailures(_notApplied - 2));
                 break;
             case TxnVerdict.Fenced fenced:
                 _state.CloseFenced(fenced);

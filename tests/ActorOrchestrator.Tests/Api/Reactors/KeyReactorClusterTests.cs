@@ -39,6 +39,25 @@ public sealed class KeyReactorClusterTests
         await cluster.RunUntilAsync(() => TimesOf(cluster) == 3);
     }
 
+    [Theory]
+    [InlineData(-1)]
+    [InlineData(1)]
+    public async Task A_requeue_is_a_duration_whatever_happens_to_the_wall_clock(int hours)
+    {
+        var poller = new Poller();
+        await using TestCluster cluster = await TestCluster.StartAsync(
+            members: 1, configure: options => options.AddReactor("poller", Prefix, () => poller));
+        cluster.Put(Bells, "a", 10);
+        await cluster.RunUntilAsync(() => poller.Polls == 1);
+
+        cluster.Etcd.ClockOf(cluster.Members[0].Name).Jump(TimeSpan.FromHours(hours));
+        cluster.Put(Stuck, "tick", 1);
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(9));
+        Assert.Equal(1, poller.Polls);
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(2));
+        Assert.Equal(2, poller.Polls);
+    }
+
     [Fact]
     public async Task The_next_leader_goes_on()
     {
@@ -82,6 +101,17 @@ public sealed class KeyReactorClusterTests
     }
 
     private static long TimesOf(TestCluster cluster) => cluster.Find(Rung.At("a").Key)?.Version ?? 0;
+
+    private sealed class Poller() : KeyReactor<string, long>(Bells)
+    {
+        public int Polls { get; private set; }
+
+        protected override KeyResult Reconcile(string id, long value, Snapshot snapshot, TickContext context)
+        {
+            Polls++;
+            return KeyResult.Done.Again(TimeSpan.FromSeconds(value));
+        }
+    }
 
     private sealed class Ringer() : KeyReactor<string, long>(Bells)
     {

@@ -111,18 +111,39 @@ public sealed class KeyReactorTests
     }
 
     [Fact]
-    public void Many_keys_take_several_ticks()
+    public void A_sweep_takes_several_ticks_and_a_key_that_changes_meanwhile_goes_first_and_once()
     {
-        for (int i = 0; i < Limits.KeysPerTick + 1; i++)
+        for (int i = 0; i < 3_003; i++)
         {
             _tester.Put(Numbers, $"{i:d5}", 5);
         }
 
         var first = Assert.IsType<TickResult.Continue>(_tester.Tick().Result);
-
-        Assert.Equal((Limits.KeysPerTick, TimeSpan.FromMilliseconds(1)), (first.Groups.Length, first.RequeueAfter));
+        Assert.Equal((3_000, true), (first.Groups.Length, first.HasBacklog));
         _ = _copier.Seen();
-        Assert.Equal("01000", Tick());
+        _tester.Put(Numbers, "03001", 6);
+        _tester.Put(Numbers, "new", 6);
+        _tester.Delete(Numbers.At("03002").Key);
+
+        Assert.False(Assert.IsType<TickResult.Continue>(_tester.Tick().Result).HasBacklog);
+        Assert.Equal("03001 -03002 new 03000", _copier.Seen());
+    }
+
+    [Fact]
+    public void Slow_keys_end_a_tick_by_time_and_each_kind_of_work_has_its_turn()
+    {
+        var clock = new HandClock();
+        _copier.OnKey = () => clock.Advance(TimeSpan.FromSeconds(1));
+        var tester = new ReactorTester(new Timed(_copier, clock), Prefix);
+        Array.ForEach(["a", "b", "c", "d"], id => tester.Put(Numbers, id, 0));
+        tester.Tick();
+        Assert.Equal("a", _copier.Seen());
+
+        clock.Advance(TimeSpan.FromSeconds(10));
+        Array.ForEach(["x", "y"], id => tester.Put(Numbers, id, 0));
+        tester.Tick();
+
+        Assert.Equal("x a b", _copier.Seen());
     }
 
     [Fact]
@@ -151,9 +172,18 @@ public sealed class KeyReactorTests
         return Tick();
     }
 
+    /// <summary>Gives a reactor a clock that moves within a tick.</summary>
+    private sealed class Timed(IReactor inner, TimeProvider clock) : IReactor
+    {
+        public TickResult Tick(Snapshot snapshot, TickContext context) =>
+            inner.Tick(snapshot, context with { Clock = clock, Elapsed = clock.GetElapsedTime(0) });
+    }
+
     private sealed class Copier() : KeyReactor<string, long>(Numbers)
     {
         private readonly List<string> _seen = [];
+
+        public Action? OnKey { get; set; }
 
         protected override bool FollowsMembers => true;
 
@@ -167,6 +197,7 @@ public sealed class KeyReactorTests
         protected override KeyResult Reconcile(string id, long value, Snapshot snapshot, TickContext context)
         {
             _seen.Add(id);
+            OnKey?.Invoke();
             return value switch
             {
                 0 => KeyResult.Done.Again(TimeSpan.FromSeconds(10)),

@@ -1,6 +1,7 @@
 using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Tests.Hosting;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorOrchestrator.Tests.Running.Context;
 
@@ -112,5 +113,6 @@ public sealed class LeadershipBoardTests
     }
 
     private void Begin(long revision) => _board.Begin(
-        new FenceToken(EtcdKey.Of("/e/1f"), revision, 31), new FenceGate(null, () => _holds));
+        new FenceToken(EtcdKey.Of("/e/1f"), revision, 31), new FenceGate(null, () => _holds),
+        () => new(singleThreaded: false, NullLogger.Instance));
 }

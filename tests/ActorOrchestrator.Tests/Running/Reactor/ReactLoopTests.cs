@@ -13,12 +13,16 @@ public sealed class ReactLoopTests
     private readonly TreeStand _stand = new();
     private readonly HandPeer _state = new("state");
     private readonly List<Reactor> _made = [];
+    private Func<Task> _disposal = () => Task.CompletedTask;
     private Func<TickContext, TickResult> _tick = _ => TickResult.Nothing;
 
-    public ReactLoopTests() => _stand.Carrier.Carry(new ReactLoop(_stand.Carrier, _stand.Context, () =>
+    public ReactLoopTests() => _stand.Carrier.Carry(new ReactLoop(_stand.Carrier, _stand.Spec.Reactor with
     {
-        _made.Add(new Reactor(this));
-        return _made[^1];
+        NewReactor = () =>
+        {
+            _made.Add(new Reactor(this));
+            return new(_made[^1]);
+        },
     }));
 
     [Fact]
@@ -73,18 +77,61 @@ public sealed class ReactLoopTests
         Assert.Equal(TimeSpan.FromSeconds(31) - TimeSpan.FromTicks(1), Tick<Ticked>(1).Took);
     }
 
+    [Fact]
+    public void When_the_gate_closes_the_reactor_ends_and_a_late_tick_makes_no_other()
+    {
+        CancellationToken lost = default;
+        _tick = context =>
+        {
+            lost = context.Lost;
+            return TickResult.Nothing;
+        };
+        Tick<Ticked>(1);
+        Assert.False(lost.IsCancellationRequested);
+
+        _stand.Permit.Gate.Close();
+        Assert.Equal((true, true), (lost.IsCancellationRequested, _made[0].IsDisposed));
+        Tick<Ticked>(2);
+
+        Assert.Single(_made);
+    }
+
+    [Fact]
+    public void A_reactor_that_threw_is_replaced_only_when_its_disposal_is_over_even_if_that_throws()
+    {
+        _disposal = async () =>
+        {
+            await Task.Delay(TimeSpan.FromSeconds(5), _stand.Time).ConfigureAwait(false);
+            throw new IOException("not closed");
+        };
+        _tick = _ => throw new InvalidOperationException("no");
+        Tick<TickFaulted>(1);
+        _tick = _ => TickResult.Nothing;
+
+        _stand.Carrier.Tell(new Tick(App.At(7), new TickContext(2, TickReasons.Timer, default), []), _state);
+        Assert.Single(_made);
+        _stand.Time.Advance(TimeSpan.FromSeconds(5));
+
+        Assert.Equal(2, _state.Expect<Ticked>().Tick);
+        Assert.Single(_stand.Log.Of(2507));
+    }
+
     private T Tick<T>(long number)
     {
         _stand.Carrier.Tell(new Tick(App.At(7), new TickContext(number, TickReasons.Timer, default), []), _state);
         return _state.Expect<T>();
     }
 
-    private sealed class Reactor(ReactLoopTests test) : IReactor, IDisposable
+    private sealed class Reactor(ReactLoopTests test) : IReactor, IAsyncDisposable
     {
         public bool IsDisposed { get; private set; }
 
         public TickResult Tick(Snapshot snapshot, TickContext context) => test._tick(context);
 
-        public void Dispose() => IsDisposed = true;
+        public async ValueTask DisposeAsync()
+        {
+            await test._disposal().ConfigureAwait(false);
+            IsDisposed = true;
+        }
     }
 }

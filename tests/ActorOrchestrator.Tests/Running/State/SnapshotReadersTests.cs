@@ -1,4 +1,3 @@
-using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Tests.Hand;
 using static ActorOrchestrator.OrchestratorProtocol;
 
@@ -34,16 +33,5 @@ public sealed class SnapshotReadersTests
         }
 
         Assert.Equal("AO-ORC-0102", _stand.Ask<Refused>(new GetSnapshot()).Code);
-    }
-
-    [Fact]
-    public void A_subscriber_that_has_stopped_gets_no_snapshot()
-    {
-        _stand.Ask<Subscribed>(new Subscribe());
-
-        _stand.Tell(new ChildEnded(Assert.Single(_stand.Tree.Carrier.Watched), null));
-        _stand.List(10);
-
-        _stand.User.ExpectNothing();
     }
 }

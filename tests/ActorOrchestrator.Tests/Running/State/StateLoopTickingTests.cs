@@ -213,7 +213,7 @@ public sealed class StateLoopTickingTests
     }
 
     [Fact]
-    public void T4_A_tick_over_its_budget_is_told_and_events_are_applied_meanwhile()
+    public void Events_are_applied_while_a_tick_runs()
     {
         _stand.List(10);
         _stand.Wait(30);
@@ -221,10 +221,23 @@ public sealed class StateLoopTickingTests
 
         TreeStatus status = _stand.Ask<TreeStatus>(new StateProtocol.GetTreeStatus());
 
-        Assert.Equal(("AO-REA-2503", true), (status.Troubles.Single().Code, status.Troubles.Single().IsFatal));
         Assert.Equal((11, WaitReason.TickRunning), (status.Revision, status.Waits));
-        _stand.Tick(TickResult.Nothing);
-        Assert.Empty(_stand.Ask<TreeStatus>(new StateProtocol.GetTreeStatus()).Troubles);
+    }
+
+    [Fact]
+    public void A_tick_that_leaves_a_backlog_is_followed_at_once_whatever_the_rate()
+    {
+        var stand = new StateStand(options => options.TickInterval = TimeSpan.FromMinutes(1));
+        stand.List(10);
+        for (int tick = 0; tick < 20; tick++)
+        {
+            stand.Tick(new TickResult.Continue([]) { HasBacklog = true });
+        }
+
+        stand.Tick(new TickResult.Continue([]) { RequeueAfter = TimeSpan.FromMilliseconds(1) });
+        stand.Wait(1);
+
+        stand.Reactor.ExpectNothing();
     }
 
     private void Fault()

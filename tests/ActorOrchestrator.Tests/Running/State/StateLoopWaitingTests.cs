@@ -161,21 +161,4 @@ public sealed class StateLoopWaitingTests
 
         Assert.Equal("AO-ORC-0106", _stand.User.Expect<Refused>().Code);
     }
-
-    [Fact]
-    public void A_subscriber_gets_the_newest_snapshot_each_time_that_it_is_ready()
-    {
-        _stand.Ask<Subscribed>(new Subscribe());
-        Assert.Equal(10, _stand.User.Expect<SnapshotIs>().Snapshot.Revision);
-        _stand.Change(App.Number("a", 2, 11));
-        _stand.Change(App.Number("a", 3, 12));
-        _stand.User.ExpectNothing();
-
-        Assert.Equal(12, _stand.Ask<SnapshotIs>(new Seen()).Snapshot.Revision);
-        _stand.Tree.Carrier.Tell(new Seen(), _stand.User);
-        _stand.User.ExpectNothing(); // It has seen the newest.
-        _stand.Ask<Unsubscribed>(new Unsubscribe());
-        _stand.Change(App.Number("a", 4, 13));
-        _stand.User.ExpectNothing();
-    }
 }

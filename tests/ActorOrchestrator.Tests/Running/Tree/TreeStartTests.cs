@@ -24,7 +24,7 @@ public sealed class TreeStartTests
             NewReactor = () =>
             {
                 _reactors++;
-                return new Teller();
+                return new(new Teller());
             },
         };
         var parent = new SlowParent(_stand);

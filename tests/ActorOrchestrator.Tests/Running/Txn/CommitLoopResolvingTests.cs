@@ -40,6 +40,23 @@ public sealed class CommitLoopResolvingTests
     }
 
     [Fact]
+    public void A_transaction_that_is_not_applied_again_and_again_is_retried_after_a_pause()
+    {
+        _stand.Commit(Add());
+        _stand.Lose(isApplied: false);
+        _stand.Apply();
+        _stand.Watch();
+        _stand.Lose(isApplied: false);
+        _stand.Apply();
+
+        Assert.Null(_stand.Wanted);
+        _stand.Wait(TimeSpan.FromSeconds(1));
+        _stand.Watch();
+        _stand.Apply();
+        Assert.Equal(3, Assert.IsType<GroupOutcome.Committed>(Outcome()).Attempts);
+    }
+
+    [Fact]
     public void The_question_itself_is_lost_and_had_won()
     {
         _stand.Commit(Add());
