@@ -3,17 +3,17 @@ using ActorOrchestrator.ChangeCapture.Keys;
 namespace ActorOrchestrator.ChangeCapture.Planning;
 
 /// <summary>Collects what happens to a running feed, and says which status follows from it. Thread-safe; it reads no
-/// clock.</summary>
-internal sealed class StatusBoard(StatusRecord inherited, DateTimeOffset began)
+/// clock. Its own durations are on the monotonic one, and only what it stores is on the wall clock.</summary>
+internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
 {
     private readonly Lock _gate = new();
     private StatusRecord _status = inherited with { ChangesPerSecond = 0 };
     private (Finding Why, DateTimeOffset? NextTry)? _source;
     private (Finding Why, DateTimeOffset? NextTry)? _sink;
     private (FeedState State, Finding? Why)? _end;
-    private (DateTimeOffset At, long Changes) _counted = (began, inherited.Changes);
-    private (DateTimeOffset At, DateTimeOffset Oldest)? _writing;
-    private (DateTimeOffset At, DateTimeOffset Time)? _lastRead;
+    private (TimeSpan At, long Changes) _counted = (began, inherited.Changes);
+    private (TimeSpan At, DateTimeOffset Oldest)? _writing;
+    private (TimeSpan At, DateTimeOffset Time)? _lastRead;
     private bool _isReading;
 
     public StatusRecord Status
@@ -35,23 +35,23 @@ internal sealed class StatusBoard(StatusRecord inherited, DateTimeOffset began)
             : status);
 
     /// <summary>The source has answered.</summary>
-    /// <param name="now">The clock.</param>
+    /// <param name="elapsed">The monotonic clock.</param>
     /// <param name="time">When what it has sent happened; null if it had nothing.</param>
     /// <param name="hindrance">What it waits for.</param>
-    public void Read(DateTimeOffset now, DateTimeOffset? time, Finding? hindrance)
+    public void Read(TimeSpan elapsed, DateTimeOffset? time, Finding? hindrance)
     {
         lock (_gate)
         {
             _isReading = true;
             _source = hindrance is null ? null : (hindrance, null);
-            _lastRead = time is { } happened ? (now, happened) : _lastRead;
+            _lastRead = time is { } happened ? (elapsed, happened) : _lastRead;
         }
     }
 
     public void SourceFailed(Finding why, DateTimeOffset nextTry) =>
         With(() => (_source, _isReading) = ((why, nextTry), false));
 
-    public void Writing(DateTimeOffset now, DateTimeOffset oldest) => With(() => _writing = (now, oldest));
+    public void Writing(TimeSpan elapsed, DateTimeOffset oldest) => With(() => _writing = (elapsed, oldest));
 
     public void SinkFailed(Finding why, DateTimeOffset nextTry) => With(() => _sink = (why, nextTry));
 
@@ -75,12 +75,12 @@ internal sealed class StatusBoard(StatusRecord inherited, DateTimeOffset began)
     /// <summary>It stays so.</summary>
     public void End(FeedState state, Finding? why = null) => With(() => _end = (state, why));
 
-    public StatusRecord Look(DateTimeOffset now, long resolvedTs)
+    public StatusRecord Look(DateTimeOffset now, TimeSpan elapsed, long resolvedTs)
     {
         lock (_gate)
         {
-            (FeedState state, Finding? why, DateTimeOffset? nextTry) = Judge(now);
-            double seconds = Math.Max((now - _counted.At).TotalSeconds, Limits.StatusInterval.TotalSeconds);
+            (FeedState state, Finding? why, DateTimeOffset? nextTry) = Judge(elapsed);
+            double seconds = Math.Max((elapsed - _counted.At).TotalSeconds, Limits.StatusInterval.TotalSeconds);
             _status = _status with
             {
                 State = state,
@@ -89,29 +89,29 @@ internal sealed class StatusBoard(StatusRecord inherited, DateTimeOffset began)
                 Since = state == _status.State && _status.Since != default ? _status.Since : now,
                 NextTry = nextTry,
                 ResolvedTs = Math.Max(resolvedTs, _status.Checkpoint.Ts),
-                BehindSince = BehindSince(now),
+                BehindSince = BehindSince(now, elapsed),
                 ChangesPerSecond =
                     _end is null ? (long)Math.Ceiling((_status.Changes - _counted.Changes) / seconds) : 0,
             };
-            _counted = (now, _status.Changes);
+            _counted = (elapsed, _status.Changes);
             return _status;
         }
     }
 
-    private (FeedState, Finding?, DateTimeOffset?) Judge(DateTimeOffset now) =>
+    private (FeedState, Finding?, DateTimeOffset?) Judge(TimeSpan elapsed) =>
         _end is { } end ? (end.State, end.Why, null)
         : (_isReading ? _sink ?? _source : _source ?? _sink) is { } trouble
             ? (FeedState.Warning, (Finding?)trouble.Why, trouble.NextTry)
-        : _isReading && now - _writing?.At >= Limits.SlowSink
+        : _isReading && elapsed - _writing?.At >= Limits.SlowSink
             ? (FeedState.Warning, new Finding("AO-CAP-8203", "The sink has not answered a write yet."), null)
         : (_isReading ? FeedState.Normal : FeedState.Pending, (Finding?)null, (DateTimeOffset?)null);
 
     /// <summary>A feed that does not read cannot know what waits, so it counts from when it last knew.</summary>
-    private DateTimeOffset? BehindSince(DateTimeOffset now) =>
+    private DateTimeOffset? BehindSince(DateTimeOffset now, TimeSpan elapsed) =>
         _status.Checkpoint.Position is null ? null
         : _writing is { } writing ? writing.Oldest
         : !_isReading || _end is not null || _source is not null ? _status.BehindSince ?? now
-        : _lastRead is { } last && now - last.At < Limits.StatusInterval ? last.Time
+        : _lastRead is { } last && elapsed - last.At < Limits.StatusInterval ? last.Time
         : null;
 
     private void With(Action change)

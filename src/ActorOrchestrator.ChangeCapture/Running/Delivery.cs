@@ -88,7 +88,7 @@ internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink
 
     private void Add(Piece piece)
     {
-        board.Read(scope.Time.GetUtcNow(), piece.Time, piece.Hindrance);
+        board.Read(scope.Time.GetElapsedTime(0), piece.Time, piece.Hindrance);
         foreach (Change change in piece.Changes)
         {
             _changes.Add(_rules.Apply(change));
@@ -103,7 +103,7 @@ internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink
     private Task Send(CancellationToken ending, CancellationToken cut)
     {
         (Change[] batch, Cursor? after) = ([.. _changes], _after);
-        board.Writing(scope.Time.GetUtcNow(), _oldest.GetValueOrDefault());
+        board.Writing(scope.Time.GetElapsedTime(0), _oldest.GetValueOrDefault());
         _changes.Clear();
         (_bytes, _after, _oldest) = (0, null, null);
         return WriteAsync(batch, after, ending, cut);

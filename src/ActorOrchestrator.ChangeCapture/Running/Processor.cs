@@ -56,7 +56,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
                 Stored<StatusRecord>? stored = await _store.ReadAsync(stop).ConfigureAwait(false);
                 if (stored is not { Value: null })
                 {
-                    return new StatusBoard(StartPlan.Inherit(stored?.Value, order), scope.Time.GetUtcNow());
+                    return new StatusBoard(StartPlan.Inherit(stored?.Value, order), scope.Time.GetElapsedTime(0));
                 }
 
                 // It may hold a checkpoint, so it is not overwritten.
@@ -201,7 +201,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             try
             {
                 DateTimeOffset now = scope.Time.GetUtcNow();
-                StatusRecord status = board.Look(now, _delivery?.ResolvedTs ?? 0);
+                StatusRecord status = board.Look(now, scope.Time.GetElapsedTime(0), _delivery?.ResolvedTs ?? 0);
                 _journal.Tell(status, now);
                 await (MayAct ? _store.WriteAsync(status, stop) : Task.CompletedTask).ConfigureAwait(false);
                 return MayAct;

@@ -7,7 +7,7 @@ internal sealed class ComponentSlot(IComponent component)
     private static readonly TimeSpan Last = TimeSpan.FromSeconds(30);
 
     private TimeSpan _pause = First;
-    private DateTimeOffset _notBefore;
+    private TimeSpan _notBefore;
 
     public string Name => component.Name;
 
@@ -28,11 +28,11 @@ internal sealed class ComponentSlot(IComponent component)
         }
     }
 
-    public ComponentPlan Reconcile(MasterTick tick)
+    public ComponentPlan Reconcile(MasterTick tick, TimeSpan elapsed)
     {
-        if (Fault is not null && tick.Now < _notBefore)
+        if (Fault is not null && elapsed < _notBefore)
         {
-            return new ComponentPlan([], _notBefore - tick.Now);
+            return new ComponentPlan([], _notBefore - elapsed);
         }
 
         try
@@ -45,7 +45,7 @@ internal sealed class ComponentSlot(IComponent component)
         {
             // A defect here must not take the leadership, and with it the means to repair, from the operator.
             Fault = fault;
-            _notBefore = tick.Now + _pause;
+            _notBefore = elapsed + _pause;
             ComponentPlan later = new([], _pause);
             _pause = _pause * 2 < Last ? _pause * 2 : Last;
             return later;

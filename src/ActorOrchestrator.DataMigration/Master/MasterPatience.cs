@@ -13,12 +13,12 @@ internal sealed class MasterPatience(TimeSpan limit)
 {
     private const string ManyConflicts = "AO-TXN-3010";
 
-    private DateTimeOffset? _deniedSince;
+    private TimeSpan? _deniedSince;
 
     /// <summary>Whether nothing but refusals has come for too long.</summary>
     /// <param name="settled">What has become of the groups since the last tick.</param>
-    /// <param name="now">The wall clock.</param>
-    public bool IsOver(ImmutableArray<SettledGroup> settled, DateTimeOffset now)
+    /// <param name="now">On the monotonic clock.</param>
+    public bool IsOver(ImmutableArray<SettledGroup> settled, TimeSpan now)
     {
         // What is still wanted is refused again at each tick: a tick without a refusal has nothing to complain about.
         bool isDenied = settled.Any(group => group.Outcome is GroupOutcome.Rejected { IsForbidden: true })

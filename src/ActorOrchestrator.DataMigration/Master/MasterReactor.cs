@@ -24,7 +24,7 @@ internal sealed class MasterReactor : IReactor, IDisposable
     private readonly CommandDesk _desk;
     private readonly MasterPatience _patience;
     private long _firstRevision;
-    private DateTimeOffset _began;
+    private TimeSpan _began;
     private int _started;
 
     /// <param name="keys">The keys of the cluster.</param>
@@ -45,12 +45,12 @@ internal sealed class MasterReactor : IReactor, IDisposable
     {
         if (_firstRevision == 0)
         {
-            (_firstRevision, _began) = (snapshot.Revision, context.Now);
+            (_firstRevision, _began) = (snapshot.Revision, context.Elapsed);
         }
 
         bool isStarting = _started < _slots.Length;
-        if (_patience.IsOver(context.Settled, context.Now)
-            || (isStarting && context.Now - _began > _options.StartTimeout))
+        if (_patience.IsOver(context.Settled, context.Elapsed)
+            || (isStarting && context.Elapsed - _began > _options.StartTimeout))
         {
             _watch.MakeWay(isStarting);
             return TickResult.Finish();
@@ -70,7 +70,7 @@ internal sealed class MasterReactor : IReactor, IDisposable
         TimeSpan? again = isStarting ? Limits.AtOnce : _desk.Again;
         foreach ((ComponentSlot slot, MasterTick tick) in running.Zip(ticks))
         {
-            ComponentPlan plan = slot.Reconcile(tick.Touching(touched));
+            ComponentPlan plan = slot.Reconcile(tick.Touching(touched), context.Elapsed);
             groups.AddRange(plan.Groups);
             again = Sooner(again, plan.Again);
         }

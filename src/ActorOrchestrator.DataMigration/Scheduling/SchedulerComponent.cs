@@ -14,6 +14,7 @@ internal sealed class SchedulerComponent : IComponent
     private bool _isQuiet;
     private int _ruled;
     private DateTimeOffset? _due;
+    private DateTimeOffset _plannedAt;
 
     public string Name => "sch";
 
@@ -29,13 +30,14 @@ internal sealed class SchedulerComponent : IComponent
 
     public ComponentPlan Reconcile(MasterTick tick)
     {
-        if (_isQuiet && _ruled == 0 && !(_due <= tick.Now)
+        // A wall clock that was put back may have ended a wait, see StoredDeadline.
+        if (_isQuiet && _ruled == 0 && !(_due <= tick.Now) && tick.Now >= _plannedAt
             && !SchedulerView.HasChanged(tick.Keys, tick.Snapshot.Changes))
         {
             return new ComponentPlan([], _due - tick.Now);
         }
 
-        _isQuiet = false;
+        (_isQuiet, _plannedAt) = (false, tick.Now);
         SchedulerView view = ViewOf(tick);
         var pass = new Reconcile(tick, view);
         (ImmutableArray<PatchGroup> steps, DateTimeOffset? deadline) = new OperationSteps(tick, view, pass.Board).Run();

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.DataMigration.Workers;
 internal sealed class Enrolment(DmKeys keys, WorkerSetting setting, string incarnation)
 {
     private readonly string _command = $"join-{setting.Name}-{incarnation}";
-    private DateTimeOffset _askAgainAt;
+    private TimeSpan _askAgainAt = TimeSpan.MinValue;
 
     public void Join(WorkerTick work, IWorkerDesk desk)
     {
@@ -44,9 +44,9 @@ internal sealed class Enrolment(DmKeys keys, WorkerSetting setting, string incar
             setting.Name);
         if (work.Snapshot.Get(keys.Commands, _command) is not Lookup<CommandRecord>.Found found)
         {
-            if (work.Now < _askAgainAt)
+            if (work.Elapsed < _askAgainAt)
             {
-                work.LookAgain(_askAgainAt - work.Now);
+                work.LookAgain(_askAgainAt - work.Elapsed);
                 return;
             }
 
@@ -60,7 +60,7 @@ internal sealed class Enrolment(DmKeys keys, WorkerSetting setting, string incar
                 work.Effects.Add(new Effect(() => desk.NoteRefusal(answer.Code, answer.Message)));
             }
 
-            _askAgainAt = work.Now + Limits.JoinAgain;
+            _askAgainAt = work.Elapsed + Limits.JoinAgain;
             work.Write(PatchGroup.Named("refused").Mutate(keys.Commands, _command, _ => Patch.Delete));
         }
     }

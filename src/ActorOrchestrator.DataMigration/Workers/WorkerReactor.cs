@@ -38,7 +38,7 @@ internal sealed class WorkerReactor(DmKeys keys, WorkerSetting setting, IWorkerD
         }
 
         _crew = context.Inputs.OfType<CrewStatus>().LastOrDefault() ?? _crew;
-        var work = new WorkerTick(keys, setting.Name, _incarnation, snapshot, context.Now, _crew);
+        var work = new WorkerTick(keys, setting.Name, _incarnation, snapshot, context, _crew);
         if (context.Draining)
         {
             return Drain(work);

@@ -4,7 +4,7 @@ namespace ActorOrchestrator.DataMigration.Workers;
 
 /// <summary>One tick of a worker: what it may look at, and what it wants to write.</summary>
 internal sealed class WorkerTick(
-    DmKeys keys, string worker, string incarnation, Snapshot snapshot, DateTimeOffset now, CrewStatus crew)
+    DmKeys keys, string worker, string incarnation, Snapshot snapshot, TickContext context, CrewStatus crew)
 {
     private readonly ImmutableArray<PatchGroup>.Builder _groups = ImmutableArray.CreateBuilder<PatchGroup>();
 
@@ -16,7 +16,9 @@ internal sealed class WorkerTick(
 
     public Snapshot Snapshot => snapshot;
 
-    public DateTimeOffset Now => now;
+    public DateTimeOffset Now => context.Now;
+
+    public TimeSpan Elapsed => context.Elapsed;
 
     /// <summary>What the runners do, as far as they follow this session's orders.</summary>
     public CrewStatus Crew => IsCrewOurs ? crew : CrewStatus.None;

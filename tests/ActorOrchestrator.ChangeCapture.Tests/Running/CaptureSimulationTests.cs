@@ -43,6 +43,22 @@ public sealed class CaptureSimulationTests
         Assert.Equal(revision, world.Revision);
     }
 
+    [Fact]
+    public async Task A_sink_that_hangs_is_a_warning_though_the_wall_clock_is_put_back()
+    {
+        TestCluster cluster = await TestCluster.StartAsync(0);
+        await using var world = new World(cluster);
+        await world.StartAsync();
+        world.Consumer.Before = _ => Task.Delay(TimeSpan.FromSeconds(20), cluster.Time);
+        world.Write("a");
+        world.Advance(1);
+
+        cluster.Etcd.ClockOf(world.Feed.Capture!).Jump(TimeSpan.FromHours(-1));
+        world.Advance(5);
+
+        Assert.Equal((FeedState.Warning, "AO-CAP-8203"), (world.Feed.State, world.Feed.Code));
+    }
+
     private sealed class World(TestCluster cluster) : IAsyncDisposable
     {
         private static readonly FeedDefinition Definition =

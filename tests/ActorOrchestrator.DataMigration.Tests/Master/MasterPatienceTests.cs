@@ -53,7 +53,7 @@ public sealed class MasterPatienceTests() : TestKit(TestConfigs.TestSchedulerCon
 
         bool IsOver(int seconds, params GroupOutcome[] outcomes) => patience.IsOver(
             [.. outcomes.Select(outcome => new SettledGroup("sch/one", outcome))],
-            DateTimeOffset.UnixEpoch + TimeSpan.FromSeconds(seconds));
+            TimeSpan.FromSeconds(seconds));
     }
 
     [Fact]
@@ -65,13 +65,13 @@ public sealed class MasterPatienceTests() : TestKit(TestConfigs.TestSchedulerCon
             new("sch/one", new GroupOutcome.Rejected("AO-TXN-3006", "refused") { IsForbidden = true }),
         ];
 
-        Assert.False(patience.IsOver(refused, DateTimeOffset.UnixEpoch));
+        Assert.False(patience.IsOver(refused, TimeSpan.Zero));
         for (int second = 1; second < 100; second++)
         {
-            Assert.False(patience.IsOver([], DateTimeOffset.UnixEpoch + TimeSpan.FromSeconds(second)));
+            Assert.False(patience.IsOver([], TimeSpan.FromSeconds(second)));
         }
 
-        Assert.False(patience.IsOver(refused, DateTimeOffset.UnixEpoch + TimeSpan.FromSeconds(100)));
+        Assert.False(patience.IsOver(refused, TimeSpan.FromSeconds(100)));
     }
 
     [Fact]

@@ -81,6 +81,25 @@ public sealed class PlacementTests
     }
 
     [Fact]
+    public void A_wall_clock_that_is_put_back_does_not_make_a_source_wait_for_an_hour()
+    {
+        var bench = new SchedulingBench(new MigrationOptions { HoldForLast = TimeSpan.FromSeconds(30) });
+        bench.AddSources("s1");
+        bench.Start("w1");
+        bench.Start("w2");
+        bench.WallClockError = TimeSpan.FromHours(1);
+        bench.Lose("w1");
+        bench.Settle();
+        Assert.Equal("", bench.WorkerOf("s1"));
+
+        bench.WallClockError = TimeSpan.Zero;
+        bench.Tester.Clock.Advance(TimeSpan.FromSeconds(30));
+        bench.Settle();
+
+        Assert.Equal("w2", bench.WorkerOf("s1"));
+    }
+
+    [Fact]
     public void A_source_waits_for_the_worker_that_it_has_lost()
     {
         var bench = new SchedulingBench(new MigrationOptions { HoldForLast = TimeSpan.FromSeconds(30) });

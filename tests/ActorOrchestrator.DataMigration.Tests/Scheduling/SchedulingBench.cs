@@ -39,6 +39,9 @@ internal sealed class SchedulingBench(MigrationOptions options, bool isRestless 
     /// <summary>Bytes that the last tick has allocated: a measure of work that needs no clock.</summary>
     public long Allocated { get; private set; }
 
+    /// <summary>How far the leader's wall clock is ahead.</summary>
+    public TimeSpan WallClockError { get; set; }
+
     /// <summary>Another leader takes over: it knows nothing but the store.</summary>
     public void ChangeLeader() => _leader = null;
 
@@ -48,7 +51,8 @@ internal sealed class SchedulingBench(MigrationOptions options, bool isRestless 
             Keys, options, new MasterWatch(Keys, options, Tester.Clock, NullLogger.Instance),
             new SchedulerComponent());
         long before = GC.GetAllocatedBytesForCurrentThread();
-        TickResult result = _leader.Tick(snapshot, context);
+        TickResult result = _leader.Tick(
+            snapshot, context with { Now = context.Now + WallClockError, Elapsed = context.Elapsed });
         Allocated = GC.GetAllocatedBytesForCurrentThread() - before;
         return result;
     }

@@ -68,7 +68,8 @@ internal sealed class TransferSteps(MasterTick tick, SchedulerView view)
             return new Ruling.Refuse(Refusal.Stale, "The leader changed during the transfer. Type the command again.");
         }
 
-        return record.Deadline <= tick.Now.ToUnixTimeMilliseconds()
+        long now = tick.Now.ToUnixTimeMilliseconds();
+        return !StoredDeadline.IsAhead(record.Deadline, tick.Options.TransferPauseTimeout, now)
             ? new Ruling.Refuse("AO-SCH-4032", "The tasks did not pause in time. See ao dm status.")
             : target is null ? new Ruling.Refuse("AO-SCH-4004", "The target worker was removed.")
             : Transfers.Plan(view, bound.Worker.Name, source.Id, target.Name, "").Refusal

@@ -9,7 +9,7 @@ internal static class Damping
     public static long HeldUntil(PlaceRecord place, MigrationOptions options, long now)
     {
         long until = place.LostAt + (long)options.HoldForLast.TotalMilliseconds;
-        return place.LostWorker is not "" && until > now ? until : 0;
+        return place.LostWorker is not "" && StoredDeadline.IsAhead(until, options.HoldForLast, now) ? until : 0;
     }
 
     /// <summary>Until when a source rests because it was moved too often (X7); 0 if it need not.</summary>
@@ -22,7 +22,7 @@ internal static class Damping
         }
 
         long until = place.Moves[^most] + (long)TimeSpan.FromMinutes(1).TotalMilliseconds;
-        return until > now ? until : 0;
+        return StoredDeadline.IsAhead(until, TimeSpan.FromMinutes(1), now) ? until : 0;
     }
 
     /// <summary>Whether a worker is lost no more often than others are.</summary>
@@ -34,7 +34,8 @@ internal static class Damping
         }
 
         bool often = losses[^options.FlapLosses] > now - (long)options.FlapWindow.TotalMilliseconds;
-        return !often || losses[^1] <= now - (long)options.FlapQuiet.TotalMilliseconds;
+        long quietAt = losses[^1] + (long)options.FlapQuiet.TotalMilliseconds;
+        return !often || !StoredDeadline.IsAhead(quietAt, options.FlapQuiet, now);
     }
 
     /// <summary>The place of a source that was moved automatically.</summary>

@@ -77,7 +77,8 @@ internal sealed class UnlockRun(string id, LockId lockId, Lookup<OperationRecord
     /// <summary>What it does now: nothing while it waits.</summary>
     public IEnumerable<PatchGroup> Next(PessimistLock? round, MasterTick tick)
     {
-        bool isLate = tick.Now.ToUnixTimeMilliseconds() >= _record.Deadline;
+        long now = tick.Now.ToUnixTimeMilliseconds();
+        bool isLate = !StoredDeadline.IsAhead(_record.Deadline, tick.Options.UnlockWait, now);
         return (_record.Step, round) switch
         {
             (Remove, _) => RemoveKeys(round, tick),

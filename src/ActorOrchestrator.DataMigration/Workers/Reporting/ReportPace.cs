@@ -5,17 +5,17 @@ namespace ActorOrchestrator.DataMigration.Workers.Reporting;
 /// <summary>When the report of a subtask is written: at once if it is news to others, else now and then.</summary>
 internal sealed class ReportPace
 {
-    private DateTimeOffset _lastAt;
+    private TimeSpan? _lastAt;
 
     /// <summary>How long the report can wait.</summary>
     /// <param name="told">What the store has; null for nothing.</param>
     /// <param name="report">What is true now.</param>
-    /// <param name="now">The time.</param>
+    /// <param name="now">On the monotonic clock.</param>
     /// <returns>Nothing: it is written now. Null: there is nothing to tell.</returns>
-    public TimeSpan? Wait(ReportRecord? told, ReportRecord report, DateTimeOffset now)
+    public TimeSpan? Wait(ReportRecord? told, ReportRecord report, TimeSpan now)
     {
         TimeSpan? wait = told is null || IsNews(told, report) ? TimeSpan.Zero
-            : HasMoved(told, report) ? Max(TimeSpan.Zero, _lastAt + Limits.ReportInterval - now)
+            : HasMoved(told, report) ? Max(TimeSpan.Zero, _lastAt + Limits.ReportInterval - now ?? TimeSpan.Zero)
             : null;
         _lastAt = wait == TimeSpan.Zero ? now : _lastAt;
         return wait;

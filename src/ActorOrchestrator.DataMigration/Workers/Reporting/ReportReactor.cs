@@ -32,7 +32,7 @@ internal sealed class ReportReactor(DmKeys keys, string worker) : IReactor
         foreach ((SubtaskId id, ReportRecord report) in reports)
         {
             TimeSpan? wait = PaceOf(id).Wait(
-                snapshot.ValueOf(keys.Reports, new ReportId(worker, id)), report, context.Now);
+                snapshot.ValueOf(keys.Reports, new ReportId(worker, id)), report, context.Elapsed);
             if (wait == TimeSpan.Zero)
             {
                 groups.Add(Write(id, Patch.Set(report, LeaseBinding.Session)));

@@ -138,7 +138,7 @@ internal sealed class OptimistWorld : IReactor
         log.Read();
         Run((snapshot, context) =>
         {
-            var work = new WorkerTick(Keys, source, "1", snapshot, context.Now, CrewStatus.None);
+            var work = new WorkerTick(Keys, source, "1", snapshot, context, CrewStatus.None);
             var shard = new ShardId("task", source);
             foreach (DdlAnswer answer in TableKeeping.Register(work, shard, log.Status)
                 ? OptimistShard.Speak(work, shard, log.Status)

@@ -139,7 +139,7 @@ internal sealed class PessimistWorld : IReactor
             return _master.Tick(snapshot, context);
         }
 
-        var work = new WorkerTick(Keys, _turn, "1", snapshot, context.Now, CrewStatus.None);
+        var work = new WorkerTick(Keys, _turn, "1", snapshot, context, CrewStatus.None);
         var status = new RunnerStatus { Ddl = _waits[_turn] };
         foreach (DdlAnswer answer in PessimistShard.Speak(work, Id(_turn), status))
         {
