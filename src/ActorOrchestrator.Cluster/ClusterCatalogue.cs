@@ -31,18 +31,30 @@ internal static class ClusterCatalogue
             "AO-CLU-0212",
             "An actor has no fencing token.",
             "It is not a cluster singleton or a sharded entity with the etcd lease, nor a child of one.",
-            "Pass EtcdLease.Singleton() to WithSingleton, or set LeaseImplementation = EtcdLease.Option for shards."),
+            "Pass EtcdLease.Singleton() to WithSingleton, or EtcdLease.Shards() to WithShardRegion."),
         new(
             "AO-CLU-0213",
             "This node is on the losing side of a network partition.",
             "Another side could not reach this node, and recorded that in etcd first.",
             "The node downs itself. Restart the process, and it joins the other side."),
         new(
+            "AO-CLU-0215",
+            "Shards are under the etcd lease, but their state is in the memory of one node.",
+            "StateStoreMode is Persistence, as by default, or RememberEntitiesStore is Eventsourced, and the journal "
+                + "is the in-memory one. The next node could not read that state.",
+            "Pass EtcdLease.Shards() to WithShardRegion, or set what the message names to ddata, or use a journal that "
+                + "all nodes share. Stop all nodes to change state-store-mode."),
+        new(
+            "AO-CLU-0217",
+            "etcd has not decided a split, so this side downs itself.",
+            "etcd refuses the user, or has been silent for akka.coordination.lease.etcd-majority.patience.",
+            "Check etcd, and that the user may write below the prefix of that section. Then restart the processes."),
+        new(
             "AO-CLU-0220",
             "This node is waiting to join the cluster.",
             "None of the members listed in etcd answers, or etcd lists none and this node may not create a cluster.",
-            "Start the listed nodes at their addresses. If they are all gone for good, delete their keys as the "
-            + "message says. With changing addresses, set akka.etcd.formation.member-ttl."),
+            "Wait until etcd has forgotten the listed nodes, which takes their MemberTtl. Start those without one at "
+                + "their addresses or, if all are gone for good, delete their keys as the message says."),
         new(
             "AO-CLU-0221",
             "Joining the cluster has timed out.",
@@ -51,14 +63,16 @@ internal static class ClusterCatalogue
         new(
             "AO-CLU-0222",
             "This node belongs to a cluster that is no longer registered in etcd.",
-            "Its member-ttl ran out, or its keys were deleted and another cluster was created.",
-            "The node downs itself. Restart the process, and it joins the current cluster."),
+            "It could not reach etcd or was paused for much of its MemberTtl, or its keys were deleted and another "
+                + "cluster was created.",
+            "The node downs itself. Restart the process, and it joins the current cluster. To outlast longer outages "
+                + "of etcd, raise MemberTtl."),
         new(
             "AO-CLU-0223",
             "A node stays listed after it has stopped.",
             "etcd did not answer during the shutdown.",
-            "No action is needed if a member remains or the node returns at the same address. Otherwise delete the "
-                + "key."),
+            "No action is needed if it has a MemberTtl, if a member remains, or if the node returns at the same "
+                + "address. Otherwise delete the key."),
         new(
             "AO-CLU-0224",
             "Formation has failed unexpectedly.",

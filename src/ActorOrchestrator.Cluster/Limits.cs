@@ -27,17 +27,11 @@ internal static class Limits
     /// <summary>For a request at shutdown or of a health check: below the 5 s of Akka's phases.</summary>
     public static readonly TimeSpan QuickCall = TimeSpan.FromSeconds(3);
 
-    /// <summary>How often a singleton asks for a taken lease. Akka's 5 s would delay each hand-over.</summary>
+    /// <summary>How often a singleton or shard asks for a taken lease. Akka's 5 s would delay each move.</summary>
     public static readonly TimeSpan LeaseRetry = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Between the removal of a node and the takeover of its work: what the minority hears later.</summary>
     public static readonly TimeSpan RemovalMargin = TimeSpan.FromSeconds(2);
-
-    /// <summary>An answer that takes longer may be the first one after an outage of etcd.</summary>
-    public static readonly TimeSpan PromptAnswer = TimeSpan.FromSeconds(1);
-
-    /// <summary>The head start of the larger side of a split then: its client needs a moment to connect.</summary>
-    public static readonly TimeSpan HeadStart = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a node waits for the answer of a listed member.</summary>
     public static readonly TimeSpan Probe = TimeSpan.FromSeconds(1);

@@ -20,7 +20,10 @@ public sealed class EtcdFormationOptions
     /// have crashed and come back at other addresses. In return, a member downs itself if it cannot reach etcd for
     /// about half as long.
     /// </summary>
-    /// <value>By default never; 5 seconds to 1 day, in whole seconds.</value>
+    /// <value>
+    /// The default is 5 minutes; 5 seconds to 1 day, in whole seconds. With <see cref="Timeout.InfiniteTimeSpan"/> a
+    /// member outlasts any outage of etcd, but after a crash of all nodes each has to return at its address.
+    /// </value>
     public TimeSpan? MemberTtl { get; set; }
 
     /// <summary>How long joining may take once a member has answered; then the actor system terminates.</summary>

@@ -14,11 +14,17 @@ internal static partial class ClusterLog
     [LoggerMessage(211, LogLevel.Error, "AO-CLU-0211 Giving up the lease {Lease} has failed.")]
     public static partial void LeaseNotGivenUp(this ILogger log, string lease, Exception failure);
 
-    [LoggerMessage(213, LogLevel.Warning, "AO-CLU-0213 Another side has won the split: {Key} lists this node.")]
+    [LoggerMessage(213, LogLevel.Warning, "AO-CLU-0213 Another side has won the split, as {Key} shows.")]
     public static partial void SplitLost(this ILogger log, string key);
 
     [LoggerMessage(214, LogLevel.Information, "Acquired the lease {Lease} with the token {Token}.")]
     public static partial void LeaseAcquired(this ILogger log, string lease, long token);
+
+    [LoggerMessage(216, LogLevel.Information, "Downing {Node}: it is on the losing side of a split.")]
+    public static partial void Downing(this ILogger log, NodeId node);
+
+    [LoggerMessage(217, LogLevel.Error, "AO-CLU-0217 etcd has not decided the split; downing this side.")]
+    public static partial void SplitUndecided(this ILogger log, Exception failure);
 
     [LoggerMessage(220, LogLevel.Warning, "AO-CLU-0220 Waiting to join the cluster {Cluster}: {Reason}")]
     public static partial void WaitingToJoin(this ILogger log, string cluster, string reason);

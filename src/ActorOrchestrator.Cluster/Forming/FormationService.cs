@@ -7,6 +7,8 @@ namespace ActorOrchestrator.Cluster.Forming;
 /// <summary>The life of a node in etcd's list: it joins, keeps the list true, and leaves (decision 0014).</summary>
 internal sealed class FormationService
 {
+    private const string Expired = "its member-ttl has run out, so etcd may have forgotten it";
+
     private readonly SharedClient _shared;
     private readonly FormationSettings _settings;
     private readonly IMembership _cluster;
@@ -46,13 +48,17 @@ internal sealed class FormationService
             _shared.Instruments.Joining.Add(-1);
         }
 
-        if (id is null)
+        if (id is not null)
         {
-            _shared.Log.JoinTimedOut(_settings.Name, _settings.JoinTimeout);
+            _shared.Log.Superseded(_settings.Name, await KeepAsync(id, stop).ConfigureAwait(false));
+        }
+        else if (_join.Session is { IsLost: true })
+        {
+            _shared.Log.Superseded(_settings.Name, Expired);
         }
         else
         {
-            _shared.Log.Superseded(_settings.Name, await KeepAsync(id, stop).ConfigureAwait(false));
+            _shared.Log.JoinTimedOut(_settings.Name, _settings.JoinTimeout);
         }
 
         _cluster.Terminate();
@@ -76,20 +82,46 @@ internal sealed class FormationService
     /// <returns>Why the node has to go.</returns>
     private async Task<string> KeepAsync(string id, CancellationToken stop)
     {
-        CancellationToken expired = _join.Session?.Lost ?? CancellationToken.None;
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, expired);
+        do
+        {
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, _join.Session?.Lost ?? default);
+            try
+            {
+                while (await CheckAsync(id, either.Token).ConfigureAwait(false))
+                {
+                    await PauseAsync(either.Token).ConfigureAwait(false);
+                }
+
+                return "its keys were deleted, and another cluster has been founded";
+            }
+            catch (OperationCanceledException) when (!stop.IsCancellationRequested && _join.Session is not null)
+            {
+                // The session is lost.
+            }
+        }
+        while (await TryReplaceSessionAsync(_join.Session, stop).ConfigureAwait(false));
+
+        return Expired;
+    }
+
+    /// <summary>A lease that was revoked, or that etcd has lost with its data, is like a deleted key: the member lists
+    /// itself again. After its deadline it does not try, since it needs the margin to go down.</summary>
+    private async Task<bool> TryReplaceSessionAsync(EtcdSession lost, CancellationToken stop)
+    {
+        if (await lost.Ended.WaitAsync(stop).ConfigureAwait(false) is SessionEnd.DeadlinePassed)
+        {
+            return false;
+        }
+
         try
         {
-            while (await CheckAsync(id, either.Token).ConfigureAwait(false))
-            {
-                await PauseAsync(either.Token).ConfigureAwait(false);
-            }
-
-            return "its keys were deleted, and another cluster has been founded";
+            await _join.LeaseAsync().WaitAsync(Limits.QuickCall, _shared.Time, stop).ConfigureAwait(false);
+            return true;
         }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        catch (Exception failure) when (failure is EtcdException or TimeoutException)
         {
-            return "its member-ttl has run out, so etcd may have forgotten it";
+            _shared.Log.EtcdSilent("Formation", failure.Message);
+            return false;
         }
     }
 
@@ -120,6 +152,11 @@ internal sealed class FormationService
                     await _list.RemoveAsync(gone, stop).ConfigureAwait(false);
                 }
             }
+        }
+        catch (EtcdException gone) when (gone.Is(EtcdErrorTexts.LeaseNotFound))
+        {
+            // The session itself would learn it only at its next keep-alive, a third of the TTL away.
+            _join.Session?.Orphan();
         }
         catch (EtcdException failure)
         {

@@ -17,22 +17,46 @@ internal sealed class JoinService(
     /// <summary>What its entry ends with; null without <see cref="FormationSettings.MemberTtl"/>.</summary>
     public EtcdSession? Session { get; private set; }
 
-    /// <returns>The id of the cluster; null if joining has timed out.</returns>
+    /// <returns>The id of the cluster; null if joining has timed out, or the session was lost meanwhile.</returns>
     public async Task<string?> JoinAsync(CancellationToken stop)
     {
         string id = await EnterAsync(stop).ConfigureAwait(false);
-        bool isFounder = id.Equals($"{cluster.Self}", StringComparison.Ordinal);
         _reason = "it is listed in etcd, and is waiting for a member to accept it.";
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, Session?.Lost ?? default);
+        try
+        {
+            return await IsWelcomedAsync(id, either.Token).ConfigureAwait(false) ? id : null;
+        }
+        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Makes <see cref="Session"/> one that is not known to be lost.</summary>
+    /// <returns>Its lease; 0 without a TTL.</returns>
+    public async Task<long> LeaseAsync()
+    {
+        Session = settings.MemberTtl is { } ttl ? await shared.SessionAsync(ttl).ConfigureAwait(false) : null;
+        return Session?.LeaseId ?? 0;
+    }
+
+    private async Task<bool> IsWelcomedAsync(string id, CancellationToken stop)
+    {
+        bool isFounder = id.Equals($"{cluster.Self}", StringComparison.Ordinal);
         for (long began = shared.Time.GetTimestamp(); !cluster.Joined.IsCompleted;)
         {
-            if (shared.Time.GetElapsedTime(began) >= settings.JoinTimeout)
+            NodeId? seed = isFounder ? cluster.Self : await FindSeedAsync(id, stop).ConfigureAwait(false);
+
+            // A process that was paused gets here before its session's timer, and may no longer be listed.
+            if (shared.Time.GetElapsedTime(began) >= settings.JoinTimeout || Session is { IsLost: true })
             {
-                return null;
+                return false;
             }
 
-            if ((isFounder ? cluster.Self : await FindSeedAsync(id, stop).ConfigureAwait(false)) is { } seed)
+            if (seed is { Address: var address })
             {
-                cluster.Join(seed.Address);
+                cluster.Join(address);
             }
 
             await cluster.Joined.WaitAsync(Limits.JoinRetry, shared.Time, stop)
@@ -41,7 +65,7 @@ internal sealed class JoinService(
         }
 
         shared.Log.Joined(settings.Name, cluster.Self.Address);
-        return id;
+        return true;
     }
 
     private async Task<string> EnterAsync(CancellationToken stop)
@@ -135,17 +159,20 @@ internal sealed class JoinService(
         return null;
     }
 
-    private async Task<long> LeaseAsync()
-    {
-        Session = settings.MemberTtl is { } ttl ? await shared.SessionAsync(ttl).ConfigureAwait(false) : null;
-        return Session?.LeaseId ?? 0;
-    }
-
     private string Silent(ImmutableArray<RosterEntry> others)
     {
-        IEnumerable<string> names = others.Take(Limits.NodesShown).Select(entry => entry.Key[list.Nodes.Length..]);
-        return $"etcd lists {string.Join(", ", names)}{(others.Length > Limits.NodesShown ? " and more" : "")}, but no "
-            + $"member answers. Start them, or, if they are gone for good, type: ao kv del {list.Nodes} --prefix";
+        string Names(ImmutableArray<RosterEntry> entries) =>
+            string.Join(", ", entries.Take(Limits.NodesShown).Select(entry => entry.Key[list.Nodes.Length..]))
+            + (entries.Length > Limits.NodesShown ? " and more" : "");
+
+        ImmutableArray<RosterEntry> lasting = others.RemoveAll(entry => entry.HasTtl);
+        string outlook = lasting.IsEmpty
+            ? "If they are dead, the cluster forms again when their MemberTtl (akka.etcd.formation.member-ttl) has run "
+                + "out. To go on sooner"
+            : $"Listed without a MemberTtl (akka.etcd.formation.member-ttl), and so never forgotten: {Names(lasting)}. "
+                + "Start them at their addresses. Otherwise";
+        return $"etcd lists {Names(others)}, but no member answers. {outlook}, make sure that all are gone for good, "
+            + $"and type: ao kv del {list.Nodes} --prefix";
     }
 
     private Task WaitAsync(string reason, CancellationToken stop)

@@ -14,4 +14,5 @@ internal sealed record Roster(string? Id, long IdRevision, ImmutableArray<Roster
 /// <param name="Key">Its key.</param>
 /// <param name="Node">Null if the value cannot be read. Such a key still prevents a founding.</param>
 /// <param name="Revision">When it was written.</param>
-internal sealed record RosterEntry(string Key, NodeId? Node, long Revision);
+/// <param name="HasTtl">Whether etcd forgets it when its node is silent.</param>
+internal sealed record RosterEntry(string Key, NodeId? Node, long Revision, bool HasTtl = false);

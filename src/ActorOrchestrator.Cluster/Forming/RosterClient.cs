@@ -29,7 +29,8 @@ internal sealed class RosterClient(IEtcdKv kv, FormationSettings settings, NodeI
             id?.ModRevision ?? 0,
             [
                 .. answer.Responses[1].ResponseRange.Kvs.Select(pair => new RosterEntry(
-                    pair.Key.ToStringUtf8(), NodeId.Parse(pair.Value.ToStringUtf8()), pair.ModRevision)),
+                    pair.Key.ToStringUtf8(), NodeId.Parse(pair.Value.ToStringUtf8()), pair.ModRevision,
+                    HasTtl: pair.Lease is not 0)),
             ]);
     }
 

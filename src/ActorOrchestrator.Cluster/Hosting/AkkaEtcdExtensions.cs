@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cluster;
 /// <summary>Puts an actor system of Akka.Hosting on etcd.</summary>
 /// <remarks>
 /// Options set in code override HOCON. All errors in them are reported together, as AO-CLU-0200, when the actor system
-/// starts.
+/// starts. Shards whose settings do not fit the lease stop the start with AO-CLU-0215.
 /// </remarks>
 public static class AkkaEtcdExtensions
 {
@@ -54,7 +54,8 @@ public static class AkkaEtcdExtensions
 
     /// <summary>Joins or creates the cluster through etcd, see <see cref="EtcdFormation"/>.</summary>
     /// <remarks>The host starts without waiting for it. The health check <c>etcd-formation</c>, with the tag
-    /// <c>ready</c>, says why the node has not joined yet.</remarks>
+    /// <c>ready</c>, says why the node has not joined yet. After a crash of all nodes, new ones wait for
+    /// <see cref="EtcdFormationOptions.MemberTtl"/>.</remarks>
     public static AkkaConfigurationBuilder WithEtcdFormation(
         this AkkaConfigurationBuilder builder, Action<EtcdFormationOptions>? configure = null)
     {
@@ -63,7 +64,8 @@ public static class AkkaEtcdExtensions
         EtcdFormation? started = null;
         return Set(
                 builder, SettingsReader.FormationPath, ("name", options.Name), ("prefix", options.Prefix),
-                ("new-cluster", options.NewCluster), ("member-ttl", options.MemberTtl),
+                ("new-cluster", options.NewCluster),
+                ("member-ttl", options.MemberTtl == Timeout.InfiniteTimeSpan ? "off" : options.MemberTtl),
                 ("join-timeout", options.JoinTimeout))
             .WithHealthCheck("etcd-formation", (_, _, _) => HealthChecks.OfFormation(started), tags: ["ready"])
             .AddStartup((system, _) => { started = EtcdFormation.Start(system); });
@@ -89,12 +91,18 @@ public static class AkkaEtcdExtensions
             });
     }
 
+    /// <summary>What every part needs, whichever an application uses.</summary>
+    /// <remarks>Startup tasks run once all regions have started, and this one before the node begins to join.</remarks>
+    internal static AkkaConfigurationBuilder WithDefaults(this AkkaConfigurationBuilder builder) => builder
+        .AddHocon(SettingsReader.Defaults, HoconAddMode.Append)
+        .AddStartup((system, _) => ShardingCheck.Run(system));
+
     private static AkkaConfigurationBuilder Choose(AkkaConfigurationBuilder builder, EtcdChoice choice)
     {
         ArgumentNullException.ThrowIfNull(builder);
         builder.Setups.RemoveWhere(setup => setup is EtcdChoice or SharedEtcd);
         return builder.AddSetup(choice).AddSetup(new SharedEtcd(system => EtcdExtension.Get(system).Client))
-            .AddHocon(SettingsReader.Defaults, HoconAddMode.Append)
+            .WithDefaults()
             .WithHealthCheck("etcd", (system, _, cancel) => HealthChecks.OfEtcdAsync(system, cancel), tags: ["ready"])
             .WithActors((system, _) => { EtcdExtension.Get(system); });
     }
@@ -103,7 +111,6 @@ public static class AkkaEtcdExtensions
         AkkaConfigurationBuilder builder, string path, params IEnumerable<(string Key, object? Value)> values)
     {
         ArgumentNullException.ThrowIfNull(builder);
-        return builder.AddHocon(HoconSection.Write(path, values), HoconAddMode.Prepend)
-            .AddHocon(SettingsReader.Defaults, HoconAddMode.Append);
+        return builder.AddHocon(HoconSection.Write(path, values), HoconAddMode.Prepend).WithDefaults();
     }
 }

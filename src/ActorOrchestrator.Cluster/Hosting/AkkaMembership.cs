@@ -1,6 +1,8 @@
+using ActorOrchestrator.Cluster.Downing;
 using ActorOrchestrator.Cluster.Forming;
 using Akka.Actor;
 using Akka.Cluster;
+using Member = Akka.Cluster.Member;
 
 namespace ActorOrchestrator.Cluster.Hosting;
 
@@ -50,8 +52,28 @@ internal sealed class AkkaMembership(Akka.Cluster.Cluster cluster, Task joined) 
     }
 }
 
-/// <summary>Akka's names of nodes as ours.</summary>
+/// <summary>Akka's nodes and members as the pure parts take them.</summary>
 internal static class NodeIds
 {
     public static NodeId ToNode(this UniqueAddress address) => new($"{address.Address}", address.Uid);
+
+    public static Split ViewOf(
+        this Akka.Cluster.Cluster cluster, IEnumerable<Member> members, IReadOnlySet<UniqueAddress> unreachable,
+        string? role) => new(
+        cluster.SelfUniqueAddress.ToNode(),
+        [
+            .. members.OrderBy(member => member.UniqueAddress).Select(member => new SplitMember(
+                member.UniqueAddress.ToNode(),
+                StageOf(member.Status),
+                member.UniqueAddress == cluster.SelfUniqueAddress || !unreachable.Contains(member.UniqueAddress),
+                string.IsNullOrEmpty(role) || member.HasRole(role))),
+        ]);
+
+    private static Stage StageOf(MemberStatus status) => status switch
+    {
+        MemberStatus.Joining or MemberStatus.WeaklyUp => Stage.Joining,
+        MemberStatus.Up => Stage.Up,
+        MemberStatus.Leaving => Stage.Leaving,
+        _ => Stage.Gone,
+    };
 }

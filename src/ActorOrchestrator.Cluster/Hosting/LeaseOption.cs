@@ -14,10 +14,10 @@ internal sealed class LeaseOption(string path, Type lease) : LeaseOptionBase
     public override Type Class => lease;
 
     public override void Apply(AkkaConfigurationBuilder builder, Setup? setup = null) =>
-        builder.AddHocon(SettingsReader.Defaults, HoconAddMode.Append);
+        builder.WithDefaults();
 }
 
-/// <summary>Akka's lease-majority on <see cref="EtcdArbiter"/>, with the timings that it needs.</summary>
+/// <summary>Chooses <see cref="ResolverProvider"/>, with the timings that it needs.</summary>
 internal sealed class MajorityOption(TimeSpan stableAfter) : SplitBrainResolverOption
 {
     public override string ConfigPath => "lease-majority";
@@ -31,10 +31,10 @@ internal sealed class MajorityOption(TimeSpan stableAfter) : SplitBrainResolverO
         // A missing etcd must show at the start, not at the first split.
         builder.WithActors((system, _) => { EtcdExtension.Get(system); });
 
-        // Waiting for etcd would count as instability, and down every node.
         builder.AddHocon(
             HoconSection.Write(
                 "akka.cluster",
+                ("downing-provider-class", typeof(ResolverProvider).AssemblyQualifiedName),
                 ("down-removal-margin", Limits.RemovalMargin),
                 ("split-brain-resolver.stable-after", stableAfter),
                 ("split-brain-resolver.down-all-when-unstable", false)),

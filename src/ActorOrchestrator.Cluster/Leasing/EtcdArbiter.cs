@@ -1,17 +1,25 @@
-using ActorOrchestrator.Cluster.Diagnostics;
+using ActorOrchestrator.Cluster.Downing;
 using ActorOrchestrator.Cluster.Hosting;
 using Akka.Actor;
+using Akka.Cluster;
 using Akka.Coordination;
 
 namespace ActorOrchestrator.Cluster.Leasing;
 
-/// <summary>What the split-brain resolver takes for its lease. Nothing is held: each split is decided by itself, and
-/// for good (decision 0015).</summary>
+/// <summary>The list of losers as a lease, for applications whose HOCON gives it to Akka's own lease-majority. Nothing
+/// is held. Unlike <see cref="ResolverActor"/>, that resolver cannot withdraw a request (decision 0015).</summary>
 internal sealed class EtcdArbiter(LeaseSettings settings, ExtendedActorSystem system)
     : Akka.Coordination.Lease(settings)
 {
-    /// <summary>The resolver would not ask about the next split.</summary>
-    public override bool CheckLease() => false;
+    private ClusterEvent.CurrentClusterState? _decidedOn;
+
+    /// <summary>Always false, or the resolver would not ask about the next split.</summary>
+    /// <remarks>The resolver calls it as it decides whom to down, and may acquire seconds later.</remarks>
+    public override bool CheckLease()
+    {
+        _decidedOn = Akka.Cluster.Cluster.Get(system).State;
+        return false;
+    }
 
     public override Task<bool> Release() => Task.FromResult(true);
 
@@ -23,15 +31,14 @@ internal sealed class EtcdArbiter(LeaseSettings settings, ExtendedActorSystem sy
         {
             var etcd = EtcdExtension.Get(system);
             var cluster = Akka.Cluster.Cluster.Get(system);
-            Akka.Cluster.ClusterEvent.CurrentClusterState state = cluster.State;
-            bool survives = await new ArbiterClient(etcd.Shared, etcd.Settings.Arbiter, Settings.LeaseName)
-                .DecideAsync(
-                    cluster.SelfUniqueAddress.ToNode(),
-                    [.. state.Unreachable.Select(member => member.UniqueAddress.ToNode())],
-                    isMinority: state.Unreachable.Count * 2 > state.Members.Count)
-                .ConfigureAwait(false);
-            etcd.Shared.Instruments.Splits.Add(1, Instruments.Outcome(survives ? "won" : "lost"));
-            return survives;
+            ClusterEvent.CurrentClusterState state = _decidedOn ?? cluster.State;
+            Split split = cluster.ViewOf(
+                state.Members,
+                state.Unreachable.Select(member => member.UniqueAddress).ToHashSet(),
+                system.Settings.Config.GetString("akka.cluster.split-brain-resolver.lease-majority.role"));
+            return await new ArbiterClient(etcd.Shared, etcd.Settings.Arbiter, Settings.LeaseName)
+                .DecideAsync(split, stableAfter: TimeSpan.Zero).ConfigureAwait(false) is { } losers
+                && !split.HasLost(losers);
         }
         catch (Exception failure)
         {

@@ -4,6 +4,7 @@ using ActorOrchestrator.Cluster.Leasing;
 using Akka.Actor;
 using Akka.Cluster.Hosting;
 using Akka.Cluster.Hosting.SBR;
+using Akka.Cluster.Sharding;
 using Akka.Coordination;
 using Akka.Hosting.Coordination;
 
@@ -22,12 +23,16 @@ public sealed class EtcdLease : Akka.Coordination.Lease
 
     /// <summary>Called by Akka. Get a lease from <see cref="LeaseProvider"/>, with the path of <see cref="Option"/>.
     /// </summary>
-    /// <exception cref="Akka.Configuration.ConfigurationException">AO-CLU-0200: options are invalid.</exception>
+    /// <exception cref="Akka.Configuration.ConfigurationException">AO-CLU-0200: options are invalid. AO-CLU-0215: it is
+    /// for a shard whose state is in the memory of one node.</exception>
     public EtcdLease(LeaseSettings settings, ExtendedActorSystem system)
         : base(settings)
     {
         ArgumentNullException.ThrowIfNull(settings);
         var extension = EtcdExtension.Get(system);
+
+        // For a region that was started after the host, or without one.
+        ShardingCheck.Run(system, settings.LeaseName);
         _shared = extension.Shared;
         _client = new LeaseClient(
             _shared,
@@ -37,7 +42,8 @@ public sealed class EtcdLease : Akka.Coordination.Lease
             token => extension.Tokens[settings.LeaseName] = token);
     }
 
-    /// <summary>For <c>LeaseImplementation</c> of <see cref="ShardOptions"/> and others.</summary>
+    /// <summary>For a <c>LeaseImplementation</c>. <see cref="Singleton"/> and <see cref="Shards"/> set it, and what
+    /// has to fit it.</summary>
     public static LeaseOptionBase Option { get; } = new LeaseOption(SettingsReader.LeasePath, typeof(EtcdLease));
 
     /// <summary>The options of a singleton that runs under this lease, and takes over as soon as it is free.</summary>
@@ -50,9 +56,28 @@ public sealed class EtcdLease : Akka.Coordination.Lease
         LogSingletonIdentificationFailure = false,
     };
 
+    /// <summary>The options of shards that run under this lease, and move as soon as it is free.</summary>
+    /// <remarks>
+    /// The coordinator keeps its state in Distributed Data, so no journal is needed. Set other options on the result,
+    /// such as <see cref="ShardOptions.RememberEntities"/>, which by default uses Distributed Data too. With a journal
+    /// that all nodes share, <see cref="ShardOptions.StateStoreMode"/> may be set back to <c>Persistence</c>. All nodes
+    /// need the same mode.
+    /// </remarks>
+    /// <param name="role">Only nodes with this role host shards; null for all.</param>
+    /// <example><code>
+    /// akka.WithShardRegion&lt;Tenant&gt;("tenants", Tenant.Props, extractor, EtcdLease.Shards());
+    /// </code></example>
+    public static ShardOptions Shards(string? role = null) => new()
+    {
+        Role = role,
+        LeaseImplementation = Option,
+        LeaseRetryInterval = Limits.LeaseRetry,
+        StateStoreMode = StateStoreMode.DData,
+    };
+
     /// <summary>
     /// A split-brain resolver that uses etcd as the arbiter, with matching timings. Of the sides that can reach etcd,
-    /// the larger one survives; while none can, all wait.
+    /// the larger one survives; while none can, all wait. A split that heals meanwhile downs nobody.
     /// </summary>
     /// <remarks>A side that is cut off from etcd keeps running, so give every singleton and shard the lease.</remarks>
     /// <param name="stableAfter">How long a node has to be unreachable. The default is 7 seconds; 1 second to 1 hour.
@@ -79,7 +104,7 @@ public sealed class EtcdLease : Akka.Coordination.Lease
             .FirstOrDefault(token => token is not null)
             ?? throw new InvalidOperationException(
                 $"AO-CLU-0212  {context.Self.Path} does not run under an etcd lease. Pass EtcdLease.Singleton() to "
-                + "WithSingleton, or set LeaseImplementation = EtcdLease.Option in ShardOptions.");
+                + "WithSingleton, or EtcdLease.Shards() to WithShardRegion.");
     }
 
     /// <summary>Whether it is held, computed now from the local deadline. Does not ask etcd.</summary>

@@ -17,12 +17,30 @@ public sealed class SampleTests : Scene
         await first.LineAsync(line => line.EndsWith("the last invoice REFUSED", StringComparison.Ordinal), "a refusal");
     }
 
-    private ToolProcess Start()
+    [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
+    public async Task The_only_node_is_killed_and_its_successor_at_another_address_writes_after_the_member_ttl()
+    {
+        await using ToolProcess killed = Start("--POD_IP=127.0.0.2");
+        await killed.LineAsync(line => line.EndsWith("invoice 1 written", StringComparison.Ordinal), "an invoice");
+        await killed.KillAsync();
+        KeyValue listed = Assert.Single(await KeysAsync("/akka/cluster/shop/node/127.0.0.2:"));
+        Assert.Equal(60, (await Etcd.Lease.TimeToLiveAsync(listed.Lease)).GrantedTTL);
+        await using ToolProcess next = Start("--POD_IP=127.0.0.3");
+        await next.LineAsync(line => line.Contains("when their MemberTtl", StringComparison.Ordinal), "its reason");
+
+        // As if the minute had passed.
+        await Etcd.Lease.RevokeAsync(listed.Lease);
+
+        await next.LineAsync(line => line.EndsWith("invoice 1 written", StringComparison.Ordinal), "its invoice");
+    }
+
+    private ToolProcess Start(params string[] args)
     {
         string project = Path.GetFullPath("../../..", AppContext.BaseDirectory);
         string output = Path.GetRelativePath(project, AppContext.BaseDirectory);
         return ToolProcess.Start(
             Path.Combine(project, "../../samples/ClusterSingleton", output, "ClusterSingleton"),
-            ["--port=0", $"--etcd={Endpoint}"]);
+            ["--port=0", $"--etcd={Endpoint}", .. args]);
     }
 }

@@ -49,7 +49,7 @@ public sealed class TokenTests : Scene
             "bank teller",
             _ => TellerActor.Props(),
             new ByFirstLetters(),
-            new ShardOptions { LeaseImplementation = EtcdLease.Option, LeaseRetryInterval = TimeSpan.FromSeconds(1) }));
+            EtcdLease.Shards()));
 
         FencingToken[] tokens =
             await Task.WhenAll(TokenAsync(node, "a/1"), TokenAsync(node, "a/2"), TokenAsync(node, "b/1"));

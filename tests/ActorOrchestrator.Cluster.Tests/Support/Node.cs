@@ -28,7 +28,7 @@ internal sealed class Node : IAsyncDisposable, ILoggerProvider, ILogger
         Line = new TcpProxy(etcdPort);
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new());
         builder.Logging.AddProvider(this);
-        builder.Services.AddHealthChecks();
+        builder.Services.AddSingleton<TimeProvider>(new JumpingClock()).AddHealthChecks();
         builder.Services.AddOrchestrators().AddAkka("shop", akka => configure(akka
             .ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
             .AddHocon(Quick, HoconAddMode.Prepend)

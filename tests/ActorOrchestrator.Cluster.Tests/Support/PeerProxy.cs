@@ -45,9 +45,14 @@ internal sealed class PeerProxy : IAsyncDisposable
     {
         for (int other = 0; other < Ports.Length; other++)
         {
-            _flows[node, other].Pause();
-            _flows[other, node].Pause();
+            Cut(node, other);
         }
+    }
+
+    public void Cut(int node, int other)
+    {
+        _flows[node, other].Pause();
+        _flows[other, node].Pause();
     }
 
     public void Heal()
