@@ -5,7 +5,7 @@ using Akka.Hosting;
 
 namespace ActorOrchestrator.Cluster.Tests.Downing;
 
-/// <summary>Nodes whose links are cut. The first has the lowest address, so of two the second is the minority.</summary>
+/// <summary>Nodes whose links are cut. Of two, the second has the higher address, and is the minority.</summary>
 public abstract class SplitScene : FormationScene
 {
     /// <summary>With the list of losers as its lease, as on a node of 0.2.0.</summary>
