@@ -21,7 +21,7 @@ public sealed class EtcdFormationOptions
     /// about half as long.
     /// </summary>
     /// <value>
-    /// The default is 5 minutes; 5 seconds to 1 day, in whole seconds. With <see cref="Timeout.InfiniteTimeSpan"/> a
+    /// 5 seconds to 1 day, in whole seconds. By default, and with <see cref="Timeout.InfiniteTimeSpan"/>, never: a
     /// member outlasts any outage of etcd, but after a crash of all nodes each has to return at its address.
     /// </value>
     public TimeSpan? MemberTtl { get; set; }

@@ -9,8 +9,8 @@ namespace ActorOrchestrator.Cluster;
 
 /// <summary>Forms a cluster through etcd, without seed nodes and without a port of its own.</summary>
 /// <remarks>
-/// A node creates a cluster only if etcd lists no member, and a member downs itself before etcd can forget it. So
-/// an outage never leads to a second cluster. Thread-safe.
+/// A node creates a cluster only if etcd lists no member, and a member stays listed, or downs itself before etcd can
+/// forget it. So an outage never leads to a second cluster. Thread-safe.
 /// </remarks>
 public sealed class EtcdFormation : IExtension
 {

@@ -168,10 +168,10 @@ internal sealed class JoinService(
         ImmutableArray<RosterEntry> lasting = others.RemoveAll(entry => entry.HasTtl);
         string outlook = lasting.IsEmpty
             ? "If they are dead, the cluster forms again when their MemberTtl (akka.etcd.formation.member-ttl) has run "
-                + "out. To go on sooner"
+                + "out. To go on sooner,"
             : $"Listed without a MemberTtl (akka.etcd.formation.member-ttl), and so never forgotten: {Names(lasting)}. "
-                + "Start them at their addresses. Otherwise";
-        return $"etcd lists {Names(others)}, but no member answers. {outlook}, make sure that all are gone for good, "
+                + "Set it where addresses change. Now start them at their addresses, or";
+        return $"etcd lists {Names(others)}, but no member answers. {outlook} make sure that all are gone for good, "
             + $"and type: ao kv del {list.Nodes} --prefix";
     }
 

@@ -54,8 +54,8 @@ public static class AkkaEtcdExtensions
 
     /// <summary>Joins or creates the cluster through etcd, see <see cref="EtcdFormation"/>.</summary>
     /// <remarks>The host starts without waiting for it. The health check <c>etcd-formation</c>, with the tag
-    /// <c>ready</c>, says why the node has not joined yet. After a crash of all nodes, new ones wait for
-    /// <see cref="EtcdFormationOptions.MemberTtl"/>.</remarks>
+    /// <c>ready</c>, says why the node has not joined yet. Where addresses change, as in a Kubernetes Deployment, set
+    /// <see cref="EtcdFormationOptions.MemberTtl"/>: without it, no new node can follow a crash of all.</remarks>
     public static AkkaConfigurationBuilder WithEtcdFormation(
         this AkkaConfigurationBuilder builder, Action<EtcdFormationOptions>? configure = null)
     {

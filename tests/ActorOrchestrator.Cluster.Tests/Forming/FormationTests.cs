@@ -29,9 +29,6 @@ public abstract class FormationScene : Scene
     internal static Task UpAsync(params Node[] nodes) => RealTime.UntilAsync(
         () => nodes.All(node => node.Up == nodes.Length), () => string.Join("\n\n", nodes.Select(node => node.Log)));
 
-    /// <summary>Also what a node of 0.2.0 does by default.</summary>
-    internal static void WithoutTtl(EtcdFormationOptions formation) => formation.MemberTtl = Timeout.InfiniteTimeSpan;
-
     /// <summary>For etcd it is a crash: the node cannot tell it of its end.</summary>
     internal static async Task CrashAsync(Node node)
     {
@@ -55,20 +52,10 @@ public sealed class FormationTests : FormationScene
         await UpAsync(nodes);
         Assert.Single(nodes, node => node.Log.Contains("Founding the cluster", StringComparison.Ordinal));
         Assert.Equal(HealthStatus.Healthy, (await nodes[2].HealthAsync("etcd-formation")).Status);
-        Assert.Equal(3, (await KeysAsync(Nodes)).Length);
+        Assert.Equal([0, 0, 0], (await KeysAsync(Nodes)).Select(key => key.Lease));
 
         await Task.WhenAll(nodes.Select(node => node.StopAsync()));
         Assert.Empty(await KeysAsync(Nodes));
-    }
-
-    [Fact]
-    public async Task By_default_etcd_forgets_a_silent_member_after_five_minutes()
-    {
-        await UpAsync(await StartAsync(0));
-
-        long lease = Assert.Single(await KeysAsync(Nodes)).Lease;
-
-        Assert.Equal(300, (await Etcd.Lease.TimeToLiveAsync(lease)).GrantedTTL);
     }
 
     [Fact]
@@ -96,7 +83,7 @@ public sealed class FormationTests : FormationScene
     [Fact]
     public async Task The_cluster_deletes_the_key_of_a_node_that_could_not()
     {
-        (Node stays, Node goes) = (await StartAsync(0), await StartAsync(1, WithoutTtl));
+        (Node stays, Node goes) = (await StartAsync(0), await StartAsync(1));
         await UpAsync(stays, goes);
 
         await CrashAsync(goes);
@@ -108,7 +95,7 @@ public sealed class FormationTests : FormationScene
     [Fact]
     public async Task A_crashed_cluster_forms_again_once_its_addresses_are_back()
     {
-        Node crashed = await StartAsync(0, WithoutTtl);
+        Node crashed = await StartAsync(0);
         await UpAsync(crashed);
         await CrashAsync(crashed);
 
@@ -130,7 +117,7 @@ public sealed class FormationOutageTests : FormationScene
     [Fact]
     public async Task A_node_that_reaches_etcd_but_no_member_founds_no_second_cluster()
     {
-        Node[] members = await Task.WhenAll(StartAsync(0, WithoutTtl), StartAsync(1, WithoutTtl));
+        Node[] members = await Task.WhenAll(StartAsync(0), StartAsync(1));
         await UpAsync(members);
         await Task.WhenAll(members.Select(node =>
             EtcdExtension.Get(node.System).Shared.SessionAsync(TimeSpan.FromSeconds(2))));

@@ -10,7 +10,7 @@ public sealed class MemberTtlTests : FormationScene
     [Fact]
     public async Task A_member_whose_lease_etcd_has_lost_lists_itself_again()
     {
-        Node node = await StartAsync(0);
+        Node node = await StartAsync(0, formation => formation.MemberTtl = TimeSpan.FromMinutes(5));
         await UpAsync(node);
         Task terminated = node.System.WhenTerminated;
         long lost = Assert.Single(await KeysAsync(Nodes)).Lease;
@@ -25,7 +25,7 @@ public sealed class MemberTtlTests : FormationScene
     [Fact]
     public async Task Cut_off_from_etcd_a_member_with_a_ttl_ends_and_one_without_keeps_the_cluster_for_the_next()
     {
-        Node old = await StartAsync(0, WithoutTtl);
+        Node old = await StartAsync(0, formation => formation.MemberTtl = Timeout.InfiniteTimeSpan);
         Node leased = await StartAsync(1, formation => formation.MemberTtl = TimeSpan.FromSeconds(8));
         await UpAsync(old, leased);
         Task terminated = leased.System.WhenTerminated;
