@@ -19,12 +19,6 @@ internal static class Limits
     /// </summary>
     public static readonly TimeSpan AnswerWait = TimeSpan.FromSeconds(10);
 
-    /// <summary>How much longer the key of a command lives than it is waited for: enough to withdraw it.</summary>
-    public static readonly TimeSpan CommandRest = TimeSpan.FromSeconds(30);
-
-    /// <summary>How long the end of a command's lease may take: it expires by itself, too.</summary>
-    public static readonly TimeSpan CommandEnd = TimeSpan.FromSeconds(2);
-
     /// <summary>How often somebody looks whether the leader waits for the store.</summary>
     public static readonly TimeSpan PatienceLook = TimeSpan.FromSeconds(1);
 

@@ -32,15 +32,8 @@ internal static class Limits
     /// <summary>Inputs that wait for the next tick; more are refused with AO-ORC-0102.</summary>
     public const int InputsWaiting = 10_000;
 
-    /// <summary>Writes that wait for the leader of one reactor; more are refused with AO-ORC-0102.</summary>
-    public const int OrdersWaiting = 1_000;
-
     /// <summary>A forwarded input must fit into a request as Base64; more is refused with AO-ORC-0110.</summary>
     public const int InputBytes = 256 * 1024;
-
-    /// <summary>How often an update is computed again because others were faster; then it is refused with AO-ORC-0108.
-    /// </summary>
-    public const int OrderAttempts = 20;
 
     /// <summary>Batches of events that the state has not taken yet; then the stream is not read (W13).</summary>
     public const int FeedWindow = 64;
@@ -161,12 +154,6 @@ internal static class Limits
 
     /// <summary>How long idle ticks are measured before their cost is logged: enough to outweigh warm-up.</summary>
     public static readonly TimeSpan IdleReport = TimeSpan.FromMinutes(1);
-
-    /// <summary>How much longer the key of an order lives than it is waited for: enough to withdraw it.</summary>
-    public static readonly TimeSpan OrderRest = TimeSpan.FromSeconds(30);
-
-    /// <summary>How long the end of an order's lease may take: it expires by itself, too.</summary>
-    public static readonly TimeSpan OrderEnd = TimeSpan.FromSeconds(2);
 
     /// <summary>Time to live of the lease that holds the markers of standalone trees. It fences nothing.</summary>
     public static readonly TimeSpan StandaloneTtl = TimeSpan.FromSeconds(30);

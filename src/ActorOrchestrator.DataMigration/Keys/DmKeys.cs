@@ -134,6 +134,9 @@ internal sealed class DmKeys
 
     public KeyFamily<string, CommandRecord> Commands { get; }
 
+    /// <summary>What the keys of <see cref="Commands"/> begin with.</summary>
+    public string CommandFolder => Commands.At("0").Key.ToString()[..^1];
+
     /// <summary>The keys of a cluster.</summary>
     /// <param name="cluster">1 to 32 of <c>a-z</c>, <c>0-9</c> and <c>-</c>.</param>
     public static DmKeys Of(string cluster) => new(KeyPrefix.Of($"/dm/{cluster}/"));

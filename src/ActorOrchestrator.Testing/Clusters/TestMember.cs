@@ -71,13 +71,13 @@ public sealed class TestMember
     /// Sends a command, and advances time until the answer arrives; see <see cref="OrchestratorProtocol"/>.
     /// </summary>
     /// <exception cref="TimeoutException">
-    /// AO-ORC-0105: no answer in 10 seconds, the same timeout as in an application. The command may still take effect.
+    /// AO-ORC-0105: no answer within the same timeout as in an application. The command may still take effect.
     /// </exception>
     public Task<TReply> AskAsync<TReply>(ICommand<TReply> command)
         where TReply : class
     {
         Task<TReply> answer = Send(command);
-        return _cluster.Time.TryRunUntil(() => answer.IsCompleted, Process.Setting.Options.AskTimeout)
+        return _cluster.Time.TryRunUntil(() => answer.IsCompleted, Process.Setting.TimeoutOf(command))
             ? answer
             : throw new TimeoutException(
                 $"AO-ORC-0105  {Name} has not answered {command}. It may still happen.{_cluster.LastLines()}");

@@ -113,7 +113,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         using Activity? span = _instruments.Activities.StartActivity("command");
         span?.SetTag("command", command.GetType().Name);
         object traced = span is null ? command : WithTrace(command, span.Context);
-        return await AskAsync<TReply>(traced, Setting.Options.AskTimeout, cancel).ConfigureAwait(false);
+        return await AskAsync<TReply>(traced, Setting.TimeoutOf(command), cancel).ConfigureAwait(false);
     }
 
     public IAsyncEnumerable<OrchestratorEvent> EventsAsync(CancellationToken cancel = default) =>

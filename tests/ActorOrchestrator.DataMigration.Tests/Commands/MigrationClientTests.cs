@@ -66,6 +66,37 @@ public sealed class MigrationClientTests
         Assert.Equal(2, done.Count);
     }
 
+    [Fact]
+    public void Commands_that_wait_together_share_a_lease_and_one_that_is_cancelled_leaves_alone()
+    {
+        using var cancel = new CancellationTokenSource();
+        IEtcdClient etcd = _etcd.CreateClient("who asks");
+        var client = new MigrationClient(etcd, time: _etcd.Time);
+        Task<MigrationReply>[] asked = [];
+        _etcd.Time.Run(async () =>
+        {
+            asked = [client.AskAsync(Command, cancellationToken: cancel.Token), client.AskAsync(Command)];
+            await Task.Delay(TimeSpan.FromSeconds(1), _etcd.Time);
+            Assert.Single((await etcd.Lease.LeasesAsync()).Leases);
+            Assert.Equal(2, (await Snapshot.ReadAsync(etcd, Keys.Root)).Entries(Keys.Commands).Count());
+        });
+
+        _etcd.Time.Run(() =>
+        {
+            cancel.Cancel();
+            return Task.WhenAny(asked);
+        });
+
+        Assert.True(asked[0].IsCanceled);
+        Assert.Equal(1, KeysLeft());
+        _etcd.Time.Run(async () =>
+        {
+            Assert.IsType<MigrationReply.Refused>(await asked[1]);
+            Assert.Empty((await etcd.Lease.LeasesAsync()).Leases);
+            await etcd.DisposeAsync();
+        });
+    }
+
     private MigrationReply Ask(AnswerRecord? answer, TimeSpan after = default)
     {
         MigrationReply? reply = null;

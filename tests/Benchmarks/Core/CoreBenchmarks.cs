@@ -17,6 +17,8 @@ internal static class CoreBenchmarks
         new("memory", "Q6: what 200,000 keys of 256 bytes weigh", MemoryRow.RunAsync),
         new("failover", "Q7: from one leader to the next", FailoverRow.RunAsync),
         new("idle", "Q8: a leader that has nothing to do", IdleRow.RunAsync),
+        new("writes", "writes of an application, with etcd 2 ms away", CommandRows.WritesAsync),
+        new("takeover", "a KeyReactor takes 200,000 keys over, with etcd 2 ms away", CommandRows.TakeOverAsync),
     ];
 
     /// <summary>Runs the rows that are named; all if none is.</summary>

@@ -102,7 +102,8 @@ internal static class CommandCatalogue
             "AO-ORC-0109",
             "No leader took a write or an input in time.",
             "There is no leader, or it is busy. The request was withdrawn, and nothing has changed.",
-            "Try again. Raise AskTimeout above twice the SessionTtl if writes should outlast the death of a leader."),
+            "Try again. For writes to outlast the death of a leader, leave AskTimeout unset, or set it above twice "
+                + "the SessionTtl."),
         new(
             "AO-ORC-0110",
             "An input cannot be forwarded to the leader.",

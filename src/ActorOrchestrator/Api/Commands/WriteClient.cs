@@ -11,8 +11,9 @@ namespace ActorOrchestrator;
 /// <remarks>
 /// Can be called on any member. The leader commits the write on behalf of the reactor whose prefix contains the key
 /// (the longest prefix, if there are several), so it is fenced like the reactor's own writes. Any other member forwards
-/// the write to the leader through etcd, waits for half of <see cref="OrchestratorOptions.AskTimeout"/>, and then
-/// withdraws it. A reactor itself returns its writes from <see cref="IReactor.Tick"/> instead.
+/// the write to the leader through etcd, and withdraws it if no leader takes it in time; see
+/// <see cref="OrchestratorOptions.AskTimeout"/>. Writes of one key through one member are carried out in the order of
+/// the calls. A reactor itself returns its writes from <see cref="IReactor.Tick"/> instead.
 /// </remarks>
 /// <example>
 /// <code>
@@ -48,8 +49,10 @@ public static class WriteClient
         ArgumentNullException.ThrowIfNull(key);
 
         // The mistake of a value belongs to who made it, not to the log of the leader.
-        key.Form.Codec.Write(value, new ArrayBufferWriter<byte>());
-        return WriteAsync(orchestrator, "put", key, _ => Patch.Set(value), cancel, isBlind: true);
+        var encoded = new ArrayBufferWriter<byte>();
+        key.Form.Codec.Write(value, encoded);
+        PatchGroup put = GroupOf("put", key, _ => Patch.Set(value));
+        return WriteAsync(orchestrator, put with { IsBlind = true, BlindValue = encoded.WrittenMemory }, cancel);
     }
 
     /// <summary>Deletes a key. Deleting an absent key succeeds.</summary>
@@ -68,7 +71,8 @@ public static class WriteClient
         this IOrchestrator orchestrator, SingleKey<T> key, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(key);
-        return WriteAsync(orchestrator, "delete", key, static _ => Patch.Delete, cancel, isBlind: true);
+        PatchGroup delete = GroupOf("delete", key, static _ => Patch.Delete);
+        return WriteAsync(orchestrator, delete with { IsBlind = true }, cancel);
     }
 
     /// <summary>Updates a key from its current value, without losing concurrent changes.</summary>
@@ -103,7 +107,8 @@ public static class WriteClient
         ArgumentNullException.ThrowIfNull(key);
         ArgumentNullException.ThrowIfNull(change);
         ExceptionDispatchInfo? thrown = null;
-        WriteResult result = await WriteAsync(orchestrator, "update", key, Caught, cancel).ConfigureAwait(false);
+        WriteResult result = await WriteAsync(orchestrator, GroupOf("update", key, Caught), cancel)
+            .ConfigureAwait(false);
         thrown?.Throw();
         return result;
 
@@ -122,15 +127,15 @@ public static class WriteClient
         }
     }
 
-    private static async ValueTask<WriteResult> WriteAsync<T>(
-        IOrchestrator orchestrator, string verb, SingleKey<T> key, Func<Lookup<T>, PatchResult<T>> patch,
-        CancellationToken cancel, bool isBlind = false)
+    // An absent key that leases delete may have come and gone meanwhile: it is absent, and that is all that counts.
+    private static PatchGroup GroupOf<T>(string verb, SingleKey<T> key, Func<Lookup<T>, PatchResult<T>> patch) =>
+        WriteGroup.Of(verb, key.Key).Mutate(
+            key.Form.Scope is KeyScope.Owned ? key : new(key.Key, key.Form with { Scope = KeyScope.Owned }), patch);
+
+    private static async ValueTask<WriteResult> WriteAsync(
+        IOrchestrator orchestrator, PatchGroup group, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(orchestrator);
-
-        // An absent key that leases delete may have come and gone meanwhile: it is absent, and that is all that counts.
-        var owned = new SingleKey<T>(key.Key, key.Form with { Scope = KeyScope.Owned });
-        PatchGroup group = WriteGroup.Of(verb, key.Key).Mutate(owned, patch) with { IsBlind = isBlind };
         try
         {
             return WriteGroup.ResultOf(

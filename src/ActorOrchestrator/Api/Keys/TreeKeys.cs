@@ -18,4 +18,8 @@ internal sealed record TreeKeys(KeyPrefix Prefix, ReservedKeys Reserved, EtcdKey
 
     /// <summary>Whether a key is the orchestrator's own: users neither see nor write it.</summary>
     public bool IsReserved(EtcdKey key) => Reserved.Has(key) || Members.Contains(key) || Election.Contains(key);
+
+    /// <summary>Whether a group of this reactor may have the key.</summary>
+    public bool MayWrite(EtcdKey key) =>
+        Prefix.Contains(key) && key.Bytes.Length <= Limits.KeyBytes && !IsReserved(key);
 }

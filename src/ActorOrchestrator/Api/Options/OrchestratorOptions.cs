@@ -120,7 +120,10 @@ public sealed partial class OrchestratorOptions
     public TimeSpan TxnTimeout { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(10);
 
     /// <summary>How long <see cref="IOrchestrator.AskAsync"/> waits for an answer.</summary>
-    /// <value>The default is 10 seconds; 0.1 seconds to 10 minutes.</value>
+    /// <value>
+    /// The default is 10 seconds; 0.1 seconds to 10 minutes. If it is set, a follower withdraws a write or an input
+    /// after half of it. If not, these wait 10 seconds longer than the replacement of a dead leader takes.
+    /// </value>
     [Allowed("100ms", "10m")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan AskTimeout { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(10);

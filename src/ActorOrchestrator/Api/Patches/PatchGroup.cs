@@ -36,6 +36,9 @@ public sealed record PatchGroup
     /// <summary>Whether what it writes does not depend on what was there.</summary>
     internal bool IsBlind { get; init; }
 
+    /// <summary>The encoded value of a blind write; null if it deletes.</summary>
+    internal ReadOnlyMemory<byte>? BlindValue { get; init; }
+
     /// <summary>Begins a group.</summary>
     public static PatchGroup Named(string name)
     {

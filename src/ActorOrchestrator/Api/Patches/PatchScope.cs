@@ -81,6 +81,9 @@ internal sealed class PatchScope(
     /// <summary>Whether no group before this one writes the key.</summary>
     public bool IsStored(EtcdKey key) => ReferenceEquals(Find(key), below.Base.Keys.Find(key));
 
+    /// <summary>Whether the key is absent, and another tree is about to create it.</summary>
+    public bool IsHeld(EtcdKey key) => below.Base.Reserved.Find(key) is not null;
+
     /// <summary>The store must prove that the key is as it was read.</summary>
     public void Guard(EtcdKey key, string template, KeyScope scope)
     {

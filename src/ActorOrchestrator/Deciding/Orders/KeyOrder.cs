@@ -35,7 +35,32 @@ internal sealed record KeyOrder(byte[] Key, byte[] Value, string Template)
 /// <param name="Code">Empty if it was carried out.</param>
 /// <param name="Message">Why not.</param>
 /// <param name="HasChanged">False if the key was so already.</param>
-internal sealed record OrderAnswer(string Code, string Message, bool HasChanged);
+internal sealed record OrderAnswer(string Code, string Message, bool HasChanged)
+{
+    /// <summary>For a batch: one <see cref="OrderVerdict"/> for each of its orders. Null for a single order, and for a
+    /// batch that is refused as a whole.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Verdicts { get; init; }
+}
+
+/// <summary>What the leader has done with one order of a batch. The values are stored.</summary>
+internal enum OrderVerdict
+{
+    /// <summary>Written, or accepted as an input.</summary>
+    Done = 'D',
+
+    /// <summary>The key was so already.</summary>
+    Unchanged = 'U',
+
+    /// <summary>Not done: the key is another one than the order was computed from.</summary>
+    Conflict = 'C',
+
+    /// <summary>Not done: it would hold the others up or be refused. Sent alone, it waits or is told why.</summary>
+    Alone = 'A',
+
+    /// <summary>Not tried: the transaction was full, or an earlier order of its key was not done.</summary>
+    Later = 'L',
+}
 
 /// <summary>The contracts of JSON of orders.</summary>
 [JsonSerializable(typeof(KeyOrder))]

@@ -71,7 +71,7 @@ internal sealed class TickAudit(TreeKeys keys)
                 continue;
             }
 
-            if (!keys.Prefix.Contains(step.Key) || step.Key.Bytes.Length > Limits.KeyBytes || keys.IsReserved(step.Key))
+            if (!keys.MayWrite(step.Key))
             {
                 return (
                     "AO-TXN-3014",

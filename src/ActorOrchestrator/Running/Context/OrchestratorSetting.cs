@@ -89,6 +89,20 @@ internal sealed record OrchestratorSetting
     /// <summary>Makes a token for users' code, whose listeners hold up nothing of the orchestrator.</summary>
     public LossSignal NewSignal() => new(IsSimulated, Telemetry.Log);
 
+    /// <summary>How long a forwarded command waits for a leader. Unless the application has chosen a timeout, that
+    /// outlasts the death of a leader.</summary>
+    public TimeSpan ForwardTimeout => Options.Sources.Of(nameof(Options.AskTimeout)) is null
+        ? Options.SessionTtl + Options.TakeoverDelay + Options.AskTimeout
+        : Options.AskTimeout / 2;
+
+    /// <summary>How long the sender of a command waits. One that may be forwarded needs time to be withdrawn, too.
+    /// </summary>
+    public TimeSpan TimeoutOf(object command) =>
+        command is OrchestratorProtocol.Submit { Groups: { IsDefault: false } and [{ IsAsked: true }] }
+            or OrchestratorProtocol.SendInput
+            ? ForwardTimeout + (Options.AskTimeout / 2)
+            : Options.AskTimeout;
+
     /// <summary>What this member says of itself.</summary>
     public ByteString MemberValue(string incarnation)
     {

@@ -7,10 +7,9 @@ using static ActorOrchestrator.OrchestratorProtocol;
 namespace ActorOrchestrator.Running.Root;
 
 /// <summary>Passes a command to the tree of its reactor, in this process or at the leader, or refuses it.</summary>
-internal sealed class CommandRouter(ICarrier carrier, RootState state, Trees trees, OrderClient orders)
+/// <remarks>A member that has just become the leader still forwards what must not overtake earlier commands.</remarks>
+internal sealed class CommandRouter(ICarrier carrier, RootState state, Trees trees, Forwarder forwarder)
 {
-    private readonly InputClient _inputs = new(orders, carrier.Self);
-
     private IEnumerable<ReactorRegistration> Reactors => trees.Slots.Select(slot => slot.Reactor);
 
     public void Route(ITreeCommand command, IPeer sender)
@@ -24,13 +23,13 @@ internal sealed class CommandRouter(ICarrier carrier, RootState state, Trees tre
                 carrier.Send(sender, Refusals.Unknown(command.Reactor, Reactors.Select(reactor => reactor.Name)));
                 break;
             case ({ Scope: ReactorScope.Owner } slot, Submit { Groups: [{ IsAsked: true } write] })
-                when !state.IsLeading || !slot.IsReady:
-                orders.Send(write, slot.Reactor, sender);
+                when !state.IsLeading || !slot.IsReady || forwarder.HasEarlier(write, slot.Reactor):
+                forwarder.Send(write, slot.Reactor, sender);
                 break;
             case ({ Scope: ReactorScope.Owner } slot, SendInput input)
-                when (!state.IsLeading || slot.Tree is null)
+                when (!state.IsLeading || slot.Tree is null || forwarder.HasInputs(slot.Reactor))
                     && InputCodec.For(input.Payload, slot.Reactor.Options.Inputs) is { } codec:
-                _ = _inputs.SendAsync(input.Payload, codec, slot.Reactor, sender);
+                forwarder.Send(input.Payload, codec, slot.Reactor, sender);
                 break;
             case ({ Scope: ReactorScope.Owner }, Submit or SendInput) when !state.IsLeading:
                 carrier.Send(sender, command is SendInput ? Refusals.NoCodec : Refusals.NotOwner);

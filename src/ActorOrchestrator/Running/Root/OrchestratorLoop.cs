@@ -18,7 +18,7 @@ internal sealed class OrchestratorLoop : Loop
 {
     private readonly OrchestratorSetting _setting;
     private readonly OrchestratorClient _client;
-    private readonly OrderClient _orders;
+    private readonly Forwarder _orders;
     private readonly RootState _state;
     private readonly Listeners _listeners;
     private readonly Sessions _sessions;
@@ -35,8 +35,8 @@ internal sealed class OrchestratorLoop : Loop
     {
         _setting = setting;
         _client = new OrchestratorClient(setting, carrier.Self);
-        _orders = new OrderClient(setting, carrier.Self);
         _state = new RootState(setting);
+        _orders = new Forwarder(carrier, setting, _state);
         _listeners = new Listeners(carrier, setting, _state);
         _sessions = new Sessions(carrier, setting, _state);
         _trees = new Trees(carrier, setting, _state);
@@ -67,7 +67,8 @@ internal sealed class OrchestratorLoop : Loop
 
     public override bool Handle(object message, IPeer sender)
     {
-        bool isKnown = _subscriptions.Handle(message, sender) || _supervisor.Handle(message, sender)
+        bool isKnown = _orders.Handle(message)
+            || _subscriptions.Handle(message, sender) || _supervisor.Handle(message, sender)
             || HandleRequest(message, sender) || HandleLife(message, sender) || _candidacy.Handle(message, sender)
             || _shutdown.Handle(message, sender) || _status.Handle(message, sender);
         _subscriptions.Update();

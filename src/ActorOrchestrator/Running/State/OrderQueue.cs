@@ -1,15 +1,14 @@
 using ActorOrchestrator.Api.Commands;
-using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Deciding.Orders;
 using ActorOrchestrator.Deciding.Reactor;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Running.State;
 
 /// <summary>Carries out what other members ask the leader for.</summary>
-internal sealed class OrderQueue(
-    Feed feed, Submissions submissions, long lease, TickInbox inbox, IReadOnlyList<InputCodec> codecs)
+internal sealed class OrderQueue(TreeContext tree, Feed feed, Submissions submissions, long lease, TickInbox inbox)
 {
     private readonly Queue<Order> _orders = [];
 
@@ -24,7 +23,7 @@ internal sealed class OrderQueue(
 
         foreach (KeyState asked in feed.State.TakeOrders())
         {
-            _orders.Enqueue(new Order(asked, OrderSteps.CarryOut(asked, lease, TakeInput)));
+            _orders.Enqueue(new Order(asked, GroupOf(asked)));
         }
 
         for (int left = _orders.Count; left > 0; left--)
@@ -34,29 +33,75 @@ internal sealed class OrderQueue(
         }
     }
 
-    // An order is answered only once, so delivering after that commit is at most once, across leaders too.
-    // Inputs that are being answered can overfill the inbox; Limits.OrdersWaiting bounds them.
-    private PatchGroup TakeInput(KeyState asked, KeyOrder order)
+    private PatchGroup GroupOf(KeyState asked)
     {
-        string name = order.Input ?? "";
-        if (codecs.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal)) is not { } codec)
+        KeyOrder[] orders;
+        bool isBatch = BatchCodec.IsBatch(asked.Value.Span);
+        try
         {
-            return Answer(Refusals.BadInput(name, "is unknown to the leader. Type o.AddInput on every member."));
+            orders = isBatch ? BatchCodec.Read(asked.Value) : [OrderCodec.Orders.Read(asked.Value.Span)];
+        }
+        catch (Exception fault)
+        {
+            // A newer program may write what this one does not know (L11).
+            return OrderSteps.Refuse(
+                asked, OrderSteps.Unreadable, $"The leader cannot read the request: {fault.Message}");
+        }
+
+        if (isBatch)
+        {
+            return GroupOfBatch(asked, orders);
+        }
+
+        if (orders[0].Input is null)
+        {
+            return OrderSteps.Write(asked, orders[0], lease);
+        }
+
+        return Decode(orders[0], out object? input) is { } refusal
+            ? OrderSteps.Refuse(asked, refusal.Code, refusal.Message)
+            : OrderSteps.Accept(asked).Then(() => inbox.AddInput(input!));
+    }
+
+    private PatchGroup GroupOfBatch(KeyState asked, KeyOrder[] orders)
+    {
+        var batch = new OrderBatch(tree.Keys, tree.Options, lease);
+        List<object> inputs = [];
+        foreach (KeyOrder order in orders)
+        {
+            if (order.Input is null)
+            {
+                batch.AddWrite(order);
+            }
+            else if (batch.AddInput(isAcceptable: Decode(order, out object? input) is null))
+            {
+                inputs.Add(input!);
+            }
+        }
+
+        return OrderSteps.Answer(asked, batch.CarryOut).Then(() => inputs.ForEach(inbox.AddInput));
+    }
+
+    // An order is answered only once, so delivering after that commit is at most once, across leaders too.
+    // Inputs that are being answered can overfill the inbox, by one batch for each member.
+    private Refused? Decode(KeyOrder order, out object? input)
+    {
+        input = null;
+        string name = order.Input!;
+        if (tree.Options.Inputs.FirstOrDefault(one => one.Name.Equals(name, StringComparison.Ordinal)) is not { } codec)
+        {
+            return Refusals.BadInput(name, "is unknown to the leader. Type o.AddInput on every member.");
         }
 
         try
         {
-            object input = codec.Read(order.Value);
-            return inbox.IsFull
-                ? Answer(Refusals.QueueFull)
-                : OrderSteps.Accept(asked).Then(() => inbox.AddInput(input));
+            input = codec.Read(order.Value);
+            return inbox.IsFull ? Refusals.QueueFull : null;
         }
         catch (Exception fault)
         {
-            return Answer(Refusals.BadInput(name, $"cannot be read by the leader: {fault.Message}"));
+            return Refusals.BadInput(name, $"cannot be read by the leader: {fault.Message}");
         }
-
-        PatchGroup Answer(Refused refusal) => OrderSteps.Refuse(asked, refusal.Code, refusal.Message);
     }
 
     private void OnOrderDone(Order order, ILocalMessage reply)

@@ -44,8 +44,8 @@ internal sealed class StateLoop : Loop
         _txn = new TxnLink(carrier, _tree, _feed, _reporter.Troubles);
         _groups = new OpenGroups(carrier, spec, _txn, _feed.BadGroups, _inbox, _reporter);
         _ticker = new Ticker(carrier, spec, _feed, _txn, _groups, _inbox, _reporter.Troubles);
-        _submissions = new Submissions(carrier, _feed, _groups, _ticker);
-        _orders = new OrderQueue(_feed, _submissions, spec.Permit.Lease, _inbox, _tree.Options.Inputs);
+        _submissions = new Submissions(carrier, spec, _feed, _groups, _ticker);
+        _orders = new OrderQueue(_tree, _feed, _submissions, spec.Permit.Lease, _inbox);
         _readers = new SnapshotReaders(carrier, _tree, _feed);
         _inspector = new TreeInspector(spec, _feed, _groups, _ticker, _reporter.Troubles);
     }
@@ -191,7 +191,7 @@ internal sealed class StateLoop : Loop
                 _ticker.Succeed(null);
                 Schedule.IsOver = true;
                 _carrier.TellParent(new StateProtocol.LastGroups());
-                _submissions.Refuse();
+                _submissions.OnFinished();
                 _reporter.TickReturned(last.Groups.Length);
                 _groups.Take(new Origin(null, []), last.Groups, ticked.Trace);
                 break;
@@ -206,9 +206,9 @@ internal sealed class StateLoop : Loop
     private void OnHandOver(bool ticksOn)
     {
         Schedule.IsDraining = true;
-        _submissions.Refuse();
         if (!ticksOn)
         {
+            _submissions.Release();
             Schedule.IsOver = true;
             _txn.Finish();
         }

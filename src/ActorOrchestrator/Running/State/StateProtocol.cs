@@ -20,8 +20,8 @@ internal static class StateProtocol
     /// <summary>For the subscribers of a reactor.</summary>
     public sealed record NextSnapshot(string Reactor, Snapshot Snapshot) : IInnerMessage;
 
-    /// <summary>Hand the work over: no more submissions. A member's reactor goes on until it finishes by
-    /// itself.</summary>
+    /// <summary>Hand the work over. A member's reactor goes on until it finishes by itself, and so long its tree
+    /// takes submissions.</summary>
     /// <param name="TicksOn">Whether it may tick on, and is told that the process is stopping.</param>
     public sealed record HandOver(bool TicksOn) : IInnerMessage;
 

@@ -1,14 +1,22 @@
 using ActorOrchestrator.Api.Commands;
+using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Running.Loops;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Running.State;
 
 /// <summary>Admits groups that do not come from the reactor, in such a way that they cannot starve its ticks.</summary>
-internal sealed class Submissions(ICarrier carrier, Feed feed, OpenGroups groups, Ticker ticker)
+/// <remarks>A tick starts only when no group is open. So while a tick waits for nothing but the tree's own commits, new
+/// groups are held back until it has run. A tick that has to wait anyway, as for its rate limit, holds nothing back.
+/// </remarks>
+internal sealed class Submissions(ICarrier carrier, StateSpec spec, Feed feed, OpenGroups groups, Ticker ticker)
 {
     private readonly Queue<(Submit Submit, IPeer Asker)> _held = new();
     private int _heldGroups;
+
+    private TickSchedule Schedule => ticker.Schedule;
+
+    private bool TickGoesFirst => ticker.Current is not null || CouldTick(spec.Tree.Now);
 
     public void Add(Submit submit, IPeer asker)
     {
@@ -16,9 +24,8 @@ internal sealed class Submissions(ICarrier carrier, Feed feed, OpenGroups groups
         {
             carrier.Send(asker, answer);
         }
-        else if (ticker.Current is not null || (groups.Count > 0 && ticker.Reasons is not TickReasons.None))
+        else if (_held.Count > 0 || TickGoesFirst)
         {
-            // A tick that is due waits for what was submitted before it, not for what comes later.
             _held.Enqueue((submit, asker));
             _heldGroups += submit.Groups.Length;
         }
@@ -34,17 +41,31 @@ internal sealed class Submissions(ICarrier carrier, Feed feed, OpenGroups groups
     /// <summary>The same, if that tick is not coming soon.</summary>
     public void ReleaseIfNoTickComes()
     {
-        if (_held.Count > 0
-            && ticker.Decide().Reason is WaitReason.Paused or WaitReason.FaultBackoff or WaitReason.NotDue)
+        if (_held.Count > 0 && !TickGoesFirst)
         {
             Release();
         }
     }
 
+    /// <summary>The reactor has finished. In a drain, what came during its last tick may be the position that a job
+    /// saves, and no other member could write it: it is released as after any tick.</summary>
+    public void OnFinished()
+    {
+        if (!Schedule.IsDraining)
+        {
+            Refuse();
+        }
+    }
+
     public void Refuse() => Empty((_, asker) => carrier.Send(asker, Refusals.NotOwner));
 
+    private bool CouldTick(TimeSpan now) =>
+        !Schedule.IsPaused && !(Schedule.FaultUntil > now)
+        && (Schedule.IsRequested || (Schedule.RateAt <= now && ticker.Reasons is not TickReasons.None))
+        && spec.Permit.Gate.IsOpen;
+
     private ISubmitReply? AnswerAtOnce(ImmutableArray<PatchGroup> asked) =>
-        ticker.Schedule.IsOver || ticker.Schedule.IsDraining ? Refusals.Draining
+        Schedule.IsOver ? Refusals.Draining
         : !feed.IsLoaded ? Refusals.NotReady
         : asked.IsDefaultOrEmpty ? new Submitted([])
         : asked.Length > Limits.GroupsPerSubmission || groups.Count + _heldGroups + asked.Length > Limits.PendingGroups

@@ -88,7 +88,7 @@ public sealed class InputTests
     {
         await using TestCluster cluster = await TestCluster.StartAsync(members: 1, configure: o =>
         {
-            o.SessionTtl = Minute;
+            (o.SessionTtl, o.AskTimeout) = (Minute, TimeSpan.FromSeconds(10));
             o.AddReactor("r", App.Prefix, () => new Listener(_heard), configure: r => r.IdleTickInterval = Minute)
                 .AddInput("text", Codec.Utf8).AddInput("number", Codec.Int64);
         });

@@ -116,7 +116,7 @@ public sealed class WriteTests
         await cluster.RunUntilAsync(() => Array.TrueForAll(updates, update => update.IsCompleted));
 
         int done = (await Task.WhenAll(updates)).Count(result => result.IsDone);
-        Assert.True(done > Each);
+        Assert.Equal(updates.Length, done);
         Assert.Equal($"{done}", cluster.Find(Stock.At("tea").Key)!.Value.ToStringUtf8());
     }
 
@@ -179,6 +179,7 @@ public sealed class WriteTests
 
     private static async Task<IEnumerable<string>> OrdersAsync(TestCluster cluster, TestMember member)
     {
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(21)); // The last answer goes with the lease of the mailbox.
         KeyRange all = KeyPrefix.Of("/shop/").Range;
         Task<RangeResponse> read = member.Etcd.Kv.RangeAsync(new RangeRequest { Key = all.Key, RangeEnd = all.End })
             .AsTask();

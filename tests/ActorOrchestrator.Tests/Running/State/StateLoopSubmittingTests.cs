@@ -79,6 +79,62 @@ public sealed class StateLoopSubmittingTests
     }
 
     [Fact]
+    public void A_tick_that_its_rate_limit_holds_back_holds_no_submission_back()
+    {
+        StateStand stand = RateLimited();
+        stand.Tree.Carrier.Tell(new Submit([StateStand.Group("first")]), stand.User);
+        stand.Change(App.Number("x", 1, 11));
+
+        stand.Tree.Carrier.Tell(new Submit([StateStand.Group("second")]), stand.User);
+
+        Assert.Equal(2, stand.Txn.TakeAll<TxnProtocol.Commit>().Count());
+    }
+
+    [Fact]
+    public void T7_Submissions_that_always_come_before_the_watch_do_not_starve_the_tick()
+    {
+        StateStand stand = RateLimited();
+        stand.Tree.Carrier.Tell(new Submit([StateStand.Group("first")]), stand.User);
+        stand.Change(App.Number("x", 1, 11));
+        stand.Wait(2);
+        stand.Settle(stand.Txn.Expect<TxnProtocol.Commit>(), barrier: 12);
+
+        stand.Tree.Carrier.Tell(new Submit([StateStand.Group("second")]), stand.User);
+        stand.Txn.ExpectNothing();
+        stand.Change(App.Number("first", 1, 12));
+        stand.Tick(TickResult.Nothing);
+
+        Assert.Equal("second", stand.Txn.Expect<TxnProtocol.Commit>().Groups.Single().Name);
+    }
+
+    [Fact]
+    public void A_member_that_drains_commits_what_is_submitted_until_its_reactor_has_finished()
+    {
+        _stand.Tick(TickResult.Nothing);
+        _stand.Tell(new StateProtocol.HandOver(TicksOn: true));
+        Submit("position");
+        _stand.Tick(TickResult.Finish());
+
+        _stand.Settle(_stand.Txn.Expect<TxnProtocol.Commit>(), barrier: 11);
+
+        Assert.IsType<GroupOutcome.Committed>(_stand.User.Expect<Submitted>().Groups.Single().Outcome);
+        _stand.Txn.Expect<TxnProtocol.Finish>();
+        Assert.Equal("AO-ORC-0103", _stand.Ask<Refused>(new Submit([StateStand.Group("later")])).Code);
+    }
+
+    [Fact]
+    public void A_leader_that_resigns_commits_what_it_has_held_back()
+    {
+        Submit("held");
+
+        _stand.Tell(new StateProtocol.HandOver(TicksOn: false));
+
+        Assert.Equal("held", _stand.Txn.Expect<TxnProtocol.Commit>().Groups.Single().Name);
+        _stand.Txn.Expect<TxnProtocol.Finish>();
+        _stand.User.ExpectNothing();
+    }
+
+    [Fact]
     public void F1_A_reactor_that_finishes_commits_its_last_groups_and_refuses_what_has_not_begun()
     {
         // S7.
@@ -196,6 +252,14 @@ public sealed class StateLoopSubmittingTests
         Assert.Equal(
             ["AO-ORC-0101", "AO-ORC-0106", "AO-ORC-0106"],
             _stand.User.TakeAll<Refused>().Select(refused => refused.Code));
+    }
+
+    private static StateStand RateLimited()
+    {
+        var stand = new StateStand(options => (options.TickInterval, options.TickBurst) = (TimeSpan.FromSeconds(2), 1));
+        stand.List(10);
+        stand.Tick(TickResult.Nothing);
+        return stand;
     }
 
     private void Submit(params IEnumerable<string> names) => Tell(new Submit([.. names.Select(StateStand.Group)]));
