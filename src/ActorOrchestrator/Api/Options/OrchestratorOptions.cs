@@ -121,8 +121,8 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>How long <see cref="IOrchestrator.AskAsync"/> waits for an answer.</summary>
     /// <value>
-    /// The default is 10 seconds; 0.1 seconds to 10 minutes. If it is set, a follower withdraws a write or an input
-    /// after half of it. If not, these wait 10 seconds longer than the replacement of a dead leader takes.
+    /// The default is 10 seconds; 0.1 seconds to 10 minutes. If it is set, even to that, a follower withdraws a write
+    /// or an input after half of it. If not, these wait 10 seconds longer than the replacement of a dead leader takes.
     /// </value>
     [Allowed("100ms", "10m")]
     [EditorBrowsable(EditorBrowsableState.Never)]

@@ -134,14 +134,21 @@ internal sealed class MailboxLeaseClient
         try
         {
             var grant = new LeaseGrantRequest { TTL = (long)Math.Ceiling(_ttl.TotalSeconds) };
-            _lease = (await _etcd.Lease.GrantAsync(grant).ConfigureAwait(false)).ID;
-            _watcher = _etcd.Watch.Open(new WatchSpec(KeyRange.Prefix(Prefix)));
+            LeaseGrantResponse granted = await _etcd.Lease.GrantAsync(grant).ConfigureAwait(false);
+            _lease = granted.ID;
+            var spec = new WatchSpec(KeyRange.Prefix(Prefix));
+            _watcher = _etcd.Watch.Open(spec);
             if (await CompletesAsync(_watcher.Created, WatchDelay, default).ConfigureAwait(false))
             {
                 await _watcher.Created.ConfigureAwait(false);
             }
+            else
+            {
+                // It would miss the answers that come before it is confirmed.
+                await _watcher.DisposeAsync().ConfigureAwait(false);
+                _watcher = _etcd.Watch.Open(spec with { StartRevision = granted.Header.Revision + 1 });
+            }
 
-            // A watch that is late may miss an answer; the withdrawal then finds it.
             _ = WatchAsync(_watcher);
             _termOver = _time.CreateTimer(_ => Retire(), null, Term, Timeout.InfiniteTimeSpan);
         }

@@ -61,7 +61,8 @@ internal sealed class Submissions(ICarrier carrier, StateSpec spec, Feed feed, O
 
     private bool CouldTick(TimeSpan now) =>
         !Schedule.IsPaused && !(Schedule.FaultUntil > now)
-        && (Schedule.IsRequested || (Schedule.RateAt <= now && ticker.Reasons is not TickReasons.None))
+        && (Schedule.IsRequested || Schedule.HasBacklog
+            || (Schedule.RateAt <= now && ticker.Reasons is not TickReasons.None))
         && spec.Permit.Gate.IsOpen;
 
     private ISubmitReply? AnswerAtOnce(ImmutableArray<PatchGroup> asked) =>

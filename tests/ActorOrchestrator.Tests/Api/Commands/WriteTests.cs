@@ -81,6 +81,31 @@ public sealed class WriteTests
     }
 
     [Fact]
+    public async Task A_stream_of_writes_on_the_leader_neither_waits_for_ticks_nor_starves_them()
+    {
+        await using Shop shop = await Shop.StartAsync(leader: reactor =>
+            (reactor.TickInterval, reactor.TickBurst) = (TimeSpan.FromMilliseconds(300), 1));
+        Task[] callers = [.. Enumerable.Range(0, 4).Select(CallAsync)];
+
+        for (long input = 1; input <= 3; input++)
+        {
+            await shop.Leader.AskAsync(new OrchestratorProtocol.SendInput(input));
+            await shop.WaitAsync(0.35);
+            Assert.Equal(input, shop.Inputs.Count);
+        }
+
+        Assert.All(Enumerable.Range(0, callers.Length), item => Assert.InRange(shop.StockOf(item), 100, 999));
+
+        async Task CallAsync(int item)
+        {
+            for (long count = 1; count < 1000; count++)
+            {
+                await new MemberAsked(shop.Leader).PutAsync(Shop.Stock, item, count).ConfigureAwait(false);
+            }
+        }
+    }
+
+    [Fact]
     public async Task Every_member_can_be_asked()
     {
         await using TestCluster cluster = await StartAsync(members: 2);

@@ -108,6 +108,19 @@ public sealed class StateLoopSubmittingTests
     }
 
     [Fact]
+    public void T7_A_reactor_with_a_backlog_takes_turns_with_submissions()
+    {
+        var stand = new StateStand(options => (options.TickInterval, options.TickBurst) = (TimeSpan.FromSeconds(2), 1));
+        stand.List(10);
+        stand.Tree.Carrier.Tell(new Submit([StateStand.Group("first")]), stand.User);
+        stand.Tick(new TickResult.Continue([]) { HasBacklog = true });
+
+        stand.Tree.Carrier.Tell(new Submit([StateStand.Group("second")]), stand.User);
+
+        Assert.Equal("first", Assert.Single(stand.Txn.TakeAll<TxnProtocol.Commit>()).Groups.Single().Name);
+    }
+
+    [Fact]
     public void A_member_that_drains_commits_what_is_submitted_until_its_reactor_has_finished()
     {
         _stand.Tick(TickResult.Nothing);
