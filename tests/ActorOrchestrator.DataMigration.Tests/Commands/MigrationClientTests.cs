@@ -81,7 +81,7 @@ public sealed class MigrationClientTests
             Assert.Equal(2, (await Snapshot.ReadAsync(etcd, Keys.Root)).Entries(Keys.Commands).Count());
         });
 
-        _etcd.Time.Run(() =>
+        _ = _etcd.Time.Run(() =>
         {
             cancel.Cancel();
             return Task.WhenAny(asked);

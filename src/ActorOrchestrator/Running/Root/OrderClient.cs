@@ -104,7 +104,10 @@ internal sealed class OrderClient : IDisposable
         try
         {
             answer = OrderCodec.Answers.Read(answered.Value.Span);
-            ArgumentNullException.ThrowIfNull(answer.Code);
+            if (answer.Code is null)
+            {
+                throw new FormatException("It has no code.");
+            }
         }
         catch (Exception fault)
         {

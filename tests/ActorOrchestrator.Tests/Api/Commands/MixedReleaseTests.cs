@@ -83,7 +83,8 @@ public sealed class MixedReleaseTests
     [Fact]
     public async Task A_stored_batch_and_its_answer_keep_their_form()
     {
-        const string Stored = "414F4201" + "00072F73686F702F610135017407072F73686F702F62000174090008016B0137066E756D626572";
+        const string Stored = "414F4201"
+            + "00072F73686F702F6101350174" + "07072F73686F702F620001740900" + "08016B0137066E756D626572";
         await using Shop shop = await Shop.StartAsync();
         ByteString batch = BatchCodec.Write(
         [

@@ -105,6 +105,25 @@ public sealed class WriteTests
         }
     }
 
+    [Theory]
+    [InlineData(ReactorScope.Member)]
+    [InlineData(ReactorScope.Standalone)]
+    public async Task A_job_saves_its_position_while_its_process_drains(ReactorScope scope)
+    {
+        await using TestCluster cluster = await TestCluster.StartAsync(members: 1, configure: o =>
+            o.AddReactor("job", KeyPrefix.Of("/shop/"), () => new EndsWhenSaved(), scope));
+        TestMember member = cluster.Members[0];
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(1));
+        Task<IDrainReply> drain = member.Send(new OrchestratorProtocol.Drain());
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(1));
+
+        WriteResult saved = await WriteAsync(cluster, member, m => m.PutAsync(Stock, "position", 2));
+        await cluster.RunUntilAsync(() => drain.IsCompleted);
+
+        Assert.True(saved.IsDone, $"{saved}");
+        Assert.IsType<OrchestratorProtocol.Drained>(await drain);
+    }
+
     [Fact]
     public async Task Every_member_can_be_asked()
     {
@@ -226,5 +245,12 @@ public sealed class WriteTests
         Task<WriteResult> result = write(new MemberAsked(member)).AsTask();
         await cluster.RunUntilAsync(() => result.IsCompleted);
         return await result;
+    }
+
+    private sealed class EndsWhenSaved : IReactor
+    {
+        public TickResult Tick(Snapshot snapshot, TickContext context) => snapshot.Get(Stock, "position").TryGet(out _)
+            ? TickResult.Finish()
+            : new TickResult.Continue([]) { RequeueAfter = TimeSpan.FromSeconds(1) };
     }
 }

@@ -87,7 +87,7 @@ public sealed class StateLoopSubmittingTests
 
         stand.Tree.Carrier.Tell(new Submit([StateStand.Group("second")]), stand.User);
 
-        Assert.Equal(2, stand.Txn.TakeAll<TxnProtocol.Commit>().Count());
+        Assert.Equal(2, stand.Txn.TakeAll<TxnProtocol.Commit>().Length);
     }
 
     [Fact]
