@@ -14,7 +14,7 @@ public sealed class LeavingTests
     private static readonly ForeignWrite CurrentSchema = new("/app/__ao__/schema-version", "1");
 
     [Fact]
-    public async Task S12_Who_resigns_refuses_what_waits_and_stands_last_in_the_queue()
+    public async Task S12_Who_resigns_commits_what_waits_and_stands_last_in_the_queue()
     {
         var slow = new Fault.Delay(Before: TimeSpan.FromSeconds(1));
         FaultPlan faults = FaultPlan.None.With(
@@ -39,12 +39,13 @@ public sealed class LeavingTests
         Task<IResignReply> resigned = old.Send(new Resign("a test"));
         await cluster.AdvanceAsync(TimeSpan.FromMilliseconds(1));
 
-        Assert.All(waiting, one => Assert.Equal("AO-ORC-0101", Assert.IsType<Refused>(Now(one)).Code));
+        Assert.Equal("AO-ORC-0101", Assert.IsType<Refused>(await old.AskAsync(Submission("late"))).Code);
         Assert.False(old.IsLeader);
         Assert.NotNull(cluster.Find(token.Key));
         await cluster.RunWithOneLeaderAsync(() => resigned.IsCompleted);
         Assert.IsType<Resigned>(Now(resigned));
-        Assert.IsType<GroupOutcome.Committed>(Assert.IsType<Submitted>(Now(first)).Groups.Single().Outcome);
+        Assert.All(waiting.Prepend(first), one =>
+            Assert.IsType<GroupOutcome.Committed>(Assert.IsType<Submitted>(Now(one)).Groups.Single().Outcome));
         await cluster.RunWithOneLeaderAsync(() => cluster.Queue() is [{ IsLeader: true }, _, _]);
         Assert.Equal(old, cluster.Queue()[^1]);
         Assert.Single(old.Events.OfType<OrchestratorEvent.SessionStarted>());
