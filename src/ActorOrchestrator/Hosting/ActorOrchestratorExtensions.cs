@@ -22,8 +22,9 @@ public static class ActorOrchestratorExtensions
     /// starts.
     /// </para>
     /// <para>
-    /// When the host stops, the work is handed over while other services stop. One that is added after the orchestrator
-    /// can still use it in <see cref="Microsoft.Extensions.Hosting.IHostedLifecycleService.StoppingAsync"/>.
+    /// When the host stops, the web server and the services that were added later stop first, and can still use the
+    /// orchestrator; see <see cref="OrchestratorOptions.DrainDelay"/>. A drain that is cut off sets
+    /// <see cref="Environment.ExitCode"/> to 6.
     /// </para>
     /// </remarks>
     /// <param name="services">The container.</param>
@@ -50,6 +51,10 @@ public static class ActorOrchestratorExtensions
                 .ConfigureLoggers(loggers => loggers.ClearLoggers().AddLoggerFactory())
                 .AddHocon(OwnSystem, HoconAddMode.Append));
         }
+        else
+        {
+            AddDefaultsToAkka(services);
+        }
 
         services.TryAddEnumerable(
             ServiceDescriptor.Singleton<IValidateOptions<OrchestratorOptions>, OrchestratorOptionsValidator>());
@@ -65,9 +70,22 @@ public static class ActorOrchestratorExtensions
         return services.AddHostedService<OrchestratorHost>();
     }
 
+    /// <summary>The defaults for each actor system that has orchestrators.</summary>
+    internal static Config AnySystem => DrainPhase.Defaults.WithFallback(ReactorDispatcher.Config);
+
     /// <summary>The HOCON of an actor system that is there for orchestrators alone.</summary>
-    internal static Config OwnSystem => DrainPhase.ByHost.WithFallback(DrainPhase.Patience)
-        .WithFallback(ReactorDispatcher.Config).WithFallback(TicklessScheduler.Hocon);
+    internal static Config OwnSystem => AnySystem.WithFallback(TicklessScheduler.Hocon);
+
+    // AddAkka registers a factory that runs the application's configuration; the defaults go below that.
+    private static void AddDefaultsToAkka(IServiceCollection services)
+    {
+        if (services.LastOrDefault(service => service.ServiceType == typeof(AkkaConfigurationBuilder))
+            is { IsKeyedService: false, ImplementationFactory: { } configure } akka)
+        {
+            services[services.IndexOf(akka)] = ServiceDescriptor.Singleton(provider =>
+                ((AkkaConfigurationBuilder)configure(provider)).AddHocon(AnySystem, HoconAddMode.Append));
+        }
+    }
 
     // Options are checked before there is an actor system, unless the application has made one itself.
     private static Config? HoconOf(IServiceProvider provider) =>

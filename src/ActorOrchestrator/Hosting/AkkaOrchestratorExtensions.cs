@@ -1,12 +1,10 @@
 using ActorOrchestrator.Hosting;
-using ActorOrchestrator.Running.Actors;
 using Akka.Actor;
 using Akka.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using Microsoft.Extensions.Hosting;
 
 namespace ActorOrchestrator;
 
@@ -59,8 +57,7 @@ public static class AkkaOrchestratorExtensions
                 title, (_, _, cancel) => check.CheckHealthAsync(new HealthCheckContext(), cancel), tags: [tag]);
         }
 
-        return builder.AddHocon(ReactorDispatcher.Config, HoconAddMode.Append)
-            .AddHocon(DrainPhase.Patience, HoconAddMode.Append)
+        return builder.AddHocon(ActorOrchestratorExtensions.AnySystem, HoconAddMode.Append)
             .WithActors((system, registry, resolver) =>
             {
                 var options = new OrchestratorOptions();
@@ -82,10 +79,6 @@ public static class AkkaOrchestratorExtensions
                 orchestrator.Start(system);
                 registry.Register<Orchestrator<TReactor>>(orchestrator.Ref);
                 started = orchestrator;
-
-                // Before services stop, see OrchestratorHost. The shutdown of the actor system waits for the end.
-                services.GetService<IHostApplicationLifetime>()?.ApplicationStopping.Register(
-                    () => _ = orchestrator.DrainAsync(CancellationToken.None));
                 _ = DisposeAfterAsync(system, orchestrator);
             })
             .AddStartup((_, _) => started!.MakeReactors());

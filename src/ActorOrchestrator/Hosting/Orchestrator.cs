@@ -1,13 +1,13 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Security.Cryptography;
+using ActorOrchestrator.Api.Commands;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Running.Root;
-using Akka;
 using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -27,7 +27,8 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     private readonly EventHub _events = new();
     private OrchestratorSetting? _setting;
     private IActorRef? _root;
-    private Task _systemEnded = Task.CompletedTask;
+    private OrchestratorStop? _stop;
+    private CancellationToken _systemEnded;
 
     /// <param name="name">Of the orchestrator.</param>
     /// <param name="options">Asked for at the start. They depend on the HOCON of the actor system, and an application
@@ -63,17 +64,10 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         Address address = ((ExtendedActorSystem)system).Provider.DefaultAddress;
         _setting = (_setting ?? Make(_options())) with { ActorAddress = address.HasGlobalScope ? $"{address}" : null };
         _root = system.ActorOf(OrchestratorActor.Props(new OrchestratorSpec(_setting)), "ao-" + IdText.Escape(Name));
-        _systemEnded = system.WhenTerminated;
+        _systemEnded = SystemOrchestrators.Of(system).Ended;
         _services?.GetService<OrchestratorDirectory>()?.Started(this);
         SystemOrchestrators.Of(system).Add(this);
-
-        // E16: before anything else of the process stops. Whoever has drained already is answered at once.
-        CoordinatedShutdown.Get(system).AddTask(
-            CoordinatedShutdown.PhaseBeforeServiceUnbind, $"drain-{Name}", async () =>
-            {
-                await DrainAsync(CancellationToken.None).ConfigureAwait(false);
-                return Done.Instance;
-            });
+        _stop = new OrchestratorStop(this, system, _services?.GetService<IHostApplicationLifetime>());
     }
 
     /// <summary>Makes the first one of each reactor. Called when all services have started: a reactor may need them.
@@ -120,32 +114,11 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         _events.ListenAsync(cancel);
 
     /// <summary>Hands the work over. Never throws: a process that stops must stop.</summary>
-    public async Task DrainAsync(CancellationToken cancel)
-    {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        try
-        {
-            TimeSpan wait = Setting.Options.DrainTimeout + (Limits.StopTimeout * 3);
-            Task drained = AskAsync<IDrainReply>(new OrchestratorProtocol.Drain(), wait, over.Token);
-
-            // An actor system that has ended before its host has drained before that, and nobody would answer.
-            if (await Task.WhenAny(drained, _systemEnded).ConfigureAwait(false) == drained)
-            {
-                await drained.ConfigureAwait(false);
-            }
-            else
-            {
-                await over.CancelAsync().ConfigureAwait(false);
-            }
-        }
-        catch (Exception late) when (late is TimeoutException or OperationCanceledException)
-        {
-            Setting.Telemetry.DrainCutOff();
-        }
-    }
+    public Task DrainAsync() => _stop?.DrainAsync() ?? Task.CompletedTask;
 
     public async ValueTask DisposeAsync()
     {
+        _stop?.Dispose();
         if (_setting is { Options.OwnsEtcd: true })
         {
             await _setting.Etcd.DisposeAsync().ConfigureAwait(false);
@@ -159,13 +132,25 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         _instruments.Dispose();
     }
 
-    /// <exception cref="TimeoutException">AO-ORC-0105: no answer in time.</exception>
+    /// <exception cref="TimeoutException">AO-ORC-0105: no answer in time, or none can come.</exception>
     public async Task<TReply> AskAsync<TReply>(object command, TimeSpan timeout, CancellationToken cancel)
         where TReply : class
     {
+        if (_systemEnded.IsCancellationRequested)
+        {
+            return Refusals.Ended as TReply ?? throw Ended(command, "");
+        }
+
+        using CancellationTokenSource? either =
+            cancel.CanBeCanceled ? CancellationTokenSource.CreateLinkedTokenSource(cancel, _systemEnded) : null;
         try
         {
-            return await Ref.Ask<TReply>(command, timeout, cancel).ConfigureAwait(false);
+            return await Ref.Ask<TReply>(command, timeout, either?.Token ?? _systemEnded).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (_systemEnded.IsCancellationRequested)
+        {
+            cancel.ThrowIfCancellationRequested();
+            throw Ended(command, " It may have taken effect.");
         }
         catch (AskTimeoutException late)
         {
@@ -175,6 +160,11 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
                 late);
         }
     }
+
+    // The exception of every request without an answer, so that callers need to know only one.
+    private TimeoutException Ended(object command, string outcome) => new(
+        $"AO-ORC-0105  The orchestrator \"{Name}\" cannot answer {command.GetType().Name}: its actor system has ended."
+        + outcome);
 
     // Actors do not pass on what is current: the message carries it.
     private static object WithTrace(object command, ActivityContext trace) => command switch

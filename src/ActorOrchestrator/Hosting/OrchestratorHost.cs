@@ -10,18 +10,20 @@ internal sealed class OrchestratorHost(IServiceProvider services, OrchestratorDi
     : IHostedLifecycleService
 {
     private ImmutableArray<Orchestrator> _started = [];
-    private Task? _drained;
+    private ActorSystem? _system;
+    private CoordinatedShutdown? _shutdown;
 
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
         directory.RequireOneSystem();
-        ActorSystem system = services.GetRequiredService<ActorSystem>();
+        _system = services.GetRequiredService<ActorSystem>();
+        _shutdown = CoordinatedShutdown.Get(_system);
         foreach (string name in directory.Names)
         {
             var orchestrator = (Orchestrator)services.GetRequiredKeyedService<IOrchestrator>(name);
-            orchestrator.Start(system);
+            orchestrator.Start(_system);
             _started = _started.Add(orchestrator);
         }
 
@@ -38,18 +40,17 @@ internal sealed class OrchestratorHost(IServiceProvider services, OrchestratorDi
         return Task.CompletedTask;
     }
 
-    // The services of a host stop one after the other, in one limit of time: a web server may use it up for one open
-    // stream. So draining begins before them, and goes on beside them.
-    public Task StoppingAsync(CancellationToken cancellationToken)
-    {
-        _ = StopAsync(cancellationToken);
-        return Task.CompletedTask;
-    }
+    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    // A host that could not start stops as well. What stops later needs no orchestrator: the actor system, an embedded
-    // etcd.
+    // The token is the host's ShutdownTimeout, which other services may have used up: the drain has its own limit. A
+    // host that could not start stops as well.
     public Task StopAsync(CancellationToken cancellationToken) =>
-        _drained ??= Task.WhenAll(_started.Select(orchestrator => orchestrator.DrainAsync(cancellationToken)));
+        Task.WhenAll(_started.Select(orchestrator => orchestrator.DrainAsync()));
 
-    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    // A system that the application has made has no service that waits for it. If the signal has started its shutdown,
+    // the process must not exit before the node has left its cluster.
+    public Task StoppedAsync(CancellationToken cancellationToken) =>
+        _shutdown?.ShutdownReason is { } reason && !_system!.WhenTerminated.IsCompleted
+            ? Task.WhenAny(_shutdown.Run(reason), _system.WhenTerminated)
+            : Task.CompletedTask;
 }

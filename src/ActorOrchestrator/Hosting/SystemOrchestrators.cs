@@ -10,6 +10,17 @@ internal sealed class SystemOrchestrators : IExtension
 {
     private readonly ConcurrentDictionary<string, Orchestrator> _started = new(StringComparer.Ordinal);
 
+    private SystemOrchestrators(ActorSystem system)
+    {
+        // It has no timer and no wait handle, and so nothing to dispose of.
+        var ended = new CancellationTokenSource();
+        Ended = ended.Token;
+        system.RegisterOnTermination(ended.Cancel);
+    }
+
+    /// <summary>Fires when the system has ended, so that no actor answers any more.</summary>
+    public CancellationToken Ended { get; }
+
     public static SystemOrchestrators Of(ActorSystem system) => system.WithExtension<SystemOrchestrators, Provider>();
 
     public void Add(Orchestrator orchestrator) => _started[orchestrator.Name] = orchestrator;
@@ -18,7 +29,7 @@ internal sealed class SystemOrchestrators : IExtension
 
     private sealed class Provider : ExtensionIdProvider<SystemOrchestrators>
     {
-        public override SystemOrchestrators CreateExtension(ExtendedActorSystem system) => new();
+        public override SystemOrchestrators CreateExtension(ExtendedActorSystem system) => new(system);
     }
 }
 

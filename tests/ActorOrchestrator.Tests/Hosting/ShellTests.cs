@@ -28,7 +28,7 @@ public sealed class ShellTests : TestKit
 
         Assert.NotEqual(shell, await ExpectMsgAsync<IActorRef>(Hosts.Long));
         await ExpectMsgAsync<OrchestratorStatus>();
-        await orchestrator.DrainAsync(CancellationToken.None);
+        await orchestrator.DrainAsync();
         await ExpectMsgAsync<OrchestratorEvent.DrainProgressed>();
     }
 

@@ -44,7 +44,7 @@ internal sealed class Live : IAsyncDisposable
     {
         if (!isCut)
         {
-            await Own.DrainAsync(CancellationToken.None).ConfigureAwait(false);
+            await Own.DrainAsync().ConfigureAwait(false);
         }
 
         await _system.Terminate().ConfigureAwait(false);

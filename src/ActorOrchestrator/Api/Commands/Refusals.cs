@@ -20,6 +20,11 @@ internal static class Refusals
     public static Refused Draining { get; } = new(
         "AO-ORC-0103", "This process is handing over its work. Ask another member.");
 
+    public static Refused Ended { get; } = Draining with
+    {
+        Message = "The actor system of this process has ended. Ask another member.",
+    };
+
     public static Refused NotReady { get; } = new(
         "AO-ORC-0106", "The reactor has not read its keys yet, or is being restarted. Retry in a moment.");
 

@@ -50,6 +50,9 @@ public sealed class AdvancedOrchestratorOptions
     /// <inheritdoc cref="OrchestratorOptions.FinishTimeout"/>
     public TimeSpan FinishTimeout { get => _all.FinishTimeout; set => _all.FinishTimeout = value; }
 
+    /// <inheritdoc cref="OrchestratorOptions.DrainDelay"/>
+    public TimeSpan DrainDelay { get => _all.DrainDelay; set => _all.DrainDelay = value; }
+
     /// <inheritdoc cref="OrchestratorOptions.RequestTimeout"/>
     public TimeSpan RequestTimeout { get => _all.RequestTimeout; set => _all.RequestTimeout = value; }
 

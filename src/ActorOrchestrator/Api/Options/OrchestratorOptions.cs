@@ -107,6 +107,15 @@ public sealed partial class OrchestratorOptions
     [Allowed("0s", "10m")]
     public TimeSpan DrainTimeout { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(30);
 
+    /// <summary>
+    /// How long the drain waits for the services that the host stops first, such as a web server with requests under
+    /// way. It begins earlier if they have stopped.
+    /// </summary>
+    /// <value>The default is 5 seconds; 0 to 10 minutes.</value>
+    [Allowed("0s", "10m")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public TimeSpan DrainDelay { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(5);
+
     /// <summary>How long one request to etcd may take.</summary>
     /// <value>The default is 5 seconds; 0.1 seconds to 1 minute.</value>
     [Allowed("100ms", "1m")]

@@ -78,6 +78,13 @@ internal sealed partial class OrchestratorTelemetry
     private partial void LogDrainCutOff(string code);
 
     [LoggerMessage(
+        1520, LogLevel.Warning,
+        "{Code} Akka would end the actors during a drain. Set "
+        + "akka.coordinated-shutdown.phases.before-service-unbind.timeout = {Seconds}s.",
+        EventName = "DrainPhaseShort")]
+    private partial void LogDrainPhaseShort(string code, int seconds);
+
+    [LoggerMessage(
         2704, LogLevel.Information, "The stored keys were migrated from version {From} to {To}.",
         EventName = "Migrated")]
     public partial void Migrated(int from, int to);

@@ -62,6 +62,9 @@ internal sealed partial class OrchestratorTelemetry(
 
     public void DrainCutOff() => LogDrainCutOff("AO-TXN-3016");
 
+    public void DrainPhaseShort(TimeSpan needed) =>
+        LogDrainPhaseShort("AO-TXN-3016", (int)Math.Ceiling(needed.TotalSeconds));
+
     public void MigrationFailed(string reason) => LogMigrationFailed("AO-TRE-2705", reason);
 
     public void SchemaNewer(long stored, int own) => LogSchemaNewer("AO-TRE-2703", stored, own);

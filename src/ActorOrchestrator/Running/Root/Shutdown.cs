@@ -14,6 +14,10 @@ internal sealed class Shutdown(
 {
     private readonly List<IPeer> _askers = [];
 
+    // The trees that hand over, each with the time at which it is cut off.
+    private readonly Dictionary<TreeSlot, TimeSpan> _handing = [];
+    private bool _isCutOff;
+
     private bool IsDraining => state.Phase is OrchestratorPhase.Draining;
 
     /// <returns>False if the message is not about draining.</returns>
@@ -48,6 +52,7 @@ internal sealed class Shutdown(
             return;
         }
 
+        NoteEndedTrees();
         int left = trees.Live.Count();
         listeners.Publish(new OrchestratorEvent.DrainProgressed(left));
         if (left > 0 || state is { IsResigning: true, IsOutOfTime: false })
@@ -73,15 +78,19 @@ internal sealed class Shutdown(
         if (!IsDraining)
         {
             TimeSpan timeout = drain.Timeout ?? setting.Options.DrainTimeout;
+            TimeSpan resign = setting.Options.ResignDrain;
             state.Phase = OrchestratorPhase.Draining;
             candidacy.BeginResign();
             foreach (TreeSlot slot in trees.Live)
             {
                 // A member's reactor hands over by itself, tick by tick.
                 trees.End(slot, new TreeProtocol.Finish(timeout, TicksOn: true));
+                TimeSpan allowed = slot.Scope is ReactorScope.Owner ? resign : timeout;
+                _handing[slot] = allowed > TimeSpan.Zero ? setting.Now + allowed : TimeSpan.MaxValue;
             }
 
-            carrier.Remind<TreesLate>(timeout + Limits.StopTimeout);
+            TimeSpan longest = drain.Timeout is null && resign > timeout ? resign : timeout;
+            carrier.Remind<TreesLate>(longest + Limits.StopTimeout);
         }
 
         if (drain.Force)
@@ -91,6 +100,17 @@ internal sealed class Shutdown(
         else
         {
             Continue();
+        }
+    }
+
+    // A tree that has used up its time, or lost its session, ends as quietly as one that has finished.
+    private void NoteEndedTrees()
+    {
+        foreach ((TreeSlot slot, TimeSpan deadline) in _handing.Where(one => one.Key.Tree is null).ToList())
+        {
+            _isCutOff |= setting.Now >= deadline
+                || (state.Session is null && slot.Scope is not ReactorScope.Standalone);
+            _handing.Remove(slot);
         }
     }
 
@@ -109,11 +129,16 @@ internal sealed class Shutdown(
     private void Complete()
     {
         state.Phase = OrchestratorPhase.Stopped;
-        setting.Telemetry.Drained(trees.Report);
+        bool isCutOff = _isCutOff || state.IsOutOfTime || state.Hung.Count > 0
+            || setting.Board.IsBusy(static () => { });
+        if (!isCutOff)
+        {
+            setting.Telemetry.Drained(trees.Report);
+        }
+
         sessions.DropMember();
         candidacy.EndResign(TenureEnd.SessionLost);
-        bool isCut = state.IsOutOfTime || state.Hung.Count > 0;
-        carrier.AnswerAll(_askers, isCut ? new DrainTimedOut(trees.Report) : new Drained(trees.Report));
+        carrier.AnswerAll(_askers, isCutOff ? new DrainTimedOut(trees.Report) : new Drained(trees.Report));
     }
 
     private sealed record TreesLate : IInnerMessage;

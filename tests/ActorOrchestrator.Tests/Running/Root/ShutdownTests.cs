@@ -53,6 +53,33 @@ public sealed class ShutdownTests
     }
 
     [Fact]
+    public void A_tree_that_ends_because_its_time_is_over_has_not_drained()
+    {
+        var root = new RootStand(ReactorScope.Member);
+        root.Register();
+        root.Tell(new Drain(TimeSpan.FromSeconds(1)));
+
+        root.Wait(TimeSpan.FromSeconds(1));
+        root.FinishTree();
+        root.Tell(new SessionClosed(), root.Session);
+
+        root.User.Expect<DrainTimedOut>();
+    }
+
+    [Fact]
+    public void A_leader_gets_its_resign_drain_also_above_the_drain_timeout()
+    {
+        var root = new RootStand(ReactorScope.Owner);
+        root.Setting.Options.ResignDrain = TimeSpan.FromMinutes(2);
+        root.Lead();
+        root.Tell(new Drain());
+
+        root.Wait(TimeSpan.FromMinutes(1));
+
+        Assert.DoesNotContain(root.Tree(), root.Carrier.Stopped);
+    }
+
+    [Fact]
     public void A_forced_drain_stops_the_trees_at_once()
     {
         var root = new RootStand(ReactorScope.Member);
