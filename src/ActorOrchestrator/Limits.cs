@@ -41,10 +41,6 @@ internal static class Limits
     /// <summary>Bytes of events that the state has not taken yet; then the stream is not read either.</summary>
     public const long FeedWindowBytes = 32 * 1024 * 1024;
 
-    /// <summary>Bytes that a page should have at least, however many pages were lost: smaller ones are
-    /// slower.</summary>
-    public const long PageBytesMin = 1024 * 1024;
-
     /// <summary>Lists in a row that compaction broke off; then the feed counts as degraded, and goes on (W3).</summary>
     public const int ListAttempts = 5;
 

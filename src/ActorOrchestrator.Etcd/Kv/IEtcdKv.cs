@@ -53,9 +53,15 @@ public interface IEtcdKv
 /// <summary>How a range is cut into pages.</summary>
 public sealed record PagingOptions
 {
+    private readonly int? _pageSize;
+
     /// <summary>The number of keys per page.</summary>
+    /// <remarks>
+    /// If it is not set, only the first page has the default size. Later ones double while they stay below 16 MiB, and
+    /// shrink above that: etcd 3.4 walks all the rest of the range for each page, so small pages are slow.
+    /// </remarks>
     /// <value>The default is 1,000; 1 to 10,000.</value>
-    public int PageSize { get; init; } = 1_000;
+    public int PageSize { get => _pageSize ?? 1_000; init => _pageSize = value; }
 
     /// <summary>The revision to read at; 0 uses the store's current revision when the first page is read.</summary>
     public long Revision { get; init; }
@@ -65,6 +71,8 @@ public sealed record PagingOptions
 
     /// <summary>Options of each of the calls.</summary>
     public CallOptions Call { get; init; }
+
+    internal bool IsPageSizeFixed => _pageSize is not null;
 }
 
 /// <summary>Part of a range.</summary>

@@ -1,12 +1,15 @@
 using System.Runtime.CompilerServices;
 using ActorOrchestrator.Etcd.Channels;
-using Google.Protobuf;
 
 namespace ActorOrchestrator.Etcd.Kv;
 
 /// <summary>Keys and transactions.</summary>
 internal sealed class KvClient(IEtcdCalls calls) : IEtcdKv
 {
+    // What a page grows to at the most, if the caller has chosen no size.
+    private const int MaxGrownKeys = 200_000;
+    private const long GrownBytes = 16 * 1024 * 1024;
+
     public ValueTask<RangeResponse> RangeAsync(
         RangeRequest request, CallOptions options, CancellationToken cancellationToken) =>
         calls.UnaryAsync(EtcdMethods.Range, request, options, cancellationToken);
@@ -43,36 +46,37 @@ internal sealed class KvClient(IEtcdCalls calls) : IEtcdKv
     private async IAsyncEnumerable<RangePage> PagesAsync(
         KeyRange range, PagingOptions paging, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var request = new RangeRequest
+        PagePlan plan = paging.IsPageSizeFixed
+            ? new PagePlan(range, paging.PageSize, paging.PageSize, long.MaxValue)
+            : new PagePlan(range, paging.PageSize, MaxGrownKeys, GrownBytes);
+        plan.Revision = paging.Revision;
+        for (bool more = true; more;)
         {
-            Key = range.Key,
-            RangeEnd = range.End,
-            Limit = paging.PageSize,
-            KeysOnly = paging.KeysOnly,
-            Revision = paging.Revision,
-        };
-        while (true)
-        {
-            RangeResponse response = await calls.UnaryAsync(
-                EtcdMethods.Range, request, paging.Call, cancellationToken).ConfigureAwait(false);
-            // The header shows the newest revision, which is where the first page was read, and not the later ones.
-            long revision = request.Revision > 0 ? request.Revision : response.Header.Revision;
-            yield return new RangePage(revision, response.Kvs, response.More, response.Header);
-            if (!response.More || response.Kvs.Count == 0)
-            {
-                yield break;
-            }
-
-            // A request is not changed while it may still be sent, so the next page has one of its own.
-            request = new RangeRequest(request) { Key = After(response.Kvs[^1].Key), Revision = revision };
+            RangeResponse page = await PageAsync(plan, paging, cancellationToken).ConfigureAwait(false);
+            more = plan.Take(page);
+            yield return new RangePage(plan.Revision, page.Kvs, page.More, page.Header);
         }
     }
 
-    // The least key above another is that key and a zero byte.
-    private static ByteString After(ByteString key)
+    private async ValueTask<RangeResponse> PageAsync(PagePlan plan, PagingOptions paging, CancellationToken cancel)
     {
-        byte[] next = new byte[key.Length + 1];
-        key.Span.CopyTo(next);
-        return UnsafeByteOperations.UnsafeWrap(next);
+        while (true)
+        {
+            RangeRequest request = plan.Next();
+            request.KeysOnly = paging.KeysOnly;
+            try
+            {
+                return await calls.UnaryAsync(EtcdMethods.Range, request, paging.Call, cancel).ConfigureAwait(false);
+            }
+            catch (EtcdException lost) when (lost.Class is not ErrorClass.Gone && request.Limit > paging.PageSize)
+            {
+                // The page has grown, and may have met larger values than those before it. Only a page of the first
+                // size tells that the failure is not of this method's own making.
+                while (plan.Next().Limit > paging.PageSize)
+                {
+                    plan.Lose();
+                }
+            }
+        }
     }
 }

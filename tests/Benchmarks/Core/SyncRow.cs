@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Globalization;
 using ActorOrchestrator;
-using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Kv;
 using ActorOrchestrator.Etcd.Protocol;
 using Benchmarks.Etcd;
 

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Testing.Model;
+using ActorOrchestrator.Testing.Model.Faults;
 
 namespace ActorOrchestrator.Tests.Api.Snapshots;
 
@@ -27,6 +28,24 @@ public sealed class SnapshotClientTests
         Assert.Equal((1_001, 1_003L), (read.Count, read.Revision));
         Assert.Equal("1000", read.Find(EtcdKey.Of("/a/1000"))?.Value.ToStringUtf8());
         Assert.Empty(read.Changes);
+    }
+
+    [Theory]
+    [InlineData(null, new long[] { 1_000, 2_000, 4_000 })]
+    [InlineData(1_000, new long[] { 1_000, 1_000, 1_000, 1_000 })]
+    public void Pages_grow_unless_their_size_is_given(int? size, long[] limits) =>
+        Assert.Equal(limits, PageLimits(size is { } keys ? new PagingOptions { PageSize = keys } : null));
+
+    [Fact]
+    public void A_grown_page_that_fails_is_read_again_at_the_first_size()
+    {
+        _etcd = new ModelEtcd(new ModelEtcdOptions
+        {
+            Faults = FaultPlan.None.With(
+                new FaultTrigger.Call(2), new Fault.Error("etcdserver: request is too large"), new FaultMatch("Range")),
+        });
+
+        Assert.Equal([1_000, 2_000, 1_000, 2_000], PageLimits(null));
     }
 
     [Fact]
@@ -75,6 +94,22 @@ public sealed class SnapshotClientTests
         Snapshot again = Read(async etcd => await etcd.Kv.PutAsync("/a/b", "new"), earlier);
 
         Assert.Equal((earlier.Revision, "new"), (again.Revision, again.Find(EtcdKey.Of("/a/b"))?.Value.ToStringUtf8()));
+    }
+
+    private long[] PageLimits(PagingOptions? paging)
+    {
+        _etcd.Time.Run(async () =>
+        {
+            await using IEtcdClient etcd = _etcd.CreateClient("test");
+            foreach (int[] keys in Enumerable.Range(0, 3_100).Chunk(100))
+            {
+                _etcd.Foreign([.. keys.Select(key => new ForeignWrite($"/a/{key}", ""))]);
+            }
+
+            List<RangePage> pages = await etcd.Kv.RangePagesAsync(Root.Range, paging).ToListAsync();
+            Assert.Equal(3_100, pages.Sum(page => page.Kvs.Count));
+        });
+        return [.. _etcd.History.Calls.Select(call => call.Request).OfType<RangeRequest>().Select(page => page.Limit)];
     }
 
     private Snapshot Read(Func<IEtcdClient, Task> prepare, Snapshot? earlier = null)

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Deciding.Watcher;
+using ActorOrchestrator.Etcd.Kv;
 using ActorOrchestrator.Tests.Hand;
 using FsCheck;
 using FsCheck.Fluent;

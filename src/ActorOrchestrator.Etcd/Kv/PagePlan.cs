@@ -1,8 +1,7 @@
-using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using Google.Protobuf;
 
-namespace ActorOrchestrator.Deciding.Watcher;
+namespace ActorOrchestrator.Etcd.Kv;
 
 /// <summary>Cuts a list into pages of one revision (W1). Pure.</summary>
 /// <remarks>
@@ -16,12 +15,15 @@ namespace ActorOrchestrator.Deciding.Watcher;
 /// <param name="bytesWanted">What a page should not be larger than.</param>
 internal sealed class PagePlan(KeyRange range, int keys, int keysMax, long bytesWanted)
 {
+    // Lost pages do not make the next ones smaller than this.
+    private const long PageBytesMin = 1024 * 1024;
+
     private ByteString _next = range.Key;
     private int _keys = Math.Min(keys, keysMax);
     private int _lost;
 
-    /// <summary>The revision that the first page has fixed; 0 before it.</summary>
-    public long Revision { get; private set; }
+    /// <summary>The revision of all pages. While it is 0, the next page fixes it.</summary>
+    public long Revision { get; set; }
 
     /// <summary>Begins anew, at the store's revision by then. The size is kept.</summary>
     public RangeRequest First()
@@ -71,7 +73,7 @@ internal sealed class PagePlan(KeyRange range, int keys, int keysMax, long bytes
         ByteString last = page.Kvs[^1].Key;
         _next = UnsafeByteOperations.UnsafeWrap((byte[])[.. last.Span, 0]);
         long bytes = page.Kvs.Sum(kv => (long)kv.Key.Length + kv.Value.Length);
-        double wanted = Math.Max(Math.Min(bytesWanted, Limits.PageBytesMin), bytesWanted / Math.Pow(2, _lost));
+        double wanted = Math.Max(Math.Min(bytesWanted, PageBytesMin), bytesWanted / Math.Pow(2, _lost));
         _keys = bytes > wanted ? Math.Max(1, _keys / 2)
             : bytes < wanted / 2 ? (int)Math.Min(keysMax, _keys * 2L)
             : _keys;
