@@ -6,6 +6,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using ActorOrchestrator.Api.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator;
@@ -54,8 +55,17 @@ public static class Codec
 
     /// <summary>JSON without a generated contract: names in camel case, enumerations by their names.</summary>
     /// <remarks>
-    /// It uses reflection. Trimmed or AOT-compiled programs should use <see cref="Json{T}(JsonTypeInfo{T})"/>. The JSON
-    /// value <c>null</c> is malformed: an absent value is an absent key.
+    /// <para>
+    /// It uses reflection. Trimmed or AOT-compiled programs should use <see cref="Json{T}(JsonTypeInfo{T})"/>.
+    /// </para>
+    /// <para>
+    /// Members that the type does not know, such as those of a newer version, are kept when a patch or
+    /// <c>UpdateAsync</c> changes the value, also in nested objects. <c>PutAsync</c> and migrations replace all of it.
+    /// </para>
+    /// <para>
+    /// A value is malformed if it lacks a member that is not nullable and has no default. The JSON value <c>null</c> is
+    /// malformed too: an absent value is an absent key.
+    /// </para>
     /// </remarks>
     /// <example><code>schema.Table&lt;string, Order&gt;("order/{id}", Codec.Json&lt;Order&gt;())</code></example>
     /// <param name="options">Null for the default options.</param>
@@ -65,7 +75,7 @@ public static class Codec
         new JsonCodec<T>((JsonTypeInfo<T>)(options ?? Reflecting.Options).GetTypeInfo(typeof(T)));
 
     /// <summary>JSON, by a generated contract: <c>Codec.Json(MyContext.Default.Order)</c>.</summary>
-    /// <remarks>The JSON value <c>null</c> is malformed: an absent value is an absent key.</remarks>
+    /// <remarks>It treats unknown and missing members as <see cref="Json{T}(JsonSerializerOptions)"/> does.</remarks>
     public static ICodec<T> Json<T>(JsonTypeInfo<T> contract)
     {
         ArgumentNullException.ThrowIfNull(contract);
@@ -135,18 +145,6 @@ public static class Codec
         public void Write(ReadOnlyMemory<byte> value, IBufferWriter<byte> to) => to.Write(value.Span);
 
         public ReadOnlyMemory<byte> Read(ReadOnlySpan<byte> from) => from.ToArray();
-    }
-
-    private sealed class JsonCodec<T>(JsonTypeInfo<T> contract) : ICodec<T>
-    {
-        public void Write(T value, IBufferWriter<byte> to)
-        {
-            using var json = new Utf8JsonWriter(to);
-            JsonSerializer.Serialize(json, value, contract);
-        }
-
-        public T Read(ReadOnlySpan<byte> from) =>
-            JsonSerializer.Deserialize(from, contract) ?? throw new FormatException("It is null.");
     }
 
     private sealed class ProtobufCodec<T> : ICodec<T>

@@ -12,4 +12,11 @@ public interface ICodec<T>
 
     /// <summary>Reads a value. If it throws, the key is treated as malformed; other keys are unaffected.</summary>
     T Read(ReadOnlySpan<byte> from);
+
+    /// <summary>Carries what this program does not understand of a stored value into the one that replaces it. Called
+    /// when a patch changes a value; a codec that wraps another one passes it on.</summary>
+    /// <param name="stored">The old value, which <see cref="Read"/> has accepted.</param>
+    /// <param name="written">What <see cref="Write"/> has made of the new one.</param>
+    /// <returns>What is stored. The default is <paramref name="written"/>.</returns>
+    ReadOnlySpan<byte> KeepUnknown(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> written) => written;
 }

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Api.Snapshots;
 
 namespace ActorOrchestrator;
 
@@ -47,7 +48,7 @@ public sealed partial class OrchestratorOptions
     /// <summary>Reads and writes the information that members publish.</summary>
     /// <value>The default is JSON.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public ICodec<MemberInfo> MemberCodec { get; set; } = Codec.Json(MemberJson.Default.MemberInfo);
+    public ICodec<MemberInfo> MemberCodec { get; set; } = MemberInfoCodec.Instance;
 
     /// <summary>How long etcd waits for a silent member before others can take over.</summary>
     /// <value>The default is 10 seconds; 2 seconds to 1 hour, in whole seconds.</value>

@@ -103,6 +103,9 @@ internal sealed class PatchScope(
     {
         buffer.ResetWrittenCount();
         key.Form.Codec.Write(set.Value, buffer);
+        ReadOnlySpan<byte> value = !group.IsBlind && old?.Read(key.Form) is Lookup<T>.Found
+            ? key.Form.Codec.KeepUnknown(old.Value.Span, buffer.WrittenSpan)
+            : buffer.WrittenSpan;
         long bound = set.Lease switch
         {
             LeaseBinding.Keep => old?.LeaseId ?? 0,
@@ -110,7 +113,7 @@ internal sealed class PatchScope(
             _ => 0,
         };
         return new KeyState(
-            key.Key, ByteString.CopyFrom(buffer.WrittenSpan), old?.CreateRevision ?? 0, old?.ModRevision ?? 0,
+            key.Key, ByteString.CopyFrom(value), old?.CreateRevision ?? 0, old?.ModRevision ?? 0,
             old?.Version ?? 0, bound).Knowing(key.Form, set.Value);
     }
 }

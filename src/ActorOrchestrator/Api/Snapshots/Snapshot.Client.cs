@@ -30,7 +30,7 @@ public sealed partial class Snapshot
         IEtcdClient etcd, KeyPrefix prefix, Snapshot? earlier, CancellationToken stop)
     {
         var own = new ReservedKeys(prefix, ReservedKeys.DefaultPath);
-        return ReadAsync(etcd, prefix, own, Codec.Json(MemberJson.Default.MemberInfo), earlier, stop);
+        return ReadAsync(etcd, prefix, own, MemberInfoCodec.Instance, earlier, stop);
     }
 
     internal static async Task<Snapshot> ReadAsync(

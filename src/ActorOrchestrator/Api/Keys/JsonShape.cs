@@ -1,0 +1,108 @@
+using System.Collections.Concurrent;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+
+namespace ActorOrchestrator.Api.Keys;
+
+/// <summary>What a JSON contract says about a type and the types inside it. Thread-safe.</summary>
+/// <remarks>A value with a converter of its own has no shape: nothing is known about its JSON.</remarks>
+internal sealed class JsonShape
+{
+    // Shared by all shapes of one codec, since types may contain themselves.
+    private readonly ConcurrentDictionary<Type, JsonShape?> _all;
+    private readonly Lazy<JsonShape?> _element;
+
+    private JsonShape(JsonTypeInfo contract, ConcurrentDictionary<Type, JsonShape?> all)
+    {
+        (Contract, _all) = (contract, all);
+        _element = new(() => contract.ElementType is { } type ? Of(type) : null, LazyThreadSafetyMode.PublicationOnly);
+        KeepsUnknown = contract.Properties.Any(property => property.IsExtensionData);
+    }
+
+    public JsonTypeInfo Contract { get; }
+
+    public JsonTypeInfoKind Kind => Contract.Kind;
+
+    /// <summary>Whether the type holds unknown members itself, and so decides what becomes of them.</summary>
+    public bool KeepsUnknown { get; }
+
+    /// <summary>Of the elements of a list, or the values of a dictionary.</summary>
+    public JsonShape? Element => _element.Value;
+
+    /// <summary>False for a collection of plain values.</summary>
+    public bool HasObjects => Kind is JsonTypeInfoKind.Object || Element is not null;
+
+    public JsonMember[] Members => field ??=
+    [
+        .. from property in Contract.Properties
+           where !property.IsExtensionData
+           select new JsonMember(property, property.CustomConverter is null ? Of(property.PropertyType) : null),
+    ];
+
+    /// <summary>The name of the member that tells which derived type an object has; null if there are none.</summary>
+    public string? Discriminator => Contract.PolymorphismOptions?.TypeDiscriminatorPropertyName;
+
+    /// <returns>Null also where objects refer to each other by ids, which belong to one document.</returns>
+    public static JsonShape? Of(JsonTypeInfo contract) =>
+        contract.Options.ReferenceHandler is { } handler && handler != ReferenceHandler.IgnoreCycles
+            ? null
+            : Of(contract, new ConcurrentDictionary<Type, JsonShape?>());
+
+    public JsonShape? Of(Type type) => _all.GetOrAdd(
+        type,
+        static (type, self) =>
+            self.Contract.Options.TryGetTypeInfo(Nullable.GetUnderlyingType(type) ?? type, out JsonTypeInfo? contract)
+                ? Of(contract, self._all)
+                : null,
+        this);
+
+    public JsonMember? Find(string name)
+    {
+        StringComparison comparison = Contract.Options.PropertyNameCaseInsensitive
+            ? StringComparison.OrdinalIgnoreCase
+            : StringComparison.Ordinal;
+        return Array.Find(Members, member => member.Property.Name.Equals(name, comparison));
+    }
+
+    /// <summary>The shape of one object: that of the derived type which it names, or this one.</summary>
+    /// <returns>Null if it names a type that this program does not know.</returns>
+    public JsonShape? For(JsonElement json)
+    {
+        if (Discriminator is not { } name || json.ValueKind is not JsonValueKind.Object
+            || !json.TryGetProperty(name, out JsonElement named))
+        {
+            return this;
+        }
+
+        return Contract.PolymorphismOptions!.DerivedTypes
+            .Where(derived => string.Equals($"{derived.TypeDiscriminator}", $"{named}", StringComparison.Ordinal))
+            .Select(derived => Of(derived.DerivedType)).FirstOrDefault();
+    }
+
+    private static JsonShape? Of(JsonTypeInfo contract, ConcurrentDictionary<Type, JsonShape?> all) =>
+        contract.Kind is JsonTypeInfoKind.None || Nullable.GetUnderlyingType(contract.Type) is not null
+            ? null
+            : new JsonShape(contract, all);
+}
+
+/// <summary>A member of an object.</summary>
+/// <param name="property">Its contract.</param>
+/// <param name="shape">Of its value; null if that has no members or elements.</param>
+internal sealed class JsonMember(JsonPropertyInfo property, JsonShape? shape)
+{
+    public JsonPropertyInfo Property => property;
+
+    public JsonShape? Shape => shape;
+
+    public byte[] Utf8Name { get; } = Encoding.UTF8.GetBytes(property.Name);
+
+    /// <summary>Whether its value comes from the JSON, and can be looked at afterwards.</summary>
+    public bool IsRead { get; } =
+        property.Get is not null && (property.Set is not null || property.AssociatedParameter is not null);
+
+    /// <summary>Whether it is a reference that the type declares never to be null.</summary>
+    public bool IsNeverNull { get; } = !property.PropertyType.IsValueType && !property.IsGetNullable
+        && !(property.AssociatedParameter is { HasDefaultValue: true, DefaultValue: null });
+}

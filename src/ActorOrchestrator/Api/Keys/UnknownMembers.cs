@@ -1,0 +1,186 @@
+using System.Buffers;
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+
+namespace ActorOrchestrator.Api.Keys;
+
+/// <summary>Carries the members that a contract does not know from stored JSON into the JSON that replaces it. Pure.
+/// </summary>
+/// <remarks>
+/// Known is what the contract names, whether or not it was written: so a member that was set to null and left out does
+/// not come back. An unknown member stays for as long as its object does. Objects are paired by the name of their
+/// member or dictionary key; in a list by equal content, or else by position if the list has kept its length.
+/// </remarks>
+internal sealed class UnknownMembers
+{
+    private readonly ArrayBufferWriter<byte> _to = new();
+
+    /// <summary>Scans without allocating; false means that there is nothing to keep.</summary>
+    /// <param name="json">At the first token of a value; afterwards at its last, if the result is false.</param>
+    /// <param name="shape">Of that value.</param>
+    public static bool MayHave(ref Utf8JsonReader json, JsonShape? shape)
+    {
+        if (shape is null || json.TokenType is not (JsonTokenType.StartObject or JsonTokenType.StartArray))
+        {
+            json.Skip();
+            return false;
+        }
+
+        JsonShape? element = shape.Element;
+        int next = 0;
+        while (json.Read() && json.TokenType is not (JsonTokenType.EndObject or JsonTokenType.EndArray))
+        {
+            JsonShape? inner = element;
+            if (json.TokenType is JsonTokenType.PropertyName)
+            {
+                if (shape.Kind is JsonTypeInfoKind.Object)
+                {
+                    if (Find(ref json, shape.Members, ref next) is not { } member)
+                    {
+                        return true;
+                    }
+
+                    inner = member.Shape;
+                }
+
+                json.Read();
+            }
+
+            if (MayHave(ref json, inner))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    public static ReadOnlySpan<byte> Merge(JsonElement stored, JsonElement written, JsonShape shape)
+    {
+        var merge = new UnknownMembers();
+        merge.Write(stored, written, shape);
+        return merge._to.WrittenSpan;
+    }
+
+    // Members mostly come in the contract's order, so the search begins behind the last one.
+    private static JsonMember? Find(ref Utf8JsonReader json, JsonMember[] members, ref int next)
+    {
+        for (int tried = 0; tried < members.Length; tried++)
+        {
+            JsonMember member = members[next++ % members.Length];
+            if (json.ValueTextEquals(member.Utf8Name))
+            {
+                return member;
+            }
+        }
+
+        return null;
+    }
+
+    private static string Normal(JsonElement json, JsonShape shape) => json.ValueKind is JsonValueKind.Null
+        ? "null"
+        : JsonSerializer.Serialize(json.Deserialize(shape.Contract), shape.Contract);
+
+    private void Write(JsonElement stored, JsonElement written, JsonShape? declared)
+    {
+        JsonShape? shape = declared?.For(written);
+        bool isSameKind = shape is not null && stored.ValueKind == written.ValueKind && declared!.For(stored) == shape;
+        if (isSameKind && written.ValueKind is JsonValueKind.Object)
+        {
+            WriteObject(stored, written, shape!);
+        }
+        else if (isSameKind && written.ValueKind is JsonValueKind.Array && shape!.Element is { } element)
+        {
+            WriteArray([.. stored.EnumerateArray()], [.. written.EnumerateArray()], element);
+        }
+        else
+        {
+            _to.Write(JsonMarshal.GetRawUtf8Value(written));
+        }
+    }
+
+    private void WriteObject(JsonElement stored, JsonElement written, JsonShape shape)
+    {
+        // An unknown member follows the member that it followed, so the version that knows it writes the same bytes.
+        bool isDictionary = shape.Kind is JsonTypeInfoKind.Dictionary;
+        HashSet<string> names = [.. written.EnumerateObject().Select(one => one.Name)];
+        Dictionary<string, JsonElement> before = [];
+        List<(string? After, JsonProperty Member)> kept = [];
+        string? last = null;
+        foreach (JsonProperty one in stored.EnumerateObject())
+        {
+            string? known = isDictionary || names.Contains(one.Name) ? one.Name : shape.Find(one.Name)?.Property.Name;
+            if (known is not null)
+            {
+                before[known] = one.Value;
+                last = names.Contains(known) ? known : last;
+            }
+            else if (!shape.KeepsUnknown)
+            {
+                kept.Add((last, one));
+            }
+        }
+
+        ILookup<string?, JsonProperty> unknown =
+            kept.ToLookup(one => one.After, one => one.Member, StringComparer.Ordinal);
+        _to.Write("{"u8);
+        int start = _to.WrittenCount;
+        WriteUnknown(after: null);
+        foreach (JsonProperty one in written.EnumerateObject())
+        {
+            WriteName(one);
+            Write(
+                before.GetValueOrDefault(one.Name), one.Value,
+                isDictionary ? shape.Element : shape.Find(one.Name)?.Shape);
+            WriteUnknown(one.Name);
+        }
+
+        _to.Write("}"u8);
+
+        void WriteUnknown(string? after)
+        {
+            foreach (JsonProperty one in unknown[after])
+            {
+                WriteName(one);
+                _to.Write(JsonMarshal.GetRawUtf8Value(one.Value));
+            }
+        }
+
+        void WriteName(JsonProperty one)
+        {
+            _to.Write(_to.WrittenCount > start ? ",\""u8 : "\""u8);
+            _to.Write(JsonMarshal.GetRawUtf8PropertyName(one));
+            _to.Write("\":"u8);
+        }
+    }
+
+    private void WriteArray(JsonElement[] stored, JsonElement[] written, JsonShape element)
+    {
+        string[] storedTexts = [.. stored.Select(one => Normal(one, element))];
+        string[] writtenTexts = [.. written.Select(one => Normal(one, element))];
+        bool isSameLength = stored.Length == written.Length;
+        bool Stays(int at) => isSameLength && storedTexts[at].Equals(writtenTexts[at], StringComparison.Ordinal);
+
+        // What has stayed in its place is paired first, then what has moved, then what was changed in its place.
+        var moved = Enumerable.Range(0, stored.Length).Where(at => !Stays(at))
+            .GroupBy(at => storedTexts[at], StringComparer.Ordinal)
+            .ToDictionary(same => same.Key, same => new Queue<int>(same), StringComparer.Ordinal);
+        int[] from =
+        [
+            .. writtenTexts.Select((text, at) => Stays(at) ? at : Take(moved.GetValueOrDefault(text))),
+        ];
+        HashSet<int> taken = [.. from];
+        _to.Write("["u8);
+        for (int at = 0; at < written.Length; at++)
+        {
+            int source = from[at] < 0 && isSameLength && !taken.Contains(at) ? at : from[at];
+            _to.Write(at > 0 ? ","u8 : []);
+            Write(source < 0 ? default : stored[source], written[at], element);
+        }
+
+        _to.Write("]"u8);
+
+        static int Take(Queue<int>? places) => places is { Count: > 0 } ? places.Dequeue() : -1;
+    }
+}

@@ -1,0 +1,177 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using ActorOrchestrator.Testing.Clusters;
+using ActorOrchestrator.Testing.Model.Faults;
+using ActorOrchestrator.Tests.Api.Commands;
+using ActorOrchestrator.Tests.Hand;
+
+namespace ActorOrchestrator.Tests.Api.Keys;
+
+/// <summary>
+/// Goal: two versions of a program share JSON values: neither loses the other's members, or reads what it cannot use.
+/// Method: stored text, with single quotes for double ones; each case by reflection and by a generated contract.
+/// </summary>
+public sealed partial class JsonVersionTests
+{
+    private static readonly ICodec<Job>[] Codecs = [Codec.Json<Job>(), Codec.Json(Generated.Default.Job)];
+
+    [Theory]
+    [InlineData("{'tenant':'t','paused':true,'runs':1}", "{'tenant':'t','paused':true,'runs':2}")]
+    [InlineData("{'x':[1,{}],'Tenant':'t','RUNS':1}", "{'x':[1,{}],'tenant':'t','runs':2}")]
+    [InlineData(
+        "{'tenant':'t','runs':1,'first':{'name':'a','x':1},'named':{'k':{'name':'b','y':null}}}",
+        "{'tenant':'t','runs':2,'first':{'name':'a','x':1},'named':{'k':{'name':'b','y':null}}}")]
+    [InlineData(
+        "{'tenant':'t','runs':1,'shape':{'$type':'ring','size':1,'x':1}}",
+        "{'tenant':'t','runs':2,'shape':{'$type':'ring','size':1,'x':1}}")]
+    public void Unknown_members_outlast_a_change(string stored, string expected) =>
+        AssertChange(stored, job => job with { Runs = 2 }, expected);
+
+    [Fact]
+    public void An_unchanged_value_keeps_its_bytes()
+    {
+        const string Stored = "{ 'runs': 1, 'x': 1, 'tenant': 't' }";
+        AssertChange(Stored, job => job, Stored);
+    }
+
+    [Fact]
+    public void What_was_removed_does_not_come_back() => AssertChange(
+        "{'tenant':'t','runs':1,'Note':'n','first':{'name':'a','x':1},'named':{'k':{'name':'b'}},'y':1}",
+        job => job with { Runs = 0, Note = null, First = null, Named = [] },
+        "{'tenant':'t','runs':0,'named':{},'y':1}");
+
+    [Fact]
+    public void An_object_of_another_type_inherits_nothing() => AssertChange(
+        "{'tenant':'t','runs':1,'shape':{'$type':'ring','size':1,'x':1}}",
+        job => job with { Shape = new Dot() },
+        "{'tenant':'t','runs':1,'shape':{'$type':'dot'}}");
+
+    [Theory]
+    [InlineData("b a", "{'name':'b','x':2},{'name':'a','x':1}")]
+    [InlineData("b", "{'name':'b','x':2}")]
+    [InlineData("a c", "{'name':'a','x':1},{'name':'c','x':2}")]
+    [InlineData("b c", "{'name':'b','x':2},{'name':'c'}")]
+    [InlineData("c a b", "{'name':'c'},{'name':'a','x':1},{'name':'b','x':2}")]
+    public void Unknown_members_in_a_list_stay_with_their_element(string names, string expected) => AssertChange(
+        "{'tenant':'t','runs':1,'parts':[{'name':'a','x':1},{'name':'b','x':2}]}",
+        job => job with { Parts = [.. names.Split(' ').Select(name => new Part(name))] },
+        $"{{'tenant':'t','runs':1,'parts':[{expected}]}}");
+
+    [Theory]
+    [InlineData("{'tennant':'t'}", "$.tenant")]
+    [InlineData("{'runs':1}", "$.tenant")]
+    [InlineData("{'tenant':'t','first':{}}", "$.first.name")]
+    [InlineData("{'tenant':'t','parts':[{'name':'a'},{}]}", "$.parts[1].name")]
+    [InlineData("{'tenant':'t','named':{'k':{}}}", "$.named.k.name")]
+    public void A_value_without_a_member_that_cannot_be_null_is_malformed(string stored, string path) => Assert.All(
+        Codecs,
+        codec => Assert.StartsWith(
+            $"It lacks {path},", Assert.Throws<FormatException>(() => codec.Read(Bytes(stored))).Message,
+            StringComparison.Ordinal));
+
+    [Fact]
+    public void What_an_earlier_version_has_written_still_reads()
+    {
+        var omitting = new JsonSerializerOptions(JsonSerializerOptions.Web)
+        {
+            DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        };
+
+        Assert.All(Codecs, codec => Assert.Equal(new Job("t", 0), codec.Read(Bytes("{'tenant':'t'}"))));
+        Assert.All(Codecs, codec => Assert.Equal(new Job(null!, 1), codec.Read(Bytes("{'tenant':null,'runs':1}"))));
+        Assert.Equal(new Job(null!, 1), Codec.Json<Job>(omitting).Read(Bytes("{'runs':1}")));
+        Assert.Throws<FormatException>(() => Codec.Json<Job>(omitting).Read(Bytes("{'tennant':'t'}")));
+        Assert.All(
+            new[] { Codec.Json<Grown>(), Codec.Json(Generated.Default.Grown) },
+            codec => Assert.Equal(new Grown("a", null, null!), codec.Read(Bytes("{'name':'a'}"))));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task An_update_keeps_unknown_members_and_a_put_replaces_them(bool onLeader)
+    {
+        SingleKey<Job> key = KeySchema.Under(App.Prefix).Single("job", Codecs[0]);
+        await using TestCluster cluster = await TestCluster.StartAsync(
+            members: 2, configure: o => o.AddReactor<Hosting.Teller>(App.Prefix));
+        cluster.Etcd.Foreign(new ForeignWrite($"{key.Key}", """{"tenant":"t","paused":true,"runs":1}"""));
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(3));
+        var member = new MemberAsked(cluster.Members.First(one => one.IsLeader == onLeader));
+
+        Assert.False(await ChangesAsync(member.UpdateAsync(key, old => Patch.Set(old.OrElse(null!)))));
+        Assert.True(await ChangesAsync(member.UpdateAsync(key, old => Patch.Set(old.OrElse(null!) with { Runs = 2 }))));
+        Assert.Equal("""{"tenant":"t","paused":true,"runs":2}""", cluster.Find(key.Key)?.Value.ToStringUtf8());
+        Assert.True(await ChangesAsync(member.PutAsync(key, new Job("t", 2))));
+        Assert.Equal("""{"tenant":"t","runs":2}""", cluster.Find(key.Key)?.Value.ToStringUtf8());
+
+        async Task<bool> ChangesAsync(ValueTask<WriteResult> asked)
+        {
+            Task<WriteResult> write = asked.AsTask();
+            await cluster.RunUntilAsync(() => write.IsCompleted);
+            return Assert.IsType<WriteResult.Done>(await write).HasChanged;
+        }
+    }
+
+    private static byte[] Bytes(string json) => Encoding.UTF8.GetBytes(json.Replace('\'', '"'));
+
+    private static void AssertChange(string stored, Func<Job, Job> change, string expected) =>
+        Assert.All(Codecs, codec =>
+        {
+            SingleKey<Job> key = KeySchema.Under(App.Prefix).Single("job", codec);
+            var tester = new Testing.ReactorTester(
+                new Changing(PatchGroup.Named("job").Mutate(key, old => Patch.Set(change(old.OrElse(null!))))),
+                App.Prefix);
+            tester.Put(key.Key, Google.Protobuf.ByteString.CopyFrom(Bytes(stored)));
+
+            tester.Tick();
+
+            Assert.Equal(expected, tester.Snapshot.Find(key.Key)?.Value.ToStringUtf8().Replace('"', '\''));
+        });
+
+    internal sealed record Job(string Tenant, int Runs)
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Note { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Part? First { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Dictionary<string, Part>? Named { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public ImmutableArray<Part> Parts { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Shape? Shape { get; init; }
+    }
+
+    internal sealed record Part(string Name);
+
+    [JsonDerivedType(typeof(Ring), "ring")]
+    [JsonDerivedType(typeof(Dot), "dot")]
+    internal abstract record Shape;
+
+    internal sealed record Ring(int Size) : Shape;
+
+    internal sealed record Dot : Shape;
+
+    /// <summary>It had only a name at first.</summary>
+    internal sealed record Grown(
+        string Name, string? Note, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string Tag,
+        string Queue = "main")
+    {
+        public string Zone { get; set; } = "eu";
+    }
+
+    private sealed class Changing(PatchGroup group) : IReactor
+    {
+        public TickResult Tick(Snapshot snapshot, TickContext context) => TickResult.Commit(group);
+    }
+
+    [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+    [JsonSerializable(typeof(Job))]
+    [JsonSerializable(typeof(Grown))]
+    private sealed partial class Generated : JsonSerializerContext;
+}
