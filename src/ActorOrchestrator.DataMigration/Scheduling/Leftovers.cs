@@ -19,7 +19,7 @@ internal static class Leftovers
     {
         HashSet<string> sources = Ids(snapshot, keys.Sources);
         HashSet<string> workers = Ids(snapshot, keys.Workers);
-        HashSet<SubtaskId> subtasks = [.. snapshot.All(keys.Subtasks).Select(subtask => subtask.Key)];
+        HashSet<SubtaskId> subtasks = [.. snapshot.Lookups(keys.Subtasks).Select(subtask => subtask.Key)];
         bool IsGone(string task, string source) => !subtasks.Contains(new SubtaskId(source, task));
         return
         [
@@ -68,7 +68,7 @@ internal static class Leftovers
             .. One(keys.PessimistInfos, shard), .. One(keys.PessimistOperations, shard),
             .. Below(keys.ShardTables), .. Below(keys.ForcedSchemas), .. Below(keys.OptimistInfos),
             .. Below(keys.OptimistOperations),
-            .. snapshot.Entries(keys.DroppedColumns, task)
+            .. snapshot.Lookups(keys.DroppedColumns, task)
                 .Where(column => column.Key.Source.Equals(source, StringComparison.Ordinal))
                 .Select(column => Delete(keys.DroppedColumns, column.Key)),
         ];
@@ -78,7 +78,7 @@ internal static class Leftovers
             snapshot.Get(family, id) is Lookup<T>.Absent ? [] : [Delete(family, id)];
 
         IEnumerable<Edit> Below<T>(KeyFamily<ShardTableId, T> family) =>
-            snapshot.Entries(family, task, source).Select(table => Delete(family, table.Key));
+            snapshot.Lookups(family, task, source).Select(table => Delete(family, table.Key));
     }
 
     /// <summary>Deletes a key. Some end with leases: that they are gone already cannot be proved, and need
@@ -94,7 +94,7 @@ internal static class Leftovers
     private static string Missing(string what) => $"Its {what} does not exist.";
 
     private static HashSet<string> Ids<T>(Snapshot snapshot, KeyFamily<string, T> family) =>
-        new(snapshot.All(family).Select(entry => entry.Key), StringComparer.Ordinal);
+        new(snapshot.Lookups(family).Select(entry => entry.Key), StringComparer.Ordinal);
 
     private static Edit Forget(DmKeys keys, string worker, HashSet<string> sources) =>
         new(1, group => group.Mutate(keys.LastBounds, worker, old => old is Lookup<LastBoundRecord>.Found found

@@ -108,6 +108,11 @@ internal sealed class SchedulerView
         ImmutableArray<StrayBound>.Builder strays = ImmutableArray.CreateBuilder<StrayBound>();
         foreach ((BoundId id, Lookup<BoundRecord>.Found found) in Snapshot.Entries(Keys.Bounds))
         {
+            if (Snapshot.IsUnreadable(Keys.Sources, id.Source))
+            {
+                continue;
+            }
+
             var stray = new StrayBound(id, "");
             SourceView? source = Source(id.Source);
             WorkerView? worker = Worker(id.Worker);

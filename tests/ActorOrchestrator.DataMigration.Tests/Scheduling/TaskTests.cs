@@ -119,6 +119,22 @@ public sealed class TaskTests
     }
 
     [Fact]
+    public void What_belongs_to_a_value_that_cannot_be_read_is_no_leftover()
+    {
+        var bench = new SchedulingBench();
+        bench.AddSources("s1");
+        bench.Start("w1");
+        bench.StartTask("task1", "s1");
+        EtcdKey[] keys = [bench.Keys.Sources.At("s1").Key, bench.Keys.Subtasks.At(new SubtaskId("s1", "task1")).Key];
+
+        Array.ForEach(keys, key => bench.Tester.Put(key, Google.Protobuf.ByteString.CopyFromUtf8("{")));
+        bench.Settle();
+
+        Assert.Empty(Leftovers.All(bench.Keys, bench.Tester.Snapshot));
+        Assert.Single(bench.Tester.Snapshot.All(bench.Keys.Bounds));
+    }
+
+    [Fact]
     public void A21_What_is_in_use_is_not_updated()
     {
         var bench = new SchedulingBench();

@@ -78,6 +78,7 @@ internal static class OptimistLocks
             [.. reading.Lock.Operations.Where(told => !told.Value.IsCarriedOut).Select(told => told.Key)];
         string reason =
             reading.Flaw.Length > 0 ? $"It cannot be evaluated: {reading.Flaw}"
+            : reading.Task.IsUnreadable ? "A value of the task cannot be read; `ao quarantine list` names it."
             : !reading.Task.IsSettled ? "The task is being started or stopped."
             : options.RequireAllTables && reading.Task.Missing is { IsEmpty: false } missing
                 ? $"It is waiting for tables of {string.Join(", ", missing)}: their subtasks have never started."

@@ -12,7 +12,10 @@ internal sealed class OptimistTask
     public OptimistTask(DmKeys keys, Snapshot snapshot, string name)
     {
         TaskRecord? record = (snapshot.Get(keys.Tasks, name) as Lookup<TaskRecord>.Found)?.Value;
-        IsSettled = record is null or { State: TaskState.Ready };
+        IsUnreadable = snapshot.IsUnreadable(keys.Tasks, name) || snapshot.HasUnreadable(keys.ShardTables, name)
+            || snapshot.HasUnreadable(keys.OptimistInfos, name) || snapshot.HasUnreadable(keys.OptimistOperations, name)
+            || snapshot.HasUnreadable(keys.DroppedColumns, name);
+        IsSettled = !IsUnreadable && record is (null or { State: TaskState.Ready });
         _sources = record is null ? [] : record.Sources.ToHashSet(StringComparer.Ordinal);
         _registered = snapshot.Entries(keys.ShardSources, name).Select(entry => entry.Key.Source)
             .ToHashSet(StringComparer.Ordinal);
@@ -20,6 +23,9 @@ internal sealed class OptimistTask
             .ToLookup(table => table.Value.Value.Target, table => table.Key);
         _tables = [.. Tables.SelectMany(some => some)];
     }
+
+    /// <summary>Whether one of its values cannot be read. Its locks wait: the table would seem to have left.</summary>
+    public bool IsUnreadable { get; }
 
     /// <summary>Whether all its subtasks are written, or removed: before, nobody can tell who belongs to it.</summary>
     public bool IsSettled { get; }

@@ -44,6 +44,11 @@ internal sealed class PessimistBoard
         var residues = new HashSet<ShardId>();
         foreach (IGrouping<LockId, PessimistPart> round in parts.GroupBy(part => part.Lock, part => part.Part))
         {
+            if (snapshot.IsUnreadable(keys.Tasks, round.Key.Task))
+            {
+                continue;
+            }
+
             PessimistTask? task = tasks[round.Key.Task];
             ILookup<bool, PessimistPart> byUse = round.ToLookup(part => task?.Has(part.Source) is true);
             residues.UnionWith(byUse[false].Select(part => new ShardId(round.Key.Task, part.Source)));

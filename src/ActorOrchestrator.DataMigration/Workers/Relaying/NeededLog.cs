@@ -9,6 +9,11 @@ internal static class NeededLog
     /// <returns>Empty if it is not known; null if no subtask reads the log.</returns>
     public static string? From(WorkerTick work, ImmutableArray<BoundRecord> served, string source)
     {
+        if (work.Snapshot.HasUnreadable(work.Keys.SubtaskStages, source))
+        {
+            return "";
+        }
+
         KeyValuePair<SubtaskId, Lookup<StageRecord>.Found>[] subtasks =
             [.. work.Snapshot.Entries(work.Keys.SubtaskStages, source)];
         BoundRecord? bound = served.FirstOrDefault(one => one.Source.Equals(source, StringComparison.Ordinal));

@@ -45,7 +45,7 @@ internal static class RelayKeeping
             {
                 work.Write(Note(work, source, Patch.Delete));
             }
-            else if (!IsKept(work, source))
+            else if (!IsKept(work, source) && !IsInDoubt(work, source))
             {
                 yield return (id, Order(work, source, RelayUse.Delete));
             }
@@ -77,6 +77,12 @@ internal static class RelayKeeping
     private static bool IsKept(WorkerTick work, string source) => HasOwnRelay(work, source)
         && (work.Snapshot.ValueOf(work.Keys.Serving, source) is not { } serving
             || serving.Worker.Equals(work.Worker, StringComparison.Ordinal));
+
+    /// <summary>Whether a value that says if the copy is wanted cannot be read.</summary>
+    private static bool IsInDoubt(WorkerTick work, string source) =>
+        work.Snapshot.IsUnreadable(work.Keys.Sources, source)
+        || work.Snapshot.IsUnreadable(work.Keys.RelayStages, source)
+        || work.Snapshot.IsUnreadable(work.Keys.RelayWorkers, work.Worker);
 
     /// <summary>Whether workers that were named copy a log, whoever serves its source.</summary>
     private static bool IsCopiedByNamed(WorkerTick work, string source) => !HasOwnRelay(work, source)

@@ -20,7 +20,8 @@ public interface IPatchScope
     /// <summary>The value of a key.</summary>
     Lookup<T> Get<T>(SingleKey<T> key);
 
-    /// <summary>All ids of a family with their values, in the order of keys.</summary>
+    /// <summary>All ids of a family with their values, in the order of keys. Values that cannot be read are left out.
+    /// </summary>
     /// <exception cref="InvalidOperationException">
     /// AO-TXN-3012: only <see cref="Isolation.SerializablePrefix"/> guards against new keys.
     /// </exception>

@@ -15,7 +15,8 @@ public abstract record Lookup<T>
     /// <summary>Whether the key is there, and its value: <c>if (snapshot.Get(Runs, id).TryGet(out Run? run))</c>.
     /// </summary>
     /// <param name="value">The value; the default of its type if the key is absent.</param>
-    /// <exception cref="MalformedKeyException">The value cannot be read. In a patch it ends the group.</exception>
+    /// <exception cref="MalformedKeyException">The value cannot be read. In a patch it ends the group. In a tick it
+    /// fails the whole tick: there, test for <see cref="Found"/>.</exception>
     public bool TryGet([MaybeNullWhen(false)] out T value)
     {
         value = OrElse(default!);
@@ -23,7 +24,8 @@ public abstract record Lookup<T>
     }
 
     /// <summary>The value, or the given fallback if the key is absent.</summary>
-    /// <exception cref="MalformedKeyException">The value cannot be read. In a patch it ends the group.</exception>
+    /// <exception cref="MalformedKeyException">The value cannot be read. In a patch it ends the group. In a tick it
+    /// fails the whole tick: there, test for <see cref="Found"/>.</exception>
     public T OrElse(T fallback) => this switch
     {
         Found found => found.Value,

@@ -78,6 +78,7 @@ public sealed partial class Snapshot
 
     /// <summary>All ids of a family with their values, in the order of keys. Values that cannot be read are left out;
     /// they are in <see cref="Quarantine"/> from the next tick on.</summary>
+    /// <remarks>To find out which ids are gone, use <see cref="Lookups"/>: it has them all.</remarks>
     public IEnumerable<KeyValuePair<TId, T>> All<TId, T>(KeyFamily<TId, T> family)
         where TId : notnull, ISpanParsable<TId> =>
         Entries(family).Select(entry => KeyValuePair.Create(entry.Key, entry.Value.Value));
@@ -86,6 +87,16 @@ public sealed partial class Snapshot
     /// <param name="family">The family.</param>
     /// <param name="below">Only ids that begin with these names; for ids that are paths.</param>
     public IEnumerable<KeyValuePair<TId, Lookup<T>.Found>> Entries<TId, T>(
+        KeyFamily<TId, T> family, params ReadOnlySpan<string> below)
+        where TId : notnull, ISpanParsable<TId> =>
+        Lookups(family, below).Where(entry => entry.Value is Lookup<T>.Found)
+            .Select(entry => KeyValuePair.Create(entry.Key, (Lookup<T>.Found)entry.Value));
+
+    /// <summary>All ids of a family, in the order of keys, also those whose value cannot be read. Each lookup is
+    /// <see cref="Lookup{T}.Found"/> or <see cref="Lookup{T}.Malformed"/>.</summary>
+    /// <inheritdoc cref="Entries" path="/param"/>
+    /// <example><code>HashSet&lt;string&gt; jobs = [.. snapshot.Lookups(Jobs).Select(job => job.Key)];</code></example>
+    public IEnumerable<KeyValuePair<TId, Lookup<T>>> Lookups<TId, T>(
         KeyFamily<TId, T> family, params ReadOnlySpan<string> below)
         where TId : notnull, ISpanParsable<TId>
     {
@@ -113,16 +124,15 @@ public sealed partial class Snapshot
             $"There is no view {typeof(TView).Name}. Type AddView<{typeof(TView).Name}>() beside the reactor.");
     }
 
-    private IEnumerable<KeyValuePair<TId, Lookup<T>.Found>> Read<TId, T>(
+    private IEnumerable<KeyValuePair<TId, Lookup<T>>> Read<TId, T>(
         KeyFamily<TId, T> family, Google.Protobuf.ByteString head)
         where TId : notnull, ISpanParsable<TId>
     {
         foreach (KeyState state in Keys.Below(head))
         {
-            if (family.TryParse(state.Key, out TId? id)
-                && Malformed.Noting(state.Read(family.Form)) is Lookup<T>.Found found)
+            if (family.TryParse(state.Key, out TId? id))
             {
-                yield return new KeyValuePair<TId, Lookup<T>.Found>(id, found);
+                yield return KeyValuePair.Create(id, Malformed.Noting(state.Read(family.Form)));
             }
         }
     }

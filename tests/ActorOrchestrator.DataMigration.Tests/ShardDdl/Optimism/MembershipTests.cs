@@ -26,6 +26,20 @@ public sealed class MembershipTests
     }
 
     [Fact]
+    public void The_tables_of_a_task_that_cannot_be_read_have_not_left()
+    {
+        var world = new OptimistWorld(3, "a INT, b INT");
+        world.Alter("t1", "DROP b");
+        world.Settle();
+        int keys = world.Left;
+
+        world.Tester.Put(OptimistWorld.Keys.Tasks.At("task").Key, Google.Protobuf.ByteString.CopyFromUtf8("{"));
+        world.Master();
+
+        Assert.Equal(keys, world.Left);
+    }
+
+    [Fact]
     public void A39_A_new_table_takes_part()
     {
         var world = new OptimistWorld(2);

@@ -36,6 +36,18 @@ public sealed class PessimistComponentTests
     }
 
     [Fact]
+    public void The_lock_of_a_task_that_cannot_be_read_is_kept()
+    {
+        var world = new PessimistWorld("s1", "s2");
+        world.Reach("s1", A);
+
+        world.Spoil(PessimistWorld.Keys.Tasks.At("task").Key);
+        world.Master();
+
+        Assert.Equal(["info s1"], world.Left);
+    }
+
+    [Fact]
     public void A24_One_executes_and_the_other_skips_only_afterwards()
     {
         var world = new PessimistWorld("s1", "s2");

@@ -68,6 +68,8 @@ internal sealed class PessimistWorld : IReactor
     public void Put<TId, T>(KeyFamily<TId, T> family, TId id, T value)
         where TId : notnull, ISpanParsable<TId> => _tester.Put(family, id, value);
 
+    public void Spoil(EtcdKey key) => _tester.Put(key, Google.Protobuf.ByteString.CopyFromUtf8("{"));
+
     /// <summary>Ends the task, or the part on one source, as the scheduler does: with all keys of its shards.</summary>
     public void Stop(params string[] sources)
     {

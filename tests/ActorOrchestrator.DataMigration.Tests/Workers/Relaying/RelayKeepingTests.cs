@@ -53,6 +53,28 @@ public sealed class RelayKeepingTests : IWorkerDesk
     }
 
     [Fact]
+    public void A_copy_is_not_deleted_because_its_source_cannot_be_read()
+    {
+        Serve(hasRelay: true);
+
+        _worker.Put(Keys.Sources.At("s1").Key, Google.Protobuf.ByteString.CopyFromUtf8("{"));
+        Settle();
+
+        Assert.Null(Use(Relay));
+    }
+
+    [Fact]
+    public void A_copy_keeps_all_for_a_subtask_whose_stage_cannot_be_read()
+    {
+        Serve(hasRelay: true);
+
+        _worker.Put(Keys.SubtaskStages.At(Subtask).Key, Google.Protobuf.ByteString.CopyFromUtf8("{"));
+        Settle();
+
+        Assert.Equal("", _orders.Subtasks[Relay].Purge!.NeededFrom);
+    }
+
+    [Fact]
     public void Who_is_named_copies_a_log_without_serving_its_source()
     {
         _worker.Put(Keys.RelayWorkers, "w1", new RelayRecord("s1"));

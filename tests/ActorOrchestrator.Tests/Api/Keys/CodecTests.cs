@@ -94,6 +94,7 @@ public sealed class CodecTests
         Assert.Contains("AO-TXN-3019", Assert.Throws<MalformedKeyException>(() => bad.OrElse(1)).Message);
         Assert.Equal(5, snapshot.Get(App.Numbers, "good").OrElse(1));
         Assert.IsType<Lookup<long>.Absent>(snapshot.Get(App.Numbers, "none"));
+        Assert.Equal(["bad", "good"], snapshot.Lookups(App.Numbers).Select(entry => entry.Key));
         Assert.True(snapshot.Get(App.Numbers, "good").TryGet(out long good));
         Assert.False(snapshot.Get(App.Numbers, "none").TryGet(out _));
         Assert.Equal(5, good);

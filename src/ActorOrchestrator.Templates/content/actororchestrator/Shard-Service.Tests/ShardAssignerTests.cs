@@ -13,6 +13,8 @@ public sealed class ShardAssignerTests
         tester.Join("ann");
         tester.Join("bob");
 
+        // A value that cannot be read must not stop the others.
+        tester.Put(ShardAssigner.Owners.At(3).Key, Google.Protobuf.ByteString.CopyFrom(0xE9));
         tester.Tick();
 
         Assert.Equal(3, tester.Snapshot.All(ShardAssigner.Owners).Count(shard => shard.Value == "ann"));

@@ -23,7 +23,8 @@ public sealed class ShardAssigner : IReactor
         [
             .. from shard in Enumerable.Range(0, alive.Length == 0 ? 0 : ShardCount)
                let owner = alive[shard % alive.Length]
-               where snapshot.Get(Owners, shard).OrElse("") != owner
+               // An owner that cannot be read is replaced, too. OrElse would throw, and stop all shards.
+               where (snapshot.Get(Owners, shard) as Lookup<string>.Found)?.Value != owner
                select (shard, owner),
         ];
 
