@@ -39,7 +39,8 @@ internal static class HealthJudge
     {
         switch (tree.Phase)
         {
-            case TreePhase.Gating:
+            // A process that knows what it waits for is ready: a rolling update stops the older ones only then.
+            case TreePhase.Gating when tree.Troubles.IsEmpty:
                 yield return new HealthFinding(
                     HealthStatus.Unhealthy, "AO-TRE-2704", $"{tree.Reactor}: {tree.WaitsFor}", tree.WaitsSince);
                 break;

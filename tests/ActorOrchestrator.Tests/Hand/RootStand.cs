@@ -76,7 +76,14 @@ internal sealed class RootStand
         return started;
     }
 
-    public void OpenStandalone() => Tell(NewSession() with { Member = null }, Standalone);
+    public void OpenStandalone()
+    {
+        Tell(NewSession() with { Member = null }, Standalone);
+        Wait(TimeSpan.FromSeconds(0.1));
+    }
+
+    public void StoreVersion(string version) =>
+        _etcd.Foreign(new Testing.Model.Faults.ForeignWrite($"{Setting.Reserved.SchemaVersion}", version));
 
     /// <summary>Registers, and wins the election.</summary>
     public Leading Lead()

@@ -111,8 +111,8 @@ internal static class TreeCatalogue
         new(
             "AO-TRE-2704",
             "The stored keys are older than this program.",
-            "The leader has not migrated them yet, or still runs an older version.",
-            "Wait for the leader, or let a member of this version lead."),
+            "Members of an older version still run, or the migration is under way. This process writes nothing.",
+            "Let the update go on: the keys are migrated when the last older member has stopped."),
         new(
             "AO-TRE-2705",
             "The stored keys could not be migrated.",

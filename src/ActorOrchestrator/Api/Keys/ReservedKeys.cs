@@ -39,6 +39,9 @@ internal sealed class ReservedKeys
 
     public EtcdKey SchemaVersion => EtcdKey.Of(Root + "schema-version");
 
+    /// <summary>The schema versions that sessions have declared, each under its lease.</summary>
+    public KeyPrefix Declarations => KeyPrefix.Own(Root + "schema");
+
     public EtcdKey Migration => EtcdKey.Of(Root + "migration");
 
     /// <summary>E17: the token of the last leader that has resigned.</summary>

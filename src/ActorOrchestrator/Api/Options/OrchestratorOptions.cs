@@ -139,6 +139,8 @@ public sealed partial class OrchestratorOptions
     public TimeSpan AskTimeout { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(10);
 
     /// <summary>The version of the stored keys that this program understands.</summary>
+    /// <remarks>While members of an older version run, this process is ready, but runs no reactor and refuses writes.
+    /// When the last of them has left, the keys are migrated; see <see cref="AddMigration"/>.</remarks>
     /// <value>The default is 1; 1 at least.</value>
     [Allowed("1", "")]
     [EditorBrowsable(EditorBrowsableState.Never)]

@@ -51,6 +51,26 @@ public sealed partial class Snapshot
         }
     }
 
+    /// <summary>The snapshot after a transaction on it, for a writer that is alone and has no watch.</summary>
+    internal Snapshot After(IEnumerable<RequestOp> writes, long revision, ReservedKeys own)
+    {
+        (KeyMap keys, KeyMap reserved) = (Keys, Reserved);
+        foreach (RequestOp write in writes)
+        {
+            var key = new EtcdKey(write.RequestPut?.Key ?? write.RequestDeleteRange.Key);
+            KeyState? old = keys.Find(key) ?? reserved.Find(key);
+            (keys, reserved) = (keys.Remove(key), reserved.Remove(key));
+            if (write.RequestPut is { } put)
+            {
+                var state = new KeyState(
+                    key, put.Value, old?.CreateRevision ?? revision, revision, (old?.Version ?? 0) + 1, put.Lease);
+                (keys, reserved) = own.Has(key) ? (keys, reserved.Set(state)) : (keys.Set(state), reserved);
+            }
+        }
+
+        return new Snapshot(Prefix, revision, keys, reserved, ChangeSet.None, [], Members, Quarantine);
+    }
+
     private static async Task<Snapshot> ReadOnceAsync(
         IEtcdClient etcd, KeyPrefix prefix, ReservedKeys own, ICodec<MemberInfo> codec, Snapshot? earlier,
         CancellationToken stop)

@@ -85,6 +85,12 @@ internal sealed partial class OrchestratorTelemetry
     private partial void LogDrainPhaseShort(string code, int seconds);
 
     [LoggerMessage(
+        2720, LogLevel.Information,
+        "{Code} Version {Stored} is stored, this program has {Own}. It waits until the last older member has left.",
+        EventName = "SchemaOlder")]
+    private partial void LogSchemaOlder(string code, long stored, int own);
+
+    [LoggerMessage(
         2704, LogLevel.Information, "The stored keys were migrated from version {From} to {To}.",
         EventName = "Migrated")]
     public partial void Migrated(int from, int to);

@@ -65,6 +65,8 @@ internal sealed partial class OrchestratorTelemetry(
     public void DrainPhaseShort(TimeSpan needed) =>
         LogDrainPhaseShort("AO-TXN-3016", (int)Math.Ceiling(needed.TotalSeconds));
 
+    public void SchemaOlder(long stored, int own) => LogSchemaOlder("AO-TRE-2704", stored, own);
+
     public void MigrationFailed(string reason) => LogMigrationFailed("AO-TRE-2705", reason);
 
     public void SchemaNewer(long stored, int own) => LogSchemaNewer("AO-TRE-2703", stored, own);

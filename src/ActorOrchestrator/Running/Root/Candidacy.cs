@@ -71,7 +71,8 @@ internal sealed class Candidacy(
     /// <summary>Enters the election, unless something speaks against it.</summary>
     public void Join()
     {
-        if (!WantsToLead || state is not { Session: { } session, Phase: OrchestratorPhase.Running })
+        if (!WantsToLead
+            || state is not { Session: { } session, Phase: OrchestratorPhase.Running, IsSchemaChecked: true })
         {
             return;
         }

@@ -22,6 +22,10 @@ internal sealed class CommandRouter(ICarrier carrier, RootState state, Trees tre
             case (null, _):
                 carrier.Send(sender, Refusals.Unknown(command.Reactor, Reactors.Select(reactor => reactor.Name)));
                 break;
+            case (_, Submit or SendInput) when state.SchemaTrouble is var (trouble, _):
+                // The leader would store this program's form among keys of another version.
+                carrier.Send(sender, new Refused(trouble.Code, $"Nothing was written: {trouble.Reason}"));
+                break;
             case ({ Scope: ReactorScope.Owner } slot, Submit { Groups: [{ IsAsked: true } write] })
                 when !state.IsLeading || !slot.IsReady || forwarder.HasEarlier(write, slot.Reactor):
                 forwarder.Send(write, slot.Reactor, sender);

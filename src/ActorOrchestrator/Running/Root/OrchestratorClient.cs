@@ -15,11 +15,13 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
     /// <summary>Asks who leads, in the name of somebody.</summary>
     public void ReadLeader(IPeer asker) => _ = ReadLeaderAsync(asker);
 
-    /// <summary>Reads the version of the stored keys; then <see cref="SchemaRead"/>.</summary>
-    public void ReadSchema() => _ = ReadSchemaAsync();
+    /// <summary>Declares this program's version under some leases, and reads that of the stored keys; then
+    /// <see cref="SchemaRead"/>.</summary>
+    public void ReadSchema(SchemaQuery query, ImmutableArray<long> leases) => _ = ReadSchemaAsync(query, leases);
 
-    /// <summary>Brings the stored keys to this program's version; then <see cref="SchemaRead"/>.</summary>
-    public void Migrate(long from, FenceToken fence, FenceGate gate) => _ = MigrateAsync(from, fence, gate);
+    /// <summary>Brings the stored keys to this program's version; then <see cref="MigrationEnded"/>.</summary>
+    public void Migrate(SchemaRead read, StoredSchema stored, FenceToken fence, FenceGate gate) =>
+        _ = MigrateAsync(new SchemaMigrationClient(setting, read, stored, fence), gate);
 
     public void Dispose()
     {
@@ -45,43 +47,33 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
         asker.Tell(answer, loop);
     }
 
-    private async Task ReadSchemaAsync()
+    private async Task ReadSchemaAsync(SchemaQuery query, ImmutableArray<long> leases)
     {
         SchemaRead read;
         try
         {
-            read = new SchemaRead(await SchemaClient.ReadAsync(setting, _stopping.Token).ConfigureAwait(false), null);
+            read = await SchemaClient.ReadAsync(setting, query, leases, _stopping.Token).ConfigureAwait(false);
         }
         catch (Exception failure)
         {
-            read = new SchemaRead(0, StoreFailure.Of(failure));
+            read = new SchemaRead(query, "") { Failure = StoreFailure.Of(failure) };
         }
 
         loop.Tell(read, loop);
     }
 
-    private async Task MigrateAsync(long from, FenceToken fence, FenceGate gate)
+    private async Task MigrateAsync(SchemaMigrationClient migration, FenceGate gate)
     {
-        SchemaRead read;
+        MigrationEnded ended;
         try
         {
-            await SchemaClient.MigrateAsync(setting, from, fence, gate, _stopping.Token).ConfigureAwait(false);
-            read = new SchemaRead(await SchemaClient.ReadAsync(setting, _stopping.Token).ConfigureAwait(false), null);
+            ended = new MigrationEnded(await migration.RunAsync(gate, _stopping.Token).ConfigureAwait(false), null);
         }
         catch (Exception failure)
         {
-            read = new SchemaRead(from, StoreFailure.Of(failure)) { IsMigration = true };
+            ended = new MigrationEnded(HasWritten: false, StoreFailure.Of(failure));
         }
 
-        loop.Tell(read, loop);
+        loop.Tell(ended, loop);
     }
-}
-
-/// <summary>The version of the stored keys, or why it is not known.</summary>
-/// <param name="Version">0 if none is stored.</param>
-/// <param name="Failure">Null if it is known.</param>
-internal sealed record SchemaRead(long Version, StoreFailure? Failure) : IInnerMessage
-{
-    /// <summary>Whether a migration has failed.</summary>
-    public bool IsMigration { get; init; }
 }

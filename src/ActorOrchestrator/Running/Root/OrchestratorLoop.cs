@@ -40,8 +40,8 @@ internal sealed class OrchestratorLoop : Loop
         _listeners = new Listeners(carrier, setting, _state);
         _sessions = new Sessions(carrier, setting, _state);
         _trees = new Trees(carrier, setting, _state);
-        _schema = new SchemaGate(carrier, setting, _state, _client, _trees, _listeners);
         _candidacy = new Candidacy(carrier, setting, _state, _trees, _listeners);
+        _schema = new SchemaGate(carrier, setting, _state, _client, _trees, _candidacy, _listeners);
         _shutdown = new Shutdown(carrier, setting, _state, _sessions, _trees, _candidacy, _listeners);
         _supervisor = new Supervisor(carrier, setting, _state, _sessions, _trees, _candidacy, _shutdown, _listeners);
         _status = new StatusCollector(carrier, setting, _state, _trees, _listeners);
@@ -108,7 +108,7 @@ internal sealed class OrchestratorLoop : Loop
                 _listeners.StartActors();
                 return true;
             case SchemaGate.ReadDue:
-                _client.ReadSchema();
+                _schema.Check();
                 return true;
             default:
                 return false;
@@ -137,7 +137,7 @@ internal sealed class OrchestratorLoop : Loop
                 return true;
             case Leading leading when !_state.IsResigning: // E14: else it was won a moment too late, and is given back.
                 _candidacy.OnTenure(leading);
-                _client.ReadSchema();
+                _schema.Check();
                 _trees.Plan();
                 return true;
             case Retired retired:
@@ -151,6 +151,9 @@ internal sealed class OrchestratorLoop : Loop
             case SchemaRead read:
                 OnSchemaRead(read);
                 return true;
+            case MigrationEnded ended:
+                _schema.OnMigrated(ended);
+                return true;
             default:
                 return message is SessionLost or Leading;
         }
@@ -162,10 +165,10 @@ internal sealed class OrchestratorLoop : Loop
         if (started.Member is not null)
         {
             _listeners.Publish(new OrchestratorEvent.SessionStarted(started.Incarnation, started.Session.LeaseId));
-            _client.ReadSchema();
-            _candidacy.Join();
+            _schema.OnMemberSession();
         }
 
+        _schema.Check();
         _trees.Plan();
     }
 
@@ -185,7 +188,13 @@ internal sealed class OrchestratorLoop : Loop
         if (!_schema.OnRead(read))
         {
             _state.Phase = OrchestratorPhase.Stopped;
+            foreach (TreeSlot slot in _trees.Live)
+            {
+                _trees.Drop(slot);
+            }
+
             _candidacy.StopCampaign();
+            _sessions.Close();
             _sessions.DropMember();
         }
     }

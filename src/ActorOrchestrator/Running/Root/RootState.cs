@@ -45,6 +45,17 @@ internal sealed class RootState(OrchestratorSetting setting)
     /// <summary>Whether the stored keys have this program's version (<see cref="SchemaGate"/>).</summary>
     public bool IsSchemaRight { get; set; }
 
+    /// <summary>Whether this session has found them not to be newer, and may lead (<see cref="SchemaGate"/>).</summary>
+    public bool IsSchemaChecked { get; set; }
+
+    /// <summary>The last standalone session that has found them right (<see cref="SchemaGate"/>).</summary>
+    public SessionStarted? RightStandalone { get; set; }
+
+    public bool IsStandaloneRight => Standalone is not null && ReferenceEquals(Standalone, RightStandalone);
+
+    /// <summary>Why the keys are known to have another version, and since when (<see cref="SchemaGate"/>).</summary>
+    public (Trouble What, TimeSpan At)? SchemaTrouble { get; set; }
+
     /// <summary>Whether the time for handing work over has run out (<see cref="Shutdown"/>).</summary>
     public bool IsOutOfTime { get; set; }
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using ActorOrchestrator.Api.Patches;
 using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
@@ -9,111 +8,62 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Running.Root;
 
-/// <summary>Reads the version of the stored keys, and brings them to another one, step by step.</summary>
-/// <remarks>
-/// A step and its progress are one transaction, which compares the progress that was read. So it does not matter whose
-/// answer was lost, or who crashed: whoever goes on reads the progress, and no step happens twice.
-/// </remarks>
+/// <summary>Declares this program's version, and reads that of the stored keys. It decides nothing.</summary>
 internal static class SchemaClient
 {
-    public static async Task<long> ReadAsync(OrchestratorSetting setting, CancellationToken stop)
+    /// <param name="setting">Of the orchestrator.</param>
+    /// <param name="query">What is read.</param>
+    /// <param name="leases">Those under which the version is declared first, in the same transaction.</param>
+    /// <param name="stop">Cancels it.</param>
+    public static async Task<SchemaRead> ReadAsync(
+        OrchestratorSetting setting, SchemaQuery query, ImmutableArray<long> leases, CancellationToken stop)
     {
-        RangeResponse read = await setting.Etcd.Kv
-            .RangeAsync(new RangeRequest { Key = setting.Reserved.SchemaVersion.Bytes }, default, stop)
-            .ConfigureAwait(false);
-        return read.Kvs is [var found] ? Parse(found) : 0;
-    }
-
-    /// <exception cref="MigrationException">A step cannot be done.</exception>
-    /// <exception cref="EtcdException">etcd refuses it.</exception>
-    public static async Task MigrateAsync(
-        OrchestratorSetting setting, long from, FenceToken fence, FenceGate gate, CancellationToken stop)
-    {
-        long to = setting.Options.SchemaVersion;
-        MigrationStep[] steps = [.. setting.Options.Migrations.Where(step => step.To > from && step.To <= to)
-            .OrderBy(step => step.To)];
-        while (gate.IsOpen)
+        if (leases.IsEmpty && !query.WithOlder)
         {
-            Snapshot all = await Snapshot
-                .ReadAsync(setting.Etcd, setting.Root, setting.Reserved, setting.Options.MemberCodec, null, stop)
+            RangeResponse alone = await setting.Etcd.Kv
+                .RangeAsync(new RangeRequest { Key = setting.Reserved.SchemaVersion.Bytes }, default, stop)
                 .ConfigureAwait(false);
-            if ((all.Reserved.Find(setting.Reserved.SchemaVersion) is { } version ? Parse(version.Value) : 0) != from)
-            {
-                return; // Another leader was faster, or the last answer was lost and all is done.
-            }
-
-            KeyState? progress = all.Reserved.Find(setting.Reserved.Migration);
-            int next = SchemaPlan.NextStep(progress?.Value.ToStringUtf8() ?? "", from, to);
-            TxnRequest request = Plan(setting, all, fence, steps, next, from, to);
-            try
-            {
-                await setting.Etcd.Kv.TxnAsync(request, default, stop).ConfigureAwait(false);
-            }
-            catch (EtcdException lost) when (lost.Class is ErrorClass.Ambiguous or ErrorClass.Transient)
-            {
-                // The progress tells whether it was applied.
-            }
+            return new SchemaRead(query, VersionIn(alone));
         }
+
+        var declaration = ByteString.CopyFromUtf8(
+            string.Create(CultureInfo.InvariantCulture, $"{setting.Options.SchemaVersion} {setting.MemberId}"));
+        var request = new TxnRequest();
+        request.Success.AddRange(leases.Select(lease => TxnParts.Put(
+            setting.Reserved.Declarations.Key(lease.ToString("x16", CultureInfo.InvariantCulture)), declaration,
+            lease)));
+        request.Success.Add(TxnParts.Read(setting.Reserved.SchemaVersion, withValue: true));
+        if (query.WithOlder)
+        {
+            request.Success.Add(Op.Get(KeyRange.Prefix(setting.MembersPath + "/")));
+            request.Success.Add(Op.Get(setting.Reserved.Declarations.Range));
+            request.Success.Add(Op.Get(KeyRange.Prefix(setting.ElectionName + "/")));
+        }
+
+        TxnResponse answer = await setting.Etcd.Kv
+            .TxnAsync(request, new CallOptions { Repeat = RepeatRule.Idempotent }, stop).ConfigureAwait(false);
+        RangeResponse[] found = [.. answer.Responses.Skip(leases.Length).Select(one => one.ResponseRange)];
+        return new SchemaRead(query, VersionIn(found[0]))
+        {
+            Revision = answer.Header.Revision,
+            Older = query.WithOlder ? OlderIn(found, setting) : OlderProcesses.None,
+        };
     }
 
-    private static TxnRequest Plan(
-        OrchestratorSetting setting, Snapshot all, FenceToken fence, MigrationStep[] steps, int next, long from,
-        long to)
-    {
-        // The progress is to a migration what the marker is to a tree.
-        ReactorOptions limits = setting.Options.Reactors[0].Options;
-        var form = new TxnForm(
-            fence, setting.Reserved.Migration, 0, setting.Reserved, limits.MaxOps - 1, limits.MaxRequestBytes);
-        var ledger = new Ledger(all, setting.Reserved);
-        long progress = all.Reserved.Find(setting.Reserved.Migration)?.ModRevision ?? 0;
-        var draft = new TxnDraft(form, ledger, SchemaPlan.Progress(from, to, next), progress);
-        if (next < steps.Length)
-        {
-            var overlay = new Overlay(all);
-            var evaluator = new GroupEvaluator(0, writeIdentical: false);
-            foreach (PatchGroup group in steps[next].Migrate(all))
-            {
-                var guarding = new Guarding(Isolation.WriteSet, AbsenceGuard.Epoch, setting.Root);
-                Evaluation evaluation = evaluator.Evaluate(overlay, group, guarding, attempt: 1);
-                string? fault = evaluation switch
-                {
-                    _ when group.Afterwards.Length > 0 => "it has a Then, which no migration runs",
-                    Evaluation.Ready ready => draft.TryAdd(ready.Scope, guarding),
-                    Evaluation.Unchanged => null,
-                    _ => evaluation.ToString(),
-                };
-                if (fault is not null)
-                {
-                    throw new MigrationException(
-                        $"Step {next + 1} to version {steps[next].To}, group {group.Name}: {fault}. A step must fit "
-                        + "into one transaction, and cannot wait or abort.");
-                }
+    private static string VersionIn(RangeResponse read) => read.Kvs is [var found] ? found.Value.ToStringUtf8() : "0";
 
-                if (evaluation is Evaluation.Ready taken)
-                {
-                    overlay.Accept(taken.Scope);
-                }
-            }
-        }
+    private static OlderProcesses OlderIn(RangeResponse[] found, OrchestratorSetting setting) => OlderProcesses.Of(
+        setting.Options.SchemaVersion,
+        from member in found[1].Kvs
+        where VersionIn(found[0]) is not "0"
+        select (member.Lease, OrchestratorSetting.MemberOf(member, setting.Options.MemberCodec).Id),
+        [.. found[2].Kvs.Select(Declared)],
+        found[3].Kvs.Select(candidate => candidate.Lease));
 
-        TxnRequest request = draft.Build().Request;
-        if (next >= steps.Length - 1)
-        {
-            string version = to.ToString(CultureInfo.InvariantCulture);
-            request.Success.Add(TxnParts.Put(setting.Reserved.SchemaVersion, ByteString.CopyFromUtf8(version), 0));
-        }
-
-        return request;
-    }
-
-    private static long Parse(KeyValue kv) => Parse(kv.Value);
-
-    private static long Parse(ByteString value) =>
-        long.TryParse(value.ToStringUtf8(), CultureInfo.InvariantCulture, out long version)
-            ? version
-            : throw new MigrationException(
-                $"The stored schema version \"{value.ToStringUtf8()}\" is not a number. Put the right one there.");
+    // One that cannot be read counts as the oldest.
+    private static (long Lease, string Name, long Version) Declared(KeyValue kv) =>
+        kv.Value.ToStringUtf8().Split(' ', 2) is [var number, var name]
+        && long.TryParse(number, CultureInfo.InvariantCulture, out long version)
+            ? (kv.Lease, name, version)
+            : (kv.Lease, kv.Key.ToStringUtf8(), 0);
 }
-
-/// <summary>The stored keys cannot be brought to the program's version.</summary>
-internal sealed class MigrationException(string message) : Exception($"AO-TRE-2705  {message}");

@@ -88,7 +88,9 @@ internal sealed class StatusCollector(
             IsOff = slot.OffBecause is not null,
             WaitsFor = trees.WhyIdle(slot),
             Waits = WaitReason.Fenced,
-            Troubles = slot.Failure is var (what, at) ? [what with { Since = setting.Now - at }] : [],
+            Troubles = (slot.Failure ?? state.SchemaTrouble) is var (what, at)
+                ? [what with { Since = setting.Now - at }]
+                : [],
         };
     }
 

@@ -39,7 +39,7 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
     public void Plan()
     {
         var facts = new TreeFacts(
-            state.Session is not null, state.Standalone is not null, state.IsLeading, state.IsSchemaRight,
+            state.Session is not null, state.IsStandaloneRight, state.IsLeading, state.IsSchemaRight,
             state.IsLeaving);
         TimeSpan? earliest = null;
         foreach (TreeSlot slot in Slots)
@@ -96,10 +96,11 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
         _ when state.Hung.ContainsKey(slot) => "the reactor hangs",
         _ when state.IsLeaving => "this process is draining",
         { Scope: not ReactorScope.Standalone } when state.Session is null => "there is no session with etcd",
+        _ when state.SchemaTrouble is var (trouble, _) => trouble.Reason,
         { Scope: ReactorScope.Owner } when state.Tenure is null => state.IsEvicted
             ? "this process is evicted from the election"
             : state.Leader is { } leader ? $"{leader.Member.Id} leads" : "there is no leader yet",
-        _ when !state.IsSchemaRight => "the leader has not migrated the stored keys to this schema version yet",
+        _ when !state.IsSchemaRight => "the version of the stored keys is not known yet",
         _ => "the reactor is waiting to restart",
     };
 

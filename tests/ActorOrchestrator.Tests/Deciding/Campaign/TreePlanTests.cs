@@ -32,7 +32,8 @@ public sealed class TreePlanTests
     [InlineData(0, true, SchemaStep.Migrate)]
     [InlineData(1, false, SchemaStep.Wait)]
     internal void M1_M2_M3_Equal_starts_newer_is_refused_and_only_the_leader_migrates(
-        long stored, bool leads, SchemaStep step) => Assert.Equal(step, SchemaPlan.Decide(stored, 2, leads));
+        long stored, bool leads, SchemaStep step) =>
+        Assert.Equal(step, SchemaPlan.Decide(new StoredSchema(stored, stored), 2, leads, OlderProcesses.None));
 
     [Fact]
     public void M2_A_migration_goes_on_behind_the_last_step_that_was_committed()
@@ -40,7 +41,8 @@ public sealed class TreePlanTests
         Assert.Equal("1>3#4", SchemaPlan.Progress(1, 3, 4));
         Assert.Equal(5, SchemaPlan.NextStep("1>3#4", 1, 3));
         Assert.Equal(0, SchemaPlan.NextStep("", 1, 3));
-        Assert.Equal(0, SchemaPlan.NextStep("1>2#4", 1, 3)); // Another migration's.
+        Assert.Equal(5, SchemaPlan.NextStep("1>2#4", 1, 3));
+        Assert.Equal(0, SchemaPlan.NextStep("1>2#4", 2, 3)); // Another migration's.
         Assert.Equal(0, SchemaPlan.NextStep("11>3#4", 1, 3));
     }
 }

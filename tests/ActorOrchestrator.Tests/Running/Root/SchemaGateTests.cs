@@ -53,7 +53,8 @@ public sealed class SchemaGateTests
         root.Setting.Options.SchemaVersion = 1;
         root.Register();
 
-        root.Tell(new SchemaRead(2, null));
+        root.StoreVersion("2");
+        root.Wait(TimeSpan.FromSeconds(2));
 
         Assert.Equal(("AO-TRE-2703", 4), Assert.Single(root.Failures));
         Assert.Equal([root.Campaign, root.Session], root.Carrier.Stopped);
