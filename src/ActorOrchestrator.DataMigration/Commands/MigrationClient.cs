@@ -63,7 +63,8 @@ public sealed class MigrationClient
         var value = new ArrayBufferWriter<byte>();
         Codec.Write(new CommandRecord(sent, By), value);
         Delivery delivery = await _mailbox
-            .SendAsync(ByteString.CopyFrom(value.WrittenSpan), patience, cancellationToken).ConfigureAwait(false);
+            .SendAsync(ByteString.CopyFrom(value.WrittenSpan), patience, condition: null, cancellationToken)
+            .ConfigureAwait(false);
         if (delivery is Delivery.Failed failed)
         {
             ExceptionDispatchInfo.Throw(failed.Failure);

@@ -16,6 +16,9 @@ internal abstract record Delivery
     /// <param name="TimedOut">False if it was removed early, because its lease or its watch was lost.</param>
     public sealed record Withdrawn(bool TimedOut) : Delivery;
 
+    /// <summary>It was not stored, since its condition does not hold.</summary>
+    public sealed record Unmet : Delivery;
+
     /// <summary>etcd has failed.</summary>
     /// <param name="Failure">How.</param>
     /// <param name="MayBeDone">Whether it may have been carried out, or may still be. If not, it was never stored.

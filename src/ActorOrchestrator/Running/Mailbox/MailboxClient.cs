@@ -1,4 +1,5 @@
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Running.Mailbox;
@@ -30,14 +31,16 @@ internal sealed class MailboxClient(IEtcdClient etcd, string folder, TimeProvide
     /// <summary>Stores a request, and waits for its answer.</summary>
     /// <param name="request">The value of its key.</param>
     /// <param name="timeout">How long the leader has; then the request is withdrawn.</param>
+    /// <param name="condition">What must hold for it to be stored; null for nothing.</param>
     /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
-    public async Task<Delivery> SendAsync(ByteString request, TimeSpan timeout, CancellationToken cancel)
+    public async Task<Delivery> SendAsync(
+        ByteString request, TimeSpan timeout, Compare? condition, CancellationToken cancel)
     {
         long start = time.GetTimestamp();
         for (TimeSpan left = timeout; ;)
         {
-            Delivery delivery = await Enter(left).SendAsync(request, left, cancel).ConfigureAwait(false);
+            Delivery delivery = await Enter(left).SendAsync(request, left, condition, cancel).ConfigureAwait(false);
             left = timeout - time.GetElapsedTime(start);
             if (delivery is not Delivery.Withdrawn { TimedOut: false } || left <= TimeSpan.Zero)
             {

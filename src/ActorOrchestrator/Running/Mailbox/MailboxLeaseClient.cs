@@ -100,7 +100,8 @@ internal sealed class MailboxLeaseClient
     }
 
     /// <inheritdoc cref="MailboxClient.SendAsync"/>
-    public async Task<Delivery> SendAsync(ByteString value, TimeSpan timeout, CancellationToken cancel)
+    public async Task<Delivery> SendAsync(
+        ByteString value, TimeSpan timeout, Compare? condition, CancellationToken cancel)
     {
         Request? request = null;
         Delivery? delivery = null;
@@ -114,7 +115,7 @@ internal sealed class MailboxLeaseClient
             }
 
             request = Register();
-            return delivery = await PutAsync(request, value, cancel).ConfigureAwait(false)
+            return delivery = await PutAsync(request, value, condition, cancel).ConfigureAwait(false)
                 ?? await HearAsync(request, timeout, cancel).ConfigureAwait(false);
         }
         catch (EtcdException failure)
@@ -178,7 +179,8 @@ internal sealed class MailboxLeaseClient
     }
 
     /// <returns>Null if it is stored.</returns>
-    private async Task<Delivery?> PutAsync(Request request, ByteString value, CancellationToken cancel)
+    private async Task<Delivery?> PutAsync(
+        Request request, ByteString value, Compare? condition, CancellationToken cancel)
     {
         // A repeated put must not overwrite the answer.
         var put = new TxnRequest
@@ -186,6 +188,11 @@ internal sealed class MailboxLeaseClient
             Compare = { Guard.CreateRevision(KeyRange.Single(request.Key)).EqualTo(0) },
             Success = { Op.Put(request.Key, value, _lease) },
         };
+        if (condition is not null)
+        {
+            put.Compare.Add(condition);
+        }
+
         lock (_gate)
         {
             while (put.Success.Count <= DeletesPerPut && _answered.TryDequeue(out ByteString? answered))
@@ -204,6 +211,11 @@ internal sealed class MailboxLeaseClient
             {
                 // The store was restored from a backup: the watch waits for revisions that are yet to come.
                 OnWatchLost();
+            }
+
+            if (!stored.Succeeded && condition is not null)
+            {
+                return new Delivery.Unmet();
             }
         }
         catch (EtcdException failure) when (failure.Class is not ErrorClass.Ambiguous)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorOrchestrator.Api.Commands;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Deciding.Forwarding;
@@ -22,6 +23,7 @@ internal sealed class OrderClient : IDisposable
     private readonly KeyPrefix _prefix;
     private readonly IPeer _loop;
     private readonly MailboxClient _mailbox;
+    private readonly Compare _isOwnVersion;
 
     public OrderClient(OrchestratorSetting setting, ReactorRegistration reactor, IPeer loop, bool staysOpen)
     {
@@ -29,6 +31,8 @@ internal sealed class OrderClient : IDisposable
         Folder = reactor.KeysOf(setting.Options, setting.MemberId).Orders;
         Outbox = new Outbox(reactor.Options);
         _mailbox = new MailboxClient(setting.Etcd, Folder.Text, setting.Time, staysOpen);
+        _isOwnVersion = Guard.Value(KeyRange.Single(setting.Reserved.SchemaVersion.Bytes))
+            .EqualTo(setting.Options.SchemaVersion.ToString(CultureInfo.InvariantCulture));
     }
 
     /// <summary>Where the leader looks for orders.</summary>
@@ -92,6 +96,11 @@ internal sealed class OrderClient : IDisposable
             case Delivery.Failed failed:
                 OnFailed(letter, StoreFailure.Of(failed.Failure), failed.MayBeDone);
                 break;
+            case Delivery.Unmet:
+                Outbox.OnFailed(letter, new GroupOutcome.Abandoned(
+                    "AO-TRE-2703",
+                    "The stored keys have another schema version than this program. Ask another member."));
+                break;
             default:
                 Outbox.OnWithdrawn(letter);
                 break;
@@ -144,7 +153,7 @@ internal sealed class OrderClient : IDisposable
             ByteString value = letter.Entries is [var only]
                 ? OrderCodec.BytesOf(OrderCodec.Orders, only.Order)
                 : BatchCodec.Write(letter.Entries.ConvertAll(entry => entry.Order));
-            delivery = await _mailbox.SendAsync(value, timeout, stop).ConfigureAwait(false);
+            delivery = await DeliverAsync(value, timeout, stop).ConfigureAwait(false);
         }
         catch (Exception failure)
         {
@@ -152,6 +161,36 @@ internal sealed class OrderClient : IDisposable
         }
 
         Tell(new Delivered(this, letter, delivery), stop);
+    }
+
+    // A process forwards also without a session, when no migration waits for it. So each letter proves that the keys
+    // are still of this program's version; those that are stored already, the migration withdraws.
+    private async Task<Delivery> DeliverAsync(ByteString value, TimeSpan timeout, CancellationToken stop)
+    {
+        Delivery delivery = await _mailbox.SendAsync(value, timeout, _isOwnVersion, stop).ConfigureAwait(false);
+        if (delivery is not Delivery.Unmet)
+        {
+            return delivery;
+        }
+
+        RangeResponse version;
+        try
+        {
+            version = await _setting.Etcd.Kv.RangeAsync(new RangeRequest { Key = _isOwnVersion.Key }, default, stop)
+                .ConfigureAwait(false);
+        }
+        catch (EtcdException failure)
+        {
+            return new Delivery.Failed(failure, MayBeDone: false);
+        }
+
+        return version.Kvs switch
+        {
+            // The first leader has yet to store a version.
+            [] => await _mailbox.SendAsync(value, timeout, condition: null, stop).ConfigureAwait(false),
+            [var stored] when stored.Value == _isOwnVersion.Value => new Delivery.Withdrawn(TimedOut: false),
+            _ => delivery,
+        };
     }
 
     // The application's functions run where the read completes, so a slow one does not hold up the loop.

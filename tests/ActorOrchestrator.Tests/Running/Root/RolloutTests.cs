@@ -152,6 +152,19 @@ public sealed class RolloutTests
     }
 
     [Fact]
+    public async Task An_old_process_that_has_drained_forwards_no_write_after_the_migration()
+    {
+        TestMember old = (await StartAsync(1))[0];
+        await old.AskAsync(new Drain());
+        await _cluster.AddMemberAsync(Program(2));
+        await AssertMigratedAsync();
+
+        WriteResult result = await PutAsync(old);
+
+        Assert.Equal("AO-TRE-2703", Assert.IsType<WriteResult.Refused>(result).Code);
+    }
+
+    [Fact]
     public async Task After_a_first_step_has_failed_the_old_program_can_come_back()
     {
         _failingStep = 1;
