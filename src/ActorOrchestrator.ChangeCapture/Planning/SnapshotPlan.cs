@@ -24,6 +24,14 @@ internal sealed class SnapshotPlan
             ? order
             : string.CompareOrdinal(one.Table, other.Table));
 
+    /// <summary>How many rows to ask for next: as many as fill a batch, if they are like those of the last chunk.
+    /// </summary>
+    /// <param name="asked">Rows that the last chunk asked for.</param>
+    /// <param name="rows">Rows that it had.</param>
+    /// <param name="bytes">Their size.</param>
+    public static int NextRows(int asked, int rows, long bytes) => (int)Math.Clamp(
+        (long)Limits.BatchBytes * rows / Math.Max(1, bytes), 1, Math.Min(asked * 4, Limits.BatchChanges));
+
     /// <returns>The table to read and the key to read after; null if all are done.</returns>
     public (QualifiedName Table, ImmutableArray<string> After)? Next(SnapshotJob job)
     {

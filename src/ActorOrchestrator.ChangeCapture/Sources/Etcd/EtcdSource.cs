@@ -12,8 +12,6 @@ namespace ActorOrchestrator.ChangeCapture.Sources.Etcd;
 /// <summary>The keys of a prefix as the table <c>etcd.kv</c>. Position and ts are the revision.</summary>
 internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChangeSource
 {
-    private const int ChunkKeys = 256;
-
     private readonly KeyRange _range = KeyRange.Prefix(spec.Prefix);
     private readonly ChangeTable _table = new(
         "etcd", "kv",
@@ -24,6 +22,8 @@ internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChange
             new("version", ColumnKind.Integer), new("lease", ColumnKind.Integer),
         ],
         [0]);
+
+    private int _chunkKeys = Limits.FirstChunkRows;
 
     public async Task<ImmutableArray<Finding>> CheckAsync(CancellationToken stop)
     {
@@ -146,7 +146,10 @@ internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChange
         }
 
         ByteString from = after is [var last] ? ByteString.CopyFrom([.. Convert.FromHexString(last), 0]) : _range.Key;
-        RangeResponse page = await RangeAsync(from, ChunkKeys, stop).ConfigureAwait(false);
+        RangeResponse page = await RangeAsync(from, _chunkKeys, stop).ConfigureAwait(false);
+        _chunkKeys = page.More
+            ? SnapshotPlan.NextRows(_chunkKeys, page.Kvs.Count, page.CalculateSize())
+            : Limits.FirstChunkRows;
         ChangeOrigin origin = OriginAt(cursor.Ts, context.Time.GetUtcNow());
         Change[] rows =
         [

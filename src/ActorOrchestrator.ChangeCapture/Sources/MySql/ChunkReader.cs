@@ -80,8 +80,7 @@ internal sealed class ChunkReader(SourceContext context, SqlSession server)
             var order = new ReadOnlyMemory<byte>?[shape.Table.Key.Length];
             await server.ScanAsync(shape.Select(after, _rows), Take, stop).ConfigureAwait(false);
             last = selected < _rows && selected == rows.Count ? [] : shape.KeyOf(order);
-            _rows = last.IsEmpty ? Limits.FirstChunkRows : (int)Math.Clamp(
-                (long)Limits.BatchBytes * rows.Count / bytes, 1, Math.Min(_rows * 4, Limits.BatchChanges));
+            _rows = last.IsEmpty ? Limits.FirstChunkRows : SnapshotPlan.NextRows(_rows, rows.Count, bytes);
 
             void Take(ReadOnlyMemory<byte>?[] row)
             {
