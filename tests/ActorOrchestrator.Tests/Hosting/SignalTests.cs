@@ -31,7 +31,7 @@ public sealed class SignalTests
 
     private static async Task<string> StopAsync(string way, string etcd)
     {
-        await using var shop = ToolProcess.Start("dotnet", [typeof(SignalledShop).Assembly.Location, way, etcd]);
+        await using ToolProcess shop = Program.Start(nameof(SignalledShop), way, etcd);
         string url = await shop.LineAsync(line => line.StartsWith("http://", StringComparison.Ordinal), "its address");
         using var web = new HttpClient(new SocketsHttpHandler { UseProxy = false });
         Task<string> answer = web.GetStringAsync(new Uri($"{url}/order"));
@@ -41,7 +41,7 @@ public sealed class SignalTests
         await shop.EndAsync("its end");
 
         await using var client = EtcdClient.Connect(etcd);
-        KeyValue? position = await client.Kv.GetAsync($"/{way}/work/position");
+        KeyValue? position = await client.Kv.GetAsync($"/{way}/job/position");
         await ((Task)answer).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         string written = answer.IsCompletedSuccessfully ? await answer : "no answer";
         return $"{way}: {written}, position {position?.Value.ToStringUtf8() ?? "none"}, exit code {shop.ExitCode}";

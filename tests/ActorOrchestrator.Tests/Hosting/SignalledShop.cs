@@ -13,10 +13,10 @@ internal static class SignalledShop
     // Akka's phase waits for 5 seconds by default, and so does the host below.
     private static readonly TimeSpan Needed = TimeSpan.FromSeconds(6);
 
-    /// <param name="args">How the orchestrator is added, which is also its prefix; the address of etcd.</param>
-    public static async Task Main(string[] args)
+    /// <param name="way">How the orchestrator is added, which is also its prefix.</param>
+    /// <param name="etcd">The address of etcd.</param>
+    public static async Task RunAsync(string way, string etcd)
     {
-        (string way, string etcd) = (args[0], args[1]);
         var prefix = KeyPrefix.Of($"/{way}/");
         SingleKey<long> order = KeySchema.Under(prefix).Single("order", Codec.Int64);
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
@@ -25,7 +25,7 @@ internal static class SignalledShop
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(5));
         Add(builder.Services, way, prefix, o =>
         {
-            o.UseEtcd(etcd).AddReactor("worker", prefix.Below("work"), () => new Worker(prefix), ReactorScope.Member);
+            o.UseEtcd(etcd).AddReactor("worker", prefix.Below("job"), () => new Worker(prefix), ReactorScope.Member);
             o.Root = prefix;
             o.DrainTimeout = way is "cut" ? TimeSpan.FromSeconds(1) : TimeSpan.FromMinutes(1);
         });
@@ -73,7 +73,7 @@ internal static class SignalledShop
     private sealed class Worker(KeyPrefix prefix) : IReactor
     {
         private readonly SingleKey<long> _position =
-            KeySchema.Under(prefix.Below("work")).Single("position", Codec.Int64);
+            KeySchema.Under(prefix.Below("job")).Single("position", Codec.Int64);
 
         private long? _since;
 

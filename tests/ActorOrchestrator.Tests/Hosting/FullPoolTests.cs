@@ -1,0 +1,36 @@
+using ActorOrchestrator.EtcdServer;
+
+namespace ActorOrchestrator.Tests.Hosting;
+
+/// <summary>
+/// Goal: neither the renewal of a lease nor its deadline needs the thread pool.
+/// Method: a process whose pool runs nothing at all, behind a proxy that first cuts its connections, then refuses them.
+/// </summary>
+[Trait(Tier.Name, Tier.Slow)]
+public sealed class FullPoolTests
+{
+    [Fact]
+    public async Task A_leader_with_a_full_pool_keeps_its_session_and_learns_when_it_is_cut_off()
+    {
+        await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync(new EtcdServerOptions());
+        await using var proxy = new TcpProxy(new Uri($"{etcd.Address}").Port);
+        await using var client = EtcdClient.Connect($"{etcd.Address}");
+        await using ToolProcess leader = Program.Start(nameof(StarvedLeader), $"http://127.0.0.1:{proxy.Port}");
+        await leader.LineAsync(line => line is "full", "its tenure");
+        long[] before = await LeasesAsync();
+
+        proxy.Cut();
+        await RealTime.DelayAsync(StarvedLeader.Ttl * 1.5);
+
+        Assert.NotEmpty(before);
+        Assert.Equal(before, await LeasesAsync());
+        Assert.DoesNotContain("over", leader.Output.Split('\n'));
+
+        proxy.Refuse();
+        proxy.Cut();
+        await leader.LineAsync(line => line is "over", "the end of its tenure");
+
+        async Task<long[]> LeasesAsync() =>
+            [.. (await client.Kv.GetAsync(KeyRange.Prefix("/"))).Kvs.Select(key => key.Lease).Where(id => id != 0)];
+    }
+}
