@@ -198,7 +198,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
             Board = _board,
             Events = _events,
             Services = _services,
-            Reactors = new ReactorMaker(_services),
+            Reactors = new ReactorService(_services),
             Fail = Fail,
         };
     }

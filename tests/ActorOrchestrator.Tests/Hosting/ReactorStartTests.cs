@@ -71,7 +71,7 @@ public sealed class ReactorStartTests
         var made = new List<Counted>();
         var reactor = new ReactorRegistration(
             "r", Hosts.Prefix, ReactorScope.Owner, new ReactorOptions(), _ => new Counted(made, new()));
-        var maker = new ReactorMaker(services: null);
+        var maker = new ReactorService(services: null);
 
         maker.MakeFirst(reactor);
         IReactor[] taken = [maker.Make(reactor).Reactor, maker.Make(reactor).Reactor];
@@ -80,7 +80,7 @@ public sealed class ReactorStartTests
 
         Assert.Equal(made, taken);
         Assert.Equal([false, false], made.Select(one => one.IsDisposed));
-        maker = new ReactorMaker(services: null);
+        maker = new ReactorService(services: null);
         maker.MakeFirst(reactor);
         await maker.DisposeAsync();
         Assert.True(made[2].IsDisposed);

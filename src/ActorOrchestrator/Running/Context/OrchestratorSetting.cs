@@ -58,7 +58,7 @@ internal sealed record OrchestratorSetting
     public IServiceProvider? Services { get; init; }
 
     /// <summary>Makes a reactor for each tree.</summary>
-    public ReactorMaker Reactors { get; init; } = new(services: null);
+    public ReactorService Reactors { get; init; } = new(services: null);
 
     /// <summary>Told when the orchestrator cannot go on: code, reason, exit code of the process.</summary>
     public required Action<string, string, int> Fail { get; init; }

@@ -7,6 +7,9 @@ internal sealed partial class OrchestratorTelemetry
 {
     private readonly ILogger _log = logs.CreateLogger($"ActorOrchestrator.{name}");
 
+    /// <summary>For parts of the client that log by themselves.</summary>
+    public ILogger Log => _log;
+
     [LoggerMessage(
         1000, LogLevel.Information, "{Member} joined the election.",
         EventName = "CandidateQueued")]

@@ -9,8 +9,6 @@ internal sealed partial class OrchestratorTelemetry(
 {
     private const int ToldFailures = 3;
 
-    public ILogger Log => _log;
-
     public TreeTelemetry Of(string reactor) => new(
         instruments, logs.CreateLogger($"ActorOrchestrator.{name}.{reactor}"), reactor, slowTick(reactor));
 

@@ -91,28 +91,21 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
         _current = null;
         ending.OnClosed.Unregister();
         ending.Lost.Fire(isUrgent: true);
-        _ = DisposeAsync(ending.Instance);
-    }
+        Watchdog.Call call = _tree.Watchdog.Enter("the reactor's disposal", _tree.Options.TickBudget);
+        _isDisposing = ReactorService.BeginDisposal(ending.Instance, (fault, isLater) =>
+        {
+            if (fault is not null)
+            {
+                _tree.Telemetry.DisposeThrew(fault);
+            }
 
-    private async Task DisposeAsync(ReactorInstance instance)
-    {
-        using Watchdog.Call call = _tree.Watchdog.Enter("the reactor's disposal", _tree.Options.TickBudget);
-        ValueTask disposal = instance.DisposeAsync();
-        bool isLater = !disposal.IsCompleted;
-        _isDisposing = isLater;
-        try
-        {
-            await disposal.ConfigureAwait(false);
-        }
-        catch (Exception fault)
-        {
-            _tree.Telemetry.DisposeThrew(fault);
-        }
+            if (isLater)
+            {
+                carrier.Send(carrier.Self, new Disposed());
+            }
 
-        if (isLater)
-        {
-            carrier.Send(carrier.Self, new Disposed());
-        }
+            call.Dispose();
+        });
     }
 
     private ILocalMessage Run(Tick tick)
