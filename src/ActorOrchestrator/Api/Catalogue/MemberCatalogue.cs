@@ -51,6 +51,6 @@ internal static class MemberCatalogue
             "It stood still: it was suspended, swapped out, throttled, or in a debugger or a garbage collection. Or "
                 + "its thread pool was full while a login, or a transport other than the built-in one, needed it.",
             "Look at this process and its machine first: CPU limit, memory, blocking calls. Raise SessionTtl if "
-                + "pauses of that length are normal."),
+                + "pauses of that length are normal. A full pool can also hide that etcd did not answer."),
     ];
 }
