@@ -40,6 +40,26 @@ public sealed class ReactorTesterTests
     }
 
     [Fact]
+    public void Work_that_a_tick_has_started_learns_when_the_tenure_is_lost()
+    {
+        TickContext? seen = null;
+        var tester = new ReactorTester(
+            new Function((_, context) =>
+            {
+                seen = context;
+                return TickResult.Nothing;
+            }),
+            Prefix);
+        tester.MemberId = "b";
+        tester.Tick();
+        Assert.Equal(("b", true, false), (seen!.MemberId, seen.MayAct(), seen.Lost.IsCancellationRequested));
+
+        tester.Lose();
+
+        Assert.Equal((false, true), (seen.MayAct(), seen.Lost.IsCancellationRequested));
+    }
+
+    [Fact]
     public void Only_a_group_that_is_committed_does_what_follows()
     {
         List<string> done = [];

@@ -1,3 +1,6 @@
+using ActorOrchestrator.Testing.Model;
+using ActorOrchestrator.Testing.Model.Faults;
+
 namespace ActorOrchestrator.Simulation.Tests.Scenarios;
 
 /// <summary>
@@ -42,6 +45,23 @@ public sealed class SecondPrefixTests
 
         await cluster.RunUntilAsync(() => _ticks[^1].Members.Length == 1);
         Assert.Single(leader.Events.OfType<OrchestratorEvent.SessionStarted>());
+    }
+
+    [Fact]
+    public async Task A_user_who_may_not_read_the_members_keeps_its_reactor_and_is_told()
+    {
+        FaultPlan denied = FaultPlan.None.With(
+            new FaultTrigger.Chance(1), new Fault.Error("etcdserver: permission denied"),
+            new FaultMatch("Range", "/app/__ao__/member/"));
+        await using TestCluster cluster = await TestCluster.StartAsync(
+            members: 1, configure: Configure(ReactorScope.Owner), etcd: new ModelEtcdOptions { Faults = denied });
+
+        await cluster.RunUntilAsync(() => _ticks.Count > 0);
+
+        var status = await cluster.Members[0].AskAsync(new OrchestratorProtocol.GetStatus());
+        var trouble = Assert.Single(status.Trees.SelectMany(tree => tree.Troubles));
+        Assert.StartsWith("the members below /app/", trouble.Reason, StringComparison.Ordinal);
+        Assert.False(trouble.IsFatal);
     }
 
     private Action<OrchestratorOptions> Configure(ReactorScope scope) => options =>
