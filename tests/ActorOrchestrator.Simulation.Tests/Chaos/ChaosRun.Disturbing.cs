@@ -7,6 +7,8 @@ namespace ActorOrchestrator.Simulation.Tests.Chaos;
 /// <content>What happens to processes and to etcd as a whole.</content>
 internal sealed partial class ChaosRun
 {
+    private bool _cutsLeaderOff;
+
     private void Disturb()
     {
         SimulatedProcess[] live = [.. Live];
@@ -50,9 +52,28 @@ internal sealed partial class ChaosRun
                 _ = one.Ask(new OrchestratorProtocol.Resync("owner"));
                 break;
             case 11:
-                Etcd.Disconnect(one.Name);
-                Etcd.Time.After(TimeSpan.FromSeconds(_random.Next(1, 15)), () => Etcd.Reconnect(one.Name));
+                CutOff(one, TimeSpan.FromSeconds(_random.Next(1, 15)));
                 break;
+            case 12:
+                _cutsLeaderOff = true;
+                break;
+        }
+    }
+
+    private void CutOff(SimulatedProcess one, TimeSpan duration)
+    {
+        Etcd.Disconnect(one.Name);
+        Etcd.Time.After(duration, () => Etcd.Reconnect(one.Name));
+    }
+
+    // At a revision, the answer to a transaction is on its way. If it is the leader's, that one stays open for longer
+    // than the lease lasts.
+    private void DisturbAtRevision()
+    {
+        if (_cutsLeaderOff && Live.FirstOrDefault(process => process.Board.IsLeader) is { } leader)
+        {
+            _cutsLeaderOff = false;
+            CutOff(leader, TimeSpan.FromSeconds(10));
         }
     }
 

@@ -25,7 +25,8 @@ internal sealed partial class ChaosRun
     {
         _broken = broken;
         _random = new Random(seed);
-        _operatorsMeddle = broken is Law.Fenced || (broken is not (Law.OneLeader or Law.EndsFirst) && _random.Next(3) == 0);
+        _operatorsMeddle = broken is Law.Fenced
+            || (broken is not (Law.OneLeader or Law.EndsFirst) && _random.Next(3) == 0);
         Etcd = new ModelEtcd(new ModelEtcdOptions
         {
             Seed = seed,
@@ -72,6 +73,7 @@ internal sealed partial class ChaosRun
 
     private void Calm()
     {
+        _cutsLeaderOff = false;
         Etcd.EndFaults();
         Etcd.Heal();
         foreach (SimulatedProcess process in Live.Where(process => process.IsPaused))
@@ -145,6 +147,7 @@ internal sealed partial class ChaosRun
         foreach ((long revision, ImmutableArray<Event> events) in _store.Follow())
         {
             Laws.OnRevision(revision, events);
+            DisturbAtRevision();
         }
     }
 

@@ -18,7 +18,11 @@ public sealed class TenureTests
     {
         await using TestCluster cluster = await StartAsync(scope);
         Worker old = _workers[0];
+        EtcdKey written = App.Numbers.At(old.First.MemberId).Key;
+        long before = cluster.Find(written)!.ModRevision;
 
+        // The store has applied it, and the answer is on its way.
+        await cluster.RunUntilAsync(() => cluster.Find(written)!.ModRevision > before);
         await cluster.IsolateAsync(MemberOf(cluster, old));
         await cluster.RunUntilAsync(() => cluster.Find(old.First.Fence!.Key) is null);
 
