@@ -63,16 +63,21 @@ public static class Codec
     /// <c>UpdateAsync</c> changes the value, also in nested objects. <c>PutAsync</c> and migrations replace all of it.
     /// </para>
     /// <para>
-    /// A value is malformed if it lacks a member that is not nullable and has no default. The JSON value <c>null</c> is
-    /// malformed too: an absent value is an absent key.
+    /// A value is malformed if it lacks a reference that is not nullable and has no default, or has only unknown
+    /// members. A missing member of a value type is its default, unless it is <c>required</c>. The JSON value
+    /// <c>null</c> is malformed too: an absent value is an absent key.
     /// </para>
     /// </remarks>
     /// <example><code>schema.Table&lt;string, Order&gt;("order/{id}", Codec.Json&lt;Order&gt;())</code></example>
     /// <param name="options">Null for the default options.</param>
     [RequiresUnreferencedCode("The members of the type must not be trimmed. Pass a generated contract instead.")]
     [RequiresDynamicCode("Code is generated at run time. Pass a generated contract instead.")]
-    public static ICodec<T> Json<T>(JsonSerializerOptions? options = null) =>
-        new JsonCodec<T>((JsonTypeInfo<T>)(options ?? Reflecting.Options).GetTypeInfo(typeof(T)));
+    public static ICodec<T> Json<T>(JsonSerializerOptions? options = null)
+    {
+        options ??= Reflecting.Options;
+        options.MakeReadOnly(populateMissingResolver: true);
+        return new JsonCodec<T>((JsonTypeInfo<T>)options.GetTypeInfo(typeof(T)));
+    }
 
     /// <summary>JSON, by a generated contract: <c>Codec.Json(MyContext.Default.Order)</c>.</summary>
     /// <remarks>It treats unknown and missing members as <see cref="Json{T}(JsonSerializerOptions)"/> does.</remarks>

@@ -26,7 +26,9 @@ internal sealed class JsonCodec<T>(JsonTypeInfo<T> contract) : ICodec<T>
     public T Read(ReadOnlySpan<byte> from)
     {
         T value = JsonSerializer.Deserialize(from, contract) ?? throw new FormatException("It is null.");
-        if (MissingMembers.MayHave(value, _shape.Value) && MissingMembers.Find(Parse(from), _shape.Value) is { } path)
+        JsonShape? shape = _shape.Value;
+        if ((MissingMembers.MayHave(value, shape) || MissingMembers.MayBeForeign(new(from, Reading), shape))
+            && MissingMembers.Find(Parse(from), shape) is { } path)
         {
             throw new FormatException(
                 $"It lacks {path}, which {typeof(T).Name} needs. If older values lack it, make the member nullable or "

@@ -41,6 +41,14 @@ internal sealed class JsonShape
            select new JsonMember(property, property.CustomConverter is null ? Of(property.PropertyType) : null),
     ];
 
+    /// <summary>The member that tells the elements of a list apart: the one named id, or else the first, if that is a
+    /// text, a <see cref="Guid"/>, or has a name such as orderId. Null if there is none.</summary>
+    public JsonMember? Identity =>
+        Array.Find(Members, member => member.Property.Name.Equals("id", StringComparison.OrdinalIgnoreCase))
+        ?? Members.Take(1).FirstOrDefault(first =>
+            first.Property.PropertyType == typeof(string) || first.Property.PropertyType == typeof(Guid)
+            || first.Property.Name.EndsWith("Id", StringComparison.Ordinal));
+
     /// <summary>The name of the member that tells which derived type an object has; null if there are none.</summary>
     public string? Discriminator => Contract.PolymorphismOptions?.TypeDiscriminatorPropertyName;
 
@@ -102,7 +110,20 @@ internal sealed class JsonMember(JsonPropertyInfo property, JsonShape? shape)
     public bool IsRead { get; } =
         property.Get is not null && (property.Set is not null || property.AssociatedParameter is not null);
 
-    /// <summary>Whether it is a reference that the type declares never to be null.</summary>
-    public bool IsNeverNull { get; } = !property.PropertyType.IsValueType && !property.IsGetNullable
-        && !(property.AssociatedParameter is { HasDefaultValue: true, DefaultValue: null });
+    /// <summary>Whether it is of a value type, and its constructor has no default for it.</summary>
+    public bool IsNeededValue { get; } = IsValueParameter(property);
+
+    /// <summary>Whether the type declares it never to be null, as a reference or as an immutable array.</summary>
+    public bool IsNeverNull { get; } = property.PropertyType.IsValueType
+        ? IsValueParameter(property) && property.PropertyType.IsGenericType
+            && property.PropertyType.GetGenericTypeDefinition() == typeof(ImmutableArray<>)
+        : !property.IsGetNullable && property.AssociatedParameter is not { HasDefaultValue: true, DefaultValue: null };
+
+    /// <summary>Whether a value of a member that <see cref="IsNeverNull"/> is null all the same.</summary>
+    /// <remarks>The hash code is the one way to ask a boxed immutable array of any type for <c>IsDefault</c>.</remarks>
+    public bool IsNull(object? value) => value is null || (IsNeededValue && value.GetHashCode() == 0);
+
+    private static bool IsValueParameter(JsonPropertyInfo property) =>
+        property.PropertyType.IsValueType && Nullable.GetUnderlyingType(property.PropertyType) is null
+        && property.AssociatedParameter is { HasDefaultValue: false, IsMemberInitializer: false };
 }

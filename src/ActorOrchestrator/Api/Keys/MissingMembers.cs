@@ -9,7 +9,8 @@ namespace ActorOrchestrator.Api.Keys;
 /// <remarks>
 /// Whatever a type writes, it reads again: so a null that stands in the JSON is accepted, and so is a missing member
 /// whose null the contract leaves out, unless the object has only members of some other type. The serializer's own
-/// switches cannot say this: they also refuse those nulls, and a missing number.
+/// switches cannot say this: they also refuse those nulls, and a missing number. A number is missed only in a whole
+/// value of which no member is known.
 /// </remarks>
 internal static class MissingMembers
 {
@@ -42,15 +43,34 @@ internal static class MissingMembers
         foreach (JsonMember member in shape.Members)
         {
             if (member.IsRead && (member.IsNeverNull || member.Shape is { HasObjects: true })
-                && (member.Property.Get!(value) is { } inner
-                    ? MayHave(inner, member.Shape, depth + 1)
-                    : member.IsNeverNull))
+                && member.Property.Get!(value) is var inner
+                && ((member.IsNeverNull && member.IsNull(inner)) || MayHave(inner, member.Shape, depth + 1)))
             {
                 return true;
             }
         }
 
         return false;
+    }
+
+    /// <summary>Looks at the first name alone; false means that the value is not of some other type.</summary>
+    public static bool MayBeForeign(Utf8JsonReader json, JsonShape? shape)
+    {
+        if (shape is not { Kind: JsonTypeInfoKind.Object } || !json.Read() || !json.Read()
+            || json.TokenType is not JsonTokenType.PropertyName)
+        {
+            return false;
+        }
+
+        foreach (JsonMember member in shape.Members)
+        {
+            if (json.ValueTextEquals(member.Utf8Name))
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     /// <returns>The path of the first missing member; null if there is none.</returns>
@@ -61,7 +81,7 @@ internal static class MissingMembers
         {
             (JsonTypeInfoKind.Object, JsonValueKind.Object) => json.EnumerateObject()
                 .Select(one => Find(one.Value, shape.Find(one.Name)?.Shape, $"{path}.{one.Name}"))
-                .Prepend(FindOwn(json, shape) is { } name ? $"{path}.{name}" : null),
+                .Prepend(FindOwn(json, shape, isWhole: path is "$") is { } name ? $"{path}.{name}" : null),
             (JsonTypeInfoKind.Dictionary, JsonValueKind.Object) =>
                 json.EnumerateObject().Select(one => Find(one.Value, shape.Element, $"{path}.{one.Name}")),
             (JsonTypeInfoKind.Enumerable, JsonValueKind.Array) =>
@@ -87,25 +107,32 @@ internal static class MissingMembers
         }
     }
 
-    private static string? FindOwn(JsonElement json, JsonShape shape)
+    private static string? FindOwn(JsonElement json, JsonShape shape, bool isWhole)
     {
         JsonMember?[] present = [.. json.EnumerateObject().Select(one => shape.Find(one.Name))];
+        bool isForeign = !shape.KeepsUnknown && present.All(member => member is null)
+            && json.EnumerateObject().Any(one => !one.Name.StartsWith('$'));
         JsonMember[] absent =
-            [.. shape.Members.Where(one => one is { IsRead: true, IsNeverNull: true }).Except(present)!];
+        [
+            .. shape.Members
+                .Where(one => one.IsRead && (one.IsNeverNull || (isWhole && isForeign && one.IsNeededValue)))
+                .Except(present)!,
+        ];
         if (absent.Length == 0)
         {
             return null;
         }
 
         // A default of the parameter, an initializer or the getter may supply the value.
-        object value = json.Deserialize(shape.Contract)!;
-        bool isForeign = !shape.KeepsUnknown && present.All(member => member is null)
-            && json.EnumerateObject().Any(one => !one.Name.StartsWith('$'));
-        return Array.Find(absent, member =>
-            member.Property.Get!(value) is null && (isForeign || !OmitsNull(member.Property, value)))?.Property.Name;
+        object owner = json.Deserialize(shape.Contract)!;
+        return Array.Find(absent, member => IsMissing(member, member.Property.Get!(owner)))?.Property.Name;
+
+        bool IsMissing(JsonMember member, object? value) => member.IsNeverNull
+            ? member.IsNull(value) && (isForeign || !Omits(member.Property, owner, value))
+            : !Omits(member.Property, owner, value);
     }
 
-    private static bool OmitsNull(JsonPropertyInfo property, object owner) =>
-        !property.ShouldSerialize?.Invoke(owner, null) ?? property.Options.DefaultIgnoreCondition
-            is JsonIgnoreCondition.WhenWritingNull or JsonIgnoreCondition.WhenWritingDefault;
+    private static bool Omits(JsonPropertyInfo property, object owner, object? value) =>
+        !property.ShouldSerialize?.Invoke(owner, value) ?? (property.Options.DefaultIgnoreCondition, value)
+            is (JsonIgnoreCondition.WhenWritingNull, null) or (JsonIgnoreCondition.WhenWritingDefault, _);
 }

@@ -10,7 +10,8 @@ namespace ActorOrchestrator.Api.Keys;
 /// <remarks>
 /// Known is what the contract names, whether or not it was written: so a member that was set to null and left out does
 /// not come back. An unknown member stays for as long as its object does. Objects are paired by the name of their
-/// member or dictionary key; in a list by equal content, or else by position if the list has kept its length.
+/// member or dictionary key; in a list by equal content, or else by <see cref="JsonShape.Identity"/>. Never by position:
+/// members that land in another element are worse than members that are lost.
 /// </remarks>
 internal sealed class UnknownMembers
 {
@@ -82,10 +83,36 @@ internal sealed class UnknownMembers
         ? "null"
         : JsonSerializer.Serialize(json.Deserialize(shape.Contract), shape.Contract);
 
+    /// <summary>Gives an element without a partner the stored one with its id, if no other has that id.</summary>
+    private static void PairChanged(int[] from, JsonElement[] stored, JsonElement[] written, JsonShape element)
+    {
+        (ILookup<string?, int> before, ILookup<string?, int> after) = (ById(stored), ById(written));
+        foreach (IGrouping<string?, int> same in after.Where(same => same.Key is not null))
+        {
+            if (same.ToArray() is [var at] && from[at] < 0 && before[same.Key].ToArray() is [var source])
+            {
+                from[at] = source;
+            }
+        }
+
+        ILookup<string?, int> ById(JsonElement[] all) =>
+            Enumerable.Range(0, all.Length).ToLookup(at => IdOf(all[at], element), StringComparer.Ordinal);
+    }
+
+    private static string? IdOf(JsonElement json, JsonShape declared) =>
+        json.ValueKind is JsonValueKind.Object && (declared.For(json) ?? declared) is { Identity: { } id } shape
+            ? json.EnumerateObject()
+                .Where(one => shape.Find(one.Name) == id && one.Value.ValueKind is not JsonValueKind.Null)
+                .Select(one => $"{one.Value}").FirstOrDefault()
+            : null;
+
     private void Write(JsonElement stored, JsonElement written, JsonShape? declared)
     {
         JsonShape? shape = declared?.For(written);
-        bool isSameKind = shape is not null && stored.ValueKind == written.ValueKind && declared!.For(stored) == shape;
+
+        // An object of an unknown type was read as one of the declared type, or not at all.
+        bool isSameKind = shape is not null && stored.ValueKind == written.ValueKind
+            && (declared!.For(stored) ?? declared) == shape;
         if (isSameKind && written.ValueKind is JsonValueKind.Object)
         {
             WriteObject(stored, written, shape!);
@@ -162,7 +189,7 @@ internal sealed class UnknownMembers
         bool isSameLength = stored.Length == written.Length;
         bool Stays(int at) => isSameLength && storedTexts[at].Equals(writtenTexts[at], StringComparison.Ordinal);
 
-        // What has stayed in its place is paired first, then what has moved, then what was changed in its place.
+        // What has stayed in its place is paired first, then what has moved, then what was changed.
         var moved = Enumerable.Range(0, stored.Length).Where(at => !Stays(at))
             .GroupBy(at => storedTexts[at], StringComparer.Ordinal)
             .ToDictionary(same => same.Key, same => new Queue<int>(same), StringComparer.Ordinal);
@@ -170,13 +197,16 @@ internal sealed class UnknownMembers
         [
             .. writtenTexts.Select((text, at) => Stays(at) ? at : Take(moved.GetValueOrDefault(text))),
         ];
-        HashSet<int> taken = [.. from];
+        if (from.Contains(-1))
+        {
+            PairChanged(from, stored, written, element);
+        }
+
         _to.Write("["u8);
         for (int at = 0; at < written.Length; at++)
         {
-            int source = from[at] < 0 && isSameLength && !taken.Contains(at) ? at : from[at];
             _to.Write(at > 0 ? ","u8 : []);
-            Write(source < 0 ? default : stored[source], written[at], element);
+            Write(from[at] < 0 ? default : stored[from[at]], written[at], element);
         }
 
         _to.Write("]"u8);

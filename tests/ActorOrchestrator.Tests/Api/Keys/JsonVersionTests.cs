@@ -50,13 +50,48 @@ public sealed partial class JsonVersionTests
     [Theory]
     [InlineData("b a", "{'name':'b','x':2},{'name':'a','x':1}")]
     [InlineData("b", "{'name':'b','x':2}")]
-    [InlineData("a c", "{'name':'a','x':1},{'name':'c','x':2}")]
+    [InlineData("a c", "{'name':'a','x':1},{'name':'c'}")]
     [InlineData("b c", "{'name':'b','x':2},{'name':'c'}")]
     [InlineData("c a b", "{'name':'c'},{'name':'a','x':1},{'name':'b','x':2}")]
     public void Unknown_members_in_a_list_stay_with_their_element(string names, string expected) => AssertChange(
         "{'tenant':'t','runs':1,'parts':[{'name':'a','x':1},{'name':'b','x':2}]}",
         job => job with { Parts = [.. names.Split(' ').Select(name => new Part(name))] },
         $"{{'tenant':'t','runs':1,'parts':[{expected}]}}");
+
+    [Theory]
+    [InlineData("[{'sku':'z','n':5},{'sku':'b','n':1}]", "[{'sku':'z','n':5},{'sku':'b','n':1,'x':2}]")]
+    [InlineData("[{'sku':'b','n':2},{'sku':'a','n':2}]", "[{'sku':'b','n':2,'x':2},{'sku':'a','n':2,'x':1}]")]
+    [InlineData("[{'sku':'b','n':2}]", "[{'sku':'b','n':2,'x':2}]")]
+    [InlineData("[{'sku':'a','n':2},{'sku':'a','n':3}]", "[{'sku':'a','n':2},{'sku':'a','n':3}]")]
+    public void A_changed_element_is_known_by_its_first_text_and_never_by_its_place(string written, string expected) =>
+        Assert.Equal(expected, Merge<Line[]>("[{'sku':'a','n':1,'x':1},{'sku':'b','n':1,'x':2}]", written));
+
+    [Fact]
+    public void A_number_names_an_element_only_if_it_is_called_an_id()
+    {
+        Assert.Equal("[{'n':2,'id':7,'x':1}]", Merge<Numbered[]>("[{'n':1,'id':7,'x':1}]", "[{'n':2,'id':7}]"));
+        Assert.Equal("[{'n':1,'sku':'b'}]", Merge<Counted[]>("[{'n':1,'sku':'a','x':1}]", "[{'n':1,'sku':'b'}]"));
+    }
+
+    [Fact]
+    public void An_object_of_an_unknown_type_that_is_read_as_its_base_keeps_its_type() => Assert.Equal(
+        "{'$type':'refund','n':2,'amount':5}", Merge<Booking>("{'$type':'refund','n':1,'amount':5}", "{'n':2}"));
+
+    [Fact]
+    public void A_missing_array_and_a_value_with_no_known_member_are_malformed()
+    {
+        Assert.StartsWith("It lacks $.tags,", Fault<Tagged>("{'name':'a'}"), StringComparison.Ordinal);
+        Assert.StartsWith("It lacks $.every,", Fault<Schedule>("{'evry':'01:00:00'}"), StringComparison.Ordinal);
+        Assert.Equal(new Schedule(default, 1), Codec.Json<Schedule>().Read(Bytes("{'x':0,'times':1}")));
+        Assert.Equal(new Schedule(default, 0), Codec.Json<Schedule>().Read(Bytes("{}")));
+
+        static string Fault<T>(string json) =>
+            Assert.Throws<FormatException>(() => Codec.Json<T>().Read(Bytes(json))).Message;
+    }
+
+    [Fact]
+    public void Options_need_no_resolver() =>
+        Assert.Equal(new Part("a"), Codec.Json<Part>(new JsonSerializerOptions()).Read(Bytes("{'Name':'a'}")));
 
     [Theory]
     [InlineData("{'tennant':'t'}", "$.tenant")]
@@ -115,6 +150,9 @@ public sealed partial class JsonVersionTests
 
     private static byte[] Bytes(string json) => Encoding.UTF8.GetBytes(json.Replace('\'', '"'));
 
+    private static string Merge<T>(string stored, string written) =>
+        Encoding.UTF8.GetString(Codec.Json<T>().KeepUnknown(Bytes(stored), Bytes(written))).Replace('"', '\'');
+
     private static void AssertChange(string stored, Func<Job, Job> change, string expected) =>
         Assert.All(Codecs, codec =>
         {
@@ -148,6 +186,22 @@ public sealed partial class JsonVersionTests
     }
 
     internal sealed record Part(string Name);
+
+    internal sealed record Line(string Sku, int N);
+
+    internal sealed record Numbered(int N, long Id);
+
+    internal sealed record Counted(int N, string Sku);
+
+    internal sealed record Tagged(string Name, ImmutableArray<string> Tags);
+
+    internal sealed record Schedule(TimeSpan Every, int Times);
+
+    [JsonPolymorphic(IgnoreUnrecognizedTypeDiscriminators = true)]
+    [JsonDerivedType(typeof(Sale), "sale")]
+    internal record Booking(int N);
+
+    internal sealed record Sale(int N) : Booking(N);
 
     [JsonDerivedType(typeof(Ring), "ring")]
     [JsonDerivedType(typeof(Dot), "dot")]
