@@ -9,8 +9,8 @@ namespace ActorOrchestrator.EtcdServer;
 public static class EmbeddedEtcdExtensions
 {
     /// <summary>
-    /// Adds a server that starts with the host and stops with it. Add the services that need it afterwards, so that
-    /// they stop before it; an orchestrator selects it with <c>o.UseEmbeddedEtcd()</c>.
+    /// Adds a server that starts with the host and stops after its other services. Add those that need it
+    /// afterwards, so that they start after it; an orchestrator selects it with <c>o.UseEmbeddedEtcd()</c>.
     /// </summary>
     /// <remarks>
     /// <para>When the server cannot go on, because its disk failed, the host stops.</para>

@@ -3,7 +3,8 @@ using Microsoft.Extensions.Hosting;
 namespace ActorOrchestrator.EtcdServer.Hosting;
 
 /// <summary>Lets a server live as long as its host.</summary>
-internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, IHostApplicationLifetime lifetime) : IHostedService
+internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, IHostApplicationLifetime lifetime)
+    : IHostedLifecycleService
 {
     private EmbeddedEtcd? _server;
 
@@ -19,8 +20,16 @@ internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, IHostApplicati
         _ = StopHostAfterAsync(_server.Ended);
     }
 
-    /// <inheritdoc/>
-    public Task StopAsync(CancellationToken cancellationToken) => _server?.DisposeAsync().AsTask()
+    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    // After all services, also where they stop concurrently: their last writes need the store.
+    public Task StoppedAsync(CancellationToken cancellationToken) => _server?.DisposeAsync().AsTask()
         ?? Task.CompletedTask;
 
     // The server itself has logged why. A program whose store is gone can only be started again.

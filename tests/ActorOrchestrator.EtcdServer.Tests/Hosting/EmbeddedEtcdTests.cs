@@ -145,6 +145,20 @@ public sealed class EmbeddedEtcdTests : IDisposable
         Assert.True(host.Services.GetRequiredService<EmbeddedEtcd>().Ended.IsCompletedSuccessfully);
     }
 
+    [Fact]
+    public async Task It_outlasts_services_that_stop_concurrently()
+    {
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Services.Configure<HostOptions>(options => options.ServicesStopConcurrently = true)
+            .AddEmbeddedEtcd().AddSingleton<LastWords>().AddHostedService(all => all.GetRequiredService<LastWords>());
+        using IHost host = builder.Build();
+        await host.StartAsync();
+
+        await host.StopAsync();
+
+        Assert.Equal(5, host.Services.GetRequiredService<LastWords>().Written);
+    }
+
     public void Dispose() => _folder.Delete(recursive: true);
 
     private static async Task<(HttpStatusCode Status, string Text)> PostAsync(HttpClient http, string path, string body)
@@ -152,6 +166,22 @@ public sealed class EmbeddedEtcdTests : IDisposable
         using var content = new StringContent(body);
         using HttpResponseMessage response = await http.PostAsync(path, content);
         return (response.StatusCode, await response.Content.ReadAsStringAsync());
+    }
+
+    private sealed class LastWords(IServiceProvider services) : IHostedService
+    {
+        public int Written { get; private set; }
+
+        public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public async Task StopAsync(CancellationToken cancellationToken)
+        {
+            await using var client = EtcdClient.Connect(services.GetRequiredService<EtcdAddress>().ToString());
+            for (; Written < 5; Written++)
+            {
+                await client.Kv.PutAsync("last", "words", cancellationToken: cancellationToken);
+            }
+        }
     }
 
     /// <summary>The machine's clock, which a test moves on.</summary>

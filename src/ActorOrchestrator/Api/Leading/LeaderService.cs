@@ -52,7 +52,7 @@ public abstract class LeaderService : BackgroundService
     /// <inheritdoc/>
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        while (true)
+        while (!stoppingToken.IsCancellationRequested)
         {
             FenceToken token = await _leadership.WaitAsync(stoppingToken).ConfigureAwait(false);
             CancellationToken tenure = _leadership.Tenure;

@@ -56,6 +56,9 @@ public sealed class LeaderServiceTests
         {
             o.UseEtcd(etcd.Address!.ToString());
             o.MemberId = name;
+
+            // A stop must not need it: the drain begins when the service has ended.
+            o.DrainDelay = TimeSpan.FromMinutes(10);
         });
         services.AddHostedService(provider => new Billing(
             provider.GetRequiredService<ILeadership>(), etcd.Address!.ToString(), name, Tell));
