@@ -97,6 +97,31 @@ public sealed class MigrationTests
             Assert.Equal(123, cluster.Get(App.N).OrElse(0));
         });
 
+    [Fact]
+    public async Task The_application_does_not_lead_on_keys_that_are_not_migrated()
+    {
+        bool isMended = false;
+        await using TestCluster cluster = await TestCluster.StartAsync(members: 1, configure: o =>
+            o.Run((_, _) => TickResult.Nothing));
+        TestMember old = await cluster.LeaderAsync();
+        TestMember newer = await cluster.AddMemberAsync(o =>
+        {
+            o.SchemaVersion = 2;
+            o.AddMigration(2, _ => isMended ? [] : throw new InvalidOperationException("Not yet."));
+        });
+        Task<FenceToken> leads = newer.Leadership.WaitAsync().AsTask();
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(5));
+
+        await cluster.StopAsync(old);
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(10));
+        Assert.Equal([newer], cluster.Queue());
+        Assert.Equal((false, false), (newer.Leadership.IsLeader, leads.IsCompleted));
+
+        isMended = true;
+        await cluster.RunUntilAsync(() => newer.Leadership.IsLeader);
+        Assert.Equal("2", cluster.Find(Version)?.Value.ToStringUtf8());
+    }
+
     private static void Migrating(OrchestratorOptions options)
     {
         options.SchemaVersion = 3;

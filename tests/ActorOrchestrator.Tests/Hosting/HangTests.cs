@@ -49,6 +49,46 @@ public sealed class HangTests : IDisposable
         await host.StopAsync().WaitAsync(Hosts.Long);
     }
 
+    [Fact]
+    public async Task A_migration_step_that_hangs_is_left_to_another_process()
+    {
+        TaskCompletionSource<string> hung = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        using IHost host = Hosts.Build(services =>
+        {
+            services.AddEmbeddedEtcd();
+            foreach (string name in (string[])["a", "b"])
+            {
+                services.AddActorOrchestrator(name, o => o.UseEmbeddedEtcd()
+                    .AddReactor<Teller>(Hosts.Prefix, configure: r => r.TickBudget = TimeSpan.FromSeconds(1))
+                    .AddMigration(to: 1, _ => Step(name)).MemberId = name);
+            }
+
+            services.AddHealthChecks().AddActorOrchestrator();
+        });
+        await host.StartAsync().WaitAsync(Hosts.Long);
+        string stuck = await hung.Task.WaitAsync(Hosts.Long);
+        string check = $"actororchestrator-{stuck}-live";
+
+        await host.Services.GetRequiredKeyedService<IOrchestrator>(stuck is "a" ? "b" : "a").Leadership
+            .WaitAsync().AsTask().WaitAsync(Hosts.Long);
+        Assert.StartsWith(
+            "AO-REA-2503  migration step 1", (await host.HealthAsync())[check].Description, StringComparison.Ordinal);
+
+        _released.Set();
+        await RealTime.UntilAsync(async () => (await host.HealthAsync())[check].Status is HealthStatus.Healthy);
+        await host.StopAsync().WaitAsync(Hosts.Long);
+
+        ImmutableArray<PatchGroup> Step(string member)
+        {
+            if (hung.TrySetResult(member))
+            {
+                _released.Wait();
+            }
+
+            return [];
+        }
+    }
+
     public void Dispose() => _released.Set();
 
     private sealed class Hanging(HangTests test, string where) : IReactor

@@ -11,6 +11,7 @@ internal sealed class LeadershipBoard : ILeadership, ILeaderWorks
     private volatile Tenure? _tenure;
     private volatile LeaderInfo? _leader;
     private volatile bool _isResigning;
+    private volatile bool _isHeld;
     private bool _neverLeads;
     private TaskCompletionSource _next = NewSignal();
     private int _works;
@@ -19,11 +20,12 @@ internal sealed class LeadershipBoard : ILeadership, ILeaderWorks
     /// <summary>L9: false from the local deadline of the lease on, before another process can lead.</summary>
     public bool IsLeader => Token is not null;
 
-    public FenceToken? Token => !_isResigning && _tenure is { } tenure && tenure.Gate.IsOpen ? tenure.Token : null;
+    public FenceToken? Token =>
+        !_isResigning && !_isHeld && _tenure is { } tenure && tenure.Gate.IsOpen ? tenure.Token : null;
 
     public LeaderInfo? Leader => _leader;
 
-    CancellationToken ILeadership.Tenure => _tenure?.Over ?? new CancellationToken(canceled: true);
+    CancellationToken ILeadership.Tenure => (_isHeld ? null : _tenure?.Over) ?? new CancellationToken(canceled: true);
 
     public async ValueTask<FenceToken> WaitAsync(CancellationToken cancel = default)
     {
@@ -116,6 +118,17 @@ internal sealed class LeadershipBoard : ILeadership, ILeaderWorks
         lock (_gate)
         {
             _isResigning = false;
+            _next.TrySetResult();
+        }
+    }
+
+    /// <summary>While the stored keys have an older version, a tenure is for their migration alone: the application
+    /// does not see it.</summary>
+    public void Hold(bool isHeld)
+    {
+        lock (_gate)
+        {
+            _isHeld = isHeld;
             _next.TrySetResult();
         }
     }

@@ -20,8 +20,7 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
     public void ReadSchema(SchemaQuery query, ImmutableArray<long> leases) => _ = ReadSchemaAsync(query, leases);
 
     /// <summary>Brings the stored keys to this program's version; then <see cref="MigrationEnded"/>.</summary>
-    public void Migrate(SchemaRead read, StoredSchema stored, FenceToken fence, FenceGate gate) =>
-        _ = MigrateAsync(new SchemaMigrationClient(setting, read, stored, fence), gate);
+    public void Migrate(SchemaMigrationClient migration, FenceGate gate) => _ = MigrateAsync(migration, gate);
 
     public void Dispose()
     {

@@ -151,6 +151,9 @@ internal sealed class OrchestratorLoop : Loop
             case SchemaRead read:
                 OnSchemaRead(read);
                 return true;
+            case SchemaGate.StepHung hung:
+                _schema.OnHung(hung);
+                return true;
             case MigrationEnded ended:
                 _schema.OnMigrated(ended);
                 return true;

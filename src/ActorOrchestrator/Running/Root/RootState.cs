@@ -62,11 +62,15 @@ internal sealed class RootState(OrchestratorSetting setting)
     /// <summary>The reactors whose code has not returned, why, and since when (<see cref="Supervisor"/>).</summary>
     public Dictionary<TreeSlot, (string Reason, TimeSpan At)> Hung { get; } = [];
 
+    /// <summary>Why a migration step counts as hanging, and since when (<see cref="SchemaGate"/>).</summary>
+    public (string Reason, TimeSpan At)? HungStep { get; set; }
+
     public bool IsLeading => Tenure is not null && !IsResigning;
 
     public Random Random { get; } = new(setting.Seed);
 
-    public bool Hangs(ReactorScope scope) => Hung.Keys.Any(slot => slot.Scope == scope);
+    public bool Hangs(ReactorScope scope) =>
+        Hung.Keys.Any(slot => slot.Scope == scope) || (scope is ReactorScope.Owner && HungStep is not null);
 
     /// <summary>A name that no child has had: a stopped actor keeps its name for a while.</summary>
     public string NameChild(string kind) => string.Create(CultureInfo.InvariantCulture, $"{kind}-{++_children}");

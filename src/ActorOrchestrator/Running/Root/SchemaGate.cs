@@ -103,8 +103,26 @@ internal sealed class SchemaGate(
         return true;
     }
 
+    /// <summary>Leaves the migration to another process. What the step does when it returns is behind the fence.
+    /// </summary>
+    public void OnHung(StepHung hung)
+    {
+        if (_migratingFrom is not null)
+        {
+            state.HungStep = (hung.Reason, setting.Now);
+            Fail(hung.Reason);
+            candidacy.Withdraw();
+        }
+    }
+
     public void OnMigrated(MigrationEnded ended)
     {
+        if (state.HungStep is not null)
+        {
+            state.HungStep = null;
+            candidacy.Join();
+        }
+
         (_migratedFrom, _migratingFrom) = (ended.HasWritten ? _migratingFrom : null, null);
         if (ended.Failure is { } failure)
         {
@@ -135,6 +153,7 @@ internal sealed class SchemaGate(
 
         if (state.IsSchemaRight)
         {
+            setting.Board.Hold(isHeld: false);
             Join();
         }
     }
@@ -145,7 +164,7 @@ internal sealed class SchemaGate(
         _failures = step is SchemaStep.Migrate ? _failures : 0;
         if (_failures == 0)
         {
-            Tell(stored, read.Older);
+            Tell(stored, read.Older, step);
         }
 
         if (!IsCurrent(read.Query.Member))
@@ -162,12 +181,16 @@ internal sealed class SchemaGate(
             return;
         }
 
+        setting.Board.Hold(isHeld: stored.Version > 0 || setting.Options.Migrations.Count > 0);
         Join();
         if (step is SchemaStep.Migrate)
         {
             _migratingFrom = stored.Version;
             SessionStarted session = state.Session!;
-            client.Migrate(read, stored, state.Tenure?.Token ?? session.Member!, state.Tenure?.Gate ?? session.Gate);
+            var watchdog = new Watchdog(setting.Time, reason => carrier.Send(carrier.Self, new StepHung(reason)));
+            client.Migrate(
+                new SchemaMigrationClient(setting, read, stored, state.Tenure?.Token ?? session.Member!, watchdog),
+                state.Tenure?.Gate ?? session.Gate);
             return;
         }
 
@@ -188,7 +211,7 @@ internal sealed class SchemaGate(
         }
     }
 
-    private void Tell(StoredSchema stored, OlderProcesses older)
+    private void Tell(StoredSchema stored, OlderProcesses older, SchemaStep step)
     {
         if (stored.Version == 0)
         {
@@ -196,7 +219,7 @@ internal sealed class SchemaGate(
             return;
         }
 
-        string next = stored.Target > stored.Version
+        string next = stored.Target > stored.Version || step is SchemaStep.Migrate
             ? "the keys are being migrated"
             : "the keys are migrated when the last older member has left";
         string who = older.Names.IsEmpty ? "" : $" ({ListText.Of(older.Names)})";
@@ -229,6 +252,8 @@ internal sealed class SchemaGate(
         (new Trouble(code, reason, isFatal, TimeSpan.Zero), state.SchemaTrouble?.At ?? setting.Now);
 
     public sealed record ReadDue : IInnerMessage;
+
+    public sealed record StepHung(string Reason) : IInnerMessage;
 }
 
 /// <summary>One read of the version. It counts only for the sessions that were open before it.</summary>

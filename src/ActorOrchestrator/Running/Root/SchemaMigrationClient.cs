@@ -18,8 +18,9 @@ namespace ActorOrchestrator.Running.Root;
 /// <param name="read">The read that found no older process.</param>
 /// <param name="stored">The version that it found.</param>
 /// <param name="fence">Of this process.</param>
+/// <param name="watchdog">Of the steps, which are users' code.</param>
 internal sealed class SchemaMigrationClient(
-    OrchestratorSetting setting, SchemaRead read, StoredSchema stored, FenceToken fence)
+    OrchestratorSetting setting, SchemaRead read, StoredSchema stored, FenceToken fence, Watchdog watchdog)
 {
     private readonly MigrationStep[] _steps =
     [
@@ -134,6 +135,8 @@ internal sealed class SchemaMigrationClient(
             form, new Ledger(all, setting.Reserved), SchemaPlan.Progress(stored.Version, To, next), progress);
         if (next < _steps.Length)
         {
+            using Watchdog.Call call =
+                watchdog.Enter($"migration step {next + 1} to version {_steps[next].To}", limits.TickBudget);
             AddStep(draft, all, next);
         }
 

@@ -72,10 +72,12 @@ internal sealed class StatusCollector(
         Troubles =
         [
             .. listeners.Troubles,
-            .. state.Hung.Select(hung => new Trouble(
-                "AO-REA-2503", $"{hung.Key.Name}: {hung.Value.Reason}", IsFatal: true, setting.Now - hung.Value.At)),
+            .. state.Hung.Select(hung => Hang($"{hung.Key.Name}: {hung.Value.Reason}", hung.Value.At)),
+            .. state.HungStep is var (reason, at) ? [Hang(reason, at)] : Array.Empty<Trouble>(),
         ],
     };
+
+    private Trouble Hang(string reason, TimeSpan at) => new("AO-REA-2503", reason, IsFatal: true, setting.Now - at);
 
     private TreeStatus Idle(TreeSlot slot)
     {
