@@ -67,7 +67,8 @@ public static class AkkaEtcdExtensions
                 ("new-cluster", options.NewCluster),
                 ("member-ttl", options.MemberTtl == Timeout.InfiniteTimeSpan ? "off" : options.MemberTtl),
                 ("join-timeout", options.JoinTimeout))
-            .WithHealthCheck("etcd-formation", (_, _, _) => HealthChecks.OfFormation(started), tags: ["ready"])
+            .WithHealthCheck(
+                "etcd-formation", (system, _, _) => HealthChecks.OfFormation(system, started), tags: ["ready"])
             .AddStartup((system, _) => { started = EtcdFormation.Start(system); });
     }
 
