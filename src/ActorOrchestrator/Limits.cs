@@ -101,9 +101,6 @@ internal static class Limits
     /// <summary>Longest pause after a request that was not applied.</summary>
     public static readonly TimeSpan TransientLast = TimeSpan.FromSeconds(5);
 
-    /// <summary>Longest pause while the store is full: somebody has to make room.</summary>
-    public static readonly TimeSpan StoreFullLast = TimeSpan.FromSeconds(60);
-
     /// <summary>How long a group that wants to be tried later waits for a change.</summary>
     public static readonly TimeSpan RetryLaterPause = TimeSpan.FromMilliseconds(100);
 

@@ -9,9 +9,8 @@ internal sealed class Pauses(Random random)
         Backoff.Doubled(Limits.ConflictFirst, Limits.ConflictLast, (conflicts / 2) - 1) * (0.5 + (Spread() / 2));
 
     /// <summary>C7: half to one and a half of a time that doubles.</summary>
-    public TimeSpan AfterFailures(int tries, bool storeFull = false) =>
-        Backoff.Doubled(Limits.TransientFirst, storeFull ? Limits.StoreFullLast : Limits.TransientLast, tries)
-            * (0.5 + Spread());
+    public TimeSpan AfterFailures(int tries) =>
+        Backoff.Doubled(Limits.TransientFirst, Limits.TransientLast, tries) * (0.5 + Spread());
 
     /// <summary>Four to six fifths of a pause: trees that failed together do not come back together.</summary>
     public TimeSpan Around(TimeSpan pause) => pause * (0.8 + (Spread() * 0.4));

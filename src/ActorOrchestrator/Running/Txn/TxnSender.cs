@@ -120,7 +120,7 @@ internal sealed class TxnSender(ICarrier carrier, TxnSpec spec, TxnChain chain, 
             alarms.OnDenied(failure);
         }
 
-        return SendLater(storeFull: failure.Is(EtcdErrorTexts.NoSpace));
+        return SendLater();
     }
 
     private TxnVerdict? SendRival(LostTxn lost)
@@ -129,9 +129,9 @@ internal sealed class TxnSender(ICarrier carrier, TxnSpec spec, TxnChain chain, 
         return null;
     }
 
-    private TxnVerdict? SendLater(bool storeFull = false)
+    private TxnVerdict? SendLater()
     {
-        carrier.Remind<ResendDue>(_tree.Pauses.AfterFailures(_failures++, storeFull));
+        carrier.Remind<ResendDue>(_tree.Pauses.AfterFailures(_failures++));
         return null;
     }
 

@@ -49,9 +49,8 @@ public sealed class TreeBackoffTests
         ExpectSpread(10, 20, () => pauses.AfterConflicts(2));
         ExpectSpread(20, 40, () => pauses.AfterConflicts(4));
         ExpectSpread(40, 80, () => pauses.AfterConflicts(100));
-        ExpectSpread(25, 75, () => pauses.AfterFailures(0, storeFull: false));
-        ExpectSpread(2_500, 7_500, () => pauses.AfterFailures(50, storeFull: false));
-        ExpectSpread(30_000, 90_000, () => pauses.AfterFailures(50, storeFull: true));
+        ExpectSpread(25, 75, () => pauses.AfterFailures(0));
+        ExpectSpread(2_500, 7_500, () => pauses.AfterFailures(50));
         ExpectSpread(800, 1_200, () => pauses.Around(TimeSpan.FromSeconds(1)));
     }
 

@@ -150,7 +150,7 @@ public sealed class CommitLoopFailureTests
     }
 
     [Fact]
-    public void While_the_store_is_full_the_groups_wait_up_to_a_minute_at_a_time()
+    public void While_the_store_is_full_the_groups_wait_and_are_tried_every_few_seconds()
     {
         _stand.Commit(Set("a"));
         for (int tries = 0; tries < 15; tries++)
@@ -160,8 +160,10 @@ public sealed class CommitLoopFailureTests
         }
 
         _stand.Fail(EtcdErrorTexts.NoSpace);
-        _stand.Wait(TimeSpan.FromSeconds(29));
+        _stand.Wait(TimeSpan.FromSeconds(2));
         Assert.Null(_stand.Waiting);
+        _stand.Wait(TimeSpan.FromSeconds(6));
+        Assert.NotNull(_stand.Waiting);
         Assert.Equal(16, _stand.Tree.Log.Of(3007).Count);
         Assert.Empty(_stand.Settled);
     }
