@@ -48,6 +48,8 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
     private static readonly TimeSpan ReadBudget = TimeSpan.FromMilliseconds(2);
     private static readonly TimeSpan WriteBudget = TimeSpan.FromMilliseconds(50);
 
+    private static readonly TimeSpan Never = TimeSpan.FromDays(36_500);
+
     private readonly KeyFamily<TId, TValue> _keys;
     private readonly DueKeys<TId> _changed = new();
     private readonly DueKeys<TId> _due = new();
@@ -122,6 +124,9 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
         TimeSpan.FromTicks(Math.Clamp(left.Ticks, TimeSpan.TicksPerMillisecond, TimeSpan.TicksPerDay));
 
     /// <summary>Learns what has become of the groups of the last tick: all have settled.</summary>
+    // TimeSpan.MaxValue is a way to say "never", and must not overflow.
+    private static TimeSpan After(TimeSpan now, TimeSpan time) => now + (time < Never ? time : Never);
+
     private void Learn(TickContext context)
     {
         HashSet<string> refused =
@@ -141,7 +146,7 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
             _failures.Remove(id);
             if (look.Result.RequeueAfter is { } time)
             {
-                _due.Set(id, look.At + time);
+                _due.Set(id, After(look.At, time));
             }
             else
             {
@@ -232,7 +237,7 @@ public abstract class KeyReactor<TId, TValue> : IReactor, IKeyReactor
         _failures.Remove(id);
         if (result.RequeueAfter is { } time)
         {
-            _due.Set(id, context.Elapsed + time);
+            _due.Set(id, After(context.Elapsed, time));
         }
 
         return [];

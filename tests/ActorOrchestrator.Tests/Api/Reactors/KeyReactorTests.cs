@@ -147,6 +147,15 @@ public sealed class KeyReactorTests
     }
 
     [Fact]
+    public void A_key_that_asks_for_the_end_of_time_stops_no_other()
+    {
+        _tester.Put(Numbers, "a", -1);
+        _tester.Put(Numbers, "b", 0);
+
+        Assert.Equal(["a b", "b"], [TickAfter(1), TickAfter(10)]);
+    }
+
+    [Fact]
     public void It_ticks_once_a_minute_without_changes_unless_somebody_says_it()
     {
         var options = new OrchestratorOptions();
@@ -201,6 +210,7 @@ public sealed class KeyReactorTests
             return value switch
             {
                 0 => KeyResult.Done.Again(TimeSpan.FromSeconds(10)),
+                -1 => KeyResult.Done.Again(TimeSpan.MaxValue),
                 99 => throw new OperationCanceledException("It was given up."),
                 > 10 => throw new InvalidOperationException($"{value} is too much."),
                 _ => KeyResult.Commit(PatchGroup.Named($"copy/{id}").Mutate(Copies, id, _ => Patch.Set(value))),
