@@ -80,9 +80,9 @@ public static class WriteClient
     /// <param name="family">The kind of the key.</param>
     /// <param name="id">The id of the key.</param>
     /// <param name="change">
-    /// Maps the old value to the new one: <c>old =&gt; Patch.Set(old.OrElse(0) + 1)</c>. It must be pure, because it is
-    /// called again after a conflict, possibly on another thread. If it throws, the exception propagates and nothing is
-    /// written. <see cref="Patch.Abort"/> results in <see cref="WriteResult.Refused"/>.
+    /// Maps the old value to the new one: <c>old =&gt; Patch.Set(old.OrElse(0) + 1)</c>. It must be pure and must not
+    /// block: it is called again after a conflict, possibly on another thread. If it throws, the exception propagates
+    /// and nothing is written. <see cref="Patch.Abort"/> results in <see cref="WriteResult.Refused"/>.
     /// </param>
     /// <param name="cancel">Stops waiting; the outcome of the write is then unknown.</param>
     /// <exception cref="ArgumentException">The id is empty as text.</exception>

@@ -28,6 +28,9 @@ internal sealed class OrderBatch(TreeKeys keys, ReactorOptions limits, long sess
 
     private bool _isInputLeftOut;
 
+    /// <summary>The orders that were computed from their keys, as they have fared in the last attempt.</summary>
+    public List<(EtcdKey Key, bool HasLost)> Updates { get; } = [];
+
     public void AddWrite(KeyOrder order)
     {
         var write = new OrderSteps.WriteStep(order, session);
@@ -56,10 +59,15 @@ internal sealed class OrderBatch(TreeKeys keys, ReactorOptions limits, long sess
     {
         scope.Writes.EnsureCapacity(_orders.Count + 1);
         scope.Guarded.EnsureCapacity(_orders.Count + 1);
+        Updates.Clear();
         char[] verdicts = new char[_orders.Count];
         foreach ((int i, (OrderSteps.WriteStep? write, OrderVerdict verdict)) in _orders.Index())
         {
             verdicts[i] = (char)(write is null ? verdict : Apply(write, scope));
+            if (write is { IsUpdate: true })
+            {
+                Updates.Add((write.Key, verdicts[i] is (char)OrderVerdict.Conflict));
+            }
         }
 
         return new OrderAnswer("", "", HasChanged: scope.Writes.Count > 0) { Verdicts = new string(verdicts) };

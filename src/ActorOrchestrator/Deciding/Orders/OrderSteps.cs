@@ -49,6 +49,9 @@ internal static class OrderSteps
     internal sealed class WriteStep(KeyOrder order, long session)
         : PatchStep(new EtcdKey(UnsafeByteOperations.UnsafeWrap(order.Key)), KeyScope.Owned, order.Template)
     {
+        /// <summary>Whether it was computed from the key, and can lose against another writer.</summary>
+        public bool IsUpdate => order.Expected is not null;
+
         public override StepResult Run(KeyState? old, PatchScope scope)
         {
             // What an earlier group of the same transaction has written has no revision of its own yet.

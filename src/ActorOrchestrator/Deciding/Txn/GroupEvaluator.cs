@@ -7,7 +7,8 @@ namespace ActorOrchestrator.Deciding.Txn;
 /// sent (L5). Pure.</summary>
 /// <param name="lease">The lease that keys of the session get.</param>
 /// <param name="writeIdentical">Sends values also when they are already there.</param>
-internal sealed class GroupEvaluator(long lease, bool writeIdentical)
+/// <param name="confirms">Whether a caller's write that changes nothing still needs a transaction.</param>
+internal sealed class GroupEvaluator(long lease, bool writeIdentical, bool confirms = false)
 {
     private readonly ArrayBufferWriter<byte> _buffer = new();
 
@@ -39,12 +40,29 @@ internal sealed class GroupEvaluator(long lease, bool writeIdentical)
             return new Evaluation.Over(new GroupOutcome.Aborted(code, reason), IsFault: true);
         }
 
-        Evaluation all = LeaveOutWhatIsThere(overlay, scope);
-        return all is Evaluation.Ready && guarding.Absence is AbsenceGuard.Epoch && scope.AbsentOfLeases is { } key
+        LeaveOutWhatIsThere(overlay, scope);
+        if (scope.Writes.Count == 0)
+        {
+            return confirms && group.IsAsked ? Confirm(group, scope) : new Evaluation.Unchanged();
+        }
+
+        return guarding.Absence is AbsenceGuard.Epoch && scope.AbsentOfLeases is { } key
             ? Rejected(
                 "AO-TXN-3011",
                 $"{key} is absent, and leases delete such keys. Type group.With(isolation, AbsenceGuard.Hold).")
-            : all;
+            : new Evaluation.Ready(scope);
+    }
+
+    // The snapshot may be out of date. A reactor would see the change and decide again; a caller is told once that the
+    // store has what it asked for, so etcd has to say that.
+    private static Evaluation.Ready Confirm(PatchGroup group, PatchScope scope)
+    {
+        foreach (PatchStep step in group.Steps)
+        {
+            scope.Guard(step.Key, step.Template, step.Scope);
+        }
+
+        return new Evaluation.Ready(scope);
     }
 
     private static Evaluation? Apply(PatchStep step, PatchScope scope)
@@ -86,7 +104,7 @@ internal sealed class GroupEvaluator(long lease, bool writeIdentical)
         new(new GroupOutcome.Rejected(code, reason), IsFault: false);
 
     // P2: the keys stay guarded, since the group was decided on how they are.
-    private Evaluation LeaveOutWhatIsThere(Overlay overlay, PatchScope scope)
+    private void LeaveOutWhatIsThere(Overlay overlay, PatchScope scope)
     {
         // A dictionary may lose entries while it is walked through.
         foreach ((EtcdKey key, KeyState? written) in scope.Writes)
@@ -96,8 +114,6 @@ internal sealed class GroupEvaluator(long lease, bool writeIdentical)
                 scope.Writes.Remove(key);
             }
         }
-
-        return scope.Writes.Count == 0 ? new Evaluation.Unchanged() : new Evaluation.Ready(scope);
     }
 
     private bool IsThere(KeyState? before, KeyState? wanted) => wanted is null

@@ -5,7 +5,7 @@ namespace ActorOrchestrator.Deciding.Txn;
 /// <summary>The groups that a tree has still to commit, in their order. Pure.</summary>
 internal sealed class PendingGroups(TxnChain chain, ReactorOptions options)
 {
-    private readonly GroupEvaluator _evaluator = new(chain.Form.Lease, options.WriteIdentical);
+    private readonly GroupEvaluator _evaluator = new(chain.Form.Lease, options.WriteIdentical, confirms: true);
     private readonly List<PendingGroup> _pending = [];
     private readonly List<SettledOf> _settled = [];
     private readonly HashSet<string> _waiting = new(StringComparer.Ordinal);

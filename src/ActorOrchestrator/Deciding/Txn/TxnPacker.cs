@@ -105,6 +105,7 @@ internal sealed class TxnPacker(TxnChain chain, PendingGroups pending)
         group.Of,
         group.Evaluation switch
         {
+            Evaluation.Ready { Scope.Writes.Count: 0 } => new GroupOutcome.Unchanged(chain.Barrier),
             Evaluation.Ready => new GroupOutcome.Committed(chain.Barrier, group.Of.Attempts),
             Evaluation.Unchanged => new GroupOutcome.Unchanged(chain.Known),
             Evaluation.Over over => over.Outcome,

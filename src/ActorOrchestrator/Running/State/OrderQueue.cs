@@ -8,7 +8,8 @@ using static ActorOrchestrator.OrchestratorProtocol;
 namespace ActorOrchestrator.Running.State;
 
 /// <summary>Carries out what other members ask the leader for.</summary>
-internal sealed class OrderQueue(TreeContext tree, Feed feed, Submissions submissions, long lease, TickInbox inbox)
+internal sealed class OrderQueue(
+    TreeContext tree, Feed feed, Submissions submissions, Turns turns, long lease, TickInbox inbox)
 {
     private readonly Queue<Order> _orders = [];
 
@@ -79,7 +80,11 @@ internal sealed class OrderQueue(TreeContext tree, Feed feed, Submissions submis
             }
         }
 
-        return OrderSteps.Answer(asked, batch.CarryOut).Then(() => inputs.ForEach(inbox.AddInput));
+        return OrderSteps.Answer(asked, batch.CarryOut).Then(() =>
+        {
+            inputs.ForEach(inbox.AddInput);
+            batch.Updates.ForEach(update => turns.OnUpdate(update.Key, update.HasLost));
+        });
     }
 
     // An order is answered only once, so delivering after that commit is at most once, across leaders too.
@@ -106,6 +111,11 @@ internal sealed class OrderQueue(TreeContext tree, Feed feed, Submissions submis
 
     private void OnOrderDone(Order order, ILocalMessage reply)
     {
+        if (order.Group.Steps[0] is OrderSteps.WriteStep { IsUpdate: true } update && reply is Submitted single)
+        {
+            turns.OnUpdate(update.Key, single.Groups[0].Outcome is GroupOutcome.Aborted { Code: OrderSteps.Changed });
+        }
+
         switch (reply)
         {
             case Submitted { Groups: [{ Outcome: GroupOutcome.Undetermined }] }:

@@ -31,9 +31,11 @@ internal sealed class StateLoop : Loop
     private readonly OpenGroups _groups;
     private readonly Ticker _ticker;
     private readonly Submissions _submissions;
+    private readonly Turns _turns;
     private readonly OrderQueue _orders;
     private readonly SnapshotReaders _readers;
     private readonly TreeInspector _inspector;
+    private bool _isResigning;
 
     public StateLoop(ICarrier carrier, StateSpec spec)
     {
@@ -45,7 +47,8 @@ internal sealed class StateLoop : Loop
         _groups = new OpenGroups(carrier, spec, _txn, _feed.BadGroups, _inbox, _reporter);
         _ticker = new Ticker(carrier, spec, _feed, _txn, _groups, _inbox, _reporter.Troubles);
         _submissions = new Submissions(carrier, spec, _feed, _groups, _ticker);
-        _orders = new OrderQueue(_tree, _feed, _submissions, spec.Permit.Lease, _inbox);
+        _turns = new Turns(carrier, _tree, _submissions);
+        _orders = new OrderQueue(_tree, _feed, _submissions, _turns, spec.Permit.Lease, _inbox);
         _readers = new SnapshotReaders(carrier, _tree, _feed);
         _inspector = new TreeInspector(spec, _feed, _groups, _ticker, _reporter.Troubles);
     }
@@ -68,6 +71,7 @@ internal sealed class StateLoop : Loop
     {
         _inspector.RemoveMetrics();
         _reporter.Summarize();
+        _turns.Refuse();
         _groups.End();
         _submissions.Refuse();
         _feed.End();
@@ -82,7 +86,8 @@ internal sealed class StateLoop : Loop
             _feed.State.DropMembers();
         }
 
-        if (Schedule.IsOver && _groups.Count == 0)
+        // A tick that is running has the last groups of a leader that resigns.
+        if (Schedule.IsOver && _ticker.Current is null && (_groups.Count == 0 || _isResigning))
         {
             _txn.Finish();
         }
@@ -120,7 +125,7 @@ internal sealed class StateLoop : Loop
                 _txn.Wanted = wish.Wanted;
                 return true;
             case Submit submit:
-                _submissions.Add(submit, sender);
+                _turns.Add(submit, sender);
                 return true;
             case Resync:
                 _feed.Resync(sender);
@@ -135,6 +140,9 @@ internal sealed class StateLoop : Loop
                 return true;
             case TxnProtocol.Closed:
                 _carrier.TellParent(new StateProtocol.Done(_groups.Report));
+                return true;
+            case Turns.TurnOver:
+                _turns.OnTurnOver();
                 return true;
             case Ticker.TickDue:
                 _ticker.OnTickDue();
@@ -208,9 +216,9 @@ internal sealed class StateLoop : Loop
         Schedule.IsDraining = true;
         if (!ticksOn)
         {
+            _turns.Release();
             _submissions.Release();
-            Schedule.IsOver = true;
-            _txn.Finish();
+            Schedule.IsOver = _isResigning = true;
         }
     }
 

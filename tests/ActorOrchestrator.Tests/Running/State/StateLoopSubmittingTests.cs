@@ -136,13 +136,16 @@ public sealed class StateLoopSubmittingTests
     }
 
     [Fact]
-    public void A_leader_that_resigns_commits_what_it_has_held_back()
+    public void A_leader_that_resigns_commits_what_it_has_held_back_and_the_tick_that_is_running()
     {
         Submit("held");
 
         _stand.Tell(new StateProtocol.HandOver(TicksOn: false));
-
         Assert.Equal("held", _stand.Txn.Expect<TxnProtocol.Commit>().Groups.Single().Name);
+        _stand.Txn.ExpectNothing();
+        _stand.Tick(TickResult.Commit(StateStand.Group("running")));
+
+        Assert.Equal("running", _stand.Txn.Expect<TxnProtocol.Commit>().Groups.Single().Name);
         _stand.Txn.Expect<TxnProtocol.Finish>();
         _stand.User.ExpectNothing();
     }
