@@ -104,6 +104,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         where TReply : class
     {
         ArgumentNullException.ThrowIfNull(command);
+        cancel.ThrowIfCancellationRequested();
         using Activity? span = _instruments.Activities.StartActivity("command");
         span?.SetTag("command", command.GetType().Name);
         object traced = span is null ? command : WithTrace(command, span.Context);

@@ -93,7 +93,8 @@ internal sealed class SessionClient(IEtcdClient etcd, SessionOptions options, Et
         {
             (SessionEnd.DeadlinePassed, { } delay) => new Ended("AO-SES-1506", delay),
             (SessionEnd.DeadlinePassed, _) => new Ended("AO-SES-1502", "etcd did not answer before the local deadline"),
-            _ => new Ended("AO-SES-1501", "etcd says that the lease is gone"),
+            (SessionEnd.LeaseGone, _) => new Ended("AO-SES-1501", "etcd says that the lease is gone"),
+            _ => new Ended("AO-SES-1501", "its etcd client was disposed of; stop a host before you dispose of it"),
         });
     }
 

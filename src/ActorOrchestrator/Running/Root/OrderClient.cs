@@ -130,17 +130,20 @@ internal sealed class OrderClient : IDisposable
 
     private void OnFailed(Letter letter, StoreFailure failure, bool mayBeDone)
     {
+        // What etcd may have applied is a lease of the mailbox at most.
+        var notSent = new GroupOutcome.Abandoned(
+            failure.Code, $"The request did not reach the leader, since a call to etcd failed: {failure.Text}");
         if (mayBeDone)
         {
             Outbox.OnFailed(letter, new GroupOutcome.Undetermined(failure.Code, failure.Text));
         }
         else if (failure is { Class: ErrorClass.Permanent, IsDenial: false })
         {
-            Outbox.OnRefused(letter, new GroupOutcome.Abandoned(failure.Code, failure.Text));
+            Outbox.OnRefused(letter, notSent);
         }
         else
         {
-            Outbox.OnFailed(letter, new GroupOutcome.Abandoned(failure.Code, failure.Text));
+            Outbox.OnFailed(letter, notSent);
         }
     }
 

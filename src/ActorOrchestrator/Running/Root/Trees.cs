@@ -99,7 +99,9 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
         _ when state.SchemaTrouble is var (trouble, _) => trouble.Reason,
         { Scope: ReactorScope.Owner } when state.Tenure is null => state.IsEvicted
             ? "this process is evicted from the election"
-            : state.Leader is { } leader ? $"{leader.Member.Id} leads" : "there is no leader yet",
+            : state.Leader is not { } leader ? "there is no leader yet"
+            : leader.Token.LeaseId == state.Session?.Session.LeaseId ? "the leadership is changing hands"
+            : $"{leader.Member.Id} leads",
         _ when !state.IsSchemaRight => "the version of the stored keys is not known yet",
         _ => "the reactor is waiting to restart",
     };

@@ -35,6 +35,8 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
 
     public override bool ChildrenEndTogether => true;
 
+    private string Cause => _cause?.Message ?? "its actors were stopped";
+
     public override void Begin() => Build();
 
     public override bool Handle(object message, IPeer sender)
@@ -124,7 +126,9 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
             sender.Tell(
                 new TreeStatus(tree.Reactor, tree.Scope, _phase)
                 {
-                    Troubles = [new Trouble("AO-TRE-2701", _cause?.Message ?? "", true, TimeSpan.Zero)],
+                    Troubles = _phase is TreePhase.Finishing or TreePhase.Finished
+                        ? []
+                        : [new Trouble("AO-TRE-2701", Cause, IsFatal: true, TimeSpan.Zero)],
                 },
                 carrier.Self);
         }
@@ -168,7 +172,7 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
         }
 
         _phase = TreePhase.Failed;
-        string reason = _cause?.Message ?? "its actors were stopped";
+        string reason = Cause;
         TimeSpan? pause = _cause is StoreChangedException ? null : _backoff.Next(tree.Now);
         if (pause is { } least)
         {
