@@ -116,6 +116,8 @@ internal sealed partial class Candidacy
     /// <summary>It is over without its owner's doing, or was found to be.</summary>
     public void End(TenureEnd end)
     {
+        // A session that is closed takes its key along, and the watch can tell that before the session's listeners run.
+        end = end is TenureEnd.KeyGone && Session.IsLost ? TenureEnd.SessionLost : end;
         bool isLeaving;
         lock (_gate)
         {
