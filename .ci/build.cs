@@ -34,7 +34,7 @@ List<string> asked = [], selection = [];
 Dictionary<string, Func<int>[]> targets = new()
 {
     ["run"] = [BuildAo, Run],
-    ["test"] = [BuildRunner, Prepare, Restore, Compile, Test],
+    ["test"] = [BuildRunner, Prepare, BuildTests, Test],
     ["bench"] = [Restore, Bench],
     ["pack"] = [Pack],
     ["format"] = [Restore, Format],
@@ -90,8 +90,8 @@ int Restore() => Restoring(Solution);
 int Restoring(string what) => Timed("Restoring", "restore", what, "--nologo", "-v", "q");
 
 // Not dotnet build: its summary would stand above what ao or the tests print.
-int Build() => Timed("Building and analyzing", "msbuild", Solution, "-nologo", "-v:q", "-m");
-int Compile() => Compiling(Solution);
+int Build() =>
+    Stamping([Ao, Runner], () => Timed("Building and analyzing", "msbuild", Solution, "-nologo", "-v:q", "-m"));
 
 // Analyzers take longer than the compiler. MSBuild remembers that they were left out, so build catches up on them.
 int Compiling(string what) => Timed("Building", "msbuild", what, "-nologo", "-v:q", "-m", "-p:RunAnalyzers=false");
@@ -106,25 +106,36 @@ int Timed(string step, params string[] arguments)
     return output.Trim() is "" || interrupted ? exit : Fail(output.Trim(), exit);
 }
 
-// MSBuild looks at every project for seconds, also if nothing has changed.
-int BuildAo()
-{
-    string stamp = Path.Combine(Ao, "obj", "built-from.txt");
-    string sources = FingerprintOfSources();
-    bool canGainPage = OnPath("node") && !File.Exists($"{Dashboard}/obj/page/index.html");
-    if (!canGainPage && File.Exists(program) && File.Exists(stamp) && File.ReadAllText(stamp) == sources)
-    {
-        return 0;
-    }
+int BuildAo() => IsBuilt(Ao, program) ? 0 : Stamping([Ao], () => Restoring(Ao), () => Compiling(Ao));
 
-    int exit = InTurn(() => Restoring(Ao), () => Compiling(Ao));
-    if (exit == 0)
+int BuildTests()
+{
+    IEnumerable<string> tests = Directory.GetDirectories("tests", "*.Tests")
+        .Select(folder => Path.Combine(folder, "bin", "Debug", "net10.0", $"{Path.GetFileName(folder)}.dll"));
+    return IsBuilt(Runner, [program, .. tests]) ? 0 : Stamping([Ao, Runner], Restore, () => Compiling(Solution));
+}
+
+// MSBuild looks at every project for half a minute, also if nothing has changed. The runner's stamp is for all tests.
+bool IsBuilt(string project, params string[] outputs)
+{
+    bool canGainPage = OnPath("node") && !File.Exists($"{Dashboard}/obj/page/index.html");
+    return !canGainPage && outputs.All(File.Exists) && File.Exists(StampOf(project))
+        && File.ReadAllText(StampOf(project)) == FingerprintOfSources();
+}
+
+int Stamping(string[] projects, params Func<int>[] steps)
+{
+    string sources = FingerprintOfSources();
+    int exit = InTurn(steps);
+    foreach (string project in exit == 0 ? projects : [])
     {
-        File.WriteAllText(stamp, sources);
+        File.WriteAllText(StampOf(project), sources);
     }
 
     return exit;
 }
+
+string StampOf(string project) => Path.Combine(project, "obj", "built-from.txt");
 
 string FingerprintOfSources()
 {
@@ -132,7 +143,8 @@ string FingerprintOfSources()
         ? []
         : folder.EnumerateFiles().Concat(folder.EnumerateDirectories().SelectMany(Below));
     IEnumerable<string> files = new DirectoryInfo(".").EnumerateFiles()
-        .Concat(new[] { "src", "samples", ".ci" }.SelectMany(folder => Below(new DirectoryInfo(folder))))
+        .Concat(new DirectoryInfo(".").EnumerateDirectories()
+            .Where(folder => folder.Name is not (".git" or "artifacts")).SelectMany(Below))
         .Select(file => $"{file.FullName} {file.Length} {file.LastWriteTimeUtc.Ticks}");
     return Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', files.Order()))));
 }
