@@ -77,9 +77,9 @@ internal static class TreeCatalogue
         new(
             "AO-REA-2503",
             "A reactor hangs.",
-            "A tick, patch, Then, view or Dispose has not returned within TickBudget, or within ResignDrain when the "
-                + "leader resigns. The process has given up its leadership or session, and fails its liveness check "
-                + "until that code returns.",
+            "A tick, patch, Then, view, Dispose or migration step has not returned within TickBudget, or within "
+                + "ResignDrain when the leader resigns. The process has given up its leadership or session, and fails "
+                + "its liveness check until that code returns.",
             "Take a dump to see where, then restart the process. Move waiting out of the reactor, or raise "
                 + "TickBudget."),
         new(
