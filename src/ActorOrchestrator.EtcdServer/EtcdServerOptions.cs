@@ -129,6 +129,22 @@ public sealed class EtcdServerOptions
     /// <value>The default is 10 minutes; 100 milliseconds to 1 day.</value>
     public TimeSpan WatchProgressNotifyInterval { get; set; } = TimeSpan.FromMinutes(10);
 
+    /// <summary>Whether one of several members compares its data with the others' before it is ready.</summary>
+    /// <value>The default is true.</value>
+    public bool InitialCorruptCheck { get; set; } = true;
+
+    /// <summary>How often the members compare their data while this one leads.</summary>
+    /// <value>The default is zero: only at starts and after compactions. At most 365 days.</value>
+    public TimeSpan CorruptCheckTime { get; set; }
+
+    /// <summary>Whether the members compare their data after a compaction, while this one leads.</summary>
+    /// <value>The default is true.</value>
+    public bool CompactHashCheckEnabled { get; set; } = true;
+
+    /// <summary>The least time between two comparisons that follow compactions.</summary>
+    /// <value>The default is 1 minute; 100 milliseconds to 365 days.</value>
+    public TimeSpan CompactHashCheckTime { get; set; } = TimeSpan.FromMinutes(1);
+
     /// <summary>Whether a write is acknowledged only after it is flushed to disk.</summary>
     /// <value>The default is <see cref="Durability.Fsync"/>.</value>
     public Durability Durability { get; set; } = Durability.Fsync;

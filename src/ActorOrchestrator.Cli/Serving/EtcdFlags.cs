@@ -64,6 +64,19 @@ internal static class EtcdFlags
             "watch-progress-notify-interval", "TIME", "How often idle watches get progress notices; 10m by default.",
             (s, v) => s.Options.WatchProgressNotifyInterval =
                 Duration(v, TimeSpan.FromMilliseconds(100), TimeSpan.FromDays(1))),
+        new(
+            "initial-corrupt-check", null, "Compares data with the other members before serving; on by default.",
+            (s, v) => s.Options.InitialCorruptCheck = Switch(v)),
+        new(
+            "corrupt-check-time", "TIME", "How often members compare their data; 0s, the default, is never.",
+            (s, v) => s.Options.CorruptCheckTime = Duration(v, TimeSpan.Zero, TimeSpan.FromDays(365))),
+        new(
+            "compact-hash-check-enabled", null, "Compares the members' data after compactions; on by default.",
+            (s, v) => s.Options.CompactHashCheckEnabled = Switch(v)),
+        new(
+            "compact-hash-check-time", "TIME", "The least time between two such comparisons; 1m by default.",
+            (s, v) => s.Options.CompactHashCheckTime =
+                Duration(v, TimeSpan.FromMilliseconds(100), TimeSpan.FromDays(365))),
         new("cert-file", "FILE", "PEM file with the certificate, for https.", (s, v) => s.Tls.CertFile = Text(v)),
         new("key-file", "FILE", "PEM file with its key.", (s, v) => s.Tls.KeyFile = Text(v)),
         new(

@@ -8,8 +8,8 @@ internal static class ForeignFlags
     private static readonly ImmutableArray<string> Values =
     [
         "backend-batch-interval", "backend-batch-limit", "backend-bbolt-freelist-type", "bcrypt-cost",
-        "bootstrap-defrag-threshold-megabytes", "client-cert-file", "client-key-file", "compact-hash-check-time",
-        "compaction-batch-limit", "compaction-sleep-interval", "corrupt-check-time", "discovery-fallback",
+        "bootstrap-defrag-threshold-megabytes", "client-cert-file", "client-key-file",
+        "compaction-batch-limit", "compaction-sleep-interval", "discovery-fallback",
         "discovery-proxy", "discovery-srv-name", "distributed-tracing-address", "distributed-tracing-instance-id",
         "distributed-tracing-sampling-rate", "distributed-tracing-service-name", "downgrade-check-time",
         "feature-gates", "grpc-keepalive-interval", "grpc-keepalive-min-time", "grpc-keepalive-timeout", "log-format",
@@ -22,9 +22,9 @@ internal static class ForeignFlags
 
     private static readonly ImmutableArray<string> Switches =
     [
-        "compact-hash-check-enabled", "debug", "enable-distributed-tracing", "enable-grpc-gateway",
+        "debug", "enable-distributed-tracing", "enable-grpc-gateway",
         "enable-lease-checkpoint", "enable-lease-checkpoint-persist", "enable-log-rotation", "enable-pprof",
-        "initial-corrupt-check", "initial-election-tick-advance", "memory-mlock", "peer-skip-client-san-verification",
+        "initial-election-tick-advance", "memory-mlock", "peer-skip-client-san-verification",
         "pre-vote", "socket-reuse-address", "socket-reuse-port", "stop-grpc-service-on-defrag",
         "txn-mode-write-with-shared-buffer",
     ];
