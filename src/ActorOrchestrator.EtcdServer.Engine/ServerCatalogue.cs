@@ -63,5 +63,19 @@ internal static class ServerCatalogue
             + "acknowledged entries.",
             "Correct --data-dir. If the data is gone, remove the member, add it again, and start it with "
             + "--initial-cluster-state existing."),
+        new(
+            "AO-SRV-7013",
+            "Members of one cluster have different histories.",
+            "Some were founded again with empty folders, or returned with older copies of theirs. Each side has writes "
+            + "that the other lacks.",
+            "Decide which side has the data that you want. If it is the majority, remove the other member and add it "
+            + "with an empty folder. If not, stop all, and restore that member's folder with ao store snapshot restore."),
+        new(
+            "AO-SRV-7014",
+            "The data of members differs.",
+            "They have applied the same log, but their keys, leases or users are not equal: a folder was changed or "
+            + "swapped, memory has failed, or the server has a bug.",
+            "Type ao store alarm list. Remove the member that it names, and add it with an empty folder. If it names "
+            + "member 0, no majority agrees: restore a backup."),
     ];
 }

@@ -23,6 +23,12 @@ internal static partial class ServerLog
     [LoggerMessage(7010, LogLevel.Warning, "{Code} The disk hangs; handing leadership to member {MemberId:x}.")]
     public static partial void DiskHangs(ILogger log, string code, ulong memberId);
 
+    [LoggerMessage(7013, LogLevel.Error, "{Code} Member {MemberId:x} has another history, and is ignored: {Evidence}.")]
+    public static partial void OtherHistory(ILogger log, string code, ulong memberId, string evidence);
+
+    [LoggerMessage(7014, LogLevel.Error, "{Code} CORRUPT alarm: at entry {Index}, the data differs at {Members}.")]
+    public static partial void Corrupt(ILogger log, string code, long index, string members);
+
     [LoggerMessage(7020, LogLevel.Information, "Member {MemberId:x} leads in term {Term}.")]
     public static partial void NewLeader(ILogger log, ulong memberId, long term);
 

@@ -12,7 +12,8 @@ namespace ActorOrchestrator.Raft;
 /// <param name="Term">The sender's; 0 for what is passed on to whoever leads.</param>
 public readonly record struct Message(MessageKind Kind, ulong From, ulong To, long Term)
 {
-    /// <summary>The term of the entry at <see cref="Index"/>; in a refused append, that at the hint.</summary>
+    /// <summary>The term of the entry at <see cref="Index"/>; in a refused append, that at the hint. In an accepted
+    /// append it is 0, unless the index is the sender's commit index.</summary>
     public long LogTerm { get; init; }
 
     /// <summary>A place in the log; which one, the kind says.</summary>

@@ -39,4 +39,8 @@ public enum StepResult
 
     /// <summary>The message means nothing to the node in its role, or is from nobody it knows.</summary>
     Ignored,
+
+    /// <summary>The sender has committed entries that this leader's log lacks, so the two have different histories.
+    /// It counts for no quorum until it accepts an entry of this log.</summary>
+    Diverged,
 }

@@ -3,12 +3,22 @@ using static ActorOrchestrator.Etcd.Protocol.AlarmRequest.Types;
 namespace ActorOrchestrator.EtcdServer.Alarms;
 
 /// <summary>The alarms that are up. Immutable, so that every thread may look.</summary>
+/// <param name="Up">Those that restrict the whole cluster, as all alarms of etcd do.</param>
 internal sealed record AlarmTable(ImmutableArray<AlarmMember> Up)
 {
+    /// <summary>The members that were found to differ from the majority. Each shows as a CORRUPT alarm, but restricts
+    /// nobody: the member stops by itself.</summary>
+    public ImmutableSortedSet<ulong> Excluded { get; init; } = [];
+
+    /// <summary>What clients are shown.</summary>
+    public ImmutableArray<AlarmMember> Listed => Excluded.IsEmpty
+        ? Up
+        : [.. Up.Union(Excluded.Select(id => new AlarmMember { MemberID = id, Alarm = AlarmType.Corrupt }))];
+
     /// <summary>None.</summary>
     public static AlarmTable Empty { get; } = new([]);
 
-    /// <summary>Whether one of a kind is up, at whichever member.</summary>
+    /// <summary>Whether one of a kind restricts the cluster.</summary>
     public bool Has(AlarmType type)
     {
         foreach (AlarmMember alarm in Up)
@@ -50,11 +60,16 @@ internal sealed record AlarmTable(ImmutableArray<AlarmMember> Up)
             case AlarmAction.Activate:
                 AlarmTable raised = Up.Contains(alarm)
                     ? this
-                    : new([.. Up.Add(alarm).OrderBy(one => one.Alarm).ThenBy(one => one.MemberID)]);
+                    : this with { Up = [.. Up.Add(alarm).OrderBy(one => one.Alarm).ThenBy(one => one.MemberID)] };
                 return (raised, new AlarmResponse { Alarms = { alarm } });
             case AlarmAction.Deactivate:
-                AlarmMember[] ended = [.. Up.Where(one => IsMeant(one, request))];
-                return (new(Up.RemoveRange(ended)), new AlarmResponse { Alarms = { ended } });
+                AlarmMember[] ended = [.. Listed.Where(one => IsMeant(one, request))];
+                var left = new AlarmTable(Up.RemoveRange(ended))
+                {
+                    Excluded = Excluded.Except(
+                        ended.Where(one => one.Alarm is AlarmType.Corrupt).Select(one => one.MemberID)),
+                };
+                return (left, new AlarmResponse { Alarms = { ended } });
             default:
                 return (this, Matching(request));
         }
@@ -62,7 +77,7 @@ internal sealed record AlarmTable(ImmutableArray<AlarmMember> Up)
 
     /// <summary>The alarms that a question is about.</summary>
     public AlarmResponse Matching(AlarmRequest request) =>
-        new() { Alarms = { Up.Where(alarm => IsMeant(alarm, request)) } };
+        new() { Alarms = { Listed.Where(alarm => IsMeant(alarm, request)) } };
 
     // No member and no kind mean all.
     private static bool IsMeant(AlarmMember alarm, AlarmRequest request) =>

@@ -16,6 +16,7 @@ internal sealed class Applier(AuthStore auth, LeaseTable leases, MvccStore store
 {
     private volatile MemberTable _members = members;
     private volatile AlarmTable _alarms = alarms;
+    private volatile Timeline _timeline = Timeline.Empty;
 
     /// <summary>Users, roles and tokens.</summary>
     public AuthStore Auth => auth;
@@ -30,7 +31,18 @@ internal sealed class Applier(AuthStore auth, LeaseTable leases, MvccStore store
     public MemberTable Members
     {
         get => _members;
-        set => _members = value;
+        set
+        {
+            _members = value;
+            _alarms = _alarms with { Excluded = _alarms.Excluded.Intersect(value.All.Keys) };
+        }
+    }
+
+    /// <summary>The terms of the entries that were applied. Any thread may ask.</summary>
+    public Timeline Timeline
+    {
+        get => _timeline;
+        set => _timeline = value;
     }
 
     /// <summary>The alarms that are up. Any thread may ask.</summary>
@@ -82,6 +94,9 @@ internal sealed class Applier(AuthStore auth, LeaseTable leases, MvccStore store
     {
         switch (request)
         {
+            case { Integrity: { } integrity }:
+                Note(integrity);
+                return integrity;
             case { LeaseGrant: { } grant }:
                 Demand(request, grant, QuotaCost.OfLease);
                 return leases.Grant(grant);
@@ -105,6 +120,18 @@ internal sealed class Applier(AuthStore auth, LeaseTable leases, MvccStore store
                 return attributes;
             default:
                 return auth.Apply(request, index);
+        }
+    }
+
+    private void Note(InternalIntegrityRequest request)
+    {
+        if (request.HasTermId)
+        {
+            _timeline = _timeline.Name(request.TermId);
+        }
+        else if (_members.All.ContainsKey(request.CorruptMember))
+        {
+            _alarms = _alarms with { Excluded = _alarms.Excluded.Add(request.CorruptMember) };
         }
     }
 

@@ -6,8 +6,13 @@ namespace ActorOrchestrator.EtcdServer.Consensus;
 
 /// <summary>Answers what only the leader can, for its own clients and those of the other members. Thread-safe.
 /// </summary>
-internal sealed class LeaderDuties(MemberCore core)
+internal sealed class LeaderDuties(MemberCore core, MemberSetting setting)
 {
+    private volatile Confirmation? _confirmed;
+
+    private bool IsConfirmed => _confirmed is { } last && last.Term == core.Progress.Term && !core.IsOver
+        && setting.Time.GetElapsedTime(last.AskedAt) < setting.ConfirmationLife;
+
     /// <summary>Answers a request.</summary>
     /// <returns>The response without its header; null if this member does not lead, and has done nothing.</returns>
     /// <exception cref="RefusedException">The client gets it.</exception>
@@ -23,9 +28,17 @@ internal sealed class LeaderDuties(MemberCore core)
             return await core.ChangeMembersAsync(request).ConfigureAwait(false);
         }
 
-        // P2: a leader that was replaced without knowing it must not promise time. After this, any successor gives
-        // the lease its full time later than the client has asked.
+        // P2: a leader that was replaced without knowing it must not promise time. A successor begins after the last
+        // confirmation was asked for, and so gives the lease at least what is promised here. That a lease is gone is
+        // only said after a new confirmation: a successor may have granted it.
+        if (request is LeaseKeepAliveRequest soon && IsConfirmed && core.Leases.KeepAlive(soon.ID) is > 0 and var ttl)
+        {
+            return new LeaseKeepAliveResponse { ID = soon.ID, TTL = ttl };
+        }
+
+        var asked = new Confirmation(core.Progress.Term, setting.Time.GetTimestamp());
         await core.CatchUpAsync().ConfigureAwait(false);
+        _confirmed = asked;
         return request is LeaseKeepAliveRequest alive
             ? await KeepAliveAsync(alive.ID).ConfigureAwait(false)
             : core.Leases.TimeToLive((LeaseTimeToLiveRequest)request);
@@ -57,4 +70,6 @@ internal sealed class LeaderDuties(MemberCore core)
 
         return ttl is null ? null : new LeaseKeepAliveResponse { ID = id, TTL = ttl.Value };
     }
+
+    private sealed record Confirmation(long Term, long AskedAt);
 }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.EtcdServer.Auth;
+using ActorOrchestrator.EtcdServer.Mvcc;
 using ActorOrchestrator.EtcdServer.Peers;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.Raft;
@@ -82,6 +83,7 @@ internal sealed partial class MemberCore
         _retention.OnApplied(entry);
         if (entry.Term != _term)
         {
+            _applier.Timeline = Timeline.Enter(entry.Term, entry.Index, entry.Index - 1);
             BeginTerm(entry.Term);
         }
 
@@ -91,20 +93,37 @@ internal sealed partial class MemberCore
         }
         else if (!entry.Data.IsEmpty)
         {
-            Proposal? own = _proposals.Expected(entry);
-            InternalRaftRequest request = own?.Request ?? EntryData.ReadRequest(entry);
-            own ??= _proposals.Find(entry, request.Header?.ID ?? 0);
-            Outcome outcome = _applier.Apply(request, entry.Index);
-            if (outcome.Refusal is null)
-            {
-                _setting.OnApplied?.Invoke(entry.Index, request, _applier.Store);
-            }
+            ApplyRequest(entry);
+        }
+    }
 
-            _hasLeaseEnded |= request.LeaseRevoke is not null;
-            if (own is not null && _proposals.Waiters.Take(own.Id) is { } waiting)
+    private void ApplyRequest(in Entry entry)
+    {
+        Proposal? own = _proposals.Expected(entry);
+        InternalRaftRequest request = own?.Request ?? EntryData.ReadRequest(entry);
+        own ??= _proposals.Find(entry, request.Header?.ID ?? 0);
+        StoreView? beforeCompaction = request.Compaction is not null && _isReplayed ? _applier.Store.Publish() : null;
+        Outcome outcome = _applier.Apply(request, entry.Index);
+        if (request.Integrity is { } integrity)
+        {
+            if (integrity.Compare && _isReplayed)
             {
-                _completions.Add(waiting, outcome);
+                _check.OnAsked(entry.Index, _applier, isOwn: own is not null);
             }
+        }
+        else if (outcome.Refusal is null)
+        {
+            _setting.OnApplied?.Invoke(entry.Index, request, _applier.Store);
+            if (beforeCompaction is not null)
+            {
+                Hashes.Keep(beforeCompaction, _applier.Store.CompactRevision);
+            }
+        }
+
+        _hasLeaseEnded |= request.LeaseRevoke is not null;
+        if (own is not null && _proposals.Waiters.Take(own.Id) is { } waiting)
+        {
+            _completions.Add(waiting, outcome);
         }
     }
 
@@ -114,7 +133,7 @@ internal sealed partial class MemberCore
         _hasMore |= _proposals.OnTerm(term) || _changes.HasWaiting;
         if (IsSettled)
         {
-            Leases.Promote();
+            Leases.Promote(IsOnlyVoter ? TimeSpan.Zero : _setting.ConfirmationLife);
         }
     }
 

@@ -62,7 +62,7 @@ internal sealed partial class MemberCore
     }
 
     /// <inheritdoc/>
-    public void Send(in Message message) => Send(message.To, new PeerFrame.Consensus(message));
+    public void Send(in Message message) => Send(message.To, _history.Wrap(message));
 
     /// <summary>Frames to a member were lost: it is sent no more entries until it answers.</summary>
     public void ReportUnreachable(ulong id) => Post(() => _raft.ReportUnreachable(id));
@@ -147,6 +147,11 @@ internal sealed partial class MemberCore
     {
         switch (frame)
         {
+            case PeerFrame.Consensus consensus when !_history.Admits(from, consensus, _index):
+                break;
+            case PeerFrame.Diverged:
+                _history.OnDiverged(from, "it says so");
+                break;
             case PeerFrame.Removed:
                 OnRemoved();
                 break;
@@ -159,6 +164,9 @@ internal sealed partial class MemberCore
             case PeerFrame.Consensus { Message: var message }:
                 Step(from, message);
                 break;
+            case PeerFrame.Digest digest when !_history.Diverged.Contains(from):
+                _check.OnDigest(from, digest);
+                break;
             case PeerFrame.Call call:
                 _ = _duties.ServeAsync(from, call);
                 break;
@@ -170,16 +178,19 @@ internal sealed partial class MemberCore
 
     private void Step(ulong from, in Message message)
     {
-        _peers.OnHeard(from);
         if (message.Kind is MessageKind.Propose)
         {
             _proposals.AddForwarded(message);
         }
-        else if (message.Kind is not MessageKind.ReadIndex || _raft.Role is RaftRole.Leader)
+        else if ((message.Kind is not MessageKind.ReadIndex || _raft.Role is RaftRole.Leader)
+            && _raft.Step(message) is StepResult.Diverged)
         {
-            // What is dropped is sent again by Raft, or by the read barrier.
-            _ = _raft.Step(message);
+            // Whatever else Raft drops is sent again, by Raft or by the read barrier.
+            _history.Refuse(from, "it has committed entries that the leader's log lacks");
+            return;
         }
+
+        _peers.OnHeard(from);
     }
 
     private void Dispatch(in Message message)

@@ -55,6 +55,8 @@ internal sealed partial class MemberCore : ILogOwner
     private void Work()
     {
         TakeFrames();
+        NameTerm();
+        _check.Verify();
         _proposals.Propose(_writer.HasRoom);
         _changes.Propose(Members, IsSettled);
         _reads.Ask();
@@ -160,7 +162,10 @@ internal sealed partial class MemberCore : ILogOwner
             _setting.Network?.SetMembers(_membersShown = Members);
         }
 
-        _reads.Release(_index);
+        if (IsVerified)
+        {
+            _reads.Release(_index);
+        }
 
         // Also what a snapshot has published meanwhile.
         _feed.Tell(Watches, View);

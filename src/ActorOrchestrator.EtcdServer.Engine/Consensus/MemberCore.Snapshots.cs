@@ -70,6 +70,7 @@ internal sealed partial class MemberCore
         // Watches get what the old store has, and look up the rest in the new one, or find it compacted.
         _applier.Store.Publish();
         _feed.Tell(Watches, View);
+        state.Timeline = state.Timeline.Enter(meta.Term, meta.Index, previous: 0);
         _applier = state;
         (_index, _term, _snapshotIndex, _snapshotBytes) = (meta.Index, meta.Term, meta.Index, View.SizeBytes);
         _feed = new RevisionFeed(View.Revision + 1);

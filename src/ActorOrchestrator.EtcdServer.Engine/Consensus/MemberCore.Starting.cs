@@ -21,7 +21,9 @@ internal sealed partial class MemberCore
         _started = setting.Time.GetTimestamp();
         _disk = Open(setting, out RecoveredLog recovered);
         _writer = new LogWriter(_disk, setting, this);
-        _duties = new LeaderDuties(this);
+        _history = new HistoryGuard(this, setting);
+        Hashes = new CompactionHashes(this);
+        _duties = new LeaderDuties(this, setting);
         _outbox = new SnapshotOutbox(this, setting);
         _inbox = new SnapshotInbox(this, setting, () => _disk ?? Scratch());
         try
@@ -29,6 +31,7 @@ internal sealed partial class MemberCore
             Repairs = recovered.Repairs;
             _applier = recovered.IsEmpty ? Found() : Recover(recovered);
             (_index, _term) = (_log.Snapshot.Index, _log.Snapshot.Term);
+            _applier.Timeline = Timeline.Enter(_term, _index, previous: 0);
             _raft = new RaftNode(
                 new RaftConfig { Id = Identity.MemberId, Seed = _started, ElectionTicks = setting.ElectionTicks },
                 _log);
@@ -39,6 +42,7 @@ internal sealed partial class MemberCore
             _calls = new LeaderCalls(_raft, _completions, Send, _ids.NextNumber());
             _changes = new MemberChanges(_raft, _completions, _peers, setting);
             _leader = new LeaderWatch(_raft, _completions, setting);
+            _check = new CorruptionCheck(this, _raft, _history, setting);
             Watches = new WatchHub(setting.Watches, setting.Time, () => View);
             Replay();
             _feed = new RevisionFeed(View.Revision + 1);
@@ -130,6 +134,8 @@ internal sealed partial class MemberCore
             Drain();
         }
 
+        _isReplayed = true;
+        _check.Verify();
         _applier.Auth.ForgetTokens();
         _applier.Store.Publish();
     }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.EtcdServer.Auth;
+using ActorOrchestrator.Raft;
 
 namespace ActorOrchestrator.EtcdServer.Consensus;
 
@@ -16,6 +17,13 @@ internal sealed partial class MemberCore
     // Callers that came before this timestamp have waited for too long (C5).
     private long PatienceBegins => _setting.Time.GetTimestamp() - (long)(
         (Limits.ProposalPatience + (2 * _setting.ElectionTimeout)).TotalSeconds * _setting.Time.TimestampFrequency);
+
+    /// <summary>Proposes an entry that no caller waits for, if this member leads. In the section.</summary>
+    /// <remarks><para>Never sent on to another leader, who has given the leases more time. What gets lost is done again
+    /// when its time has come again.</para></remarks>
+    /// <returns>Whether it is in this member's log.</returns>
+    public bool ProposeAsLeader(InternalRaftRequest request) =>
+        IsSettled && _raft.Propose(Sealed(request, AuthCaller.Server).Data) is StepResult.Ok;
 
     private void OnTime()
     {
@@ -56,6 +64,7 @@ internal sealed partial class MemberCore
         }
 
         CompactByItself();
+        CheckIntegrity();
         LeaveIfDiskHangs();
         if (++_ticksRemoved > _setting.ElectionTicks)
         {
@@ -107,16 +116,6 @@ internal sealed partial class MemberCore
             _flushing = default;
             ServerLog.DiskHangs(_setting.Log, "AO-SRV-7010", to);
             _ = _raft.TransferLeadership(to);
-        }
-    }
-
-    // Never sent on to another leader, who has given the leases more time. No caller waits for it: what fails is done
-    // again when its time has come again.
-    private void ProposeAsLeader(InternalRaftRequest request)
-    {
-        if (IsSettled)
-        {
-            _ = _raft.Propose(Sealed(request, AuthCaller.Server).Data);
         }
     }
 }

@@ -37,7 +37,8 @@ internal sealed partial class MemberCore
     private volatile Standing _standing;
     private volatile bool _isOver;
 
-    private TaskCreationOptions Continuation => _setting.IsSingleThreaded
+    /// <summary>For the tasks that the section completes.</summary>
+    public TaskCreationOptions Continuation => _setting.IsSingleThreaded
         ? TaskCreationOptions.None
         : TaskCreationOptions.RunContinuationsAsynchronously;
 
@@ -172,6 +173,8 @@ internal sealed partial class MemberCore
 
         _calls.Close();
         _leader.Close();
+        _check.Close();
+        Hashes.Close();
         _changes.Refuse(long.MaxValue, EtcdErrorTexts.ServerStopped);
         _outbox.Clear();
         _inbox.Clear();

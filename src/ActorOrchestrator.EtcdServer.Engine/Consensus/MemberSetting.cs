@@ -33,6 +33,11 @@ internal sealed record MemberSetting
     /// <summary>The shortest time to live of a lease, in seconds; null is 1.5 election timeouts.</summary>
     public long? MinLeaseTtl { get; init; }
 
+    /// <summary>For how long a majority's confirmation of the leader serves further keep-alives. Every new leader adds
+    /// as much to the time of each lease, so it must be the same on all members, and is no option of the server.
+    /// </summary>
+    public TimeSpan ConfirmationLife { get; init; } = TimeSpan.FromMilliseconds(50);
+
     /// <summary>Runs work that waits for the disk, soon, beside the section.</summary>
     /// <value>The default is the thread pool, or the calling thread if <see cref="IsSingleThreaded"/>.</value>
     public Action<Action> Beside
@@ -90,6 +95,9 @@ internal sealed record MemberSetting
 
     /// <summary>What compacts by itself; null for nothing.</summary>
     public AutoCompaction? Compaction { get; init; }
+
+    /// <summary>When the members compare their state.</summary>
+    public CorruptionChecks Checks { get; init; } = new(AtStart: true, TimeSpan.FromMinutes(1), Every: null);
 
     /// <summary>Told of each request that was applied and not refused, with its index and the store right after it.
     /// Called in the section, also for entries that a start applies again.</summary>

@@ -23,6 +23,7 @@ internal sealed class StateImage : IDisposable
     private readonly long _compactRevision;
     private readonly MemberTable _members;
     private readonly AlarmTable _alarms;
+    private readonly HeaderTail _tail;
     private readonly ImmutableArray<LeaseItem> _leases;
     private readonly AuthImage _auth;
     private readonly StoreImage _store;
@@ -34,6 +35,7 @@ internal sealed class StateImage : IDisposable
         (_revision, _compactRevision) = (view.Revision, view.CompactRevision);
         _members = applier.Members;
         _alarms = applier.Alarms;
+        _tail = new HeaderTail(applier.Timeline, _alarms.Excluded);
         _leases = applier.Leases.ToItems();
         _auth = applier.Auth.ToImage();
         _store = view.OpenImage();
@@ -45,7 +47,7 @@ internal sealed class StateImage : IDisposable
         Span<byte> header = stackalloc byte[HeaderBytes];
         BinaryPrimitives.WriteInt64LittleEndian(header, _revision);
         BinaryPrimitives.WriteInt64LittleEndian(header[8..], _compactRevision);
-        writer.Add(SnapshotSection.Header, header);
+        writer.Add(SnapshotSection.Header, [.. header, .. _tail.ToBytes()]);
 
         var buffer = new ArrayBufferWriter<byte>();
         Add(writer, SnapshotSection.Members, _members.All.Values, buffer);

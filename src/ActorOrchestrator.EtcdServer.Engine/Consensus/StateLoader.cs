@@ -21,6 +21,7 @@ internal sealed class StateLoader
     private readonly List<User> _users = [];
     private readonly List<Role> _roles = [];
     private AuthStatusResponse _authStatus = new();
+    private HeaderTail _tail = HeaderTail.Read([]);
     private StoreLoader? _store;
     private (long Revision, long CompactRevision) _revisions;
 
@@ -63,6 +64,7 @@ internal sealed class StateLoader
             case SnapshotSection.Header:
                 _revisions = (
                     BinaryPrimitives.ReadInt64LittleEndian(item), BinaryPrimitives.ReadInt64LittleEndian(item[8..]));
+                _tail = HeaderTail.Read(item[16..]);
                 break;
             case SnapshotSection.Members:
                 _members.Add(Member.Parser.ParseFrom(item));
@@ -121,6 +123,7 @@ internal sealed class StateLoader
             _members.Where(member => member.PeerURLs.Count > 0).ToImmutableSortedDictionary(member => member.ID, one =>
             one),
             [.. _members.Where(member => member.PeerURLs.Count == 0).Select(member => member.ID)]);
-        return new Applier(_auth, _leases, store, members, new AlarmTable([.. _alarms]));
+        var alarms = new AlarmTable([.. _alarms]) { Excluded = _tail.Excluded };
+        return new Applier(_auth, _leases, store, members, alarms) { Timeline = _tail.Timeline };
     }
 }

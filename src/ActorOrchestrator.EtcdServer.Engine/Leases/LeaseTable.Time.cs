@@ -28,12 +28,13 @@ internal sealed partial class LeaseTable
 
     /// <summary>This member leads, and has applied the first entry of its term. Before that a lease may have been kept
     /// alive, or revoked, by entries that it does not know yet.</summary>
-    public void Promote()
+    /// <param name="grace">For how long after this moment a former leader may still renew leases.</param>
+    public void Promote(TimeSpan grace = default)
     {
         lock (_lock)
         {
             IsPrimary = true;
-            _deadlines.Start(_leases.Values, Now);
+            _deadlines.Start(_leases.Values, Now + grace.Ticks);
             _checkpoints.Start(Now);
         }
     }

@@ -30,7 +30,11 @@ internal struct KvHash
         Add(record.IsTombstone ? record.EncodedKey : record.Encoded.Span);
     }
 
-    private void Add(ReadOnlySpan<byte> bytes)
+    /// <summary>Adds a number.</summary>
+    public void Add(long number) => _crc = BitOperations.Crc32C(_crc, (ulong)number);
+
+    /// <summary>Adds bytes.</summary>
+    public void Add(ReadOnlySpan<byte> bytes)
     {
         while (bytes.Length >= sizeof(ulong))
         {

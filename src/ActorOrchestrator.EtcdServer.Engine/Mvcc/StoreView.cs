@@ -66,21 +66,36 @@ internal sealed class StoreView(KeyTree keys, LogView log, Horizon horizon, long
         }
 
         at = Reader.RevisionOf(at);
+        using StoreImage hold = OpenImage();
         foreach (Record record in Kept(at))
         {
             hash.Add(record);
         }
 
-        long end = log.PositionOf(at + 1);
-        for (long position = log.PositionOf(CompactRevision + 1); position < end; position++)
+        AddChanges(ref hash, at);
+        return hash.Value;
+    }
+
+    /// <summary>Adds all that a reader can see, whether or not the last compaction is finished. Unlike
+    /// <see cref="HashKv"/> it needs no memory. The caller holds an image.</summary>
+    public void AddTo(ref KvHash hash)
+    {
+        hash.Add(revision);
+        hash.Add(CompactRevision);
+        foreach (Record newest in keys.In(KeyRange.Everything))
         {
-            if (log[position] is { } record)
+            if (!newest.IsTombstone)
             {
-                hash.Add(record);
+                hash.Add(newest.Main);
+            }
+
+            if (CompactRevision > 1 && newest.At(CompactRevision) is { IsTombstone: false } kept)
+            {
+                hash.Add(kept);
             }
         }
 
-        return hash.Value;
+        AddChanges(ref hash, revision);
     }
 
     /// <summary>Begins to write a snapshot. Call it where the view was published, before the next compaction.</summary>
@@ -91,6 +106,18 @@ internal sealed class StoreView(KeyTree keys, LogView log, Horizon horizon, long
 
     /// <inheritdoc/>
     public ReadOnlySpan<Record?> ReadAt(long position) => log.From(position);
+
+    private void AddChanges(ref KvHash hash, long upTo)
+    {
+        long end = log.PositionOf(upTo + 1);
+        for (long position = log.PositionOf(CompactRevision + 1); position < end; position++)
+        {
+            if (log[position] is { } record)
+            {
+                hash.Add(record);
+            }
+        }
+    }
 
     // What counts of the compacted part: what is still there at a revision. If nothing is, everything that was there.
     private List<Record> Kept(long at)

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text;
+using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.Raft;
 using Google.Protobuf;
@@ -37,6 +38,8 @@ internal static class PeerCodec
         SnapshotPart = 6,
         SnapshotReceipt = 7,
         Removed = 8,
+        Diverged = 9,
+        Digest = 10,
     }
 
     /// <summary>About how many bytes a frame keeps in memory.</summary>
@@ -53,7 +56,7 @@ internal static class PeerCodec
         switch (frame)
         {
             case PeerFrame.Consensus consensus:
-                Write(consensus.Message, output);
+                Write(consensus, output);
                 break;
             case PeerFrame.Call call:
                 Write(output, Kind.Call, [call.Id, NumberOf(call.Request)], call.Request.ToByteArray());
@@ -76,6 +79,12 @@ internal static class PeerCodec
             case PeerFrame.Removed:
                 Write(output, Kind.Removed, [], []);
                 break;
+            case PeerFrame.Diverged:
+                Write(output, Kind.Diverged, [], []);
+                break;
+            case PeerFrame.Digest digest:
+                Write(output, Kind.Digest, [digest.Index, digest.Value, digest.WantsAnswer ? 1 : 0], []);
+                break;
             default:
                 throw new ArgumentOutOfRangeException(nameof(frame), frame, "It has no encoding.");
         }
@@ -92,7 +101,7 @@ internal static class PeerCodec
             var input = new ByteReader(bytes);
             return (Kind)input.Byte() switch
             {
-                Kind.Consensus => new PeerFrame.Consensus(ReadMessage(ref input)),
+                Kind.Consensus => ReadConsensus(ref input),
                 Kind.Call => (input.Int64(), Parse(ref input)) is (var id, { } request)
                     ? new PeerFrame.Call(id, request)
                     : null,
@@ -106,6 +115,8 @@ internal static class PeerCodec
                 Kind.SnapshotReceipt =>
                     new PeerFrame.SnapshotReceipt(input.Int64(), input.Int64(), (TransferState)input.Int64()),
                 Kind.Removed => new PeerFrame.Removed(),
+                Kind.Diverged => new PeerFrame.Diverged(),
+                Kind.Digest => new PeerFrame.Digest(input.Int64(), (uint)input.Int64(), input.Int64() != 0),
                 _ => null,
             };
         }
@@ -150,9 +161,11 @@ internal static class PeerCodec
     }
 
     // What a snapshot stands for travels in its file, so no message here has it.
-    private static void Write(in Message message, IBufferWriter<byte> output)
+    private static void Write(PeerFrame.Consensus frame, IBufferWriter<byte> output)
     {
-        int size = SizeOf(message.Entries.Span);
+        Message message = frame.Message;
+        int size = SizeOf(message.Entries.Span)
+            + (frame.Latest is null ? 0 : TermSpan.Bytes + Timeline.SizeOf(frame.Spans));
         ByteWriter writer = Begin(output, Kind.Consensus, size);
         writer.Byte((byte)message.Kind);
         writer.UInt64(message.From);
@@ -174,7 +187,21 @@ internal static class PeerCodec
             writer.Bytes(entry.Data.Span);
         }
 
+        if (frame.Latest is { } latest)
+        {
+            latest.Write(ref writer);
+            Timeline.Write(frame.Spans, ref writer);
+        }
+
         output.Advance(PrefixBytes + 1 + size);
+    }
+
+    private static PeerFrame.Consensus ReadConsensus(ref ByteReader input)
+    {
+        Message message = ReadMessage(ref input);
+        return input.Remaining == 0
+            ? new(message)
+            : new(message) { Latest = TermSpan.Read(ref input), Spans = Timeline.Read(ref input) };
     }
 
     private static Message ReadMessage(ref ByteReader input) =>

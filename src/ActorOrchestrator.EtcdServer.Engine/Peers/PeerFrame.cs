@@ -1,3 +1,4 @@
+using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.Raft;
 using Google.Protobuf;
 
@@ -11,7 +12,14 @@ internal abstract record PeerFrame
     }
 
     /// <summary>A message of Raft. Proposals carry the only term in which they may enter the log.</summary>
-    public sealed record Consensus(Message Message) : PeerFrame;
+    public sealed record Consensus(Message Message) : PeerFrame
+    {
+        /// <summary>The newest span of the sender's timeline; null from a member of 0.2.0.</summary>
+        public TermSpan? Latest { get; init; }
+
+        /// <summary>All its spans, unless it knows that the receiver has them.</summary>
+        public ImmutableArray<TermSpan> Spans { get; init; } = [];
+    }
 
     /// <summary>A request that only the leader can answer: about the time of a lease, or a change of members.</summary>
     /// <param name="Id">Comes back in the answer.</param>
@@ -37,6 +45,15 @@ internal abstract record PeerFrame
 
     /// <summary>The receiver was removed from the cluster.</summary>
     public sealed record Removed : PeerFrame;
+
+    /// <summary>The sender has dropped a message, because the receiver has another history.</summary>
+    public sealed record Diverged : PeerFrame;
+
+    /// <summary>The sender's part of a comparison.</summary>
+    /// <param name="Index">Of the entry that has asked for it.</param>
+    /// <param name="Value">The digest of the sender's state at that entry.</param>
+    /// <param name="WantsAnswer">Whether the sender lacks the receiver's.</param>
+    public sealed record Digest(long Index, uint Value, bool WantsAnswer) : PeerFrame;
 }
 
 /// <summary>How a snapshot fares at its receiver. The numbers go over the wire.</summary>

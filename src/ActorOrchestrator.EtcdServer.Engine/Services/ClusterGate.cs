@@ -33,11 +33,30 @@ internal sealed class ClusterGate(MemberCore core)
             throw new RefusedException(EtcdErrorTexts.NotSupportedForLearner);
         }
 
+        // What a member has found in its folder is shown only after the others had their chance to contradict it.
+        if (!core.IsVerified && request is RangeRequest or TxnRequest && !call.IsInternal)
+        {
+            if (core.Progress.Leader != 0)
+            {
+                return true;
+            }
+
+            if (!core.IsCutOff && !IsLinearizableRead(request) && !IsWrite(request))
+            {
+                throw new RefusedException(EtcdErrorTexts.NoLeader);
+            }
+        }
+
         return call.RequiresLeader && core.Progress.Leader == 0
             ? throw new RefusedException(EtcdErrorTexts.NoLeader)
             : IsLinearizableRead(request) || IsIssuedLater(call.Token)
-                || (core.Progress.Leader == 0 && IsWrite(request));
+                || ((core.Progress.Leader == 0 || !core.IsVerified) && IsWrite(request));
     }
+
+    /// <summary>Whether a stream must wait although there may be no leader: a watcher would take the events of a wrong
+    /// folder for the cluster's, and continue behind them at another member.</summary>
+    public bool MustVerify(EtcdMethod method) =>
+        !core.IsVerified && (method == EtcdMethods.Watch || method == EtcdMethods.Observe);
 
     /// <inheritdoc cref="MemberCore.CatchUpAsync"/>
     public async ValueTask CatchUpAsync(IMessage? request, ServerCall call)

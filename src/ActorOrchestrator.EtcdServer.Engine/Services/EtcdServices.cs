@@ -51,7 +51,7 @@ internal sealed class EtcdServices : IEtcdServices
             [EtcdMethods.Defragment] =
                 (request, call) => maintenance.DefragmentAsync((DefragmentRequest)request, call),
             [EtcdMethods.Hash] = (request, call) => new(maintenance.Hash((HashRequest)request, call)),
-            [EtcdMethods.HashKV] = (request, call) => new(maintenance.HashKv((HashKVRequest)request, call)),
+            [EtcdMethods.HashKV] = (request, call) => maintenance.HashKvAsync((HashKVRequest)request, call),
             [EtcdMethods.MoveLeader] = (request, call) => maintenance.MoveLeaderAsync((MoveLeaderRequest)request, call),
             [EtcdMethods.Downgrade] = (request, call) => new(maintenance.Downgrade((DowngradeRequest)request, call)),
         };
@@ -77,7 +77,9 @@ internal sealed class EtcdServices : IEtcdServices
     public Task StreamAsync(EtcdMethod method, IServerStream stream, ServerCall call)
     {
         var serve = _streams.GetValueOrDefault(method) ?? throw Unknown(method);
-        return _gate.MustCatchUp(null, call) ? CatchUpAndServeAsync(serve, stream, call) : serve(stream, call);
+        return _gate.MustCatchUp(null, call) || _gate.MustVerify(method)
+            ? CatchUpAndServeAsync(serve, stream, call)
+            : serve(stream, call);
     }
 
     private async ValueTask<Reply> CatchUpAndAnswerAsync(

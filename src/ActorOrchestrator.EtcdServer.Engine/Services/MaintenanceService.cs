@@ -35,7 +35,7 @@ internal sealed class MaintenanceService(Answers answers, string version)
             RaftAppliedIndex = (ulong)progress.Applied,
             RaftTerm = (ulong)progress.Term,
             IsLearner = _core.Standing is Standing.Learner,
-            Errors = { leaderless, _core.Alarms.Up.Select(TextOf) },
+            Errors = { leaderless, _core.Alarms.Listed.Select(TextOf) },
         });
     }
 
@@ -65,17 +65,19 @@ internal sealed class MaintenanceService(Answers answers, string version)
     }
 
     /// <summary>A number that two members have in common if they have the same history.</summary>
-    public Reply HashKv(HashKVRequest request, ServerCall call)
+    public async ValueTask<Reply> HashKvAsync(HashKVRequest request, ServerCall call)
     {
         answers.Admit(call, request);
         _core.DemandRunning();
         StoreView view = _core.View;
-        uint hash = view.HashKv(request.Revision);
+        (uint hash, long compactRevision) = await _core.Hashes.FindAsync(request.Revision).ConfigureAwait(false)
+            ?? (view.HashKv(request.Revision), view.CompactRevision);
         return new(new HashKVResponse
         {
             Header = _core.Header(view.Revision),
             Hash = hash,
-            CompactRevision = view.CompactRevision,
+            CompactRevision = compactRevision,
+            HashRevision = request.Revision == 0 ? view.Revision : request.Revision,
         });
     }
 

@@ -19,7 +19,7 @@ internal sealed class MemberState(MemberCore core, ServerMetrics metrics, long q
     public bool IsDefragmenting => false;
 
     /// <inheritdoc/>
-    public ImmutableArray<AlarmMember> Alarms => core.Alarms.Up;
+    public ImmutableArray<AlarmMember> Alarms => core.Alarms.Listed;
 
     /// <inheritdoc/>
     public ServerMetrics Metrics => metrics;

@@ -74,6 +74,10 @@ internal sealed record ServerParts(
             Compaction = options.AutoCompactionRetention == 0
                 ? null
                 : new AutoCompaction(options.AutoCompactionMode, options.AutoCompactionRetention),
+            Checks = new CorruptionChecks(
+                options.InitialCorruptCheck,
+                options.CompactHashCheckEnabled ? options.CompactHashCheckTime : null,
+                options.CorruptCheckTime > TimeSpan.Zero ? options.CorruptCheckTime : null),
             Metrics = metrics,
             Log = options.Log,
         });

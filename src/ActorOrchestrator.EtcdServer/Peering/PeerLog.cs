@@ -17,6 +17,6 @@ internal static partial class PeerLog
     [LoggerMessage(7213, LogLevel.Information, "Listening for other members on {Address}.")]
     public static partial void Listening(ILogger log, EtcdEndpoint address);
 
-    [LoggerMessage(7214, LogLevel.Warning, "{Code} Still waiting for a leader, or for its data.")]
-    public static partial void Waiting(ILogger log, string code);
+    [LoggerMessage(7214, LogLevel.Warning, "{Code} Still waiting for a leader, or for its data.{Hint}")]
+    public static partial void Waiting(ILogger log, string code, string hint);
 }

@@ -35,6 +35,9 @@ internal sealed class PeerProgress(ulong id, long next, RaftConfig config)
     /// <summary>Whether it is sent a message even if nothing is new, to find out what was lost.</summary>
     public bool IsDue { get; set; } = true;
 
+    /// <summary>Whether the last entry that it has called committed is not in the leader's log.</summary>
+    public bool IsDiverged { get; set; }
+
     /// <summary>The newest read whose heartbeat it has answered.</summary>
     public long ReadSeen { get; set; } = id == config.Id ? long.MaxValue : 0;
 

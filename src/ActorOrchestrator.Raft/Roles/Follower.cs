@@ -25,7 +25,7 @@ internal sealed class Follower(RaftNode node) : Role(node)
             case MessageKind.Snapshot when message.Snapshot is { } snapshot:
                 Hear(message.From);
                 Restore(snapshot);
-                Accept(message.From, Node.Log.Committed);
+                AcceptCommitted(message.From);
                 return StepResult.Ok;
             case MessageKind.TimeoutNow:
                 return Node.Campaign(isTransfer: true);
@@ -53,8 +53,7 @@ internal sealed class Follower(RaftNode node) : Role(node)
         RaftLog log = Node.Log;
         if (message.Index < log.Committed)
         {
-            // What is committed agrees anyway, even where the log does not reach back any more.
-            Accept(message.From, log.Committed);
+            AcceptCommitted(message.From);
         }
         else if (log.TermAt(message.Index) == message.LogTerm)
         {
@@ -79,6 +78,15 @@ internal sealed class Follower(RaftNode node) : Role(node)
 
     private void Accept(ulong leader, long index) =>
         Node.Send(new Message(MessageKind.AppendAnswer, Node.Id, leader, Node.Term) { Index = index });
+
+    // What is committed agrees, even where the log does not reach back any more, unless a disk was lost or replaced.
+    // The term lets the leader find that out.
+    private void AcceptCommitted(ulong leader) =>
+        Node.Send(new Message(MessageKind.AppendAnswer, Node.Id, leader, Node.Term)
+        {
+            Index = Node.Log.Committed,
+            LogTerm = Node.Log.TermAt(Node.Log.Committed),
+        });
 
     // The snapshot may be older than this node's membership, which then follows in the log.
     private void Restore(SnapshotMeta snapshot)

@@ -14,6 +14,11 @@ internal sealed partial class Leader
     /// It was not beyond that entry, so a read that waits for that one sees everything.</remarks>
     public override StepResult ReadIndex(ulong from, long context)
     {
+        if (Node.Tracker.Find(from) is { IsDiverged: true })
+        {
+            return StepResult.Diverged;
+        }
+
         if (!_reads.TryAdd(new PendingRead(from, context, Math.Max(Node.Log.Committed, _firstOfTerm))))
         {
             return StepResult.TooManyReads;

@@ -49,7 +49,20 @@ internal sealed partial class Leader
             return StepResult.Ignored;
         }
 
-        peer.IsActive = true;
+        if (message is { Kind: MessageKind.AppendAnswer, Reject: false })
+        {
+            peer.IsDiverged = !Holds(message.Index, message.LogTerm);
+        }
+
+        if (peer.IsDiverged && !message.Reject)
+        {
+            // It is probed with each heartbeat, since it may return with the right disk.
+            peer.OnLost();
+            peer.IsDue = message.Kind == MessageKind.HeartbeatAnswer;
+            return StepResult.Diverged;
+        }
+
+        peer.IsActive = !peer.IsDiverged;
         if (message.Kind == MessageKind.HeartbeatAnswer)
         {
             peer.IsDue = peer.Flow == PeerFlow.Probe || peer.Match < Node.Log.LastIndex;
@@ -71,6 +84,10 @@ internal sealed partial class Leader
 
         return StepResult.Ok;
     }
+
+    // A leader has every entry that was committed up to its term, and a member of its term knows no later one.
+    private bool Holds(long index, long term) =>
+        index <= Node.Log.LastIndex && (term <= 0 || Node.Log.TermAt(index) is var own && (own < 0 || own == term));
 
     private bool Owes(PeerProgress peer) => peer.Owes(Node.Log.LastIndex, Node.Log.Committed);
 

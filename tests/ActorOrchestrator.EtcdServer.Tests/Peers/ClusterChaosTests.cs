@@ -1,3 +1,4 @@
+using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Tests.Histories;
 using ActorOrchestrator.EtcdServer.Tests.Storage;
 
@@ -7,7 +8,9 @@ namespace ActorOrchestrator.EtcdServer.Tests.Peers;
 /// Goal: whatever happens to three members, their clients see one order, watches have no gap, no lease ends early, and
 /// all members end with the same store.
 /// Method: whole servers in virtual time under seeded faults: power cuts of one or all, partitions in one or both
-/// directions, frozen clocks, hanging disks, lost and late frames, moves of the leader, and members that are replaced.
+/// directions, frozen clocks, hanging disks, lost and late frames, moves of the leader, members that are replaced,
+/// members that are started with the folder of another cluster of the same name, and members whose memory is damaged.
+/// The members compare their data every second, and no other one may be found to differ.
 /// <c>AO_LONG=1</c> runs many more seeds.
 /// </summary>
 [Trait(Tier.Name, Tier.Full)]
@@ -15,6 +18,10 @@ public sealed class ClusterChaosTests
 {
     private const int Clients = 4, Faults = 12, Ttl = 2;
 
+    private static readonly CorruptionChecks Checks = new(AtStart: true, AfterCompaction: null, TimeSpan.FromSeconds(1));
+
+    private readonly SimCluster _twin = SimCluster.Twin();
+    private readonly HashSet<ulong> _damaged = [];
     private readonly List<Operation> _operations = [];
     private readonly List<(long Revision, string Key, string? Value)> _watched = [];
     private SimCluster _cluster = null!;
@@ -22,6 +29,8 @@ public sealed class ClusterChaosTests
     private long _clock;
     private int _leasesEnded;
     private int _replaced;
+    private int _mistaken;
+    private int _foundDamaged;
 
     [Fact]
     public void Clients_see_one_order_and_members_agree()
@@ -30,7 +39,9 @@ public sealed class ClusterChaosTests
         int answered = 0;
         Seeds.ForEach(Runs, seed =>
         {
-            (_cluster, _isOver) = (new SimCluster(seed, snapshotCount: 200) { FlushMillisecondsMax = 30 }, false);
+            _cluster = new SimCluster(seed, snapshotCount: 200, checks: Checks) { FlushMillisecondsMax = 30 };
+            _isOver = false;
+            _damaged.Clear();
             _operations.Clear();
             _watched.Clear();
             _cluster.Time.Run(RunAsync);
@@ -40,6 +51,8 @@ public sealed class ClusterChaosTests
         Assert.True(Seeds.AreChosen || answered > 20 * Runs, $"Only {answered} writes were acknowledged.");
         Assert.True(Seeds.AreChosen || _leasesEnded > Runs, $"Only {_leasesEnded} leases ended.");
         Assert.True(Seeds.AreChosen || _replaced > Runs / 10, $"Only {_replaced} members were replaced.");
+        Assert.True(Seeds.AreChosen || _mistaken > Runs / 10, $"Only {_mistaken} members had a wrong folder.");
+        Assert.True(Seeds.AreChosen || _foundDamaged > Runs / 10, $"Only {_foundDamaged} members were damaged.");
     }
 
     private SimMember Any()
@@ -69,20 +82,25 @@ public sealed class ClusterChaosTests
         await _cluster.SettleAsync();
 
         Assert.Empty(HistoryCheck.Faults(_operations, [.. events.Where(change => change.Key[0] is 'k')]).Take(3));
-        Assert.Equal(events.Take(_watched.Count), _watched);
+        Assert.Equal(events.Take(_watched.Count).Select(Undamaged), _watched.Select(Undamaged));
         Assert.Single(_cluster.Members.Where(one => one.Runs).Select(one => one.Core.View.HashKv(0)).Distinct());
         foreach (SimMember ended in _cluster.Members.Where(one => !one.Runs))
         {
             Assert.Contains(ended.Id, leader.Core.Members.Removed);
-            Assert.Equal("AO-SRV-7007", Assert.IsType<ServerException>(await ended.Core.Ended).Code);
+            Assert.Equal(_damaged.Contains(ended.Id) ? "AO-SRV-7014" : "AO-SRV-7007", await ended.EndedAsync());
         }
+
+        Assert.Empty(leader.Core.Alarms.Listed);
     }
+
+    private static (long, string, string?) Undamaged((long Revision, string Key, string? Value) change) =>
+        change.Key is "unread" ? change with { Value = "" } : change;
 
     private async Task DisturbAsync(SimMember any)
     {
         SimMember victim = _cluster.Random.Next(2) == 0 ? _cluster.Leader ?? any : any;
         SimMember[] off = [];
-        switch (_cluster.Random.Next(9))
+        switch (_cluster.Random.Next(11))
         {
             case 0: off = [victim]; break;
             case 1: off = [.. _cluster.Members.Where(member => member.Runs)]; break;
@@ -92,6 +110,8 @@ public sealed class ClusterChaosTests
             case 5: victim.DiskHangs = true; off = _cluster.Random.Next(2) == 0 ? [victim, Any()] : []; break;
             case 6: victim.IsFrozen = true; _cluster.Isolate(victim); break;
             case 7: await TryAsync(() => victim.Core.MoveLeaderAsync(any.Id)); break;
+            case 8: await MistakeFolderAsync(victim); break;
+            case 9: await DamageAsync(victim); break;
             default: await ReplaceAsync(victim); break;
         }
 
@@ -105,13 +125,54 @@ public sealed class ClusterChaosTests
         _cluster.Heal();
     }
 
-    private async Task ReplaceAsync(SimMember old)
+    // Clients go on asking it. Afterwards the operator puts its own folder back, and disarms the alarm.
+    private async Task MistakeFolderAsync(SimMember victim)
+    {
+        if (_twin.Members.Find(same => same.Id == victim.Id) is not { } foreign)
+        {
+            return;
+        }
+
+        await _cluster.WaitAsync(2);
+        victim.CutPower();
+        SimMember mistaken = _cluster.StartWith(victim, foreign.Disk.Contents);
+        await _cluster.WaitAsync(4);
+        mistaken.CutPower();
+        _cluster.StartWith(mistaken, victim.Disk.Contents);
+        await _cluster.WaitAsync(4);
+        await Any().Client.Maintenance.AlarmAsync(new() { Action = AlarmRequest.Types.AlarmAction.Deactivate });
+        _mistaken++;
+    }
+
+    // In a key that no client reads: until the next comparison, nothing can keep a member from showing it.
+    private async Task DamageAsync(SimMember victim)
     {
         await _cluster.WaitAsync(2);
+        long revision = (await victim.Client.Kv.PutAsync("unread", "value")).Header.Revision;
+        await _cluster.WaitAsync(0.1);
+        victim.Corrupt(revision);
+        _damaged.Add(victim.Id);
+        Assert.Equal("AO-SRV-7014", await victim.EndedAsync());
+        await _cluster.UntilAsync(() => Any().Core.Alarms.Excluded.Contains(victim.Id));
+        await _cluster.WaitAsync(2);
+        await Any().Core.AskLeaderAsync(new MemberRemoveRequest { ID = victim.Id });
+        await _cluster.WaitAsync(2);
+        await AddAsync();
+        _foundDamaged++;
+    }
+
+    private async Task AddAsync()
+    {
         var add = new MemberAddRequest { PeerURLs = { $"http://n{_cluster.Members.Count + 1}:2380" } };
         SimMember added = _cluster.Join(((MemberAddResponse)await Any().Core.AskLeaderAsync(add)).Member.ID);
         await _cluster.UntilAsync(() => added.Core.Members.All.ContainsKey(added.Id));
         await added.Core.IntroduceAsync("added", []);
+    }
+
+    private async Task ReplaceAsync(SimMember old)
+    {
+        await _cluster.WaitAsync(2);
+        await AddAsync();
         await Any().Core.AskLeaderAsync(new MemberRemoveRequest { ID = old.Id });
         await _cluster.UntilAsync(() => !old.Runs);
         _replaced++;
@@ -142,8 +203,10 @@ public sealed class ClusterChaosTests
                 promised = kept.TTL > 0 && until > promised ? until : promised;
             }
 
-            long granted = _cluster.Members.Max(member => member.Core.Progress.Applied);
-            bool HasEnded() => _cluster.Members.Exists(
+            // A member that is not verified may be one with a wrong folder.
+            IEnumerable<SimMember> verified = _cluster.Members.Where(member => member.Core.IsVerified);
+            long granted = verified.Select(member => member.Core.Progress.Applied).DefaultIfEmpty().Max();
+            bool HasEnded() => verified.Any(
                 member => member.Core.Progress.Applied >= granted && !member.Core.Leases.Exists(id));
             for (int step = 0; id != 0 && !HasEnded(); step++)
             {

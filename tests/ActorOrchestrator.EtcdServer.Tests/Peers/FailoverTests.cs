@@ -57,6 +57,27 @@ public sealed class FailoverTests
         });
 
     [Fact]
+    public void Keep_alives_share_a_confirmation_and_no_successor_ends_a_lease_before_their_promise() =>
+        SimCluster.Run(async (cluster, leader, one, _) =>
+        {
+            const int Ttl = 2;
+            var keep = new LeaseKeepAliveRequest { ID = (await leader.Client.Lease.GrantAsync(new() { TTL = Ttl })).ID };
+            await leader.Core.AskLeaderAsync(keep);
+            cluster.Drops = (_, to, _) => to == leader.Id;
+            one.Core.Receive(leader.Id, new PeerFrame.Consensus(
+                new Raft.Message(Raft.MessageKind.TimeoutNow, leader.Id, one.Id, leader.Core.Progress.Term)));
+            await cluster.WaitAsync(0.045);
+            Assert.True(one.Core.Leases.IsPrimary);
+
+            var kept = (LeaseKeepAliveResponse)await leader.Core.AskLeaderAsync(keep);
+
+            Assert.Equal(Ttl, kept.TTL);
+            Assert.True(one.Core.Leases.UntilNextEnd >= TimeSpan.FromSeconds(Ttl));
+            await cluster.WaitAsync(0.01);
+            await Assert.ThrowsAsync<RefusedException>(async () => await leader.Core.AskLeaderAsync(keep));
+        });
+
+    [Fact]
     public void A_leader_that_was_replaced_unawares_answers_neither_old_values_nor_keep_alives() =>
         SimCluster.Run(async (cluster, leader, one, _) =>
         {

@@ -1,4 +1,5 @@
 using System.Buffers;
+using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Peering;
 using ActorOrchestrator.EtcdServer.Peers;
 using ActorOrchestrator.EtcdServer.Storage;
@@ -12,13 +13,24 @@ namespace ActorOrchestrator.EtcdServer.Tests.Peers;
 /// </summary>
 public sealed class PeerCodecTests
 {
+    private static readonly PeerFrame.Consensus WithoutTimeline = new(new Message(MessageKind.Append, 1, 2, 3)
+    {
+        LogTerm = 4,
+        Index = 5,
+        Commit = 6,
+        Reject = true,
+        RejectHint = 7,
+        Context = 8,
+        Entries = new Entry[] { new(9, 10, EntryKind.ConfChange, "x"u8.ToArray()) },
+    });
+
+    private static readonly string MessageBytes =
+        $"01 01 {N(1)} {N(2)} {N(3)} {N(4)} {N(5)} {N(6)} 01 {N(7)} {N(8)} 01000000 {N(9)} {N(10)} 01 01000000 78";
+
     private static readonly (PeerFrame Frame, string Bytes)[] Known =
     [
-        (new PeerFrame.Consensus(new Message(MessageKind.Append, 1, 2, 3)
-        {
-            LogTerm = 4, Index = 5, Commit = 6, Reject = true, RejectHint = 7, Context = 8,
-            Entries = new Entry[] { new(9, 10, EntryKind.ConfChange, "x"u8.ToArray()) },
-        }), $"01 01 {N(1)} {N(2)} {N(3)} {N(4)} {N(5)} {N(6)} 01 {N(7)} {N(8)} 01000000 {N(9)} {N(10)} 01 01000000 78"),
+        (WithoutTimeline with { Latest = new TermSpan(1, 2, 3, 4), Spans = [new TermSpan(5, 6, 7, 8)] },
+            $"{MessageBytes} {N(1)} {N(2)} {N(3)} {N(4)} 01 {N(5)} {N(6)} {N(7)} {N(8)}"),
         (new PeerFrame.Call(1, new LeaseKeepAliveRequest { ID = 2 }), $"02 {N(1)} {N(0)} 02000000 0802"),
         (new PeerFrame.Answer(1, new MemberPromoteResponse(), null), $"03 {N(1)} {N(11)} 00000000"),
         (new PeerFrame.Answer(1, null, EtcdErrorTexts.NoLeader),
@@ -27,6 +39,8 @@ public sealed class PeerCodecTests
         (new PeerFrame.SnapshotPart(1, 2, 3, "x"u8.ToArray()), $"06 {N(1)} {N(2)} {N(3)} 01000000 78"),
         (new PeerFrame.SnapshotReceipt(1, 2, TransferState.Installed), $"07 {N(1)} {N(2)} {N(1)} 00000000"),
         (new PeerFrame.Removed(), "08 00000000"),
+        (new PeerFrame.Diverged(), "09 00000000"),
+        (new PeerFrame.Digest(1, 2, WantsAnswer: true), $"0A {N(1)} {N(2)} {N(1)} 00000000"),
     ];
 
     [Fact]
@@ -39,9 +53,20 @@ public sealed class PeerCodecTests
     });
 
     [Fact]
+    public void A_message_of_the_first_release_has_no_timeline()
+    {
+        byte[] bytes = Convert.FromHexString(MessageBytes.Replace(" ", "", StringComparison.Ordinal));
+
+        PeerFrame.Consensus read = Assert.IsType<PeerFrame.Consensus>(PeerCodec.Read(bytes));
+
+        Assert.Null(read.Latest);
+        Assert.Equal(BytesOf(WithoutTimeline), BytesOf(read));
+    }
+
+    [Fact]
     public void A_frame_of_an_unknown_kind_is_skipped_and_a_cut_one_is_refused()
     {
-        byte[] whole = BytesOf(Known[0].Frame);
+        byte[] whole = BytesOf(WithoutTimeline);
 
         Assert.Null(PeerCodec.Read([200, 1, 2, 3]));
         Assert.All(Enumerable.Range(0, whole.Length), length =>

@@ -1,5 +1,8 @@
 using System.Buffers;
+using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Peers;
+using ActorOrchestrator.EtcdServer.Tests.Storage;
+using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Virtual;
 
 namespace ActorOrchestrator.EtcdServer.Tests.Peers;
@@ -10,9 +13,9 @@ internal sealed class SimCluster
 {
     private readonly HashSet<(ulong From, ulong To)> _cut = [];
 
-    public SimCluster(int seed = 1, int members = 3, int snapshotCount = 10_000)
+    public SimCluster(int seed = 1, int members = 3, int snapshotCount = 10_000, CorruptionChecks? checks = null)
     {
-        (Random, SnapshotCount) = (new Random(seed), snapshotCount);
+        (Random, SnapshotCount, Checks) = (new Random(seed), snapshotCount, checks);
         ImmutableArray<Member> founders =
         [
             .. Enumerable.Range(1, members).Select(
@@ -27,6 +30,12 @@ internal sealed class SimCluster
 
     public int SnapshotCount { get; }
 
+    /// <summary>Null for the server's defaults.</summary>
+    public CorruptionChecks? Checks { get; }
+
+    /// <summary>The lines of all members.</summary>
+    public RecordingLog Log { get; } = new();
+
     public List<SimMember> Members { get; } = [];
 
     /// <summary>The share of frames that is lost.</summary>
@@ -37,21 +46,44 @@ internal sealed class SimCluster
     /// <summary>Sees every frame that leaves, and says whether it is lost.</summary>
     public Func<ulong, ulong, PeerFrame, bool> Drops { get; set; } = (_, _, _) => false;
 
+    /// <summary>Which members send and get only what the peer protocol of 0.2.0 has.</summary>
+    public Func<ulong, bool> SpeaksAsFirstRelease { get; set; } = _ => false;
+
     /// <summary>The member that leads in the newest term; null for none.</summary>
     public SimMember? Leader => Members.Where(member => member.Runs && member.Core.Progress.Leader == member.Id)
         .MaxBy(member => member.Core.Progress.Term);
 
     /// <summary>Runs a test once there is a leader, which comes first.</summary>
-    public static void Run(Func<SimCluster, SimMember, SimMember, SimMember, Task> test)
+    public static void Run(Func<SimCluster, SimMember, SimMember, SimMember, Task> test) =>
+        new SimCluster().Play(test);
+
+    /// <summary>A cluster with the same ids as any other, which was founded later and has written some keys.</summary>
+    public static SimCluster Twin()
     {
-        var cluster = new SimCluster();
-        cluster.Time.Run(async () =>
+        var twin = new SimCluster();
+        twin.Members.ForEach(member => member.CutPower());
+        twin.Time.Run(async () =>
         {
-            SimMember leader = await cluster.SettleAsync();
-            SimMember[] others = [.. cluster.Members.Except([leader])];
-            await test(cluster, leader, others[0], others[1]);
+            await twin.WaitAsync(600.123);
+            twin.Members.ForEach(member => member.Server.Start());
+            SimMember leader = await twin.SettleAsync();
+            for (int i = 0; i < 100; i++)
+            {
+                await leader.Client.Kv.PutAsync($"k{i % 10}", "of the twin");
+            }
+
+            await twin.SettleAsync();
         });
+        return twin;
     }
+
+    /// <inheritdoc cref="Run"/>
+    public void Play(Func<SimCluster, SimMember, SimMember, SimMember, Task> test) => Time.Run(async () =>
+    {
+        SimMember leader = await SettleAsync();
+        SimMember[] others = [.. Members.Except([leader])];
+        await test(this, leader, others[0], others[1]);
+    });
 
     public Task WaitAsync(double seconds) => Task.Delay(TimeSpan.FromSeconds(seconds), Time);
 
@@ -69,7 +101,7 @@ internal sealed class SimCluster
     public async Task<SimMember> SettleAsync()
     {
         await UntilAsync(() => Leader is { Core.Leases.IsPrimary: true } leader && Members.Where(member => member.Runs)
-            .All(member => member.Core.Progress == leader.Core.Progress));
+            .All(member => member.Core.Progress == leader.Core.Progress && member.Core.IsVerified));
         return Leader!;
     }
 
@@ -79,6 +111,12 @@ internal sealed class SimCluster
         Members.Add(new SimMember(this, id, []));
         return Members[^1];
     }
+
+    /// <summary>Starts a member that is down with another folder, under the same id.</summary>
+    /// <param name="member">Is replaced in <see cref="Members"/>.</param>
+    /// <param name="folder">The files; none for a member that has lost its folder and founds the cluster again.</param>
+    public SimMember StartWith(SimMember member, IReadOnlyDictionary<string, byte[]>? folder = null) =>
+        Members[Members.IndexOf(member)] = new SimMember(this, member.Id, member.Founders, new SimDisk(folder));
 
     public void Cut(SimMember from, SimMember to) => _cut.Add((from.Id, to.Id));
 
@@ -98,6 +136,16 @@ internal sealed class SimCluster
         if (Drops(from, to, frame) || _cut.Contains((from, to)) || Random.NextDouble() < Loss)
         {
             return;
+        }
+
+        if (SpeaksAsFirstRelease(from) || SpeaksAsFirstRelease(to))
+        {
+            if (frame is PeerFrame.Diverged or PeerFrame.Digest)
+            {
+                return;
+            }
+
+            frame = frame is PeerFrame.Consensus consensus ? new PeerFrame.Consensus(consensus.Message) : frame;
         }
 
         var bytes = new ArrayBufferWriter<byte>();

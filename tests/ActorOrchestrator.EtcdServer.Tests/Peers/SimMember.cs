@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Members;
 using ActorOrchestrator.EtcdServer.Peers;
@@ -17,7 +18,7 @@ internal sealed class SimMember : TimeProvider, IPeerNetwork
 
     public SimMember(SimCluster cluster, ulong id, ImmutableArray<Member> founders, SimDisk? disk = null)
     {
-        (_cluster, Id, Disk) = (cluster, id, disk ?? new SimDisk());
+        (_cluster, Id, Founders, Disk) = (cluster, id, founders, disk ?? new SimDisk());
         Server = new SimServer(cluster.Time, Disk, cluster.Random.Next(), cluster.SnapshotCount, setting => setting with
         {
             Identity = new MemberIdentity(0xC1, id),
@@ -25,11 +26,15 @@ internal sealed class SimMember : TimeProvider, IPeerNetwork
             Network = this,
             Time = this,
             Beside = Beside,
+            Checks = cluster.Checks ?? setting.Checks,
+            Log = cluster.Log,
         });
         Client = Server.Connect();
     }
 
     public ulong Id { get; }
+
+    public ImmutableArray<Member> Founders { get; }
 
     public SimDisk Disk { get; }
 
@@ -58,6 +63,20 @@ internal sealed class SimMember : TimeProvider, IPeerNetwork
         _hanging.Clear();
         Disk.Crash(_cluster.Random.Next());
         Server.Kill();
+    }
+
+    /// <summary>Changes a value behind the log's back, as failing memory or a bug would.</summary>
+    public void Corrupt(long revision)
+    {
+        ReadOnlyMemory<byte> stored = Core.View.ReadAt(Core.View.PositionOf(revision))[0]!.Encoded;
+        MemoryMarshal.AsMemory(stored).Span[^1] ^= 1;
+    }
+
+    /// <summary>The code with which it has stopped by itself.</summary>
+    public async Task<string> EndedAsync()
+    {
+        await _cluster.UntilAsync(() => Core.Ended.IsCompleted);
+        return Assert.IsType<ServerException>(await Core.Ended).Code;
     }
 
     public void MendDisk()

@@ -25,6 +25,40 @@ public sealed class LeaderTests
         Assert.Equal(3, leader.Node.Commit);
     }
 
+    [Theory]
+    [InlineData(40, 0)]
+    [InlineData(2, 1)]
+    public void A_member_that_has_committed_what_the_leader_lacks_counts_for_nothing(long index, long term)
+    {
+        var leader = TestNode.LeaderOf(Config, 1, 2, 3);
+        Assert.Equal(StepResult.Ok, leader.Node.ReadIndex(7));
+        long read = leader.Work().Last(sent => sent.Kind is MessageKind.Heartbeat).Context;
+
+        StepResult[] results =
+        [
+            leader.Node.Step(new Message(MessageKind.AppendAnswer, 2, 1, 2) { Index = index, LogTerm = term }),
+            leader.Node.Step(new Message(MessageKind.HeartbeatAnswer, 2, 1, 2) { Context = read }),
+            leader.Node.Step(new Message(MessageKind.ReadIndex, 2, 1, 0) { Context = 8 }),
+        ];
+
+        Assert.All(results, result => Assert.Equal(StepResult.Diverged, result));
+        Assert.Equal(1, leader.Node.Commit);
+        Assert.True(leader.Node.Ready().ReadStates.IsEmpty);
+    }
+
+    [Fact]
+    public void A_diverged_member_counts_again_when_it_returns_with_the_leaders_log()
+    {
+        var leader = TestNode.LeaderOf(Config, 1, 2, 3);
+        leader.Accept(2, 40);
+        leader.Node.Step(new Message(MessageKind.HeartbeatAnswer, 2, 1, 2));
+        Assert.Contains(leader.Work(), sent => sent is { Kind: MessageKind.Append, To: 2 });
+
+        leader.Accept(2, 2);
+
+        Assert.Equal(2, leader.Node.Commit);
+    }
+
     [Fact]
     public void An_entry_that_was_advanced_without_its_flush_counts_when_that_is_reported()
     {

@@ -43,6 +43,10 @@ internal sealed class MemberSettings(ModelEtcdOptions options, TimeProvider time
         HeartbeatInterval = heartbeat,
         ElectionTimeout = options.ElectionTimeout,
         MinLeaseTtl = options.MinLeaseTtl,
+
+        // Tests count on the very moment at which a lease ends, or a member serves again.
+        ConfirmationLife = TimeSpan.Zero,
+        Checks = new CorruptionChecks(AtStart: false, AfterCompaction: null, Every: null),
         MaxRequestBytes = options.MaxRequestBytes,
         OnApplied = journal.OnApplied,
     };

@@ -1,0 +1,129 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using ActorOrchestrator.EtcdServer.Peers;
+using ActorOrchestrator.Raft;
+
+namespace ActorOrchestrator.EtcdServer.Consensus;
+
+/// <summary>Keeps Raft from hearing members that have another <see cref="Timeline"/>. Belongs to the section, but for
+/// <see cref="Wrap"/>.</summary>
+/// <remarks><para>Each message of Raft carries its sender's newest span, and all of them unless the receiver is known
+/// to be in the same term of the same history. So nothing depends on a handshake, or on a frame that may be lost.
+/// Neither side can know which history is the right one: the one without a majority gives way, and keeps its folder.
+/// </para></remarks>
+/// <param name="core">The member.</param>
+/// <param name="setting">The member's.</param>
+internal sealed class HistoryGuard(MemberCore core, MemberSetting setting)
+{
+    // A member without a leader asks for votes at least every two election timeouts, which renews what is known.
+    private const int ElectionsRemembered = 5;
+
+    // The id of each member's newest term, as last heard; null for a member of 0.2.0, which tells none.
+    private readonly ConcurrentDictionary<ulong, ulong?> _latestIds = new();
+    private readonly Dictionary<ulong, long> _divergedAt = [];
+    private volatile bool _hasDiverged;
+    private long _ticks;
+
+    /// <summary>The members that have lately shown another history.</summary>
+    public IEnumerable<ulong> Diverged => _divergedAt.Keys;
+
+    /// <summary>Whether there has ever been one. Any thread.</summary>
+    public bool HasDiverged => _hasDiverged;
+
+    /// <summary>Whether a member was last heard as one of 0.2.0, which takes no part in checks.</summary>
+    public bool IsOld(ulong member) => _latestIds.TryGetValue(member, out ulong? id) && id is null;
+
+    /// <summary>The frame for a message of this member. Any thread.</summary>
+    public PeerFrame.Consensus Wrap(in Message message)
+    {
+        long applied = core.Progress.Applied;
+        Timeline timeline = core.Timeline;
+        bool isKnown = _latestIds.TryGetValue(message.To, out ulong? id)
+            && (id is null || (id != 0 && id == timeline.LatestId));
+        return new(message) { Latest = timeline.Latest(applied), Spans = isKnown ? [] : timeline.Spans };
+    }
+
+    /// <summary>Whether Raft may see the message of a frame.</summary>
+    /// <param name="from">Its sender.</param>
+    /// <param name="frame">As it has come.</param>
+    /// <param name="applied">The newest entry that this member has applied.</param>
+    public bool Admits(ulong from, PeerFrame.Consensus frame, long applied)
+    {
+        if (!_latestIds.TryGetValue(from, out ulong? known) || known != frame.Latest?.Id)
+        {
+            _latestIds[from] = frame.Latest?.Id;
+        }
+
+        if (frame.Latest is not { } latest)
+        {
+            return true;
+        }
+
+        Timeline timeline = core.Timeline;
+        if (latest.Id != 0 && latest.Id == timeline.LatestId)
+        {
+            _divergedAt.Remove(from);
+            return true;
+        }
+
+        foreach (TermSpan other in frame.Spans.Add(latest))
+        {
+            if (timeline.Contradiction(other, applied) is { } own)
+            {
+                Refuse(from, string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"it has entries {other.First} to {other.Last} from term {other.Term} ({other.Id:x}), "
+                    + $"this member has {own.First} to {own.Last} from term {own.Term} ({own.Id:x})"));
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    /// <summary>This member has found that another one has a different history, and tells it so.</summary>
+    public void Refuse(ulong member, string evidence)
+    {
+        OnDiverged(member, evidence);
+        core.Send(member, new PeerFrame.Diverged());
+    }
+
+    /// <summary>This member and another one have different histories.</summary>
+    public void OnDiverged(ulong member, string evidence)
+    {
+        if (!_divergedAt.ContainsKey(member))
+        {
+            ServerLog.OtherHistory(setting.Log, "AO-SRV-7013", member, evidence);
+        }
+
+        _divergedAt[member] = _ticks;
+        _hasDiverged = true;
+    }
+
+    /// <summary>One unit of time has passed.</summary>
+    /// <param name="conf">The members, as this one knows them.</param>
+    /// <exception cref="ServerException">A majority has another history: this member must stop.</exception>
+    public void Tick(ConfState conf)
+    {
+        _ticks++;
+        if (_divergedAt.Count == 0)
+        {
+            return;
+        }
+
+        foreach ((ulong member, long tick) in _divergedAt)
+        {
+            if (_ticks - tick > ElectionsRemembered * setting.ElectionTicks)
+            {
+                _divergedAt.Remove(member);
+            }
+        }
+
+        ulong[] voters = [.. conf.Voters.Where(_divergedAt.ContainsKey)];
+        if (voters.Length > conf.Voters.Length / 2)
+        {
+            throw new ServerException("AO-SRV-7013", $"The majority, {MemberNames.Of(core.Members, voters)}, has "
+                + "another history than this member, which therefore stops. Its data folder is unchanged.");
+        }
+    }
+}
