@@ -21,7 +21,7 @@ internal static class Store
 
     /// <summary>Writes so many keys.</summary>
     public static Task FillAsync(IEtcdClient etcd, string prefix, int keys, int valueBytes, int seed) =>
-        WriteAsync(etcd, prefix, keys, valueBytes, seed, keys, OpsMax);
+        WriteAsync(etcd, prefix, keys, valueBytes, seed, keys, Math.Min(OpsMax, (1 << 20) / Math.Max(1, valueBytes)));
 
     /// <summary>Writes keys, and begins again until there were so many events.</summary>
     /// <param name="ops">Events of a revision.</param>

@@ -8,6 +8,9 @@ namespace Benchmarks.Server;
 /// <summary>Rows about keys: 8-byte keys, 256-byte values.</summary>
 internal static class KeyLoads
 {
+    /// <summary>As in etcd's own test of watches behind large reads.</summary>
+    public const int LargeReaders = 10;
+
     private const int Keys = 10_000;
     private const int ManyKeys = 300_000;
     private const int MostKeys = 1_000_000;
@@ -24,6 +27,7 @@ internal static class KeyLoads
         new("txn", "increment of a number, 1 client", 1, 1.0, 1.3, Increment),
         new("txn", "compare-and-swap of one key, 8 clients", 8, 1.0, 1.5, Swap),
         new("list", $"list of {Keys:N0} keys", 1, 1.0, 2, List),
+        new("list", $"list of 5 MB, {LargeReaders} clients, 1 connection", LargeReaders, 1.0, 1.3, LargeListAsync),
         new("mixed", $"mixed txns, {ManyKeys:N0} keys, limit 10, 100 clients", 100, 5, 50, Mixed),
         new("million", $"put, {MostKeys:N0} keys in the store, 100 clients", 100, 1.0, 1.4, AmongMany)
         {
@@ -31,6 +35,13 @@ internal static class KeyLoads
         },
         Large(1), Large(16),
     ];
+
+    /// <summary>Reads 100 values of 50 kB, all clients on the first connection.</summary>
+    public static async Task<Func<int, Task<int>>> LargeListAsync(Target target, int seed)
+    {
+        await target.FillAsync("large/", 100, 50_000, seed).ConfigureAwait(false);
+        return Listing(target, KeyRange.Prefix("large/"));
+    }
 
     private static ByteString Key(int number) => ByteString.CopyFromUtf8($"k{number % Keys:0000000}");
 
@@ -140,14 +151,15 @@ internal static class KeyLoads
     private static async Task<Func<int, Task<int>>> List(Target target, int seed)
     {
         await target.FillAsync("list/", Keys, 256, seed).ConfigureAwait(false);
-        var range = KeyRange.Prefix("list/");
-        return async _ =>
-        {
-            await target.Connection(0).Kv.RangeAsync(new RangeRequest { Key = range.Key, RangeEnd = range.End })
-                .ConfigureAwait(false);
-            return 1;
-        };
+        return Listing(target, KeyRange.Prefix("list/"));
     }
+
+    private static Func<int, Task<int>> Listing(Target target, KeyRange range) => async _ =>
+    {
+        await target.Connection(0).Kv.RangeAsync(new RangeRequest { Key = range.Key, RangeEnd = range.End })
+            .ConfigureAwait(false);
+        return 1;
+    };
 
     // As etcd's own benchmark does it: half of them read ten keys from somewhere on, and count the rest.
     private static async Task<Func<int, Task<int>>> Mixed(Target target, int seed)

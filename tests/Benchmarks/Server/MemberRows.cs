@@ -22,7 +22,7 @@ internal static class MemberRows
         Console.WriteLine(Figure.Heading);
         Console.WriteLine(
             new Figure($"follower catches up {Missed:N0} entries of 10 KiB", ours.CatchUp, "s") { Peer = real.CatchUp }
-                .AtMost(60));
+                .AtMost(real.CatchUp));
         Console.WriteLine(new Figure("writes in that time", ours.During, "1/s") { Peer = real.During }
             .AtLeast(ours.Before / 2));
         Console.WriteLine(new Figure("writes before, while it was down", ours.Before, "1/s") { Peer = real.Before }

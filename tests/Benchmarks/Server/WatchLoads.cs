@@ -20,6 +20,8 @@ internal static class WatchLoads
     [
         new("watch", "put until its event arrives, 1 client", 1, 1.0, 1.5, (target, _) =>
             TellAsync(target, "one/", 1, 1)),
+        new("list", "put until its event arrives, beside lists of 5 MB", 1 + KeyLoads.LargeReaders, 1.0, 1.3,
+            TellBesideListsAsync),
         new("watch", "watch get: create, first event, cancel", 1, 1.0, 1.3, GetAsync),
         new("watch", $"one put to {Watchers:N0} watchers (events)", 1, 1.0, 2,
             (target, _) => TellAsync(target, "fan/", Watchers, 1)),
@@ -56,6 +58,18 @@ internal static class WatchLoads
             }
 
             return watchers * puts;
+        };
+    }
+
+    // All on one connection. Only the events count.
+    private static async Task<Func<int, Task<int>>> TellBesideListsAsync(Target target, int seed)
+    {
+        Func<int, Task<int>> list = await KeyLoads.LargeListAsync(target, seed).ConfigureAwait(false);
+        Func<int, Task<int>> tell = await TellAsync(target, "beside/", 1, 1).ConfigureAwait(false);
+        return async client =>
+        {
+            await (client == 0 ? tell : list)(client).ConfigureAwait(false);
+            return client == 0 ? 1 : 0;
         };
     }
 
