@@ -5,7 +5,7 @@ using Google.Protobuf;
 namespace ActorOrchestrator.EtcdServer.Mvcc;
 
 /// <summary>A <c>RangeResponse</c> that copies its pairs as they are stored.</summary>
-internal sealed class EncodedRange : IEncodedMessage
+internal sealed class EncodedRange : IPartedMessage
 {
     private const byte HeaderTag = 0x0A, PairTag = 0x12, MoreTag = 0x18, CountTag = 0x20;
 
@@ -31,14 +31,30 @@ internal sealed class EncodedRange : IEncodedMessage
     public int Size { get; }
 
     /// <inheritdoc/>
-    public void WriteTo(IBufferWriter<byte> output)
+    public void WriteTo(IBufferWriter<byte> output) => WritePart(output, position: 0, int.MaxValue);
+
+    /// <inheritdoc/>
+    public int WritePart(IBufferWriter<byte> output, int position, int bytes)
     {
         var writer = new WireWriter(output);
-        writer.WriteLength(HeaderTag, _headerSize);
-        writer.Write(_header);
-        foreach (Record record in _result.Records)
+        if (position == 0)
         {
-            writer.WriteLength(PairTag, LengthOf(record));
+            writer.WriteLength(HeaderTag, _headerSize);
+            writer.Write(_header);
+        }
+
+        for (; position < _result.Records.Count; position++)
+        {
+            if (bytes <= 0)
+            {
+                writer.Flush();
+                return position;
+            }
+
+            Record record = _result.Records[position];
+            int length = LengthOf(record);
+            bytes -= length;
+            writer.WriteLength(PairTag, length);
             if (_result.IsKeysOnly)
             {
                 writer.Write(record.EncodedBeforeValue);
@@ -53,6 +69,7 @@ internal sealed class EncodedRange : IEncodedMessage
         writer.WriteNumber(MoreTag, _result.HasMore ? 1 : 0);
         writer.WriteNumber(CountTag, _result.Count);
         writer.Flush();
+        return 0;
     }
 
     private static int SizeOf(int length) => 1 + CodedOutputStream.ComputeLengthSize(length) + length;

@@ -51,7 +51,12 @@ internal ref struct WireWriter(IBufferWriter<byte> output)
     /// <summary>Hands over the rest.</summary>
     public void Flush()
     {
-        output.Advance(_written);
+        // Kestrel refuses to advance, even by nothing, unless it has given out memory since its last flush.
+        if (_written > 0)
+        {
+            output.Advance(_written);
+        }
+
         _free = [];
         _written = 0;
     }

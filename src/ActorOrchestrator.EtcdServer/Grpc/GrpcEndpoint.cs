@@ -75,7 +75,7 @@ internal sealed class GrpcEndpoint(
             Reply reply = await services.CallAsync(served.Method, request, call).ConfigureAwait(false);
             exchange.Response.Headers.ContentType = GrpcHeaders.ContentTypeGrpc;
             hasAnswered = true;
-            metrics.ClientSent.Add(reply.WriteFrameTo(exchange.Output));
+            metrics.ClientSent.Add(await reply.WriteFrameAsync(exchange.Output).ConfigureAwait(false));
             End(exchange, hasAnswered, default);
             ledger.Ended(served, GrpcStatusCode.OK);
         }

@@ -42,6 +42,24 @@ public sealed class EmbeddedEtcdTests : IDisposable
     }
 
     [Fact]
+    public async Task Large_ranges_that_share_a_connection_arrive_whole()
+    {
+        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync();
+        await using var client = EtcdClient.Connect(server.Address!.ToString());
+        string[] values = [.. Enumerable.Range(0, 20).Select(i => new string((char)('a' + i), 1 + (i * i * 700)))];
+        foreach (string value in values)
+        {
+            await client.Kv.PutAsync($"large/{value[0]}", value);
+        }
+
+        RangeResponse[] answers = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(_ => client.Kv.GetAsync(KeyRange.Prefix("large/")).AsTask()));
+
+        Assert.All(answers, answer => Assert.Equal(values, answer.Kvs.Select(pair => pair.Value.ToStringUtf8())));
+        Assert.All(answers, answer => Assert.Equal(values.Length, answer.Count));
+    }
+
+    [Fact]
     public async Task It_takes_another_port_if_its_last_one_is_taken()
     {
         var options = new EtcdServerOptions { DataDir = _folder.FullName };
