@@ -61,7 +61,7 @@ internal sealed class EtcdServices : IEtcdServices
         {
             [EtcdMethods.Watch] = (stream, call) => core.Watches.ServeAsync(stream, call, watches),
             [EtcdMethods.LeaseKeepAlive] = lease.KeepAliveAsync,
-            [EtcdMethods.Snapshot] = maintenance.SnapshotAsync,
+            [EtcdMethods.Snapshot] = new SnapshotService(answers).SnapshotAsync,
             [EtcdMethods.Observe] = election.ObserveAsync,
         }.ToFrozenDictionary();
     }

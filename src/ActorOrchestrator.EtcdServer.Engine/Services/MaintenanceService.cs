@@ -2,18 +2,14 @@ using System.Globalization;
 using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Mvcc;
-using ActorOrchestrator.EtcdServer.Snapshots;
-using Google.Protobuf;
 using static ActorOrchestrator.Etcd.Protocol.AlarmRequest.Types;
 using static ActorOrchestrator.Etcd.Protocol.DowngradeRequest.Types;
 
 namespace ActorOrchestrator.EtcdServer.Services;
 
-/// <summary>Status, alarms, hashes, snapshots (etcd.md 20).</summary>
+/// <summary>Status, alarms, hashes (etcd.md 20).</summary>
 internal sealed class MaintenanceService(Answers answers, string version)
 {
-    private const int BlobBytes = 32 << 10;
-
     private readonly MemberCore _core = answers.Core;
 
     /// <summary>How the member is.</summary>
@@ -108,34 +104,6 @@ internal sealed class MaintenanceService(Answers answers, string version)
             _ when !Version.TryParse(request.Version, out _) => EtcdErrorTexts.WrongDowngradeVersionFormat,
             _ => EtcdErrorTexts.InvalidDowngradeTarget,
         });
-    }
-
-    /// <summary>Sends everything that is stored, and its digest last.</summary>
-    public async Task SnapshotAsync(IServerStream stream, ServerCall call)
-    {
-        if (await stream.ReadAsync().ConfigureAwait(false) is not { } request)
-        {
-            return;
-        }
-
-        answers.Admit(call, request);
-        using SnapshotImage image = await _core.OpenImageAsync().ConfigureAwait(false);
-        while (true)
-        {
-            byte[] blob = new byte[BlobBytes];
-            int length = image.Read(blob);
-            if (length == 0)
-            {
-                return;
-            }
-
-            stream.Write(new(new SnapshotResponse
-            {
-                RemainingBytes = (ulong)image.Remaining,
-                Blob = UnsafeByteOperations.UnsafeWrap(blob.AsMemory(0, length)),
-            }));
-            await stream.FlushAsync().ConfigureAwait(false);
-        }
     }
 
     // As Go prints the message.
