@@ -167,6 +167,18 @@ public sealed class EtcdServerOptions
     /// <value>The default is 5 minutes; 1 second to 365 days.</value>
     public TimeSpan AuthTokenTtl { get; set; } = TimeSpan.FromMinutes(5);
 
+    /// <summary>The cost of bcrypt for passwords that are set from now on; each step doubles the time of a login.
+    /// </summary>
+    /// <value>The default is 10; 4 to 31.</value>
+    public int BcryptCost { get; set; } = 10;
+
+    /// <summary>Makes this member the only one of a new cluster, with everything that its <see cref="DataDir"/> holds.
+    /// For a cluster that has lost its majority for good; the old members are refused from then on.</summary>
+    /// <remarks><para>It acts once: while it stays on, later starts keep the members that were added since.</para>
+    /// </remarks>
+    /// <value>The default is false.</value>
+    public bool ForceNewCluster { get; set; }
+
     /// <summary>The clock and the timers.</summary>
     /// <value>The default is the system clock; simulations pass a virtual one.</value>
     public TimeProvider? Time { get; set; }

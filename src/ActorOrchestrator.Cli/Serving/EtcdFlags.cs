@@ -97,6 +97,10 @@ internal static class EtcdFlags
         new(
             "auth-token-ttl", "SECONDS", "How long a token lives after its last use; 300 by default.",
             (s, v) => s.Options.AuthTokenTtl = TimeSpan.FromSeconds(Number(v, 1, 31_536_000))),
+        new("bcrypt-cost", "N", "The cost of hashing new passwords, 4 to 31; 10 by default.", SetBcryptCost),
+        new(
+            "force-new-cluster", null, "Makes this member the only one of a new cluster, with all its data.",
+            (s, v) => s.Options.ForceNewCluster = Switch(v)),
         new(
             "cors", "ORIGIN,…", "Origins that may call the JSON gateway, or *; none by default.",
             (s, v) => s.Cors = [.. v.Split(',', StringSplitOptions.TrimEntries)]),
@@ -119,5 +123,18 @@ internal static class EtcdFlags
         string bare = name.TrimStart('-');
         bare = bare.StartsWith(Experimental, StringComparison.Ordinal) ? bare[Experimental.Length..] : bare;
         return All.FirstOrDefault(flag => flag.Name.Equals(bare, StringComparison.Ordinal));
+    }
+
+    // As etcd, which starts with the default then.
+    private static void SetBcryptCost(ServerSetting setting, string value)
+    {
+        try
+        {
+            setting.Options.BcryptCost = (int)Number(value, 4, 31);
+        }
+        catch (FormatException wrong)
+        {
+            setting.Warnings.Add($"--bcrypt-cost={value} is ignored. {wrong.Message}");
+        }
     }
 }

@@ -7,7 +7,7 @@ internal static class ForeignFlags
 
     private static readonly ImmutableArray<string> Values =
     [
-        "backend-batch-interval", "backend-batch-limit", "backend-bbolt-freelist-type", "bcrypt-cost",
+        "backend-batch-interval", "backend-batch-limit", "backend-bbolt-freelist-type",
         "bootstrap-defrag-threshold-megabytes", "client-cert-file", "client-key-file",
         "compaction-batch-limit", "compaction-sleep-interval", "discovery-fallback",
         "discovery-proxy", "discovery-srv-name", "distributed-tracing-address", "distributed-tracing-instance-id",

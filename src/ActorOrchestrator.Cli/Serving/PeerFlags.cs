@@ -33,8 +33,6 @@ internal static class PeerFlags
                 "max-learners", "N", "Maximum learners at a time; 1 by default.",
                 (s, v) => s.Options.MaxLearners = (int)Number(v, 0, 16)),
             ForeignFlags.OnlySwitchedOff(
-                "force-new-cluster", "Make a new cluster from a snapshot with ao store snapshot restore."),
-            ForeignFlags.OnlySwitchedOff(
                 "peer-auto-tls", "Certificates are not generated: pass --peer-cert-file and --peer-key-file."),
             ForeignFlags.Only(
                 "peer-cert-allowed-hostname", "", "Callers' host names are not checked: use --peer-cert-allowed-cn."),

@@ -11,7 +11,7 @@ namespace ActorOrchestrator.EtcdServer.Services;
 internal sealed class ClusterGate(MemberCore core)
 {
     /// <summary>Whether a call must wait for <see cref="CatchUpAsync"/> before it is answered.</summary>
-    /// <param name="request">Null for a stream.</param>
+    /// <param name="request">Null for a stream other than a backup.</param>
     /// <param name="call">Who calls.</param>
     /// <exception cref="RefusedException">This member cannot serve it now; another one may.</exception>
     public bool MustCatchUp(IMessage? request, ServerCall call)
@@ -28,7 +28,8 @@ internal sealed class ClusterGate(MemberCore core)
             throw new RefusedException(EtcdErrorTexts.NoLeader);
         }
 
-        if (standing is Standing.Learner && request is not (StatusRequest or RangeRequest { Serializable: true }))
+        if (standing is Standing.Learner
+            && request is not (StatusRequest or SnapshotRequest or RangeRequest { Serializable: true }))
         {
             throw new RefusedException(EtcdErrorTexts.NotSupportedForLearner);
         }

@@ -10,6 +10,7 @@ internal static class Posix
     private const int Interrupted = 4;
     private const int AccessDenied = 13;
     private const int InvalidArgument = 22;
+    private const int LockSharedOrFail = 1 | 4;
     private const int LockAloneOrFail = 2 | 4;
 
     /// <summary>Waits until the data of a file is on the disk, with its length, but without its times.</summary>
@@ -51,9 +52,9 @@ internal static class Posix
     /// handle.</summary>
     /// <returns>False if another handle has it.</returns>
     /// <exception cref="NotSupportedException">The file system has no locks.</exception>
-    public static bool TryLock(SafeFileHandle file)
+    public static bool TryLock(SafeFileHandle file, bool isShared = false)
     {
-        while (FLock(file, LockAloneOrFail) != 0)
+        while (FLock(file, isShared ? LockSharedOrFail : LockAloneOrFail) != 0)
         {
             int error = Marshal.GetLastPInvokeError();
             if (IsTaken(error))
