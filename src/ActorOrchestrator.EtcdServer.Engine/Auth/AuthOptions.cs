@@ -10,13 +10,21 @@ internal sealed record AuthOptions
     /// <summary>Whether callers without a token are authenticated by their certificate's name.</summary>
     public bool ClientCertAuth { get; init; }
 
-    /// <summary>How often a password is hashed.</summary>
+    /// <summary>The cost of bcrypt for new passwords; each step doubles the time of a login.</summary>
+    /// <value>The default is 10; 4 to 31.</value>
+    public int BcryptCost { get; init; } = Bcrypt.DefaultCost;
+
+    /// <summary>How often a password is hashed that is too long for bcrypt.</summary>
     /// <value>The default is 210,000 rounds of PBKDF2 with SHA-256; 1 or more.</value>
     public int PasswordRounds { get; init; } = 210_000;
 
     /// <summary>How many passwords are hashed at a time: each takes a processor for a tenth of a second.</summary>
     /// <value>The default is 1.</value>
     public int PasswordsAtOnce { get; init; } = 1;
+
+    /// <summary>Whether each hash has a thread of its own: the caller's thread may have heartbeats or other calls to
+    /// serve next. Simulations stay on their one thread.</summary>
+    public bool HashesOnOwnThreads { get; init; }
 
     /// <summary>How long a token lives after its last use.</summary>
     /// <value>The default is 300 seconds.</value>

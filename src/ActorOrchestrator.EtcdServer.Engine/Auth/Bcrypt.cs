@@ -3,17 +3,20 @@ using System.Globalization;
 
 namespace ActorOrchestrator.EtcdServer.Auth;
 
-/// <summary>The password hashes of etcd, which users bring along in its snapshots.</summary>
-/// <remarks><para>Such a hash stays until the password is changed: then a login changes nothing that is stored, and an
-/// export can take the password back to etcd.</para></remarks>
+/// <summary>The password hashes of etcd. They let users log in whichever server restores a backup.</summary>
 internal static class Bcrypt
 {
-    // etcd's default for --bcrypt-cost.
-    private const int Cost = 10;
-    private const int Length = 60;
+    /// <summary>etcd's default for <c>--bcrypt-cost</c>.</summary>
+    public const int DefaultCost = 10;
 
-    private static readonly SearchValues<char> Letters =
-        SearchValues.Create("./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789");
+    /// <summary>How much of a password counts.</summary>
+    public const int PasswordBytesMax = 72;
+
+    private const int Length = 60;
+    private const string Alphabet = "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+    private const string Base64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+
+    private static readonly SearchValues<char> Letters = SearchValues.Create(Alphabet);
 
     /// <summary>Whether a text is a well-formed hash: variant, cost, then salt and hash.</summary>
     public static bool IsHash(ReadOnlySpan<char> text) => text.Length == Length
@@ -25,6 +28,16 @@ internal static class Bcrypt
     /// <summary>Whether a password is the one that was hashed. As in etcd, its first 72 bytes count.</summary>
     public static bool Matches(string password, string hash) => BCrypt.Net.BCrypt.Verify(password, hash);
 
-    /// <summary>Hashes a password for etcd.</summary>
-    public static string Hash(string password) => BCrypt.Net.BCrypt.HashPassword(password, Cost);
+    /// <summary>Hashes a password with a random salt.</summary>
+    public static string Hash(string password) => BCrypt.Net.BCrypt.HashPassword(password, DefaultCost);
+
+    /// <summary>Hashes a password with a salt of 16 bytes.</summary>
+    public static string Hash(string password, int cost, byte[] salt)
+    {
+        // bcrypt writes base 64 with an alphabet of its own, and without padding.
+        string letters = string.Concat(Convert.ToBase64String(salt).TrimEnd('=')
+            .Select(letter => Alphabet[Base64.IndexOf(letter, StringComparison.Ordinal)]));
+        return BCrypt.Net.BCrypt.HashPassword(
+            password, string.Create(CultureInfo.InvariantCulture, $"$2a${cost:d2}${letters}"));
+    }
 }

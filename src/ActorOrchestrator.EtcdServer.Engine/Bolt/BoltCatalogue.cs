@@ -20,8 +20,8 @@ internal static class BoltCatalogue
         new(
             "AO-RFT-6022",
             "The snapshot was written by a newer etcd.",
-            "This version reads the storage formats of etcd 3.4 to 3.6. Nothing was changed.",
-            "Downgrade etcd to 3.6 and save another snapshot, or use a newer version of ao."),
+            "This version reads the storage formats of etcd 3.4 to 3.7. Nothing was changed.",
+            "Downgrade etcd to 3.7 and save another snapshot, or use a newer version of ao."),
         new(
             "AO-RFT-6023",
             "The file to export into already exists.",
@@ -41,6 +41,6 @@ internal static class BoltCatalogue
             "AO-RFT-6026",
             "The export could not be written.",
             "Its folder is missing or read-only, or the disk is full or has failed. No part of it is left.",
-            "Choose a writable folder with free space for three times the size of the snapshot."),
+            "Choose a writable folder with free space for twice the size of the snapshot."),
     ];
 }

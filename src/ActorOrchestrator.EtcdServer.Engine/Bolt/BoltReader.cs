@@ -38,6 +38,9 @@ internal sealed class BoltReader
     /// <summary>The file, for messages.</summary>
     public string Path { get; }
 
+    /// <summary>The number of its last transaction.</summary>
+    public long Txn => _meta.Txn;
+
     /// <summary>Whether there is such a bucket.</summary>
     public bool Has(string bucket) => _buckets.ContainsKey(bucket);
 

@@ -5,32 +5,37 @@ namespace ActorOrchestrator.EtcdServer.Bolt;
 
 /// <summary>Builds one B+ tree from its leaves up. It holds one unfinished page for each level.</summary>
 /// <param name="output">Gets the pages.</param>
-internal sealed class BoltTree(BoltWriter output)
+internal sealed class BoltTree(BoltPages output)
 {
     // bbolt panics when it deletes below a branch that has only one child.
     private const int ChildrenMin = 2;
 
     // As bbolt does: a larger bucket gets a page of its own.
-    private const int InlineBytesMax = BoltWriter.PageBytes / 4;
+    private const int InlineBytesMax = BoltPages.PageBytes / 4;
 
     private readonly List<(int KeyBytes, int ValueBytes, bool IsBucket)> _elements = [];
     private readonly ArrayBufferWriter<byte> _data = new();
     private readonly List<List<Child>> _levels = [];
+    private int _dataBytes;
 
-    private int LeafBytes => BoltPage.HeaderBytes + (_elements.Count * BoltPage.ElementBytes) + _data.WrittenCount;
+    private int LeafBytes => BoltPage.HeaderBytes + (_elements.Count * BoltPage.ElementBytes) + _dataBytes;
 
     /// <summary>Copies an item, whose key is above that of the one before.</summary>
     public void Add(BoltItem item)
     {
         int bytes = BoltPage.ElementBytes + item.Key.Length + item.Value.Length;
-        if (_elements.Count > 0 && LeafBytes + bytes > BoltWriter.PageBytes)
+        if (_elements.Count > 0 && LeafBytes + bytes > BoltPages.PageBytes)
         {
             WriteLeaf();
         }
 
         _elements.Add((item.Key.Length, item.Value.Length, item.IsBucket));
+        _dataBytes += item.Key.Length + item.Value.Length;
         _data.Write(item.Key.Span);
-        _data.Write(item.Value.Span);
+        if (!output.IsLayout)
+        {
+            _data.Write(item.Value.Span);
+        }
     }
 
     /// <summary>Writes what is left.</summary>
@@ -68,15 +73,21 @@ internal sealed class BoltTree(BoltWriter output)
 
     private void WriteLeaf()
     {
-        FillLeaf(output.NewPage(BoltPageKind.Leaf, _elements.Count, LeafBytes, out long id));
+        FillLeaf(output.Add(BoltPageKind.Leaf, _elements.Count, LeafBytes, out long id));
         byte[] firstKey = _data.WrittenSpan[.._elements.FirstOrDefault().KeyBytes].ToArray();
         _elements.Clear();
         _data.ResetWrittenCount();
+        _dataBytes = 0;
         AddChild(0, new Child(firstKey, id));
     }
 
     private void FillLeaf(Span<byte> page)
     {
+        if (output.IsLayout)
+        {
+            return;
+        }
+
         var writer = new ByteWriter(page[BoltPage.HeaderBytes..]);
 
         // An element says how far its key is from itself.
@@ -104,7 +115,7 @@ internal sealed class BoltTree(BoltWriter output)
         children.Add(child);
 
         // Some stay behind, so that the last branch of the level has enough, too.
-        if (children.Count >= 2 * ChildrenMin && BranchBytes(children, children.Count) > BoltWriter.PageBytes)
+        if (children.Count >= 2 * ChildrenMin && BranchBytes(children, children.Count) > BoltPages.PageBytes)
         {
             WriteBranch(level, children.Count - ChildrenMin);
         }
@@ -113,10 +124,22 @@ internal sealed class BoltTree(BoltWriter output)
     private void WriteBranch(int level, int count)
     {
         List<Child> children = _levels[level];
-        Span<byte> page = output.NewPage(BoltPageKind.Branch, count, BranchBytes(children, count), out long id);
+        Span<byte> page = output.Add(BoltPageKind.Branch, count, BranchBytes(children, count), out long id);
+        if (!output.IsLayout)
+        {
+            FillBranch(page, children[..count]);
+        }
+
+        var branch = new Child(children[0].FirstKey, id);
+        children.RemoveRange(0, count);
+        AddChild(level + 1, branch);
+    }
+
+    private static void FillBranch(Span<byte> page, List<Child> children)
+    {
         var writer = new ByteWriter(page[BoltPage.HeaderBytes..]);
-        int distance = count * BoltPage.ElementBytes;
-        foreach (Child child in children.Take(count))
+        int distance = children.Count * BoltPage.ElementBytes;
+        foreach (Child child in children)
         {
             writer.Int32(distance);
             writer.Int32(child.FirstKey.Length);
@@ -124,14 +147,10 @@ internal sealed class BoltTree(BoltWriter output)
             distance += child.FirstKey.Length - BoltPage.ElementBytes;
         }
 
-        foreach (Child child in children.Take(count))
+        foreach (Child child in children)
         {
             writer.Bytes(child.FirstKey);
         }
-
-        var branch = new Child(children[0].FirstKey, id);
-        children.RemoveRange(0, count);
-        AddChild(level + 1, branch);
     }
 
     private static int BranchBytes(List<Child> children, int count) =>

@@ -1,100 +1,88 @@
-using System.Buffers;
 using System.Security.Cryptography;
 using System.Text;
-using ActorOrchestrator.EtcdServer.Storage;
 
 namespace ActorOrchestrator.EtcdServer.Bolt;
 
-/// <summary>Writes a bbolt file from front to back, with the SHA-256 that etcd's tools expect behind it.</summary>
-/// <param name="file">Empty; not disposed here.</param>
-internal sealed class BoltWriter(IDiskFile file)
+/// <summary>A bbolt file as a stream, with the SHA-256 that etcd's tools expect behind it.</summary>
+/// <remarks><para>The meta pages come first, and name the last pages and the size. So the trees are built twice: once
+/// to count their pages, and once to fill them. Only a few pages are in memory at a time.</para></remarks>
+internal sealed class BoltWriter
 {
-    /// <summary>The size of its pages. bbolt reads it from the file, so it is right on every machine.</summary>
-    public const int PageBytes = 4096;
+    /// <summary>The number of the transaction that the file ends with. Whoever changes the file raises it.</summary>
+    public const long Txn = BoltMeta.Copies - 1;
 
-    private const int BufferBytes = 1 << 20;
+    private const int PartBytes = 32 << 10;
 
-    private readonly SortedDictionary<string, byte[]> _buckets = new(StringComparer.Ordinal);
-    private readonly ArrayBufferWriter<byte> _unwritten = new(2 * BufferBytes);
-    private long _pages = BoltMeta.Copies;
+    private readonly ImmutableArray<(string Name, IEnumerable<BoltItem> Items)> _buckets;
+    private readonly BoltMeta _meta;
 
-    /// <summary>Writes a bucket.</summary>
-    /// <param name="name">Each name once, in any order.</param>
-    /// <param name="items">In the order of their keys. Each is copied before the next one is asked for.</param>
-    public void Add(string name, IEnumerable<BoltItem> items)
+    /// <summary>Lays the file out.</summary>
+    /// <param name="buckets">Each name once, in any order. Items are in the order of their keys, and the same each time
+    /// that they are enumerated.</param>
+    public BoltWriter(IEnumerable<(string Name, IEnumerable<BoltItem> Items)> buckets)
     {
-        var tree = new BoltTree(this);
-        foreach (BoltItem item in items)
-        {
-            tree.Add(item);
-        }
-
-        _buckets.Add(name, tree.FinishBucket());
+        _buckets = [.. buckets.OrderBy(bucket => bucket.Name, StringComparer.Ordinal)];
+        _meta = Build(new BoltPages(isLayout: true)).Last().GetValueOrDefault();
     }
 
-    /// <summary>Writes the list of buckets, the meta pages and the digest, and flushes the file.</summary>
-    public void Complete()
-    {
-        var buckets = new BoltTree(this);
-        foreach ((string name, byte[] value) in _buckets)
-        {
-            buckets.Add(new BoltItem(Encoding.Latin1.GetBytes(name), value, IsBucket: true));
-        }
+    /// <summary>The size of the file without its digest.</summary>
+    public long Length => _meta.Pages * BoltPages.PageBytes;
 
-        long root = buckets.Finish();
-        NewPage(BoltPageKind.FreeList, 0, BoltPage.HeaderBytes, out long freeList);
-        WriteBuffer();
-
-        byte[] start = new byte[BoltMeta.Copies * PageBytes];
-        for (int id = 0; id < BoltMeta.Copies; id++)
-        {
-            new BoltMeta(PageBytes, root, freeList, _pages, Txn: id).Write(start.AsSpan(id * PageBytes), id);
-        }
-
-        file.Write(start, 0);
-        file.Write(Digest(), _pages * PageBytes);
-        file.Flush();
-    }
-
-    /// <summary>Appends a page, with as much overflow as it needs.</summary>
-    /// <param name="kind">What it holds.</param>
-    /// <param name="count">How many elements it has.</param>
-    /// <param name="bytes">How much of it is used, with the header.</param>
-    /// <param name="id">Its number.</param>
-    /// <returns>Its header and zeros, to be filled before the next call.</returns>
-    public Span<byte> NewPage(BoltPageKind kind, int count, int bytes, out long id)
-    {
-        if (_unwritten.WrittenCount >= BufferBytes)
-        {
-            WriteBuffer();
-        }
-
-        int pages = ((bytes - 1) / PageBytes) + 1;
-        Span<byte> page = _unwritten.GetSpan(pages * PageBytes)[..(pages * PageBytes)];
-        _unwritten.Advance(page.Length);
-        id = _pages;
-        _pages += pages;
-        page.Clear();
-        new BoltPage(id, kind, count, (uint)(pages - 1)).Write(page);
-        return page;
-    }
-
-    private void WriteBuffer()
-    {
-        file.Write(_unwritten.WrittenSpan, (_pages * PageBytes) - _unwritten.WrittenCount);
-        _unwritten.ResetWrittenCount();
-    }
-
-    // The meta pages come first and are known last, so the file is read again.
-    private byte[] Digest()
+    /// <summary>The file in parts of up to 32 KiB, each valid until the next. The digest comes by itself, last.
+    /// </summary>
+    /// <exception cref="IOException">The items are not those that were laid out.</exception>
+    public IEnumerable<ReadOnlyMemory<byte>> Parts()
     {
         using var digest = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        Span<byte> buffer = _unwritten.GetSpan(BufferBytes)[..BufferBytes];
-        for (long offset = 0; offset < _pages * PageBytes; offset += BufferBytes)
+        var pages = new BoltPages(isLayout: false);
+        foreach (BoltMeta? end in Build(pages))
         {
-            digest.AppendData(buffer[..file.Read(buffer, offset)]);
+            if (end is not null && end != _meta)
+            {
+                throw new IOException("The source has changed while it was read.");
+            }
+
+            ReadOnlyMemory<byte> bytes = pages.Take();
+            digest.AppendData(bytes.Span);
+            for (int at = 0; at < bytes.Length; at += PartBytes)
+            {
+                yield return bytes.Slice(at, Math.Min(PartBytes, bytes.Length - at));
+            }
         }
 
-        return digest.GetHashAndReset();
+        yield return digest.GetHashAndReset();
+    }
+
+    /// <returns>Null whenever there are pages enough for a part; at the end, what the meta pages have to say.</returns>
+    private IEnumerable<BoltMeta?> Build(BoltPages pages)
+    {
+        for (int id = 0; id < BoltMeta.Copies; id++)
+        {
+            Span<byte> page = pages.Add(BoltPageKind.Meta, 0, BoltMeta.Bytes, out _);
+            if (!pages.IsLayout)
+            {
+                (_meta with { Txn = id }).Write(page, id);
+            }
+        }
+
+        var root = new BoltTree(pages);
+        foreach ((string name, IEnumerable<BoltItem> items) in _buckets)
+        {
+            var tree = new BoltTree(pages);
+            foreach (BoltItem item in items)
+            {
+                tree.Add(item);
+                if (pages.WaitingBytes >= PartBytes)
+                {
+                    yield return null;
+                }
+            }
+
+            root.Add(new BoltItem(Encoding.Latin1.GetBytes(name), tree.FinishBucket(), IsBucket: true));
+        }
+
+        long rootPage = root.Finish();
+        pages.Add(BoltPageKind.FreeList, 0, BoltPage.HeaderBytes, out long freeList);
+        yield return new BoltMeta(BoltPages.PageBytes, rootPage, freeList, pages.Count, Txn);
     }
 }

@@ -30,7 +30,7 @@ internal sealed class EtcdDatabase
             Version version = Version.TryParse(Encoding.ASCII.GetString(stored), out Version? parsed)
                 ? parsed
                 : throw file.Damaged("its storage version is not a number.");
-            if (version >= new Version(3, 7))
+            if (version >= new Version(3, 8))
             {
                 throw new ServerException("AO-RFT-6022", $"{file.Path} has storage version {version}.");
             }
@@ -78,9 +78,11 @@ internal sealed class EtcdDatabase
     /// <summary>Reads the leases.</summary>
     public IEnumerable<LeaseItem> Leases()
     {
+        Dictionary<long, long> remainders = BackupBucket.Remainders(_file);
         foreach (BoltItem item in _file.Items(EtcdSchema.Leases))
         {
             LeaseItem lease = Parse(item, EtcdSchema.ReadLease, "a lease");
+            lease = lease with { Remaining = remainders.GetValueOrDefault(lease.Id, lease.Remaining) };
             yield return lease is { Id: not 0, Ttl: >= 0 and <= LongestTtl, Remaining: >= 0 and <= LongestTtl }
                 && item.Key.Span.SequenceEqual(EtcdSchema.Number(lease.Id))
                     ? lease
@@ -123,7 +125,7 @@ internal sealed class EtcdDatabase
     // Here an empty hash means that the user can never have a password. In etcd, that is an option of its own.
     private static ByteString PasswordOf(User user) =>
         user.Options is { NoPassword: true } ? ByteString.Empty
-        : Bcrypt.IsHash(user.Password.ToStringUtf8()) ? user.Password
+        : Passwords.IsHash(user.Password.ToStringUtf8()) ? user.Password
         : ByteString.CopyFromUtf8(Passwords.Unusable);
 
     private long CompactionAt(ReadOnlySpan<byte> key) => _file.Find(EtcdSchema.Meta, key) is { } bytes

@@ -1,4 +1,3 @@
-using System.Buffers;
 using ActorOrchestrator.EtcdServer.Auth;
 using ActorOrchestrator.EtcdServer.Leases;
 using ActorOrchestrator.EtcdServer.Mvcc;
@@ -8,12 +7,10 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.EtcdServer.Bolt;
 
-/// <summary>Turns a snapshot of etcd into one of this server. It reads the file twice: to check, then to copy.
+/// <summary>Reads a snapshot in the format of etcd: once to check it, and again whenever its records are needed.
 /// </summary>
 internal sealed class EtcdImport
 {
-    private const int BlockBytes = 64 << 10;
-
     private readonly EtcdDatabase _source;
     private readonly CancellationToken _stop;
     private readonly ImmutableArray<LeaseItem> _leases;
@@ -25,7 +22,7 @@ internal sealed class EtcdImport
     /// <summary>Reads and checks the whole file.</summary>
     /// <param name="file">Not disposed here.</param>
     /// <param name="path">For messages.</param>
-    /// <param name="stop">Gives up, here or in <see cref="WriteTo"/>.</param>
+    /// <param name="stop">Gives up, here or while the records are read.</param>
     /// <exception cref="ServerException">It is damaged, or not a snapshot of etcd.</exception>
     public EtcdImport(IDiskFile file, string path, CancellationToken stop)
     {
@@ -70,39 +67,13 @@ internal sealed class EtcdImport
     /// granted again with the longest time to live.</summary>
     public ImmutableArray<long> MissingLeases { get; }
 
-    /// <summary>Writes all sections. Alarms are left out: they belong to members of the old cluster.</summary>
-    /// <param name="writer">Has no item yet.</param>
-    /// <param name="members">Of the new cluster.</param>
-    public void WriteTo(SnapshotWriter writer, IEnumerable<Member> members)
-    {
-        Span<byte> header = stackalloc byte[2 * sizeof(long)];
-        var numbers = new ByteWriter(header);
-        numbers.Int64(Revision);
-        numbers.Int64(_source.CompactRevision);
-        writer.Add(SnapshotSection.Header, header);
-        Add(writer, SnapshotSection.Members, members);
-        Add(writer, SnapshotSection.Leases, _leases.Select(lease =>
-            new LeaseTimeToLiveResponse { ID = lease.Id, GrantedTTL = lease.Ttl, TTL = lease.Remaining }));
-        Add(writer, SnapshotSection.Leases, MissingLeases.Select(id =>
-            new LeaseTimeToLiveResponse { ID = id, GrantedTTL = EtcdDatabase.LongestTtl }));
-
-        var block = new ArrayBufferWriter<byte>();
-        foreach (Record record in _source.Changes(_stop).Where(OutlivesCompaction))
-        {
-            record.WriteTo(block);
-            if (block.WrittenCount >= BlockBytes)
-            {
-                writer.Add(SnapshotSection.Records, block.WrittenSpan);
-                block.ResetWrittenCount();
-            }
-        }
-
-        writer.Add(SnapshotSection.Records, block.WrittenSpan);
-        var status = new AuthStatusResponse { Enabled = _auth.IsEnabled, AuthRevision = (ulong)_auth.Revision };
-        Add(writer, SnapshotSection.Auth, [status]);
-        Add(writer, SnapshotSection.Users, _auth.Users);
-        Add(writer, SnapshotSection.Roles, _auth.Roles);
-    }
+    /// <summary>What it holds. The records are read from the file, which must still be open then.</summary>
+    public StoreContent Content => new(
+        Revision,
+        _source.CompactRevision,
+        [.. _leases, .. MissingLeases.Select(id => new LeaseItem(id, EtcdDatabase.LongestTtl, 0))],
+        _auth,
+        _source.Changes(_stop).Where(OutlivesCompaction));
 
     // Below the compact revision, the store expects nothing but the values that are current at that revision.
     private bool OutlivesCompaction(Record record) => record.Main >= _source.CompactRevision
@@ -110,12 +81,4 @@ internal sealed class EtcdImport
             && (!_compacting.TryGetValue(KeyOf(record), out (long, int) last) || last == (record.Main, record.Sub)));
 
     private static ByteString KeyOf(Record record) => UnsafeByteOperations.UnsafeWrap(record.Key);
-
-    private static void Add(SnapshotWriter writer, SnapshotSection section, IEnumerable<IMessage> messages)
-    {
-        foreach (IMessage message in messages)
-        {
-            writer.Add(section, message.ToByteArray());
-        }
-    }
 }

@@ -4,7 +4,7 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.EtcdServer.Bolt;
 
-/// <summary>What etcd 3.4 to 3.6 keep in which bucket. Numbers in keys and values are big-endian.</summary>
+/// <summary>What etcd 3.4 to 3.7 keep in which bucket. Numbers in keys and values are big-endian.</summary>
 internal static class EtcdSchema
 {
     /// <summary>A revision, and the <c>KeyValue</c> that was written in it.</summary>

@@ -22,7 +22,7 @@ internal sealed partial class MemberCore
     public async Task SnapshotAsync() =>
         await (await InSectionAsync(BeginSnapshot).ConfigureAwait(false)).ConfigureAwait(false);
 
-    /// <summary>Everything that is applied now, as bytes for a backup.</summary>
+    /// <summary>A recent snapshot as bytes, for a member that the log does not reach back to.</summary>
     public async Task<SnapshotImage> OpenImageAsync()
     {
         if (_disk is not null)

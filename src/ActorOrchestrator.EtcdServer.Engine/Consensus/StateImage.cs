@@ -61,6 +61,10 @@ internal sealed class StateImage : IDisposable
         Add(writer, SnapshotSection.Roles, _auth.Roles, buffer);
     }
 
+    /// <summary>What a backup carries. It refers to the store's records, which never change, so it stays valid when
+    /// the image is disposed and compaction goes on.</summary>
+    public StoreContent ToContent() => new(_revision, _compactRevision, _leases, _auth, _store.Records().ToArray());
+
     /// <inheritdoc/>
     public void Dispose() => _store.Dispose();
 

@@ -61,7 +61,7 @@ internal sealed class EtcdServices : IEtcdServices
         {
             [EtcdMethods.Watch] = (stream, call) => core.Watches.ServeAsync(stream, call, watches),
             [EtcdMethods.LeaseKeepAlive] = lease.KeepAliveAsync,
-            [EtcdMethods.Snapshot] = new SnapshotService(answers).SnapshotAsync,
+            [EtcdMethods.Snapshot] = new SnapshotService(answers, options.Time).SnapshotAsync,
             [EtcdMethods.Observe] = election.ObserveAsync,
         }.ToFrozenDictionary();
     }
@@ -77,7 +77,8 @@ internal sealed class EtcdServices : IEtcdServices
     public Task StreamAsync(EtcdMethod method, IServerStream stream, ServerCall call)
     {
         var serve = _streams.GetValueOrDefault(method) ?? throw Unknown(method);
-        return _gate.MustCatchUp(null, call) || _gate.MustVerify(method)
+        SnapshotRequest? backup = method == EtcdMethods.Snapshot ? new() : null;
+        return _gate.MustCatchUp(backup, call) || _gate.MustVerify(method)
             ? CatchUpAndServeAsync(serve, stream, call)
             : serve(stream, call);
     }

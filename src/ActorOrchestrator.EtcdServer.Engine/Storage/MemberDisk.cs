@@ -147,7 +147,7 @@ internal sealed class MemberDisk : IDisposable
         return new(_disk.Open(path, FileAccess.Read) ?? throw StorageErrors.Damaged(path, 0, "it is gone."), path);
     }
 
-    /// <summary>The snapshot that was marked last as bytes, for another member or a backup.</summary>
+    /// <summary>The snapshot that was marked last as bytes, for another member.</summary>
     /// <returns>Null if there is none.</returns>
     public SnapshotImage? OpenImage() =>
         OpenNewest(out string path) is { } file ? new SnapshotImage(file, path) : null;
@@ -159,7 +159,9 @@ internal sealed class MemberDisk : IDisposable
         _held.Dispose();
     }
 
-    private static IDisposable Lock(IDisk disk, DataFolder folder)
+    /// <summary>Takes a folder for this process.</summary>
+    /// <exception cref="ServerException">It is in use, or cannot be locked.</exception>
+    public static IDisposable Lock(IDisk disk, DataFolder folder)
     {
         try
         {

@@ -28,11 +28,7 @@ internal static class MemberRecovery
         ImmutableArray<WalSegment> segments = WalSegment.Of(wal);
         if (segments.IsEmpty)
         {
-            if (snap.FirstOrDefault(name => SnapshotId.Parse(name) is not null) is { } orphan)
-            {
-                throw StorageErrors.Damaged(folder.Wal, 0, $"the log is missing, but there is a snapshot, {orphan}.");
-            }
-
+            DemandNoSnapshot(folder, snap);
             segments = [Begin(disk, folder, new WalStart(identity, 1, 0, default, []), options)];
         }
 
@@ -42,12 +38,7 @@ internal static class MemberRecovery
             throw new ServerException("AO-RFT-6008", $"{folder.Path} belongs to {found}, but this is {identity}.");
         }
 
-        var replay = new WalReplay(snap);
-        var scan = new WalScan(disk, folder.Wal, segments, replay);
-        scan.ReadAll();
-        SnapshotMeta snapshot = SnapshotOf(disk, folder, replay);
-        recovered = new RecoveredLog(
-            replay.State, snapshot, [.. replay.Entries], Repairs(folder, segments[^1], scan, replay));
+        recovered = Scan(disk, folder, segments, snap, out WalScan scan, out WalReplay replay);
 
         // Nothing was changed up to here. A process that was killed may have left a name that only the system's memory
         // knows; what is written to that file now must not be lost with it.
@@ -58,14 +49,62 @@ internal static class MemberRecovery
         return log;
     }
 
-    /// <summary>Makes a new folder. It is one as soon as its log has its first record.</summary>
-    public static WalSegment Begin(IDisk disk, DataFolder folder, WalStart start, MemberDiskOptions options)
+    /// <summary>Reads what <see cref="Run"/> would find, and changes nothing.</summary>
+    public static RecoveredLog Read(IDisk disk, DataFolder folder)
+    {
+        (ImmutableArray<string> wal, ImmutableArray<string> snap) = folder.List(disk);
+        ImmutableArray<WalSegment> segments = WalSegment.Of(wal);
+        if (segments.IsEmpty)
+        {
+            DemandNoSnapshot(folder, snap);
+            return new RecoveredLog(default, SnapshotMeta.None, [], []);
+        }
+
+        return Scan(disk, folder, segments, snap, out _, out _);
+    }
+
+    /// <summary>Begins a log. The folder is its member's as soon as it has its first record.</summary>
+    public static WalSegment Begin(
+        IDisk disk, DataFolder folder, WalStart start, MemberDiskOptions options, ulong sequence = 0)
     {
         disk.CreateFolder(folder.Wal);
         disk.CreateFolder(folder.Snap);
-        var first = new WalSegment(0, start.FirstIndex);
+        var first = new WalSegment(sequence, start.FirstIndex);
         WalFile.Create(disk, folder.Wal, first, start, options.ReservedBytes).Dispose();
         return first;
+    }
+
+    /// <summary>Opens a snapshot that the log names.</summary>
+    public static SnapshotReader Open(IDisk disk, DataFolder folder, SnapshotId snapshot)
+    {
+        string path = Path.Combine(folder.Snap, snapshot.FileName);
+        IDiskFile file = disk.Open(path, FileAccess.Read)
+            ?? throw StorageErrors.Damaged(path, 0, "it has disappeared.");
+        return new SnapshotReader(file, path);
+    }
+
+    private static void DemandNoSnapshot(DataFolder folder, ImmutableArray<string> snap)
+    {
+        if (snap.FirstOrDefault(name => SnapshotId.Parse(name) is not null) is { } orphan)
+        {
+            throw StorageErrors.Damaged(folder.Wal, 0, $"the log is missing, but there is a snapshot, {orphan}.");
+        }
+    }
+
+    private static RecoveredLog Scan(
+        IDisk disk,
+        DataFolder folder,
+        ImmutableArray<WalSegment> segments,
+        ImmutableArray<string> snap,
+        out WalScan scan,
+        out WalReplay replay)
+    {
+        replay = new WalReplay(snap);
+        scan = new WalScan(disk, folder.Wal, segments, replay);
+        scan.ReadAll();
+        SnapshotMeta snapshot = SnapshotOf(disk, folder, replay);
+        return new RecoveredLog(
+            replay.State, snapshot, [.. replay.Entries], Repairs(folder, segments[^1], scan, replay));
     }
 
     private static SnapshotMeta SnapshotOf(IDisk disk, DataFolder folder, WalReplay replay)
@@ -80,10 +119,7 @@ internal static class MemberRecovery
             return SnapshotMeta.None;
         }
 
-        string path = Path.Combine(folder.Snap, newest.FileName);
-        IDiskFile file = disk.Open(path, FileAccess.Read)
-            ?? throw StorageErrors.Damaged(path, 0, "it has disappeared.");
-        using var reader = new SnapshotReader(file, path);
+        using SnapshotReader reader = Open(disk, folder, newest);
         return reader.Meta;
     }
 

@@ -77,5 +77,32 @@ internal static class StorageCatalogue
             "The data folder cannot be locked.",
             "Its file system does not support locks. A second server on the folder would silently corrupt it.",
             "Choose a folder on a local disk, or mount the file system with locks."),
+        new(
+            "AO-RFT-6030",
+            "The data folder holds no data to recover.",
+            "It is new, or its member has joined a cluster and never got the leader's snapshot. Nothing was changed.",
+            "Check the path, or use the folder of another member, or restore a backup."),
+        new(
+            "AO-RFT-6031",
+            "The backup may lack acknowledged writes.",
+            "Its member had no leader, so it sent what it had applied. Other members, and its own log, may have more.",
+            "Save another one from a member that has a leader. If the majority is lost for good, stop the member and "
+            + "restore its data folder, which has its whole log."),
+        new(
+            "AO-RFT-6032",
+            "--force-new-cluster has changed nothing.",
+            "The member is alone already, or the flag was left on: it acts once, so members added since then stay.",
+            "Remove the flag. To force a new cluster once more, start the member once without the flag, then with it."),
+        new(
+            "AO-RFT-6033",
+            "The file may be a snapshot from a data folder, which lacks all later writes.",
+            "A member keeps its newer writes in its log. Backups of version 0.2.0 and older have the same format, and "
+            + "need no log.",
+            "If the file is from member/snap, restore the whole data folder instead."),
+        new(
+            "AO-RFT-6034",
+            "The recovered data folder had a CORRUPT alarm.",
+            "Its data differed from that of the other members. The new cluster begins with it, and without the alarm.",
+            "Unless you know that this member was right, recover the folder of another member, or restore a backup."),
     ];
 }

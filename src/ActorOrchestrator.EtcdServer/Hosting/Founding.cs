@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
 using ActorOrchestrator.EtcdServer.Members;
+using ActorOrchestrator.EtcdServer.Snapshots;
 using ActorOrchestrator.EtcdServer.Storage;
 
 namespace ActorOrchestrator.EtcdServer.Hosting;
@@ -42,6 +43,19 @@ internal sealed record Founding(MemberIdentity Identity, ImmutableArray<Member> 
         return new(new MemberIdentity(MemberIds.OfCluster(members.Select(member => member.ID)), self.ID), members);
     }
 
+    /// <summary>A new cluster that begins with the content of a backup. Its id depends on that content, so its members
+    /// refuse those of the old cluster, and those that were restored from anything else, whatever the token.</summary>
+    /// <inheritdoc cref="Of(EtcdServerOptions)"/>
+    public static Founding OfRestored(EtcdServerOptions options, StoreContent content)
+    {
+        Founding empty = Of(options);
+        ulong cluster = Hash($"{empty.Identity.ClusterId:x} {Convert.ToHexString(content.Digest())}");
+        return empty with { Identity = empty.Identity with { ClusterId = cluster } };
+    }
+
+    /// <summary>An id that no cluster and no member has had.</summary>
+    public static ulong NewId() => (ulong)new Random().NextInt64(1, long.MaxValue);
+
     /// <summary>The peer URLs of the initial cluster, by name.</summary>
     public static ILookup<string, string> Named(EtcdServerOptions options) => options.InitialCluster
         .Select(entry => entry.Split('=', 2, StringSplitOptions.TrimEntries))
@@ -68,16 +82,13 @@ internal sealed record Founding(MemberIdentity Identity, ImmutableArray<Member> 
         if (options.InitialClusterToken is not { } token)
         {
             // Nobody has to guess them: what makes secrets, or hashes, would load 6 MB of libraries.
-            var random = new Random();
-            return new MemberIdentity(NewId(random), NewId(random));
+            return new MemberIdentity(NewId(), NewId());
         }
 
         string urls = string.Join(',', options.InitialAdvertisePeerUrls.Order(StringComparer.Ordinal));
         ulong member = Hash($"{urls} {token}");
         return new MemberIdentity(Hash($"{member:x}"), member);
     }
-
-    private static ulong NewId(Random random) => (ulong)random.NextInt64(1, long.MaxValue);
 
     private static ulong Hash(string text) =>
         BinaryPrimitives.ReadUInt64BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));

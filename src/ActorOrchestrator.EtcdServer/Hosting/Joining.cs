@@ -1,3 +1,4 @@
+using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Peering;
 using ActorOrchestrator.EtcdServer.Storage;
 
@@ -15,9 +16,21 @@ internal sealed class Joining(EtcdServerOptions options, PeerSetting peers)
     /// <exception cref="ServerException">The cluster has no place for this member, or cannot be reached.</exception>
     public async Task<Founding> FindAsync(CancellationToken cancelled)
     {
-        if (options.DataDir is { } folder && MemberDisk.IdentityOf(new FileDisk(), folder) is { } known)
+        if (options.DataDir is { } folder)
         {
-            return OfKnown(known);
+            var disk = new FileDisk();
+            var forced = new ForcedCluster(disk, folder, options.Log);
+            MemberIdentity? known = MemberDisk.IdentityOf(disk, folder);
+            if (options.ForceNewCluster)
+            {
+                return Force(forced, known, cancelled);
+            }
+
+            forced.Rearm();
+            if (known is not null)
+            {
+                return OfKnown(known.Value);
+            }
         }
 
         if (options.InitialClusterState is ClusterState.Existing)
@@ -48,7 +61,21 @@ internal sealed class Joining(EtcdServerOptions options, PeerSetting peers)
         }
     }
 
-    // The founders count only if the first start has ended before it could write them down.
+    private Founding Force(ForcedCluster forced, MemberIdentity? known, CancellationToken cancelled)
+    {
+        // With a wrong path, a member that was meant to save the data would found an empty cluster.
+        if (known is null
+            && (Founding.Named(options).Count > 1 || options.InitialClusterState is ClusterState.Existing))
+        {
+            throw new ServerException("AO-RFT-6030", $"A new cluster cannot be forced from {options.DataDir}.");
+        }
+
+        MemberIdentity old = known ?? Founding.Of(options).Identity;
+        return OfKnown(forced.Force(old, Founding.Self(options, old), Founding.NewId(), peers.Time, cancelled));
+    }
+
+    // The founders count only if the first start has ended before it could write them down. A folder that was restored
+    // or forced has another cluster id than its options give, and begins with a snapshot that names its members.
     private Founding OfKnown(MemberIdentity known)
     {
         if (options.InitialClusterState is ClusterState.Existing)

@@ -144,22 +144,48 @@ public sealed class AuthTokenTests
     [Fact]
     public async Task A2_a_hash_says_how_it_was_made_so_that_options_may_change()
     {
-        var slow = new Passwords(new AuthOptions { Secrets = new Random(2).NextBytes, PasswordRounds = 1000 });
+        var slow = new Passwords(new AuthOptions { Secrets = new Random(2).NextBytes, BcryptCost = 5 });
         var fast = new Passwords(_world.Options);
         string hash = await slow.HashAsync("größer", CancellationToken.None);
 
-        Assert.StartsWith("1000 ", hash, StringComparison.Ordinal);
+        Assert.StartsWith("$2a$05$", hash, StringComparison.Ordinal);
         Assert.True(await fast.MatchAsync("größer", hash, CancellationToken.None));
         Assert.False(await fast.MatchAsync("grösser", hash, CancellationToken.None));
         Assert.False(await fast.MatchAsync("", "", CancellationToken.None));
     }
 
     [Fact]
-    public async Task A2_at_most_fifty_wait_for_their_turn()
+    public async Task A_password_that_is_too_long_for_bcrypt_counts_to_its_end()
+    {
+        var passwords = new Passwords(_world.Options);
+        string start = new('ä', 36);
+        string hash = await passwords.HashAsync(start + "1", CancellationToken.None);
+
+        Assert.True(await passwords.MatchAsync(start + "1", hash, CancellationToken.None));
+        Assert.False(await passwords.MatchAsync(start + "2", hash, CancellationToken.None));
+    }
+
+    [Fact]
+    public async Task A_thousand_log_in_at_once_and_no_wrong_password_gets_in_with_them()
+    {
+        var passwords = new Passwords(_world.Options with { BcryptCost = 8, HashesOnOwnThreads = true });
+        string hash = await passwords.HashAsync("right", CancellationToken.None);
+        string other = await passwords.HashAsync("other", CancellationToken.None);
+        (string Password, string Hash)[] logins =
+            [.. Enumerable.Repeat(("right", hash), 1_000), ("wrong", hash), ("right", other), ("right", "")];
+
+        bool[] answers = await Task.WhenAll(
+            logins.Select(login => passwords.MatchAsync(login.Password, login.Hash, CancellationToken.None).AsTask()));
+
+        Assert.Equal([.. Enumerable.Repeat(true, 1_000), false, false, false], answers);
+    }
+
+    [Fact]
+    public async Task A2_at_most_4096_wait_for_their_turn()
     {
         var passwords = new Passwords(_world.Options with { PasswordsAtOnce = 0 });
         using var leave = new CancellationTokenSource();
-        Task[] waiting = [.. Enumerable.Range(0, 50).Select(_ => passwords.HashAsync("p", leave.Token).AsTask())];
+        Task[] waiting = [.. Enumerable.Range(0, 4096).Select(_ => passwords.HashAsync("p", leave.Token).AsTask())];
 
         Task late = passwords.HashAsync("p", leave.Token).AsTask();
 

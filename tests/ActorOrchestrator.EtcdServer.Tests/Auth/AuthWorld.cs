@@ -25,6 +25,7 @@ internal sealed class AuthWorld
         {
             Secrets = new Random(1).NextBytes,
             PasswordRounds = 1,
+            BcryptCost = 4,
             ClientCertAuth = clientCertAuth,
         };
         Store = new AuthStore(Options, Leases, Time);

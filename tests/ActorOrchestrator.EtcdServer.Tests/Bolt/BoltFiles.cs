@@ -4,7 +4,6 @@ using ActorOrchestrator.EtcdServer.Bolt;
 using ActorOrchestrator.EtcdServer.Snapshots;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.EtcdServer.Tests.Storage;
-using ActorOrchestrator.Raft;
 
 namespace ActorOrchestrator.EtcdServer.Tests.Bolt;
 
@@ -39,16 +38,7 @@ internal static class BoltFiles
         new(Encoding.ASCII.GetBytes(key), Encoding.ASCII.GetBytes(value));
 
     public static byte[] Write(params IEnumerable<(string Name, IEnumerable<BoltItem> Items)> buckets) =>
-        Written(file =>
-        {
-            var writer = new BoltWriter(file);
-            foreach ((string name, IEnumerable<BoltItem> items) in buckets)
-            {
-                writer.Add(name, items);
-            }
-
-            writer.Complete();
-        });
+        BytesOf(new BoltWriter(buckets));
 
     /// <summary>The same content, with other items in one bucket.</summary>
     public static byte[] With(byte[] bytes, string bucket, params BoltItem[] items)
@@ -64,38 +54,36 @@ internal static class BoltFiles
         [.. items.Select(item => $"{Convert.ToHexString(item.Key.Span)}={Convert.ToHexString(item.Value.Span)}")];
 
     /// <summary>A disk that a simulated server starts on.</summary>
-    public static SimDisk Import(byte[] bytes)
+    public static SimDisk Import(byte[] bytes) => Import(Check(bytes).Content);
+
+    public static SimDisk Import(StoreContent content)
     {
         var disk = new SimDisk();
-        EtcdImport import = Check(bytes);
         Member member = new() { ID = Folders.Identity.MemberId, Name = "sim", PeerURLs = { "http://sim:2380" } };
-        SnapshotImport.Create(
-            disk, Folders.Path, Folders.Identity, new SnapshotMeta(2, 1, ConfState.Of(member.ID)),
-            writer => import.WriteTo(writer, [member]));
+        SnapshotImport.Create(disk, Folders.Path, Folders.Identity, [member], content);
         return disk;
     }
 
-    /// <summary>The export of the snapshot that a server hands out now.</summary>
-    public static async Task<EtcdExport> ExportAsync(IEtcdClient client, string? rootPassword = null)
+    /// <summary>The backup that a server hands out now.</summary>
+    public static async Task<byte[]> SaveAsync(IEtcdClient client)
     {
-        List<SnapshotResponse> parts = [];
+        using var file = new MemoryStream();
         await foreach (SnapshotResponse part in client.Maintenance.SnapshotAsync())
         {
-            parts.Add(part);
+            part.Blob.WriteTo(file);
         }
 
-        byte[] backup = [.. parts.SelectMany(part => part.Blob)];
-        return new EtcdExport(() => new SnapshotReader(Open(backup), "backup"), rootPassword, CancellationToken.None);
+        return file.ToArray();
     }
 
-    public static byte[] BytesOf(EtcdExport export) => Written(file => export.WriteTo(file, Open([])));
-
-    private static byte[] Written(Action<IDiskFile> write)
+    public static byte[] BytesOf(BoltWriter writer)
     {
-        using IDiskFile file = Open([]);
-        write(file);
-        byte[] bytes = new byte[file.Length];
-        file.Read(bytes, 0);
-        return bytes;
+        using var file = new MemoryStream();
+        foreach (ReadOnlyMemory<byte> part in writer.Parts())
+        {
+            file.Write(part.Span);
+        }
+
+        return file.ToArray();
     }
 }

@@ -120,10 +120,10 @@ public sealed class DamagedBoltTests
         AssertRefused(Write(("containers", [Item("a", "b")])), "another program", "AO-RFT-6020");
 
     [Fact]
-    public void The_storage_version_of_etcd_3_6_is_the_last_one_known()
+    public void The_storage_version_of_etcd_3_7_is_the_last_one_known()
     {
-        Assert.Equal(16, Check(With(_file, "meta", Item("storageVersion", "3.6.0"))).Revision);
-        AssertRefused(With(_file, "meta", Item("storageVersion", "3.7.0")), "version 3.7.0", "AO-RFT-6022");
+        Assert.Equal(16, Check(With(_file, "meta", Item("storageVersion", "3.7.0"))).Revision);
+        AssertRefused(With(_file, "meta", Item("storageVersion", "3.8.0")), "version 3.8.0", "AO-RFT-6022");
     }
 
     private static void AssertRefused(byte[] file, string reason, string code = "AO-RFT-6021")

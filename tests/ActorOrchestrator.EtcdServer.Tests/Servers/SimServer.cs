@@ -54,7 +54,7 @@ internal sealed class SimServer
     public void Start()
     {
         var random = new Random(_seed);
-        var auth = new AuthOptions { Secrets = random.NextBytes, PasswordRounds = 1 };
+        var auth = new AuthOptions { Secrets = random.NextBytes, PasswordRounds = 1, BcryptCost = 4 };
         var metrics = new ServerMetrics();
         Core = new MemberCore(_change(new MemberSetting
         {

@@ -1,5 +1,3 @@
-using ActorOrchestrator.Cli;
-
 namespace ActorOrchestrator.Interop.Tests.Snapshots;
 
 /// <summary>
@@ -11,7 +9,7 @@ public sealed class MovingTests : IDisposable
     private static readonly ServerProcessOptions Real = new() { Flags = ["--bcrypt-cost=4"] };
     private static readonly ServerProcessOptions Embedded = new() { Binary = EtcdBinary.Embedded };
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-moving-");
+    private readonly AoShell _ao = new();
 
     [Fact]
     public async Task A_snapshot_of_etcd_becomes_three_members_with_all_that_it_holds()
@@ -59,36 +57,32 @@ public sealed class MovingTests : IDisposable
     }
 
     [Fact]
-    public async Task An_export_is_restored_by_etcd_with_all_that_it_holds()
+    public async Task A_backup_is_restored_by_etcd_with_all_that_it_holds()
     {
         await using ServerProcess ours = await ServerProcess.StartAsync(Embedded);
         await MovedStore.FillAsync(ours);
         await File.WriteAllTextAsync(In("password"), "root's\r\n");
 
-        await SaveAsync(ours, "backup");
-        await AoAsync(["export", "backup", "etcd.db", "--root-password-file", "password"]);
+        await SaveAsync(ours, "etcd.db");
+        await _ao.RunAsync("store snapshot export etcd.db export.db --root-password-file password");
+
         await using ServerProcess etcd = await ServerProcess.StartAsync(Real with
         {
             Restore = flags => RunAsync(Utl, ["snapshot", "restore", In("etcd.db"), .. flags]),
         });
 
         await AssertSameAsync(ours, etcd);
-        await using (EtcdClient root = MovedStore.Connect(etcd, "root"))
-        {
-            await Assert.ThrowsAnyAsync<EtcdException>(
-                () => root.Auth.AuthenticateAsync(new() { Name = "ann" }).AsTask());
-            await root.Auth.UserChangePasswordAsync(new() { Name = "ann", Password = "ann's" });
-        }
-
         await AssertAnnMayOnlyReadAsync(etcd);
 
         // `snapshot status` runs bbolt's own check of all pages: as we wrote them, and after etcd has changed them.
         await SaveAsync(etcd, "changed.db");
         await RunAsync(Utl, ["snapshot", "status", In("etcd.db")]);
+        await RunAsync(Utl, ["snapshot", "status", In("export.db")]);
         await RunAsync(Utl, ["snapshot", "status", In("changed.db")]);
+        Assert.Matches("etcd's own format", await _ao.RunAsync("store snapshot status changed.db"));
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _ao.Dispose();
 
     /// <summary>The tool that restores: etcdutl since etcd 3.5, etcdctl before.</summary>
     private static string Utl => Path.Combine(Path.GetDirectoryName(EtcdBinary.First.Path) ?? "", "etcdutl") is var utl
@@ -120,27 +114,10 @@ public sealed class MovingTests : IDisposable
     }
 
     private Func<ImmutableArray<string>, Task> Restoring(string file, params string[] more) =>
-        flags => AoAsync(["restore", file, .. flags, .. more]);
-
-    // In this process, which saves the start of one for each member.
-    private async Task AoAsync(string[] words)
-    {
-        await using var output = new StringWriter();
-        var shell = new Shell
-        {
-            Out = output,
-            Error = output,
-            In = Stream.Null,
-            Time = RealTime.Clock,
-            Folder = _folder.FullName,
-            Connect = _ => throw new InvalidOperationException("Files are converted without a server."),
-        };
-        int exit = await Ao.RunAsync(["store", "snapshot", .. words], shell, CancellationToken.None);
-        Assert.True(exit == ExitCodes.Done, output.ToString());
-    }
+        flags => _ao.RunAsync($"store snapshot restore {file}", [.. flags, .. more]);
 
     private Task<string> SaveAsync(ServerProcess server, string file) =>
         new EtcdCtl(server).RunAsync("--user=root:root's", "snapshot", "save", In(file));
 
-    private string In(string file) => Path.Combine(_folder.FullName, file);
+    private string In(string file) => _ao.In(file);
 }

@@ -19,16 +19,21 @@ internal static class ExportFile
 
     /// <summary>Writes it. It gets its name when it is on the disk.</summary>
     /// <exception cref="ServerException">AO-RFT-6026: it cannot be written.</exception>
-    public static void Write(EtcdExport export, string path)
+    public static void Write(BoltWriter export, string path)
     {
-        string stem = $"{path}.{Path.GetFileNameWithoutExtension(Path.GetRandomFileName())}";
-        string unfinished = stem + ".part", sorting = stem + ".sort";
+        string unfinished = $"{path}.{Path.GetFileNameWithoutExtension(Path.GetRandomFileName())}.part";
         try
         {
             using (IDiskFile target = Create(unfinished))
-            using (IDiskFile scratch = Create(sorting))
             {
-                export.WriteTo(target, scratch);
+                long offset = 0;
+                foreach (ReadOnlyMemory<byte> part in export.Parts())
+                {
+                    target.Write(part.Span, offset);
+                    offset += part.Length;
+                }
+
+                target.Flush();
             }
 
             File.Move(unfinished, path, overwrite: false);
@@ -39,9 +44,9 @@ internal static class ExportFile
         }
         finally
         {
-            foreach (string left in new[] { unfinished, sorting }.Where(File.Exists))
+            if (File.Exists(unfinished))
             {
-                File.Delete(left);
+                File.Delete(unfinished);
             }
         }
     }

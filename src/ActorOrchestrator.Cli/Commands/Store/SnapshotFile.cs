@@ -10,8 +10,7 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary>A backup of etcd in a file: whole pages, and their SHA-256 behind them.</summary>
 /// <param name="Bytes">Its size, without the digest.</param>
 /// <param name="Hash">The beginning of its digest: files that have the same are the same.</param>
-/// <param name="IsOurs">Whether the server of ao has written it, and not etcd itself.</param>
-internal sealed record SnapshotFile(long Bytes, uint Hash, bool IsOurs)
+internal sealed record SnapshotFile(long Bytes, uint Hash)
 {
     private const int PageBytes = 512;
     private const int BufferBytes = 1 << 20;
@@ -67,7 +66,7 @@ internal sealed record SnapshotFile(long Bytes, uint Hash, bool IsOurs)
 
     /// <summary>Reads all of a file, and compares its digest.</summary>
     /// <param name="path">The file.</param>
-    /// <param name="skipsDigest">Whether it may be wrong or missing. The server in ao always writes one.</param>
+    /// <param name="skipsDigest">Whether it may be wrong or missing. A member's own snapshot always has one.</param>
     /// <param name="stop">Gives up.</param>
     /// <exception cref="CliException">AO-CLI-9122: it is not whole.</exception>
     public static SnapshotFile Read(string path, bool skipsDigest, CancellationToken stop)
@@ -77,22 +76,22 @@ internal sealed record SnapshotFile(long Bytes, uint Hash, bool IsOurs)
         long bytes = file.Length - (hasDigest ? SHA256.HashSizeInBytes : 0);
         using var digest = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         byte[] buffer = new byte[BufferBytes];
-        bool isOurs = false, isBolt = false;
+        bool isMemberSnapshot = false, isBolt = false;
         for (long at = 0; at < bytes; at += BufferBytes)
         {
             stop.ThrowIfCancellationRequested();
             Span<byte> part = buffer.AsSpan(0, (int)Math.Min(BufferBytes, bytes - at));
             file.ReadExactly(part);
-            isOurs |= at == 0 && Backup.IsOurs(part);
+            isMemberSnapshot |= at == 0 && Backup.IsMemberSnapshot(part);
             isBolt |= at == 0 && BoltMeta.HasMagic(part);
             digest.AppendData(part);
         }
 
         byte[] expected = digest.GetHashAndReset();
         int left = file.ReadAtLeast(buffer, expected.Length, throwOnEndOfStream: false);
-        if ((bytes > 0 && buffer.AsSpan(0, left).SequenceEqual(expected)) || (skipsDigest && !isOurs))
+        if ((bytes > 0 && buffer.AsSpan(0, left).SequenceEqual(expected)) || (skipsDigest && !isMemberSnapshot))
         {
-            return new SnapshotFile(bytes, BinaryPrimitives.ReadUInt32BigEndian(expected), isOurs);
+            return new SnapshotFile(bytes, BinaryPrimitives.ReadUInt32BigEndian(expected));
         }
 
         throw isBolt && file.Length % PageBytes == 0

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.EtcdServer.Bolt;
 using ActorOrchestrator.EtcdServer.Hosting;
+using ActorOrchestrator.EtcdServer.Snapshots;
 
 namespace ActorOrchestrator.Cli.Commands.Store;
 
@@ -28,52 +29,43 @@ internal sealed class StoreSnapshotExport : Verb
     {
         string file = call.Arguments.GetRequiredValue(_file);
         string target = call.Arguments.GetRequiredValue(_target);
-        string path = Path.Combine(call.Shell.Folder, file);
         string targetPath = Path.Combine(call.Shell.Folder, target);
         ExportFile.EnsureAbsent(targetPath);
         string? password = ReadPassword(call);
-        if (!SnapshotFile.Read(path, skipsDigest: false, stop).IsOurs)
+        using Backup backup = BackupSource.Open(call, file, skipsDigest: false, stop, out _);
+        if (backup.Kind is BackupKind.Etcd)
         {
-            // Refuses a file that is not etcd's either.
-            Backup.Read(path, stop);
             throw new CliException(
                 "AO-CLI-9123", $"{file} is already a snapshot in etcd's own format.", $"Type {Restoring(file)}");
         }
 
-        EtcdExport export = Backup.Export(path, password, stop);
+        StoreContent content =
+            password is null ? backup.Content : EtcdExport.WithRootPassword(backup.Content, password);
+        ImmutableArray<string> lockedOut = EtcdExport.LockedOut(content.Auth);
+        BoltWriter export = EtcdExport.Export(content);
         if (!call.Settings.DryRun)
         {
             ExportFile.Write(export, targetPath);
         }
 
-        int exit = call.Print(Report.One(("file", target), ("revision", export.Revision)) with
+        int exit = call.Print(Report.One(("file", target), ("revision", content.Revision)) with
         {
             Document = new JsonObject
             {
                 ["file"] = target,
-                ["revision"] = export.Revision,
-                ["usersWithoutPassword"] = new JsonArray([.. export.LostPasswords.Select(user => (JsonNode)user)]),
+                ["revision"] = content.Revision,
+                ["usersWithoutPassword"] = new JsonArray([.. lockedOut.Select(user => (JsonNode)user)]),
             },
             Sentence = call.Settings.DryRun
                 ? $"{file} is intact, and would be exported into {target}."
-                : $"Exported revision {export.Revision}. Type {Restoring(target)}",
+                : $"Exported revision {content.Revision}. Type {Restoring(target)}",
         });
-        WarnOfPasswords(call, export.LostPasswords);
+        BackupSource.WarnOfPasswords(call, lockedOut);
         return Task.FromResult(exit);
     }
 
     private static string Restoring(string file) =>
         $"`etcdutl snapshot restore {file} --data-dir DIR`; before etcd 3.5 use etcdctl.";
-
-    private static void WarnOfPasswords(Call call, ImmutableArray<string> users)
-    {
-        if (!users.IsEmpty)
-        {
-            call.Shell.Error.WriteLine(Escapes.Controls(
-                $"etcd cannot verify the passwords of these users, so they have none: {string.Join(", ", users)}."
-                + " When etcd runs, type `etcdctl --user root user passwd NAME` for each."));
-        }
-    }
 
     private string? ReadPassword(Call call) => call.Arguments.GetValue(_password) is not { } file ? null
         : File.ReadLines(Path.Combine(call.Shell.Folder, file)).FirstOrDefault() is { Length: > 0 } line ? line

@@ -10,10 +10,25 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store snapshot restore</c>.</summary>
 internal sealed class StoreSnapshotRestore : Verb
 {
-    private readonly Argument<string> _file = Required<string>("FILE",
-        "A snapshot of ao's built-in server, or of etcd.");
+    // Leaves room for all the writes that will ever come.
+    private const long RevisionMax = long.MaxValue / 2;
+
+    private readonly Argument<string> _file =
+        Required<string>("FILE",
+        "A snapshot of ao's server or of etcd, or the data folder of a stopped member.");
     private readonly RestoredMember _member;
     private readonly Option<bool> _skip = SnapshotFile.SkipHashCheck();
+    private readonly Option<long> _bump = new("--bump-revision")
+    {
+        Description = "Raises the revision by this much, so that it does not go back; needs --mark-compacted.",
+        HelpName = "N",
+    };
+
+    private readonly Option<bool> _compacted = new("--mark-compacted")
+    {
+        Description = "Compacts at the raised revision, so that old watchers read everything again.",
+    };
+
     private readonly Option<string> _folder = new("--data-dir")
     {
         Description = "The folder to create.",
@@ -29,6 +44,8 @@ internal sealed class StoreSnapshotRestore : Verb
         Add(_folder);
         _member = new RestoredMember(this);
         Add(_skip);
+        Add(_bump);
+        Add(_compacted);
     }
 
     /// <inheritdoc/>
@@ -36,28 +53,54 @@ internal sealed class StoreSnapshotRestore : Verb
     {
         string file = call.Arguments.GetRequiredValue(_file);
         string folder = call.Arguments.GetRequiredValue(_folder);
-        string path = Path.Combine(call.Shell.Folder, file);
         EtcdServerOptions options = _member.Read(call.Arguments);
         options.DataDir = Path.Combine(call.Shell.Folder, folder);
         OptionsCheck.ThrowIfWrong(options);
         SnapshotImport.EnsureEmpty(new FileDisk(), options.DataDir);
-        SnapshotFile.Read(path, call.Arguments.GetValue(_skip), stop);
-        if (call.Settings.DryRun)
+        long bump = ReadBump(call.Arguments);
+
+        using Backup backup = BackupSource.Open(call, file, call.Arguments.GetValue(_skip), stop, out _);
+        long revision = backup.Content.Revision;
+        if (bump > 0 && bump > RevisionMax - revision)
         {
-            Backup.Read(path, stop);
+            throw CliException.Usage(
+                "AO-CLI-9003", $"{_bump.Name} {bump} is too large.", $"Type {_bump.Name} 1000000000.");
         }
-        else if (Backup.Restore(path, options, stop) is { IsEmpty: false } leases)
+
+        if (!call.Settings.DryRun)
+        {
+            Backup.Restore(bump == 0 ? backup.Content : backup.Content.Bump(bump), options);
+        }
+
+        if (!backup.MissingLeases.IsEmpty)
         {
             call.Shell.Error.WriteLine(
                 "Some keys belong to leases that etcd has lost, and do not expire, as in etcd: "
-                + $"{string.Join(", ", leases.Select(LeaseIds.Text))}. `ao lease revoke ID` deletes them.");
+                + $"{string.Join(", ", backup.MissingLeases.Select(LeaseIds.Text))}. "
+                + "`ao lease revoke ID` deletes them.");
         }
 
+        string done = backup.Kind is BackupKind.MemberSnapshot ? $"Restored up to revision {revision}." : "Restored.";
         return Task.FromResult(call.Print(Report.One(("file", file), ("dataDir", folder)) with
         {
             Sentence = call.Settings.DryRun
                 ? $"{file} is intact, and would be restored into {folder}."
-                : $"Restored. Type `ao etcd --data-dir {folder}{_member.Typed(call.Arguments)}` to start it.",
+                : $"{done} Type `ao etcd --data-dir {folder}{_member.Typed(call.Arguments)}` to start it.",
         }));
+    }
+
+    // As etcdutl. A bump alone would let old watchers wait at revisions that never existed here, and miss changes.
+    private long ReadBump(ParseResult arguments)
+    {
+        long bump = arguments.GetValue(_bump);
+        if (bump < 0 || (bump > 0) != arguments.GetValue(_compacted))
+        {
+            throw CliException.Usage(
+                "AO-CLI-9003",
+                $"{_bump.Name} above 0 and {_compacted.Name} need each other.",
+                $"Type {_bump.Name} 1000000000 {_compacted.Name}, or neither.");
+        }
+
+        return bump;
     }
 }

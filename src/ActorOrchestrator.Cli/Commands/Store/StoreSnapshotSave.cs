@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.EtcdServer.Hosting;
 
 namespace ActorOrchestrator.Cli.Commands.Store;
 
@@ -22,8 +23,11 @@ internal sealed class StoreSnapshotSave : Verb
         }
 
         await using IEtcdClient etcd = call.Connect();
-        long bytes = await SnapshotFile.SaveAsync(
-            etcd.Maintenance.SnapshotAsync(cancellationToken: stop), Path.Combine(call.Shell.Folder, file), stop);
+        string path = Path.Combine(call.Shell.Folder, file);
+        long bytes = await SnapshotFile.SaveAsync(etcd.Maintenance.SnapshotAsync(cancellationToken: stop), path, stop);
+        (bool isUnconfirmed, ImmutableArray<string> lockedOut) = Backup.Peek(path);
+        BackupSource.WarnOfNoLeader(call, isUnconfirmed);
+        BackupSource.WarnOfPasswords(call, lockedOut);
         return call.Print(Report.One(("file", file), (new("size", "bytes"), bytes)) with
         {
             Sentence = $"Saved in {file}: {Values.ForPeople(bytes, default)} bytes.",

@@ -53,7 +53,7 @@ public sealed class SnapshotTests : IDisposable
         {
             await using EtcdClient etcd = Connect(server);
             await etcd.Kv.PutAsync("/b", "3");
-            await etcd.Auth.UserAddAsync(new() { Name = "ann", Password = "secret" });
+            await etcd.Auth.UserAddAsync(new() { Name = "ann", Password = new string('x', 73) });
             await RunAsync(server, "store", "snapshot", "save", "backup");
         }
 
@@ -61,7 +61,7 @@ public sealed class SnapshotTests : IDisposable
         string said = await RunAsync(null, "store", "snapshot", "export", "backup", "out.db");
 
         Assert.Equal("d0ee2086\t4\t1\t24576\n", status);
-        Assert.Matches("(?s)^Exported revision 5.*etcdutl snapshot restore out.db.*none: ann.*user passwd NAME", said);
+        Assert.Matches("(?s)^Exported revision 5.*etcdutl snapshot restore out.db.*of: ann.*user passwd NAME", said);
         Assert.Matches("\t5\t2\t", await RunAsync(null, "store", "snapshot", "status", "out.db", "-o", "plain"));
         Assert.Equal(["backup", "etcd.db", "new", "out.db"], Names());
         Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(Path.Combine(_folder.FullName, "out.db"))
