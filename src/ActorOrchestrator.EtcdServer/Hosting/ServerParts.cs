@@ -47,6 +47,11 @@ internal sealed record ServerParts(
             Secrets = static secret => RandomNumberGenerator.Fill(secret),
             ClientCertAuth = options.Tls?.ClientCertAuth is true,
             TokenTtl = options.AuthTokenTtl,
+            BcryptCost = options.BcryptCost,
+
+            // The other half of the processors is left to heartbeats and calls.
+            PasswordsAtOnce = Math.Max(1, Environment.ProcessorCount / 2),
+            HashesOnOwnThreads = true,
         };
         var network = new PeerNetwork(founding.Identity, peers);
         var core = new MemberCore(new MemberSetting

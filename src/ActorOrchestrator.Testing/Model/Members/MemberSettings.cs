@@ -33,7 +33,7 @@ internal sealed class MemberSettings(ModelEtcdOptions options, TimeProvider time
         Time = time,
         Random = _random,
         IsSingleThreaded = true,
-        Auth = new AuthOptions { Secrets = _random.NextBytes, PasswordRounds = 1 },
+        Auth = new AuthOptions { Secrets = _random.NextBytes, PasswordRounds = 1, BcryptCost = 4 },
         Watches = new WatchHubOptions
         {
             SingleThreaded = true,
