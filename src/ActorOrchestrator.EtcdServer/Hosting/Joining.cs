@@ -46,6 +46,12 @@ internal sealed class Joining(EtcdServerOptions options, PeerSetting peers)
             {
                 DemandUnused(other.Members.FirstOrDefault(member => member.ID == founding.Identity.MemberId));
             }
+            else if (other?.Members.FirstOrDefault(member => Founding.IsAt(member, options)) is { Name: "" } added)
+            {
+                // It would found a cluster that the others refuse, and its folder would stay that cluster's.
+                throw new ServerException("AO-SRV-7011", $"A running cluster has added member {added.ID:x} at this "
+                    + "one's peer URLs. Start it with --initial-cluster-state existing.");
+            }
         }
 
         return founding;

@@ -34,7 +34,7 @@ internal static class OptionsCheck
             Between(nameof(options.CompactHashCheckTime), options.CompactHashCheckTime, Time(0.1), Time(365 * 86_400)),
             Between(nameof(options.SnapshotCount), options.SnapshotCount, 100, 10_000_000),
             Between(nameof(options.BcryptCost), options.BcryptCost, 4, 31),
-        Between(nameof(options.MaxTxnOps), options.MaxTxnOps, 1, 1_000_000),
+            Between(nameof(options.MaxTxnOps), options.MaxTxnOps, 1, 1_000_000),
             Between(nameof(options.MaxRequestBytes), options.MaxRequestBytes, 1 << 10, 1 << 30),
             Between(nameof(options.AutoCompactionRetention), options.AutoCompactionRetention, 0, 1L << 40),
             Wrong(

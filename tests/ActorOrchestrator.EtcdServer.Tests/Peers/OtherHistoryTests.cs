@@ -76,7 +76,7 @@ public sealed class OtherHistoryTests
     [Fact]
     public void A_member_that_was_started_with_a_wrong_folder_returns_with_its_own()
     {
-        SimCluster twin = SimCluster.Twin();
+        var twin = SimCluster.Twin();
         SimCluster.Run(async (cluster, leader, one, _) =>
         {
             IReadOnlyDictionary<string, byte[]> foreign = twin.Members.Single(same => same.Id == one.Id).Disk.Contents;

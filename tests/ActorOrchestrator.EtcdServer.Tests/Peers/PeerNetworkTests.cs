@@ -54,6 +54,31 @@ public sealed class PeerNetworkTests
     }
 
     [Fact]
+    public async Task An_added_member_founds_no_cluster_of_its_own()
+    {
+        await using var cluster = new SocketCluster();
+        EtcdClient first = cluster.Connect(await cluster.StartAsync("a", "a"));
+        await first.Cluster.MemberAddAsync(new() { PeerURLs = { cluster.UrlOf("b") }, IsLearner = true });
+        await cluster.LoggedAsync(7213, cluster.UrlOf("a"));
+
+        var refused = await Assert.ThrowsAsync<ServerException>(() => cluster.StartAsync("b", "a,b"));
+
+        Assert.Contains("--initial-cluster-state existing", refused.Message, StringComparison.Ordinal);
+        await SocketCluster.ReadyAsync(await cluster.StartAsync("b", "a,b", Join));
+    }
+
+    [Fact]
+    public async Task A_member_that_has_moved_without_an_update_names_both_addresses()
+    {
+        await using var cluster = new SocketCluster();
+        await (await cluster.StartAsync("a", "a,b")).DisposeAsync();
+
+        await cluster.StartAsync("a", "a", options => options.InitialAdvertisePeerUrls[0] = cluster.UrlOf("moved"));
+
+        await cluster.LoggedAsync(7214, $"at {cluster.UrlOf("a")}, but it was started with {cluster.UrlOf("moved")}");
+    }
+
+    [Fact]
     public async Task A_member_of_another_cluster_and_a_client_are_kept_out()
     {
         await using var cluster = new SocketCluster();
