@@ -4,10 +4,14 @@ using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Http;
 using Google.Protobuf;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace ActorOrchestrator.EtcdServer.Gateway;
 
 /// <summary>Writes what the gateway answers: a message or an error.</summary>
+/// <remarks><para>etcd 3.6 has renamed the fields of errors, and clients read those of the etcd that they were written
+/// for. So an error has the fields of both: <c>error</c>, <c>grpc_code</c>, <c>http_code</c> and <c>http_status</c> are
+/// those of 3.4 and 3.5.</para></remarks>
 internal static class GatewayAnswer
 {
     private const string Json = "application/json";
@@ -30,7 +34,26 @@ internal static class GatewayAnswer
     {
         Begin(exchange, outcome.Status);
         using var output = new Utf8JsonWriter(exchange.Output, Options);
-        WriteOutcome(output, outcome);
+        output.WriteStartObject();
+        output.WriteString("error", outcome.Text);
+        output.WriteNumber("code", (int)outcome.Status);
+        output.WriteString("message", outcome.Text);
+        output.WriteEndObject();
+    }
+
+    /// <summary>Answers with the error of a stream that has sent nothing.</summary>
+    public static void WriteStreamError(Exchange exchange, in CallOutcome outcome)
+    {
+        Begin(exchange, outcome.Status);
+        using var output = new Utf8JsonWriter(exchange.Output, Options);
+        output.WriteStartObject();
+        output.WritePropertyName("error");
+        WriteStreamOutcome(output, outcome);
+
+        // For clients that read every answer with a bad HTTP status alike.
+        output.WriteNumber("code", (int)outcome.Status);
+        output.WriteString("message", outcome.Text);
+        output.WriteEndObject();
     }
 
     /// <summary>Writes the head of an answer.</summary>
@@ -40,12 +63,16 @@ internal static class GatewayAnswer
         exchange.Response.Headers.ContentType = Json;
     }
 
-    /// <summary>Writes an error as an object.</summary>
-    public static void WriteOutcome(Utf8JsonWriter output, in CallOutcome outcome)
+    /// <summary>Writes the error that ends a stream as an object.</summary>
+    public static void WriteStreamOutcome(Utf8JsonWriter output, in CallOutcome outcome)
     {
+        int httpStatus = HttpStatusOf(outcome.Status);
         output.WriteStartObject();
-        output.WriteNumber("code", (int)outcome.Status);
+        output.WriteNumber("grpc_code", (int)outcome.Status);
+        output.WriteNumber("http_code", httpStatus);
         output.WriteString("message", outcome.Text);
+        output.WriteString("http_status", ReasonPhrases.GetReasonPhrase(httpStatus));
+        output.WriteNumber("code", (int)outcome.Status);
         output.WriteEndObject();
     }
 

@@ -72,7 +72,7 @@ internal sealed class GatewayEndpoint(
         {
             var outcome = new CallOutcome(GrpcStatusCode.InvalidArgument, e.Message);
             ledger.Ended(served, outcome.Status);
-            await stream.FailAsync(outcome).ConfigureAwait(false);
+            await stream.FailAsync(outcome, isUnreadable: true).ConfigureAwait(false);
         }
         catch (Exception e)
         {

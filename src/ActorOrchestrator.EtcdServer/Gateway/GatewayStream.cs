@@ -90,12 +90,18 @@ internal sealed class GatewayStream(Exchange exchange, EtcdMethod method, long m
     public ValueTask EndAsync() => _lines.IsEmpty ? ValueTask.CompletedTask : FlushAsync();
 
     /// <summary>Ends the stream with an error. The call may be over by then.</summary>
-    public async ValueTask FailAsync(CallOutcome outcome)
+    /// <param name="outcome">The error.</param>
+    /// <param name="isUnreadable">Whether the request could not be read. With that, etcd begins no stream.</param>
+    public async ValueTask FailAsync(CallOutcome outcome, bool isUnreadable = false)
     {
         if (HasWritten)
         {
-            _lines.Add("error", json => GatewayAnswer.WriteOutcome(json, outcome));
+            _lines.Add("error", json => GatewayAnswer.WriteStreamOutcome(json, outcome));
             await _lines.SendAsync(CancellationToken.None).ConfigureAwait(false);
+        }
+        else if (method.ResponseStreams && !isUnreadable)
+        {
+            GatewayAnswer.WriteStreamError(exchange, outcome);
         }
         else
         {

@@ -45,10 +45,40 @@ public sealed class EveryErrorTests
 
             Assert.Equal(HttpStatusOf(line.Status), (int)response.StatusCode);
             using var body = JsonDocument.Parse(await response.Content.ReadAsStringAsync());
-            Assert.Equal(2, body.RootElement.EnumerateObject().Count());
+            Assert.Equal(3, body.RootElement.EnumerateObject().Count());
             Assert.Equal((int)line.Status, body.RootElement.GetProperty("code").GetInt32());
             Assert.Equal(line.Text, body.RootElement.GetProperty("message").GetString());
+            Assert.Equal(line.Text, body.RootElement.GetProperty("error").GetString());
         }
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_error_of_a_JSON_stream_has_the_fields_of_every_etcd(bool hasAnswered)
+    {
+        await using WireServer server = await WireServer.StartAsync(new FakeServices
+        {
+            OnStream = async (_, stream, _) =>
+            {
+                if (hasAnswered)
+                {
+                    stream.Write(new Reply(new WatchResponse()));
+                    await stream.FlushAsync();
+                }
+
+                throw new RefusedException(EtcdErrorTexts.InvalidAuthToken);
+            },
+        });
+
+        using HttpResponseMessage response = await server.Http.PostAsync("/v3/watch", new StringContent("{}"));
+
+        Assert.Equal(hasAnswered ? 200 : 401, (int)response.StatusCode);
+        using var last = JsonDocument.Parse((await response.Content.ReadAsStringAsync()).Trim().Split('\n')[^1]);
+        Assert.Equal(
+            """{"grpc_code":16,"http_code":401,"message":"etcdserver: invalid auth token","""
+            + """ "http_status":"Unauthorized","code":16}""".Trim(),
+            last.RootElement.GetProperty("error").GetRawText());
     }
 
     // J2, written down a second time.
