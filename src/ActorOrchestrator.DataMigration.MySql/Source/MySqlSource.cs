@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Source.Copying;
 using ActorOrchestrator.DataMigration.MySql.Source.Following;
+using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.MySql.Positions;
 using MySqlConnector;
 
@@ -10,7 +11,9 @@ namespace ActorOrchestrator.DataMigration.MySql.Source;
 /// <param name="context">The subtask.</param>
 /// <param name="tracker">What it knows of its tables.</param>
 /// <param name="wrap">Stands between the copy and its files, so that tests can slow or fill the disk.</param>
-internal sealed class MySqlSource(ConnectorContext context, ISourceTracker tracker, Func<Stream, Stream>? wrap = null)
+/// <param name="flush">For tests, one that fails.</param>
+internal sealed class MySqlSource(
+    ConnectorContext context, ISourceTracker tracker, Func<Stream, Stream>? wrap = null, DiskFlush? flush = null)
     : ISource
 {
     private readonly SourceScope _scope = new(context, tracker);
@@ -20,7 +23,8 @@ internal sealed class MySqlSource(ConnectorContext context, ISourceTracker track
 
     public ImmutableArray<string> Databases => _scope.Databases;
 
-    private CopyFolder Folder => field ??= new CopyFolder(_scope, Path.Combine(context.Folder, "dump"), wrap);
+    private CopyFolder Folder =>
+        field ??= new CopyFolder(_scope, Path.Combine(context.Folder, "dump"), wrap, flush ?? DiskFlush.Default);
 
     public SourceProgress GetProgress() => (_job?.Progress ?? _copy?.Progress ?? new SourceProgress()) with
     {

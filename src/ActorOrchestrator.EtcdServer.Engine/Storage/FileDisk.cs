@@ -9,12 +9,15 @@ internal sealed class FileDisk : IDisk
     // Files are deleted and read by tools while they are open.
     private const FileShare Sharing = FileShare.ReadWrite | FileShare.Delete;
 
+    /// <summary>For <c>ao</c>, which cannot name the flush: each package that it uses has one.</summary>
+    public static DiskFlush Flush => DiskFlush.Default;
+
     /// <inheritdoc/>
     public IDiskFile? Open(string path, FileAccess access)
     {
         try
         {
-            return new OpenFile(File.OpenHandle(path, FileMode.Open, access, Sharing));
+            return new OpenFile(File.OpenHandle(path, FileMode.Open, access, Sharing), path);
         }
         catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -24,7 +27,7 @@ internal sealed class FileDisk : IDisk
 
     /// <inheritdoc/>
     public IDiskFile Create(string path) =>
-        new OpenFile(File.OpenHandle(path, FileMode.Create, FileAccess.ReadWrite, Sharing));
+        new OpenFile(File.OpenHandle(path, FileMode.Create, FileAccess.ReadWrite, Sharing), path);
 
     /// <inheritdoc/>
     public void Rename(string from, string to) => File.Move(from, to, overwrite: true);
@@ -66,14 +69,7 @@ internal sealed class FileDisk : IDisk
     }
 
     /// <inheritdoc/>
-    public void FlushFolder(string folder)
-    {
-        // Windows keeps names in a journal and has no such call.
-        if (!OperatingSystem.IsWindows())
-        {
-            Posix.FlushFolder(folder);
-        }
-    }
+    public void FlushFolder(string folder) => DiskFlush.Default.Folder(folder);
 
     /// <inheritdoc/>
     public IDisposable? TryLock(string path, out int owner)
@@ -143,7 +139,7 @@ internal sealed class FileDisk : IDisk
         }
     }
 
-    private sealed class OpenFile(SafeFileHandle handle) : IDiskFile
+    private sealed class OpenFile(SafeFileHandle handle, string path) : IDiskFile
     {
         public long Length => RandomAccess.GetLength(handle);
 
@@ -165,17 +161,7 @@ internal sealed class FileDisk : IDisk
 
         public void SetLength(long length) => RandomAccess.SetLength(handle, length);
 
-        public void Flush()
-        {
-            if (OperatingSystem.IsLinux())
-            {
-                Posix.FlushData(handle);
-            }
-            else
-            {
-                RandomAccess.FlushToDisk(handle);
-            }
-        }
+        public void Flush() => DiskFlush.Default.File(handle, path);
 
         public void Dispose() => handle.Dispose();
     }

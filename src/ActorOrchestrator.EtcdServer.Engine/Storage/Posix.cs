@@ -9,18 +9,23 @@ internal static class Posix
 {
     private const int Interrupted = 4;
     private const int AccessDenied = 13;
-    private const int InvalidArgument = 22;
     private const int LockSharedOrFail = 1 | 4;
     private const int LockAloneOrFail = 2 | 4;
+    private const int FullSync = 51;
+    private const int DontNeed = 4;
 
-    /// <summary>Waits until the data of a file is on the disk, with its length, but without its times.</summary>
-    /// <remarks><para><see cref="RandomAccess.FlushToDisk"/> waits for the times too, and so, now and then, for all
-    /// that the journal of the file system holds.</para></remarks>
-    public static void FlushData(SafeFileHandle file)
+    /// <summary>Waits until the data of a file is on the disk, with its length.</summary>
+    public static void FlushFile(SafeFileHandle file, string path)
     {
-        while (FDataSync(file) != 0)
+        // fsync waits for the file's times too, and so, now and then, for all that the file system's journal holds.
+        while ((OperatingSystem.IsLinux() ? FDataSync(file) : Sync(file)) != 0)
         {
-            ThrowUnlessInterrupted("fdatasync");
+            int error = Marshal.GetLastPInvokeError();
+            if (error != Interrupted)
+            {
+                ForgetCachedPages(file);
+                throw Failure(error, path);
+            }
         }
     }
 
@@ -36,10 +41,10 @@ internal static class Posix
         }
 
         using var folder = new SafeFileHandle(descriptor, ownsHandle: true);
-        while (FSync(folder) != 0)
+        while (Sync(folder) != 0)
         {
             // Some file systems, such as those of other machines, have no such thing.
-            if (Marshal.GetLastPInvokeError() == InvalidArgument)
+            if (IsUnsupported(Marshal.GetLastPInvokeError()))
             {
                 return;
             }
@@ -74,15 +79,57 @@ internal static class Posix
     /// <summary>Whether an error is EWOULDBLOCK, of Linux or of macOS.</summary>
     public static bool IsTaken(int error) => error is 11 or 35;
 
-    private static void ThrowUnlessInterrupted(string subject)
+    // On macOS, fsync leaves the data in the drive's cache. Only a file system without F_FULLFSYNC gets the weaker
+    // call: after a real failure it would succeed without the data.
+    private static int Sync(SafeFileHandle file)
     {
-        int error = Marshal.GetLastPInvokeError();
-        if (error != Interrupted)
+        if (!OperatingSystem.IsMacOS())
         {
-            string text = $"{Marshal.GetPInvokeErrorMessage(error)} : '{subject}'";
-            throw error == AccessDenied ? new UnauthorizedAccessException(text) : new IOException(text, error);
+            return FSync(file);
+        }
+
+        int result = FControl(file, FullSync);
+        return result != 0 && IsUnsupported(Marshal.GetLastPInvokeError()) ? FSync(file) : result;
+    }
+
+    // EBADF, EINVAL and ENOTTY; ENOSYS and ENOTSUP, whose numbers differ between the systems.
+    private static bool IsUnsupported(int error) =>
+        error is 9 or 22 or 25 || (OperatingSystem.IsLinux() ? error is 38 or 95 : error is 45 or 78 or 102);
+
+    // Linux keeps the pages that it could not write, and marks them as clean. The next process, such as a member that
+    // is restarted, would read what the disk does not have. This is only advice, so its result does not matter.
+    private static void ForgetCachedPages(SafeFileHandle file)
+    {
+        if (OperatingSystem.IsLinux() && Environment.Is64BitProcess)
+        {
+            _ = FAdvise(file, offset: 0, length: 0, DontNeed);
         }
     }
+
+    private static void ThrowUnlessInterrupted(string path)
+    {
+        int error = Marshal.GetLastPInvokeError();
+        if (error == AccessDenied)
+        {
+            throw new UnauthorizedAccessException($"{Marshal.GetPInvokeErrorMessage(error)} : '{path}'");
+        }
+
+        if (error != Interrupted)
+        {
+            throw Failure(error, path);
+        }
+    }
+
+    private static IOException Failure(int error, string path) =>
+        new($"{Marshal.GetPInvokeErrorMessage(error)} : '{path}'", error);
+
+    [DllImport("libc", EntryPoint = "fcntl", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int FControl(SafeFileHandle file, int command);
+
+    [DllImport("libc", EntryPoint = "posix_fadvise")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int FAdvise(SafeFileHandle file, long offset, long length, int advice);
 
     [DllImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

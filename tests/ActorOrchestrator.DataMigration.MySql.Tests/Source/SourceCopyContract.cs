@@ -117,6 +117,28 @@ public sealed class SourceCopyContract(SourceServers servers)
         await subtask.AssertEqualAsync("SELECT COUNT(*) FROM t");
     }
 
+    [Theory]
+    [InlineData("0.rows")]
+    [InlineData("manifest.new")]
+    [InlineData("manifest")]
+    public async Task A_copy_that_is_not_flushed_is_made_again(string failing)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Table);
+        subtask.BeforeFlush = path =>
+        {
+            bool isNamed = failing is "manifest" && File.Exists(Path.Combine(path, failing));
+            if (isNamed || path.EndsWith(failing, StringComparison.Ordinal))
+            {
+                throw new IOException("Input/output error");
+            }
+        };
+
+        await subtask.FailsAsync("AO-SRC-4632", "Input/output error");
+        Assert.Empty(Directory.GetFileSystemEntries(subtask.Folder));
+        subtask.BeforeFlush = _ => { };
+        await subtask.AssertEqualAsync("SELECT COUNT(*) FROM t");
+    }
+
     private static async Task WriteAsync(MySqlConnection connection, string table, Task until)
     {
         await using (connection)

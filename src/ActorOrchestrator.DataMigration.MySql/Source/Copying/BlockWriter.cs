@@ -53,7 +53,7 @@ internal sealed class BlockWriter(CopyFolder folder, int number, FileStream file
         return chunk;
     }
 
-    public void MakeDurable() => folder.OnDisk(() => file.Flush(flushToDisk: true));
+    public void MakeDurable() => folder.Flush(file);
 
     public void Dispose()
     {

@@ -3,12 +3,13 @@ using System.IO.Hashing;
 using System.Text;
 using System.Text.Json;
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.EtcdServer.Storage;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
 
 /// <summary>The files of a copy on the worker. The manifest is written last, so a copy that has one is complete.
 /// </summary>
-internal sealed class CopyFolder(SourceScope scope, string path, Func<Stream, Stream>? wrap)
+internal sealed class CopyFolder(SourceScope scope, string path, Func<Stream, Stream>? wrap, DiskFlush flush)
 {
     private const string Format = "ao-mysql-copy 1 ";
 
@@ -44,15 +45,15 @@ internal sealed class CopyFolder(SourceScope scope, string path, Func<Stream, St
         "AO-SRC-4633", $"The full copy in {path} cannot be read: {problem}. Check the disk, and {scope.StartOver}");
 
     /// <summary>Only the worker's account may read the rows.</summary>
-    public void Create() => OnDisk(() => OperatingSystem.IsWindows()
-        ? Directory.CreateDirectory(path)
-        : Directory.CreateDirectory(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute));
+    public void Create() => OnDisk(() => flush.CreateFolder(path, isPrivate: true));
 
     public BlockWriter Write(int number) => OnDisk(() =>
     {
         FileStream file = CreateFile(RowsPath(number));
         return new BlockWriter(this, number, file, wrap?.Invoke(file) ?? file);
     });
+
+    public void Flush(FileStream file) => OnDisk(() => flush.File(file));
 
     public FileStream Read(int number) =>
         File.Exists(RowsPath(number)) ? File.OpenRead(RowsPath(number)) : throw Damaged("a file is missing");
@@ -63,14 +64,13 @@ internal sealed class CopyFolder(SourceScope scope, string path, Func<Stream, St
         using (FileStream file = CreateFile($"{ManifestPath}.new"))
         {
             file.Write(Encoding.UTF8.GetBytes($"{Head(json)}\n{json}"));
-            file.Flush(flushToDisk: true);
+            flush.File(file);
         }
 
+        // The names of the rows' files must not reach the disk later than the name that vouches for them.
+        flush.Folder(path);
         File.Move($"{ManifestPath}.new", ManifestPath);
-
-        // Journaling file systems make the new name durable together with the file.
-        using FileStream named = File.OpenWrite(ManifestPath);
-        named.Flush(flushToDisk: true);
+        flush.Folder(path);
     });
 
     public CopyManifest? ReadManifest()

@@ -8,6 +8,7 @@ using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
 using ActorOrchestrator.DataMigration.Workers.Running;
+using ActorOrchestrator.EtcdServer.Storage;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
@@ -50,6 +51,8 @@ internal sealed class Subtask : IAsyncDisposable
 
     public Action BeforeDiskWrite { get; set; } = () => { };
 
+    public Action<string> BeforeFlush { get; set; } = _ => { };
+
     public Action AfterStep { get; set; } = () => { };
 
     public RunnerStatus Status => Runner.Status;
@@ -59,7 +62,8 @@ internal sealed class Subtask : IAsyncDisposable
         new FolderFiles(),
         ConnectorSet.Default.WithTarget("mysql", context => new MySqlTarget(context)).WithSource(
             "mysql",
-            (context, tracker) => new MySqlSource(context, tracker, file => new WatchedDisk(file, BeforeDiskWrite))))
+            (context, tracker) => new MySqlSource(
+                context, tracker, file => new WatchedDisk(file, BeforeDiskWrite), new DiskFlush(BeforeFlush))))
         .Create(new RunnerSetting(Config, 1, Folder, TimeProvider.System) { Replaced = Replaced, Forced = Forced });
 
     public static Task<Subtask> OnAsync(SourceServers servers, string sql) =>

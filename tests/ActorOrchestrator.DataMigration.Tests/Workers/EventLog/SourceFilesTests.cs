@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Workers.EventLog;
+using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.Testing;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
@@ -41,6 +42,40 @@ public sealed class SourceFilesTests : IDisposable
         files.Delete(folder);
         Assert.Empty(files.List(folder));
         Assert.Equal(-1, files.Length($"{folder}/deeper/z"));
+    }
+
+    [Fact]
+    public void A_piece_that_is_not_flushed_is_never_seen()
+    {
+        string path = $"{_folder.FullName}/x";
+        new FolderFiles().Write(path, 0, "12"u8);
+        FolderFiles files = null!;
+        (long Length, int Read) seen = default;
+        files = new FolderFiles(new DiskFlush(FailingDisk.At(_ =>
+        {
+            seen = (files.Length(path), files.Read(path, 0, new byte[9]));
+            return true;
+        })));
+
+        Assert.Throws<IOException>(() => files.Write(path, 2, "34"u8));
+
+        Assert.Equal((2, 2), seen);
+        Assert.Equal((2, 2), (files.Length(path), new FolderFiles().Length(path)));
+    }
+
+    [Theory]
+    [InlineData("position")]
+    [InlineData("copy")]
+    public void A_dump_whose_last_file_is_not_flushed_is_not_complete(string failing)
+    {
+        string from = $"{_folder.FullName}/dump", to = $"{_folder.FullName}/copy";
+        new FolderFiles().Write($"{from}/position", 0, "1.jsonl:7"u8);
+        var files = new FolderFiles(
+            new DiskFlush(FailingDisk.At(path => path.EndsWith(failing, StringComparison.Ordinal))));
+
+        Assert.Throws<IOException>(() => new DumpCopy(files, from, to).CopyPiece());
+
+        Assert.Empty(files.List(to));
     }
 
     [Fact]

@@ -22,12 +22,15 @@ namespace ActorOrchestrator.DataMigration.Workers.Downstream.Files;
 /// <param name="time">The clock, for waiting until another process has written.</param>
 /// <param name="logBytes">When a log is full at the earliest.</param>
 /// <param name="memoryBytes">How many bytes of rows stay in memory.</param>
+/// <param name="flush">For tests, one that fails.</param>
 internal sealed class FileDownstream(
-    string folder, TimeProvider time, long logBytes = Limits.DownstreamLog, long memoryBytes = Limits.DownstreamMemory)
-    : IDownstream
+    string folder, TimeProvider time, long logBytes = Limits.DownstreamLog, long memoryBytes = Limits.DownstreamMemory,
+    DiskFlush? flush = null) : IDownstream
 {
     private const string Log = ".log";
     private const string Snapshot = ".snapshot";
+
+    private readonly DiskFlush _flush = flush ?? DiskFlush.Default;
 
     // These change only under the lock of the folder, which holds between threads, too.
     private readonly ScratchSpace _scratch = new(folder, memoryBytes);
@@ -139,14 +142,37 @@ internal sealed class FileDownstream(
     {
         using MemoryStream bytes = BatchCodec.Write(batch);
         using var log = new RecordFile(PathOf(_log, Log)) { Offset = _offset };
-        log.Append(bytes.GetBuffer().AsSpan(0, (int)bytes.Length));
-        log.Flush();
-        if (_offset is 0)
+        try
         {
-            FlushNames();
+            log.Append(bytes.GetBuffer().AsSpan(0, (int)bytes.Length));
+            log.Flush(_flush);
+            if (_offset is 0)
+            {
+                _flush.Folder(folder);
+            }
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            TakeBack(log, failure);
+            throw;
         }
 
         _offset = log.Offset;
+    }
+
+    // A batch that is not on the disk can still be read, and whoever reads it, in any process, takes its checkpoint.
+    private void TakeBack(RecordFile log, Exception failure)
+    {
+        try
+        {
+            log.CutAt(_offset);
+        }
+        catch (Exception stuck) when (log.Offset > _offset && stuck is IOException or UnauthorizedAccessException)
+        {
+            throw new InvalidDataException(
+                $"The last batch in {PathOf(_log, Log)} is not on the disk ({failure.Message}), and cannot be removed.",
+                stuck);
+        }
     }
 
     /// <returns>The number of the log that is full; 0 if it is not.</returns>
@@ -165,16 +191,7 @@ internal sealed class FileDownstream(
     private async Task CompactAsync(DownstreamState state, long number)
     {
         string unfinished = PathOf(number, ".unfinished");
-        Try(() =>
-        {
-            using var file = new RecordFile(unfinished);
-            foreach (MemoryStream record in SnapshotCodec.Write(state))
-            {
-                file.Append(record.GetBuffer().AsSpan(0, (int)record.Length));
-            }
-
-            file.Flush();
-        });
+        Try(() => WriteSnapshot(state, unfinished));
         using FileStream held = await LockAsync(CancellationToken.None).ConfigureAwait(false);
         Try(() =>
         {
@@ -186,12 +203,32 @@ internal sealed class FileDownstream(
             }
 
             File.Move(unfinished, PathOf(number, Snapshot), overwrite: true);
-            FlushNames(); // Before what the snapshot replaces is gone.
+            _flush.Folder(folder); // Before what the snapshot replaces is gone.
             foreach (string path in Directory.GetFiles(folder).Where(path => IsReplaced(path, number)))
             {
                 File.Delete(path);
             }
         });
+    }
+
+    private void WriteSnapshot(DownstreamState state, string path)
+    {
+        try
+        {
+            using var file = new RecordFile(path);
+            foreach (MemoryStream record in SnapshotCodec.Write(state))
+            {
+                file.Append(record.GetBuffer().AsSpan(0, (int)record.Length));
+            }
+
+            file.Flush(_flush);
+        }
+        catch (IOException)
+        {
+            // It may be what fills the disk.
+            File.Delete(path);
+            throw;
+        }
     }
 
     private static bool IsReplaced(string path, long number) => NumberOf(path) is > 0 and var other
@@ -214,21 +251,12 @@ internal sealed class FileDownstream(
     private string PathOf(long number, string ending) =>
         Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"{number:D8}{ending}"));
 
-    /// <summary>Waits until the names of new files are on the disk. Windows keeps them in a journal.</summary>
-    private void FlushNames()
-    {
-        if (!OperatingSystem.IsWindows())
-        {
-            Posix.FlushFolder(folder);
-        }
-    }
-
     /// <summary>Nobody else reads or writes until the result is disposed, in this process or in another one.</summary>
     private async ValueTask<FileStream> LockAsync(CancellationToken stop)
     {
         try
         {
-            Directory.CreateDirectory(folder);
+            _flush.CreateFolder(folder);
             return await FolderLock.TakeAsync(folder, time, stop).ConfigureAwait(false);
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException or NotSupportedException)

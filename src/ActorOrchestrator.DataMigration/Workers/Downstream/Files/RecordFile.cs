@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Numerics;
 using System.Runtime.InteropServices;
+using ActorOrchestrator.EtcdServer.Storage;
 using Microsoft.Win32.SafeHandles;
 
 namespace ActorOrchestrator.DataMigration.Workers.Downstream.Files;
@@ -71,7 +72,14 @@ internal sealed class RecordFile : IDisposable
         Offset += bytes.Length;
     }
 
-    public void Flush() => RandomAccess.FlushToDisk(_file);
+    public void Flush(DiskFlush flush) => flush.File(_file, _path);
+
+    /// <summary>Removes all from an offset on.</summary>
+    public void CutAt(long offset)
+    {
+        RandomAccess.SetLength(_file, offset);
+        Offset = offset;
+    }
 
     public void Dispose() => _file.Dispose();
 

@@ -3,6 +3,7 @@ using ActorOrchestrator.DataMigration.Tests.Workers.EventLog;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.Downstream.Files;
+using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.Testing;
 
 namespace ActorOrchestrator.DataMigration.Tests.Workers.Downstream.Files;
@@ -50,6 +51,42 @@ public sealed class FileDownstreamTests : IDisposable
         await AssertSameAsync(first, second, lagging, idle, New());
         Assert.InRange(_folder.GetFiles().Length, 2, 4);
         Assert.Single(_folder.GetFiles("*.snapshot"));
+    }
+
+    [Theory]
+    [InlineData(0, ".log")]
+    [InlineData(0, "")]
+    [InlineData(2, ".log")]
+    public async Task A_batch_that_is_not_flushed_never_was(int before, string failing)
+    {
+        string? broken = null;
+        FileDownstream writer = Failing(path => Path.GetExtension(path).Equals(broken, StringComparison.Ordinal));
+        for (int i = 0; i < before; i++)
+        {
+            await WriteAsync(writer, "s1", i);
+        }
+
+        broken = failing;
+        RunnerException failure = await Assert.ThrowsAsync<RunnerException>(
+            async () => await writer.CommitAsync(Batch("s1", before, before), default));
+
+        Assert.Equal(("AO-WRK-4230", true), (failure.Code, failure.IsPassing));
+        await AssertSameAsync(writer, New());
+        broken = null;
+        await WriteAsync(writer, "s1", before);
+        await AssertSameAsync(writer, New());
+    }
+
+    [Fact]
+    public async Task A_snapshot_that_is_not_flushed_replaces_no_log()
+    {
+        FileDownstream writer = Failing(path => Path.GetExtension(path) is ".unfinished", logBytes: 1);
+
+        await WriteAsync(writer, "s1", 0);
+
+        await Assert.ThrowsAsync<RunnerException>(() => writer.Compaction);
+        Assert.All(_folder.GetFiles("0*"), file => Assert.Equal(".log", file.Extension));
+        await AssertSameAsync(writer, New());
     }
 
     [Fact]
@@ -104,6 +141,9 @@ public sealed class FileDownstreamTests : IDisposable
     }
 
     private FileDownstream New(long logBytes = 1 << 20) => new(_folder.FullName, new HandClock(), logBytes);
+
+    private FileDownstream Failing(Func<string, bool> fails, long logBytes = 1 << 20) =>
+        new(_folder.FullName, new HandClock(), logBytes, flush: new DiskFlush(FailingDisk.At(fails)));
 
     private async Task WriteAsync(FileDownstream to, string source, int id, long epoch = 1)
     {
