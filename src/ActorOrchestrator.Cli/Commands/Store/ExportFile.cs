@@ -37,6 +37,7 @@ internal static class ExportFile
             }
 
             File.Move(unfinished, path, overwrite: false);
+            FileDisk.Flush.NameOf(path);
         }
         catch (Exception failed) when (StorageErrors.IsOfDisk(failed))
         {

@@ -3,6 +3,7 @@ using System.CommandLine;
 using System.Security.Cryptography;
 using ActorOrchestrator.EtcdServer.Bolt;
 using ActorOrchestrator.EtcdServer.Hosting;
+using ActorOrchestrator.EtcdServer.Storage;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Cli.Commands.Store;
@@ -45,10 +46,11 @@ internal sealed record SnapshotFile(long Bytes, uint Hash)
                     throw new CliException("AO-CLI-9122");
                 }
 
-                file.Flush(flushToDisk: true);
+                FileDisk.Flush.File(file);
             }
 
             File.Move(unfinished, path, overwrite: true);
+            FileDisk.Flush.NameOf(path);
             return bytes;
         }
         catch
