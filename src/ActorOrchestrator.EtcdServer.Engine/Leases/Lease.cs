@@ -11,6 +11,9 @@ internal sealed class Lease(long id, long ttl)
     // Null, the only key, or a set of several: most leases have one.
     private object? _keys;
 
+    // The last rule that all keys have passed, for as long as new keys pass it too.
+    private Predicate<ReadOnlySpan<byte>>? _passed;
+
     /// <summary>Any number but 0.</summary>
     public long Id => id;
 
@@ -34,6 +37,11 @@ internal sealed class Lease(long id, long ttl)
     /// <summary>Adds a key, if it is not there.</summary>
     public void Attach(ReadOnlySpan<byte> key)
     {
+        if (_passed?.Invoke(key) is false)
+        {
+            _passed = null;
+        }
+
         switch (_keys)
         {
             case null:
@@ -62,6 +70,22 @@ internal sealed class Lease(long id, long ttl)
         {
             _keys = null;
         }
+    }
+
+    /// <summary>Whether all keys pass a rule. Asking again with the same rule looks at no key.</summary>
+    /// <param name="rule">Its answer for a key never changes.</param>
+    public bool AllKeysPass(Predicate<ReadOnlySpan<byte>> rule)
+    {
+        foreach (byte[] key in ReferenceEquals(rule, _passed) ? [] : CopyKeys())
+        {
+            if (!rule(key))
+            {
+                return false;
+            }
+        }
+
+        _passed = rule;
+        return true;
     }
 
     /// <summary>The keys, in no order.</summary>

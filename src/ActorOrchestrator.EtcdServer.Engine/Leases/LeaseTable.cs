@@ -137,6 +137,15 @@ internal sealed partial class LeaseTable(LeaseOptions options, TimeProvider time
         }
     }
 
+    /// <inheritdoc cref="Lease.AllKeysPass"/>
+    public bool AllKeysPass(long lease, Predicate<ReadOnlySpan<byte>> rule)
+    {
+        lock (_lock)
+        {
+            return _leases.GetValueOrDefault(lease)?.AllKeysPass(rule) ?? true;
+        }
+    }
+
     /// <summary>The keys of all leases, in no order.</summary>
     public byte[][] AllKeys()
     {
