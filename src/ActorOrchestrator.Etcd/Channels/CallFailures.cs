@@ -17,6 +17,8 @@ internal sealed class CallFailures(Func<string> explainEndpoints)
     public static bool MovesOn(EtcdException failure, CallFailure kind) =>
         kind is CallFailure.NotReached or CallFailure.Lost or CallFailure.NotGrpc
         || failure.Status is GrpcStatusCode.Unavailable
+        // The line of the table decides too: etcd 3.6 has given some of these, such as a learner's, another status.
+        || EtcdErrorTexts.Find(failure.Status, failure.Text).Status is GrpcStatusCode.Unavailable
         // Not the leader, or a member that lags behind.
         || (failure.Class is ErrorClass.Transient
             && (failure.Is(EtcdErrorTexts.NotLeader) || failure.Is(EtcdErrorTexts.FutureRevision)));

@@ -36,5 +36,6 @@ internal static class RetryPlan
     /// <summary>Whether the method changes nothing, so that a lost answer leaves nothing in doubt.</summary>
     public static bool IsRead(EtcdMethod method) => method.Name is
         "Range" or "LeaseTimeToLive" or "LeaseLeases" or "Status" or "MemberList" or "Hash" or "HashKV" or "Snapshot"
-        or "AuthStatus" or "UserGet" or "UserList" or "RoleGet" or "RoleList" or "Leader" or "Observe" or "Watch";
+        or "AuthStatus" or "UserGet" or "UserList" or "RoleGet" or "RoleList" or "Leader" or "Observe" or "Watch"
+        or "RangeStream";
 }

@@ -36,7 +36,8 @@ internal sealed class KeepAliveLine(KeepAliveStream owner) : IStreamSink, IDispo
         }
     }
 
-    public void OnEnd(EtcdException? failure) => owner.Ended(this, failure?.Message ?? "ended by the server");
+    public void OnEnd(EtcdException? failure) =>
+        owner.Ended(this, failure?.Message ?? "ended by the server", failure);
 
     /// <summary>Gives the stream up. Not under the owner's lock.</summary>
     public void Dispose()

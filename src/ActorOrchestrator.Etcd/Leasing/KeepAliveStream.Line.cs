@@ -153,7 +153,8 @@ internal sealed partial class KeepAliveStream
         {
             stale = line != _line;
             line.Open = open;
-            foreach (KeptLease lease in _leases.Values.Where(lease => lease.Schedule.WantsSending))
+            foreach (KeptLease lease in _leases.Values.Where(lease => lease.Schedule.WantsSending)
+                .OrderBy(lease => lease.LastDenied))
             {
                 line.Waiting.Enqueue(lease);
             }
@@ -192,6 +193,7 @@ internal sealed partial class KeepAliveStream
                 {
                     // L2: the instant before it is sent is the safe one.
                     lease.Schedule.Sent(calls.Time.Instant());
+                    lease.LastSent = ++_sent;
                     mine = line.IsSending = true;
                     return new LeaseKeepAliveRequest { ID = lease.Session.LeaseId };
                 }

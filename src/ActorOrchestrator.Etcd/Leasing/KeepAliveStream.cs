@@ -27,6 +27,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
     private KeepAliveLine? _line;
     private ITimer? _pause;
     private ITimer? _idle;
+    private long _sent;
     private int _failures;
     private bool _closed;
 
@@ -120,6 +121,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
 
             TimeSpan now = calls.Time.Instant();
             _failures = 0;
+            lease.LastDenied = 0;
             if (answer.TTL <= 0)
             {
                 Forget(lease);
@@ -139,7 +141,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
     }
 
     /// <summary>The stream is over. Called by the line, and when it could not be opened.</summary>
-    public void Ended(KeepAliveLine line, string why)
+    public void Ended(KeepAliveLine line, string why, EtcdException? failure = null)
     {
         lock (_gate)
         {
@@ -148,9 +150,21 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
                 return;
             }
 
-            if (_leases.Count > 0)
+            // etcd ends the stream when its token has expired, and the next one has a new token.
+            bool isRoutine = _failures == 0 && failure is not null
+                && EtcdErrorTexts.Find(failure.Status, failure.Text).Remedy is TokenRemedy.Authenticate;
+            if (_leases.Count > 0 && !isRoutine)
             {
                 LogLost(calls.Log, line.Open?.Endpoint, why, _leases.Count);
+            }
+
+            // etcd answers in order, and ends the stream at a lease whose keys the user may not write. That lease goes
+            // last on the next stream, or it would take all those behind it along.
+            if (failure is not null && failure.Is(EtcdErrorTexts.PermissionDenied)
+                && _leases.Values.Where(lease => lease.Schedule.SentAt is not null).MinBy(lease => lease.LastSent)
+                    is { } denied)
+            {
+                denied.LastDenied = denied.LastSent;
             }
 
             DropLine();

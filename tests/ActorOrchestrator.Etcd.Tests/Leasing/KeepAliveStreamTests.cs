@@ -30,6 +30,32 @@ public sealed class KeepAliveStreamTests
     }
 
     [Fact]
+    public void A_lease_that_the_user_may_not_keep_goes_behind_the_others()
+    {
+        _calls.Open(_client);
+        _calls.Open(_client);
+        _calls.Open(_client);
+
+        _calls.LastStream.End(HandCalls.Failure(EtcdErrorTexts.PermissionDenied));
+        _calls.Clock.RunUntil(() => _calls.Streams.Count is 2);
+
+        Assert.Equal([2, 3, 1], _calls.LastStream.Sent.Select(sent => sent.Lease));
+    }
+
+    [Fact]
+    public void An_expired_token_is_worth_a_warning_only_if_the_next_one_is_refused_too()
+    {
+        _calls.Open(_client);
+
+        _calls.LastStream.End(HandCalls.Failure(EtcdErrorTexts.InvalidAuthToken));
+        _calls.Clock.RunUntil(() => _calls.Streams.Count is 2);
+        Assert.Empty(_calls.Recorded.Of(640));
+
+        _calls.LastStream.End(HandCalls.Failure(EtcdErrorTexts.InvalidAuthToken));
+        Assert.Single(_calls.Recorded.Of(640));
+    }
+
+    [Fact]
     public void Answers_find_their_lease_by_its_id()
     {
         EtcdSession first = _calls.Open(_client);
