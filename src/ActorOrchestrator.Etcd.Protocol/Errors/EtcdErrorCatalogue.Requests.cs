@@ -46,6 +46,11 @@ public static partial class EtcdErrorCatalogue
                 "It is larger than the server's --max-request-bytes, 1.5 MiB by default.",
                 "Split it, or store a reference to the data. Or raise --max-request-bytes on all members."),
             new(
+                "AO-ETC-0517",
+                "The range cannot be sorted like this.",
+                "Its sort order or its sort target is a number that etcd does not define.",
+                "Use a member of SortOrder and one of SortTarget."),
+            new(
                 "AO-ETC-0520",
                 "This revision has been compacted.",
                 "The store was compacted above the revision that a read or watch asks for.",

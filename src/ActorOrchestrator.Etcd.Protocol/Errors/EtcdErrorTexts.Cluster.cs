@@ -84,7 +84,7 @@ public static partial class EtcdErrorTexts
     public static EtcdError UnhealthyCluster { get; } =
         new("AO-ETC-0582", GrpcStatusCode.Unavailable, "etcdserver: unhealthy cluster", ErrorClass.Transient);
 
-    /// <summary>A learner does not serve this.</summary>
+    /// <summary>A learner does not serve this. Since 3.6, etcd says so with FailedPrecondition.</summary>
     public static EtcdError NotSupportedForLearner { get; } =
         new(
             "AO-ETC-0583",

@@ -39,6 +39,10 @@ public static partial class EtcdErrorTexts
     public static EtcdError RequestTooLarge { get; } =
         new("AO-ETC-0516", GrpcStatusCode.InvalidArgument, "etcdserver: request is too large", ErrorClass.Permanent);
 
+    /// <summary>A range has a sort order or a sort target that does not exist.</summary>
+    public static EtcdError InvalidSortOption { get; } =
+        new("AO-ETC-0517", GrpcStatusCode.InvalidArgument, "etcdserver: invalid sort option", ErrorClass.Permanent);
+
     /// <summary>The history does not reach back to this revision any more.</summary>
     public static EtcdError Compacted { get; } =
         new(
@@ -104,7 +108,7 @@ public static partial class EtcdErrorTexts
     private static ImmutableArray<EtcdError> OfRequests =>
     [
         KeyNotProvided, KeyNotFound, ValueProvided, LeaseProvided, TooManyOperations, DuplicateKey, RequestTooLarge,
-        Compacted, FutureRevision, NoSpace, TooManyRequests, LeaseNotFound, LeaseExists, LeaseTtlTooLarge,
-        WatchCanceled, ElectionNotLeader, ElectionNoLeader, LeaderFieldMissing,
+        InvalidSortOption, Compacted, FutureRevision, NoSpace, TooManyRequests, LeaseNotFound, LeaseExists,
+        LeaseTtlTooLarge, WatchCanceled, ElectionNotLeader, ElectionNoLeader, LeaderFieldMissing,
     ];
 }

@@ -17,6 +17,10 @@ public static class EtcdMethods
     public static EtcdMethod<RangeRequest, RangeResponse> Range { get; } =
         new(KVService, "Range", RangeRequest.Parser, RangeResponse.Parser);
 
+    /// <summary><c>etcdserverpb.KV/RangeStream</c>: a range in chunks of one revision. etcd has it since 3.7.</summary>
+    public static EtcdMethod<RangeRequest, RangeStreamResponse> RangeStream { get; } =
+        new(KVService, "RangeStream", RangeRequest.Parser, RangeStreamResponse.Parser, responseStreams: true);
+
     /// <summary><c>etcdserverpb.KV/Put</c>.</summary>
     public static EtcdMethod<PutRequest, PutResponse> Put { get; } =
         new(KVService, "Put", PutRequest.Parser, PutResponse.Parser);
@@ -239,7 +243,8 @@ public static class EtcdMethods
     /// <summary>All of them, in the order of the services' definitions.</summary>
     public static ImmutableArray<EtcdMethod> All { get; } =
     [
-        Range, Put, DeleteRange, Txn, Compact, Watch, LeaseGrant, LeaseRevoke, LeaseKeepAlive, LeaseTimeToLive,
+        Range, RangeStream, Put, DeleteRange, Txn, Compact, Watch,
+        LeaseGrant, LeaseRevoke, LeaseKeepAlive, LeaseTimeToLive,
         LeaseLeases, MemberAdd, MemberRemove, MemberUpdate, MemberList, MemberPromote, Alarm, Status, Defragment,
         Hash, HashKV, Snapshot, MoveLeader, Downgrade, AuthEnable, AuthDisable, AuthStatus, Authenticate, UserAdd,
         UserGet, UserList, UserDelete, UserChangePassword, UserGrantRole, UserRevokeRole, RoleAdd, RoleGet, RoleList,

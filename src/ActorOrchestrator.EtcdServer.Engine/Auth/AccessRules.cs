@@ -39,13 +39,14 @@ internal readonly struct AccessRules(AuthView view, LeaseTable leases, AuthCalle
                 CheckWatch(watch);
                 break;
             case LeaseGrantRequest or LeaseKeepAliveRequest or LeaseRevokeRequest or LeaseTimeToLiveRequest
-                or LeaseLeasesRequest or MemberListRequest or AlarmRequest { Action: AlarmAction.Get }:
+                or LeaseTimeToLiveResponse or LeaseLeasesRequest or MemberListRequest or StatusRequest
+                or AlarmRequest { Action: AlarmAction.Get }:
                 NeedUser();
                 CheckLeases(request);
                 break;
             case AuthUserGetRequest get when string.Equals(get.Name, caller.Name, StringComparison.Ordinal):
             case AuthRoleGetRequest role when view.HasRole(caller.Name, role.Role):
-            case AuthenticateRequest or InternalAuthenticateRequest or HealthCheckRequest:
+            case AuthenticateRequest or InternalAuthenticateRequest or AuthStatusRequest or HealthCheckRequest:
             // They do what they do by requests that are checked themselves.
             case CampaignRequest or ProclaimRequest or LeaderRequest or ResignRequest or LockRequest or UnlockRequest:
                 break;
@@ -65,7 +66,7 @@ internal readonly struct AccessRules(AuthView view, LeaseTable leases, AuthCalle
             case PutRequest put:
                 Need(Type.Write, put.Key, ByteString.Empty);
                 // Who may not delete all keys of a lease must not put more keys into its fate.
-                Need(Type.Write, put.Lease == 0 ? [] : leases.KeysOf(put.Lease));
+                NeedLease(put.Lease);
                 NeedPrevious(put.PrevKv, put.Key, ByteString.Empty);
                 break;
             case DeleteRangeRequest delete:
@@ -127,14 +128,44 @@ internal readonly struct AccessRules(AuthView view, LeaseTable leases, AuthCalle
         switch (request)
         {
             case LeaseRevokeRequest revoke:
-                Need(Type.Write, leases.KeysOf(revoke.ID));
+                NeedLease(revoke.ID);
+                break;
+            case LeaseKeepAliveRequest keepAlive:
+                NeedLease(keepAlive.ID);
                 break;
             case LeaseTimeToLiveRequest { Keys: true } timeToLive:
                 Need(Type.Read, leases.KeysOf(timeToLive.ID));
                 break;
+            case LeaseTimeToLiveResponse answer:
+                foreach (ByteString key in answer.Keys)
+                {
+                    Need(Type.Read, key, ByteString.Empty);
+                }
+
+                break;
             case LeaseLeasesRequest:
                 Need(Type.Read, leases.AllKeys());
                 break;
+        }
+    }
+
+    // Writing all keys of a lease. Entries are applied by this rule, so all versions must refuse the same: a lease
+    // without keys needs nothing, not even that users and roles are as they were.
+    private void NeedLease(long id)
+    {
+        if (id == 0)
+        {
+            return;
+        }
+
+        if (caller.Revision < view.Revision)
+        {
+            Refusal.If(!leases.AllKeysPass(id, static _ => false), EtcdErrorTexts.AuthRevisionOld);
+        }
+        else
+        {
+            Refusal.If(
+                !leases.AllKeysPass(id, view.PermissionsOf(caller.Name).MayWrite), EtcdErrorTexts.PermissionDenied);
         }
     }
 

@@ -32,7 +32,7 @@ internal sealed class AuthStore(AuthOptions options, LeaseTable leases, TimeProv
             return AuthCaller.Server;
         }
 
-        if (!view.IsEnabled || request is AuthenticateRequest)
+        if (!view.IsEnabled || request is AuthenticateRequest or AuthStatusRequest)
         {
             return AuthCaller.Nobody;
         }

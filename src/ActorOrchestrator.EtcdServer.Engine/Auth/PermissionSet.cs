@@ -14,6 +14,9 @@ internal sealed class PermissionSet(IReadOnlyCollection<Permission> permissions)
     public static Permission Everything { get; } =
         new() { PermType = Readwrite, RangeEnd = ByteString.CopyFrom(0) };
 
+    /// <summary>Whether a key may be written. Always the same delegate, by which leases remember its answers.</summary>
+    public Predicate<ReadOnlySpan<byte>> MayWrite => field ??= key => _write.Cover(key, []);
+
     /// <summary>Whether all keys of a range may be read or written.</summary>
     /// <param name="type">Read or write.</param>
     /// <param name="key">The first key.</param>

@@ -33,7 +33,9 @@ internal sealed class KeyQueue(IEtcdServices services, IKeyEvents events, TimePr
         LeaseGrantResponse own = await _calls
             .AskAsync(EtcdMethods.LeaseGrant, new LeaseGrantRequest { TTL = OwnTtl }, call).ConfigureAwait(false);
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(call.Cancelled);
-        Task renewal = KeepAliveAsync(own.ID, Like(call, waiting.Token));
+
+        // The server keeps its own lease: the caller's token may expire while the caller waits.
+        Task renewal = KeepAliveAsync(own.ID, new ServerCall { IsInternal = true, Cancelled = waiting.Token });
         try
         {
             return await StandAsync(name, own.ID, value, call).ConfigureAwait(false);
@@ -45,13 +47,12 @@ internal sealed class KeyQueue(IEtcdServices services, IKeyEvents events, TimePr
         }
     }
 
-    private static ServerCall Like(ServerCall call, CancellationToken cancelled) => new()
+    private static ServerCall Uncancelled(ServerCall call) => new()
     {
         Token = call.Token,
         CertifiedName = call.CertifiedName,
         RequiresLeader = call.RequiresLeader,
         IsInternal = call.IsInternal,
-        Cancelled = cancelled,
     };
 
     private async Task<Place> StandAsync(ByteString name, long lease, ByteString value, ServerCall call)
@@ -78,7 +79,7 @@ internal sealed class KeyQueue(IEtcdServices services, IKeyEvents events, TimePr
     private async Task<Place> JoinAsync(ByteString name, long lease, ByteString value, ServerCall call)
     {
         call.Cancelled.ThrowIfCancellationRequested();
-        call = Like(call, CancellationToken.None);
+        call = Uncancelled(call);
         ByteString key = QueueRecipe.KeyOf(name, lease);
         TxnRequest join = QueueRecipe.Enter(key, value, lease);
         TxnResponse joined = await _calls.AskAsync(EtcdMethods.Txn, join, call).ConfigureAwait(false);

@@ -3,14 +3,26 @@ namespace ActorOrchestrator.EtcdServer.Grpc;
 /// <summary>What a service knows of a call besides its messages.</summary>
 internal sealed class ServerCall
 {
+    private const string Bearer = "Bearer ";
+
     private readonly CallLife? _life;
     private readonly CancellationToken _cancelled;
 
     /// <summary>A call of this process itself: nobody has to log in, and nobody goes away.</summary>
     public static ServerCall Internal { get; } = new() { IsInternal = true };
 
-    /// <summary>From the header <c>token</c> or <c>authorization</c>; null if there was none.</summary>
-    public string? Token { get; init; }
+    /// <summary>From the header <c>token</c> or <c>authorization</c>, without "Bearer "; null if there was none.
+    /// </summary>
+    public string? Token
+    {
+        get;
+        init => field = value?.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase) is true
+            ? value[Bearer.Length..]
+            : value;
+    }
+
+    /// <summary>From the header <c>client-api-version</c>, such as <c>3.6</c>; null if there was none.</summary>
+    public string? ClientApiVersion { get; init; }
 
     /// <summary>The common name of the certificate that the client has shown; null if it has none.</summary>
     public string? CertifiedName { get; init; }

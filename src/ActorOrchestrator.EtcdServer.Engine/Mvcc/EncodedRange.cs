@@ -9,15 +9,15 @@ internal sealed class EncodedRange : IPartedMessage
 {
     private const byte HeaderTag = 0x0A, PairTag = 0x12, MoreTag = 0x18, CountTag = 0x20;
 
-    private readonly ResponseHeader _header;
+    private readonly ResponseHeader? _header;
     private readonly int _headerSize;
     private readonly RangeResult _result;
 
     /// <summary>Takes over what was found.</summary>
-    public EncodedRange(ResponseHeader header, RangeResult result)
+    public EncodedRange(ResponseHeader? header, RangeResult result)
     {
-        (_header, _headerSize, _result) = (header, header.CalculateSize(), result);
-        int size = SizeOf(_headerSize);
+        (_header, _headerSize, _result) = (header, header?.CalculateSize() ?? 0, result);
+        int size = header is null ? 0 : SizeOf(_headerSize);
         foreach (Record record in result.Records)
         {
             size = checked(size + SizeOf(LengthOf(record)));
@@ -37,7 +37,7 @@ internal sealed class EncodedRange : IPartedMessage
     public int WritePart(IBufferWriter<byte> output, int position, int bytes)
     {
         var writer = new WireWriter(output);
-        if (position == 0)
+        if (position == 0 && _header is not null)
         {
             writer.WriteLength(HeaderTag, _headerSize);
             writer.Write(_header);

@@ -40,6 +40,29 @@ internal readonly struct RangeReader(KeyTree keys, long latest, Horizon horizon)
         }
     }
 
+    /// <summary>The pairs of a range at a revision, in the order of keys. Compaction waits until the enumeration is
+    /// disposed, so it must not wait for a client.</summary>
+    /// <exception cref="RefusedException">The revision is compacted, or in the future.</exception>
+    public IEnumerable<Record> Scan(KeyRange range, long at)
+    {
+        long revision = RevisionOf(at);
+        Horizon? entered = revision == latest ? null : horizon.Enter(revision);
+        try
+        {
+            foreach (Record newest in keys.In(range))
+            {
+                if (newest.At(revision) is { IsTombstone: false } record)
+                {
+                    yield return record;
+                }
+            }
+        }
+        finally
+        {
+            entered?.Leave();
+        }
+    }
+
     /// <summary>Refuses what <see cref="ReadPart"/> could not read.</summary>
     /// <remarks><para>Unlike a range of its own, one in a transaction has no revision below zero: so has etcd it.
     /// </para></remarks>
@@ -58,7 +81,8 @@ internal readonly struct RangeReader(KeyTree keys, long latest, Horizon horizon)
     public RangeResponse ReadPart(RangeRequest request) =>
         Read(request).ToMessage(new ResponseHeader { Revision = latest });
 
-    private static bool HasFilter(RangeRequest request) =>
+    /// <summary>Whether a range asks only for keys of some revisions.</summary>
+    public static bool HasFilter(RangeRequest request) =>
         (request.MinModRevision | request.MaxModRevision | request.MinCreateRevision | request.MaxCreateRevision) != 0;
 
     private static bool Passes(Record record, RangeRequest request) =>

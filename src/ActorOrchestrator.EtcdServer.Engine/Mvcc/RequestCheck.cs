@@ -1,14 +1,41 @@
 using Google.Protobuf;
 using Google.Protobuf.Collections;
+using static ActorOrchestrator.Etcd.Protocol.RangeRequest.Types;
 
 namespace ActorOrchestrator.EtcdServer.Mvcc;
 
 /// <summary>What is refused for its form, before it is proposed: no state is asked.</summary>
 internal static class RequestCheck
 {
-    /// <summary>Refuses a range without a key.</summary>
+    /// <summary>Refuses a range without a key, or with an order that does not exist.</summary>
     /// <exception cref="RefusedException">No store could serve it.</exception>
-    public static void Check(RangeRequest request) => CheckKey(request.Key);
+    public static void Check(RangeRequest request)
+    {
+        CheckKey(request.Key);
+        if (request.SortOrder is < SortOrder.None or > SortOrder.Descend
+            || request.SortTarget is < SortTarget.Key or > SortTarget.Value)
+        {
+            throw new RefusedException(EtcdErrorTexts.InvalidSortOption);
+        }
+    }
+
+    /// <summary>Refuses also what etcd does not stream.</summary>
+    /// <exception cref="RefusedException">No store could serve it.</exception>
+    public static void CheckStreamed(RangeRequest request)
+    {
+        Check(request);
+        if (request.SortOrder is SortOrder.Descend || request.SortTarget is not SortTarget.Key)
+        {
+            throw new RefusedException(
+                EtcdErrorTexts.Unimplemented with { Text = "RangeStream does not support custom sort orders" });
+        }
+
+        if (RangeReader.HasFilter(request))
+        {
+            throw new RefusedException(
+                EtcdErrorTexts.Unimplemented with { Text = "RangeStream does not support revision filters" });
+        }
+    }
 
     /// <summary>Refuses a put without a key, or with what it says to keep.</summary>
     /// <exception cref="RefusedException">No store could serve it.</exception>

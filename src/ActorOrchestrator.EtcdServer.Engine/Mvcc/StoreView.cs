@@ -39,6 +39,9 @@ internal sealed class StoreView(KeyTree keys, LogView log, Horizon horizon, long
     /// <exception cref="RefusedException">The revision is compacted, or in the future.</exception>
     public RangeResponse Range(RangeRequest request) => Reader.Read(request).ToMessage(header: null);
 
+    /// <inheritdoc cref="RangeReader.Scan"/>
+    public IEnumerable<Record> Scan(KeyRange range, long at) => Reader.Scan(range, at);
+
     /// <summary>Answers a transaction that only reads (T6), without the outer header.</summary>
     /// <param name="request">One that <see cref="RequestCheck.IsReadOnly"/>.</param>
     /// <exception cref="RefusedException">The revision of a range is compacted, or in the future.</exception>

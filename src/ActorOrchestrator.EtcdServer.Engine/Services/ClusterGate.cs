@@ -11,7 +11,7 @@ namespace ActorOrchestrator.EtcdServer.Services;
 internal sealed class ClusterGate(MemberCore core)
 {
     /// <summary>Whether a call must wait for <see cref="CatchUpAsync"/> before it is answered.</summary>
-    /// <param name="request">Null for a stream other than a backup.</param>
+    /// <param name="request">Null for a stream other than a backup or a range.</param>
     /// <param name="call">Who calls.</param>
     /// <exception cref="RefusedException">This member cannot serve it now; another one may.</exception>
     public bool MustCatchUp(IMessage? request, ServerCall call)
@@ -31,7 +31,10 @@ internal sealed class ClusterGate(MemberCore core)
         if (standing is Standing.Learner
             && request is not (StatusRequest or SnapshotRequest or RangeRequest { Serializable: true }))
         {
-            throw new RefusedException(EtcdErrorTexts.NotSupportedForLearner);
+            // etcd's Go client goes on to another member only if the status is the one of its own release.
+            throw new RefusedException(EtcdVersion.IsAtLeast(call.ClientApiVersion, 3, 6)
+                ? EtcdErrorTexts.NotSupportedForLearner with { Status = GrpcStatusCode.FailedPrecondition }
+                : EtcdErrorTexts.NotSupportedForLearner);
         }
 
         // What a member has found in its folder is shown only after the others had their chance to contradict it.

@@ -13,17 +13,19 @@ internal sealed class EtcdServices : IEtcdServices
     private readonly FrozenDictionary<EtcdMethod, Func<IMessage, ServerCall, ValueTask<Reply>>> _calls;
     private readonly FrozenDictionary<EtcdMethod, Func<IServerStream, ServerCall, Task>> _streams;
     private readonly ClusterGate _gate;
+    private readonly RangeStreamService _ranges;
 
     /// <summary>Makes the services of a member.</summary>
     public EtcdServices(MemberCore core, ServiceOptions options)
     {
         _gate = new ClusterGate(core);
         var answers = new Answers(core);
+        _ranges = new RangeStreamService(answers, _gate, options.MaxRequestBytes);
         var quota = new Quota(core, options.QuotaBytes);
         var kv = new KvService(answers, options.OperationsMax, quota);
         var lease = new LeaseService(answers, quota);
         var cluster = new ClusterService(answers);
-        var maintenance = new MaintenanceService(answers, options.Version);
+        var maintenance = new MaintenanceService(answers, options.Version, options.QuotaBytes);
         var auth = new AuthService(answers, new AuthProposals(options.Auth, () => core.Auth));
         var election = new ElectionService(this, core.Watches, options.Time);
         var locks = new LockService(this, core.Watches, options.Time);
@@ -76,6 +78,12 @@ internal sealed class EtcdServices : IEtcdServices
     /// <inheritdoc/>
     public Task StreamAsync(EtcdMethod method, IServerStream stream, ServerCall call)
     {
+        if (method == EtcdMethods.RangeStream)
+        {
+            // It passes the gate when its request is known, as a range does.
+            return _ranges.ServeAsync(stream, call);
+        }
+
         var serve = _streams.GetValueOrDefault(method) ?? throw Unknown(method);
         SnapshotRequest? backup = method == EtcdMethods.Snapshot ? new() : null;
         return _gate.MustCatchUp(backup, call) || _gate.MustVerify(method)
@@ -129,4 +137,8 @@ internal sealed class EtcdServices : IEtcdServices
 /// <param name="Auth">How passwords are hashed.</param>
 /// <param name="Time">The clock.</param>
 internal sealed record ServiceOptions(
-    string Version, int OperationsMax, long QuotaBytes, AuthOptions Auth, TimeProvider Time);
+    string Version, int OperationsMax, long QuotaBytes, AuthOptions Auth, TimeProvider Time)
+{
+    /// <summary>Of a request. The chunks of a streamed range are no larger.</summary>
+    public int MaxRequestBytes { get; init; } = int.MaxValue;
+}

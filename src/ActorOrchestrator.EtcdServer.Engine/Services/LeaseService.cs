@@ -33,8 +33,11 @@ internal sealed class LeaseService(Answers answers, Quota quota)
     /// <summary>Tells what is left of a lease.</summary>
     public async ValueTask<Reply> TimeToLiveAsync(LeaseTimeToLiveRequest request, ServerCall call)
     {
-        answers.Admit(call, request);
+        AuthCaller caller = answers.Admit(call, request);
         var response = (LeaseTimeToLiveResponse)await _core.AskLeaderAsync(request).ConfigureAwait(false);
+
+        // The leader may know keys of the lease that this member did not.
+        _core.Auth.Check(caller, response);
         response.Header = answers.Header();
         return new(response);
     }
@@ -49,7 +52,7 @@ internal sealed class LeaseService(Answers answers, Quota quota)
         return new(response);
     }
 
-    /// <summary>Keeps leases alive for as long as the client asks.</summary>
+    /// <summary>Keeps leases alive for as long as the client asks, and may. A refusal ends the stream.</summary>
     public async Task KeepAliveAsync(IServerStream stream, ServerCall call)
     {
         CancellationToken leaderLost = call.RequiresLeader ? _core.LeaderLost : CancellationToken.None;
@@ -60,6 +63,7 @@ internal sealed class LeaseService(Answers answers, Quota quota)
                 throw new RefusedException(EtcdErrorTexts.NoLeader);
             }
 
+            answers.Admit(call, request);
             var response = (LeaseKeepAliveResponse)await _core.AskLeaderAsync(request).ConfigureAwait(false);
             response.Header = answers.Header();
             stream.Write(new(response));

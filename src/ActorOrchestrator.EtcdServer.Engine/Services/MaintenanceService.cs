@@ -8,8 +8,11 @@ using static ActorOrchestrator.Etcd.Protocol.DowngradeRequest.Types;
 namespace ActorOrchestrator.EtcdServer.Services;
 
 /// <summary>Status, alarms, hashes (etcd.md 20).</summary>
-internal sealed class MaintenanceService(Answers answers, string version)
+internal sealed class MaintenanceService(Answers answers, string version, long quotaBytes)
 {
+    // The size of a new store of etcd. Tools divide by what they are told; the quota counts only what is stored.
+    private const long MinDbSize = 20_480;
+
     private readonly MemberCore _core = answers.Core;
 
     /// <summary>How the member is.</summary>
@@ -24,8 +27,13 @@ internal sealed class MaintenanceService(Answers answers, string version)
         {
             Header = _core.Header(view.Revision),
             Version = version,
-            DbSize = view.SizeBytes,
-            DbSizeInUse = view.SizeBytes,
+            StorageVersion = EtcdVersion.MinorOf(version),
+            DowngradeInfo = new DowngradeInfo(),
+            DbSize = Math.Max(MinDbSize, view.SizeBytes),
+            DbSizeInUse = Math.Max(MinDbSize, view.SizeBytes),
+
+            // To clients, 0 is the default quota, and a negative one is none.
+            DbSizeQuota = quotaBytes == 0 ? -1 : quotaBytes,
             Leader = progress.Leader,
             RaftIndex = (ulong)progress.Commit,
             RaftAppliedIndex = (ulong)progress.Applied,

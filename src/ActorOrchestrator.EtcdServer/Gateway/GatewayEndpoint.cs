@@ -103,6 +103,7 @@ internal sealed class GatewayEndpoint(
         return new ServerCall
         {
             Token = token ?? authorization ?? headers.Authorization,
+            ClientApiVersion = headers[Metadata + GrpcHeaders.ClientApiVersion],
             RequiresLeader = headers[Metadata + GrpcHeaders.RequireLeader] == GrpcHeaders.RequireLeaderTrue,
             Life = life,
         };

@@ -151,6 +151,7 @@ internal sealed class GrpcEndpoint(
         return new ServerCall
         {
             Token = token ?? headers.Authorization,
+            ClientApiVersion = headers[GrpcHeaders.ClientApiVersion],
             CertifiedName = exchange.CertifiedName,
             RequiresLeader = headers[GrpcHeaders.RequireLeader] == GrpcHeaders.RequireLeaderTrue,
             Life = life,

@@ -44,6 +44,8 @@ public sealed record ModelEtcdOptions
     public UnsyncedProgress UnsyncedProgress { get; init; }
 
     /// <summary>The version that <c>Status</c> reports; clients adapt their behavior to it.</summary>
+    /// <value>The default is 3.5.30. As in etcd, a learner refuses with FailedPrecondition instead of Unavailable from
+    /// 3.6 on, and a range of keys only omits their leases from 3.7 on.</value>
     public string Version { get; init; } = "3.5.30";
 
     /// <summary>How long a connection attempt lasts when nobody answers.</summary>

@@ -42,7 +42,9 @@ public sealed class AccessRulesTests
         Delete("w", "x"), Delete("b"), Previous(Delete("b", "c")),
         If("r"), Then(Get("r"), Put("w"), Delete("b")), Then(Then(Put("b"))),
         Watch("r", "s"), Watch("x", NoEnd), new WatchRequest { CreateRequest = Watch("r") },
-        new LeaseGrantRequest { TTL = 5 }, new LeaseKeepAliveRequest { ID = 3 }, new LeaseTimeToLiveRequest { ID = 9 },
+        new LeaseGrantRequest { TTL = 5 }, new LeaseTimeToLiveRequest { ID = 9 }, new StatusRequest(),
+        new LeaseKeepAliveRequest { ID = 1 }, new LeaseKeepAliveRequest { ID = 4 },
+        new LeaseTimeToLiveResponse { Keys = { Key("r") } },
         new LeaseTimeToLiveRequest { ID = 2, Keys = true }, new LeaseTimeToLiveRequest { ID = 3, Keys = true },
         new LeaseRevokeRequest { ID = 1 }, new LeaseRevokeRequest { ID = 4 }, new LeaseRevokeRequest { ID = 99 },
         new LeaseLeasesRequest(), new MemberListRequest(), new AlarmRequest { Action = AlarmAction.Get },
@@ -59,10 +61,11 @@ public sealed class AccessRulesTests
         Then(Else(Put("r"))), Else(Then(If("a"))), Else(Previous(Put("w"))), Then(Put("b", lease: 3)),
         Watch("r", NoEnd), Watch("", NoEnd), new WatchRequest { CreateRequest = Watch("w") },
         new LeaseRevokeRequest { ID = 2 }, new LeaseRevokeRequest { ID = 3 },
+        new LeaseKeepAliveRequest { ID = 3 }, new LeaseTimeToLiveResponse { Keys = { Key("r"), Key("w") } },
         new CompactionRequest(), new MemberAddRequest(), new MemberRemoveRequest(), new MemberUpdateRequest(),
-        new MemberPromoteRequest(), new StatusRequest(), new MoveLeaderRequest(), new DowngradeRequest(),
+        new MemberPromoteRequest(), new MoveLeaderRequest(), new DowngradeRequest(),
         new AlarmRequest { Action = AlarmAction.Activate }, new AlarmRequest { Action = AlarmAction.Deactivate },
-        new AuthEnableRequest(), new AuthDisableRequest(), new AuthStatusRequest(), new AuthUserAddRequest(),
+        new AuthEnableRequest(), new AuthDisableRequest(), new AuthUserAddRequest(),
         new AuthUserGetRequest { Name = "root" }, new AuthUserListRequest(), new AuthUserDeleteRequest(),
         new AuthUserChangePasswordRequest(), new AuthUserGrantRoleRequest(), new AuthUserRevokeRoleRequest(),
         new AuthRoleAddRequest(), new AuthRoleGetRequest { Role = "x" }, new AuthRoleListRequest(),
@@ -79,7 +82,7 @@ public sealed class AccessRulesTests
     [
         new AuthenticateRequest(), new WatchRequest { CancelRequest = new() }, new HealthCheckRequest(), Then(),
         new CampaignRequest(), new ProclaimRequest(), new LeaderRequest(), new ResignRequest(), new LockRequest(),
-        new UnlockRequest(),
+        new UnlockRequest(), new AuthStatusRequest(),
     ];
 
     [Theory]
@@ -124,6 +127,36 @@ public sealed class AccessRulesTests
         _world.Leases.Attach(4, Key("a").Memory);
 
         Assert.Equal(EtcdErrorTexts.PermissionDenied, _world.Asked("u", new LeaseLeasesRequest()));
+    }
+
+    [Fact]
+    public void Only_a_lease_with_keys_is_too_old_to_revoke_after_a_change()
+    {
+        AuthCaller caller = _world.Enter(_world.Login("u"), new LeaseRevokeRequest());
+
+        _world.Do(new AuthRoleAddRequest { Name = "new" });
+
+        Assert.Null(Refusal(() => _world.Store.Check(caller, new LeaseRevokeRequest { ID = 4 })));
+        Assert.Equal(
+            EtcdErrorTexts.AuthRevisionOld,
+            Refusal(() => _world.Store.Check(caller, new LeaseRevokeRequest { ID = 1 })));
+    }
+
+    [Fact]
+    public void A_rule_that_the_keys_of_a_lease_have_passed_is_asked_only_about_new_ones()
+    {
+        int asked = 0;
+        Predicate<ReadOnlySpan<byte>> rule = key => ++asked > 0 && key[0] is (byte)'b';
+
+        Assert.True(_world.Leases.AllKeysPass(1, rule));
+        _world.Leases.Attach(1, Key("b2").Memory);
+        Assert.True(_world.Leases.AllKeysPass(1, rule));
+        Assert.Equal(2, asked);
+
+        _world.Leases.Attach(1, Key("c").Memory);
+        Assert.False(_world.Leases.AllKeysPass(1, rule));
+        _world.Leases.Detach(1, Key("c").Memory);
+        Assert.True(_world.Leases.AllKeysPass(1, rule));
     }
 
     private void Check(IMessage request, EtcdError? refusal)

@@ -13,7 +13,7 @@ internal sealed class EmbeddedUnderTest : EtcdUnderTest
 
     public override string Prefix => "/1/";
 
-    public override Version Version => new(3, 5, 30);
+    public override Version Version => Version.Parse(EtcdVersion.Current);
 
     public override TimeProvider Time => _server.Time;
 

@@ -28,7 +28,7 @@ public sealed class DiskFlushTests : IDisposable
         string path = Path.Combine(_folder, "share");
         using IDisposable writer = FailingDisk.CreateFile(path);
 
-        Assert.Null(Record.Exception(() => DiskFlush.Default.Folder(path)));
+        Assert.Null(Xunit.Record.Exception(() => DiskFlush.Default.Folder(path)));
     }
 
     [Fact]

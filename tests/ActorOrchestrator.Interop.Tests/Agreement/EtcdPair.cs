@@ -64,7 +64,8 @@ internal sealed class EtcdPair(ServerProcess server) : IAsyncDisposable
 
         public Call(IEtcdTransport transport, EtcdEndpoint endpoint, IMessage request, string? token)
         {
-            _method = EtcdMethods.All.Single(method => method.RequestReader == request.Descriptor.Parser);
+            _method = EtcdMethods.All.Single(
+                method => !method.ResponseStreams && method.RequestReader == request.Descriptor.Parser);
             var head = new CallHead(
                 _method, token, RequireLeader: false, Timeout.InfiniteTimeSpan, CallLane.Calls, ReadsSlowly: false,
                 int.MaxValue);

@@ -40,6 +40,25 @@ public sealed class ModelAuthWireTests
     }
 
     [Fact]
+    public void Each_keep_alive_of_a_stream_needs_the_right_to_the_keys_of_its_lease()
+    {
+        var root = new Wire(_etcd) { Token = Authenticate("root", "r") };
+        root.Grant(7, 60);
+        _wire.Token = Authenticate("reader", "p");
+        WireCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> stream = _wire.Open(EtcdMethods.LeaseKeepAlive);
+        stream.Send(new LeaseKeepAliveRequest { ID = 7 });
+        _etcd.Time.Advance(TimeSpan.FromSeconds(10));
+
+        root.Put("/a", lease: 7);
+        stream.Send(new LeaseKeepAliveRequest { ID = 7 });
+        _etcd.Time.Advance(TimeSpan.FromSeconds(1));
+
+        Assert.Equal(60, Assert.Single(stream.Received).TTL);
+        Assert.Equal(EtcdErrorTexts.PermissionDenied.Text, stream.End?.Text);
+        Assert.InRange(root.Call(EtcdMethods.LeaseTimeToLive, new LeaseTimeToLiveRequest { ID = 7 }).TTL, 45, 50);
+    }
+
+    [Fact]
     public void A_wrong_password_gives_no_token() => _wire.Refused(
         EtcdMethods.Authenticate,
         new AuthenticateRequest { Name = "reader", Password = "x" },

@@ -36,7 +36,7 @@ public sealed class ModelMaintenanceTests
     public void Writes_move_the_raft_index_and_sizes_grow()
     {
         StatusResponse before = Status();
-        _wire.Put("/a", new string('x', 1000));
+        _wire.Put("/a", new string('x', 30_000));
         StatusResponse after = Status();
 
         Assert.Equal(before.RaftIndex + 1, after.RaftIndex);

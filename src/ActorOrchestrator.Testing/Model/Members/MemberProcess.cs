@@ -19,7 +19,11 @@ internal sealed class MemberProcess
         // For the engine, 0 is no quota.
         long quota = options.QuotaBytes < 0 ? 0 : Math.Max(1, options.QuotaBytes);
         Services = new EtcdServices(
-            Core, new ServiceOptions(options.Version, options.MaxTxnOps, quota, setting.Auth, clock));
+            Core,
+            new ServiceOptions(options.Version, options.MaxTxnOps, quota, setting.Auth, clock)
+            {
+                MaxRequestBytes = options.MaxRequestBytes,
+            });
     }
 
     public MemberCore Core { get; }

@@ -12,6 +12,8 @@ namespace ActorOrchestrator.Testing.Model.Serving;
 /// </summary>
 internal sealed class Dispatcher(ModelKernel kernel)
 {
+    private bool OmitsLeases => EtcdVersion.IsAtLeast(kernel.Options.Version, 3, 7);
+
     /// <summary>A call has come in; its first message follows.</summary>
     public void Open(ModelCall call)
     {
@@ -63,8 +65,20 @@ internal sealed class Dispatcher(ModelKernel kernel)
         }
     }
 
-    private static ServerCall CallOf(ModelCall call) =>
-        new() { Token = call.Token, RequiresLeader = call.RequiresLeader, Cancelled = call.Gone };
+    private ServerCall CallOf(ModelCall call) => new()
+    {
+        Token = call.Token,
+        RequiresLeader = call.RequiresLeader,
+        Cancelled = call.Gone,
+
+        // etcd answers every client with the statuses of its own release.
+        ClientApiVersion = kernel.Options.Version,
+    };
+
+    private void Respond(ModelCall call, IMessage request, Reply reply) => call.Respond(
+        request is RangeRequest or TxnRequest && OmitsLeases
+            ? new Reply(KeysOnly.WithoutLeases(request, reply.ToMessage(call.Method.ResponseReader)))
+            : reply);
 
     private void Stream(ModelCall call, MemberStream stream)
     {
@@ -114,7 +128,7 @@ internal sealed class Dispatcher(ModelKernel kernel)
         }
         else if (reply is { } response)
         {
-            call.Respond(response);
+            Respond(call, request, response);
             call.End();
         }
     }
@@ -129,7 +143,8 @@ internal sealed class Dispatcher(ModelKernel kernel)
 
         if (call.IsStream)
         {
-            var stream = new MemberStream(kernel.Pump, call, call.Respond, () => call.IsBlocked);
+            var stream = new MemberStream(
+                kernel.Pump, call, reply => Respond(call, request, reply), () => call.IsBlocked);
             stream.Push(request);
             stream.Push(null);
             Stream(call, stream);
