@@ -22,7 +22,7 @@ internal sealed record ServerParts(
     MemberCore Core, IEtcdServices Services, MemberState State, CallLedger Ledger, PeerNetwork Network)
 {
     /// <summary>What clients are told: they decide by it what they may ask.</summary>
-    public const string Version = "3.5.30";
+    public const string Version = EtcdVersion.Current;
 
     /// <summary>What the transport lets through above the largest request (G3).</summary>
     public const int TransportOverhead = 512 * 1024;
@@ -92,7 +92,10 @@ internal sealed record ServerParts(
             < 0 => 0,
             var bytes => bytes,
         };
-        var services = new EtcdServices(core, new ServiceOptions(Version, options.MaxTxnOps, quota, auth, time));
+        var services = new EtcdServices(core, new ServiceOptions(Version, options.MaxTxnOps, quota, auth, time)
+        {
+            MaxRequestBytes = options.MaxRequestBytes,
+        });
         return new(
             core, services, new MemberState(core, metrics, quota), new CallLedger(metrics, options.Log), network);
     }

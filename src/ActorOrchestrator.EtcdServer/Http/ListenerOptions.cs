@@ -26,7 +26,7 @@ internal sealed record ListenerOptions
     public int MaxConnections { get; init; } = 10_000;
 
     /// <summary>The version that <c>/version</c> and clients are told.</summary>
-    public string Version { get; init; } = "3.5.30";
+    public string Version { get; init; } = EtcdVersion.Current;
 
     /// <summary>Whose pages may call the gateway from a browser: origins, or <c>*</c>. None by default.</summary>
     public ImmutableArray<string> CorsOrigins { get; init; } = [];

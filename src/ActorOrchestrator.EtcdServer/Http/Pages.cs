@@ -10,7 +10,8 @@ internal sealed class Pages(HealthPages health, IServerState state, string versi
     private const string PrometheusText = "text/plain; version=0.0.4; charset=utf-8";
 
     private readonly string _versionPage =
-        $$"""{"etcdserver":"{{version}}","etcdcluster":"{{Version.Parse(version).ToString(2)}}.0"}""";
+        $$"""{"etcdserver":"{{version}}","etcdcluster":"{{EtcdVersion.MinorOf(version)}}","""
+        + $"\"storage\":\"{EtcdVersion.MinorOf(version)}\"}}";
 
     /// <summary>Serves a request whose path is none of gRPC and none of the gateway.</summary>
     public Task ServeAsync(Exchange exchange)

@@ -29,7 +29,8 @@ public sealed class EtcdListenerTests
 
             Assert.Equal((version, HttpStatusCode.OK), (response.Version, response.StatusCode));
             Assert.Equal(
-                """{"etcdserver":"3.5.30","etcdcluster":"3.5.0"}""", await response.Content.ReadAsStringAsync());
+                """{"etcdserver":"3.6.17","etcdcluster":"3.6.0","storage":"3.6.0"}""",
+                await response.Content.ReadAsStringAsync());
         }
     }
 

@@ -39,7 +39,7 @@ public sealed class MetricsTests
         Assert.Contains("etcd_server_leader_changes_seen_total 1", lines);
         Assert.Contains("etcd_mvcc_db_total_size_in_bytes 20480", lines);
         Assert.Contains("etcd_debugging_mvcc_compact_revision -1", lines);
-        Assert.Contains("etcd_cluster_version{cluster_version=\"3.5\"} 1", lines);
+        Assert.Contains("etcd_cluster_version{cluster_version=\"3.6\"} 1", lines);
         const string Put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"";
         Assert.Contains($"grpc_server_started_total{{{Put}}} 1", lines);
         Assert.Contains($"grpc_server_handled_total{{grpc_code=\"Canceled\",{Put}}} 1", lines);

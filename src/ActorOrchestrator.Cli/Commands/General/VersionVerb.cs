@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.General;
 internal sealed class VersionVerb : Verb
 {
     // Of the messages in ActorOrchestrator.Etcd.Protocol.
-    private const string EtcdApi = "3.5";
+    private const string EtcdApi = "3.6";
 
     public VersionVerb()
         : base("version", "Shows the version, build details and supported protocols.", "ao version")
