@@ -40,7 +40,10 @@ internal sealed class MemberRules(
             Require(
                 request.IsLearner || _voters.Length == 1 || IsMajority(_voters.Count(IsStarted), _voters.Length + 1),
                 EtcdErrorTexts.NotEnoughStartedMembers);
-            Require(_voters.All(voter => isActive(voter.ID)), EtcdErrorTexts.UnhealthyCluster);
+
+            // Those that run must be a majority without the new member, which has not started.
+            int voters = _voters.Length + (request.IsLearner || _voters.Length == 1 ? 0 : 1);
+            Require(IsMajority(_voters.Count(voter => isActive(voter.ID)), voters), EtcdErrorTexts.UnhealthyCluster);
         }
 
         return Keep(new Member { ID = id, IsLearner = request.IsLearner, PeerURLs = { request.PeerURLs } });

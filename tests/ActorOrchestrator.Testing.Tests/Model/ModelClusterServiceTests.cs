@@ -111,6 +111,20 @@ public sealed class ModelClusterServiceTests
         Assert.DoesNotContain(_etcd.Members, member => member.Id == leader.Id);
     }
 
+    [Theory]
+    [InlineData(3, true)]
+    [InlineData(5, false)]
+    public void A_member_is_added_while_one_is_down_if_the_others_stay_a_majority(int members, bool isLearner)
+    {
+        var etcd = new ModelEtcd(new ModelEtcdOptions { Members = members });
+        etcd.Stop("model-3");
+        etcd.Time.Advance(TimeSpan.FromSeconds(2));
+        MemberAddRequest add = Add("http://new:2380");
+        add.IsLearner = isLearner;
+
+        Assert.Equal(members + 1, new Wire(etcd).Call(EtcdMethods.MemberAdd, add).Members.Count);
+    }
+
     [Fact]
     public void A_learner_serves_what_needs_no_vote_and_can_be_promoted_when_it_follows()
     {
