@@ -11,9 +11,9 @@ internal sealed class AoOnModel
 
     private readonly Dictionary<string, string> _variables = new(StringComparer.Ordinal);
 
-    public AoOnModel(int members = 1)
+    public AoOnModel(int members = 1, string version = "3.5.30")
     {
-        Etcd = new ModelEtcd(new ModelEtcdOptions { Members = members });
+        Etcd = new ModelEtcd(new ModelEtcdOptions { Members = members, Version = version });
         _variables["AO_ENDPOINTS"] = string.Join(',', Etcd.Endpoints);
     }
 

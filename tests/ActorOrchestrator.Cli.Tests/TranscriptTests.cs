@@ -46,6 +46,30 @@ public sealed class TranscriptTests
         Transcript.Run("store.txt", words => Handle(ao, Words.Split(string.Join(' ', words))));
     }
 
+    [Theory]
+    [InlineData("0")]
+    [InlineData("4")]
+    public void Keys_without_values_are_shown_with_their_leases_also_on_etcd_3_7(string revision)
+    {
+        string[] shown = [.. ((string[])["3.6.17", "3.7.4"]).Select(version =>
+        {
+            var ao = new AoOnModel(version: version);
+            ao.Etcd.Time.Run(async () =>
+            {
+                await using IEtcdClient etcd = ao.Etcd.CreateClient("test");
+                await etcd.Lease.GrantAsync(new LeaseGrantRequest { ID = 0xabcd, TTL = 600 });
+                await etcd.Kv.PutAsync("/a", "1");
+                await etcd.Kv.PutAsync("/b", "1");
+                await etcd.Kv.PutAsync(new PutRequest { Key = KeyRange.Single("/c").Key, Lease = 0xabcd });
+            });
+            return ao.Run("kv", "get", "/", "--prefix", "--keys-only", "--order", "DESCEND", "--rev", revision)
+                .ToString();
+        })];
+
+        Assert.Contains("abcd", shown[0], StringComparison.Ordinal);
+        Assert.Equal(shown[0], shown[1]);
+    }
+
     private static string Handle(AoOnModel ao, ImmutableArray<string> words)
     {
         (ao.Person, ao.Input) = (null, "");

@@ -8,6 +8,8 @@ namespace ActorOrchestrator.Dashboard.Reading;
 /// <summary>Lists, reads and changes the keys that the dashboard may show.</summary>
 internal sealed class KeyStore(Subject subject)
 {
+    private const int KeysReadWhole = 20;
+
     private static readonly CallOptions Call = new() { Deadline = Limits.ReadWait };
 
     private IEtcdKv Kv => subject.Etcd.Kv;
@@ -26,7 +28,7 @@ internal sealed class KeyStore(Subject subject)
         KeyRange all = Below(prefix);
         ByteString? next = from.Span.SequenceCompareTo(all.Key.Span) > 0 ? from : all.Key;
         List<KeyFolder> folders = [];
-        List<KeyEntry> keys = [];
+        List<KeyValue> keys = [];
         long revision = 0;
         while (next is not null && folders.Count + keys.Count < Limits.KeysListed)
         {
@@ -54,14 +56,16 @@ internal sealed class KeyStore(Subject subject)
                 }
                 else
                 {
-                    KeyValue key = entry.First();
-                    keys.Add(new KeyEntry(KeyText.Of(name), key.ModRevision, key.Version, KeyText.Hex(key.Lease)));
+                    keys.Add(entry.First());
                 }
             }
         }
 
+        await AddLeasesAsync(keys, revision, stop);
+        IEnumerable<KeyEntry> entries = keys.Select(
+            key => new KeyEntry(KeyText.Of(key.Key), key.ModRevision, key.Version, KeyText.Hex(key.Lease)));
         return new KeyList(
-            KeyText.Of(prefix), revision, [.. folders], [.. keys], next is null ? null : KeyText.Of(next));
+            KeyText.Of(prefix), revision, [.. folders], [.. entries], next is null ? null : KeyText.Of(next));
 
         (ByteString, bool) EntryOf(KeyValue pair) =>
             pair.Key.Span[prefix.Length..].IndexOf((byte)'/') is >= 0 and var at
@@ -129,6 +133,22 @@ internal sealed class KeyStore(Subject subject)
         return done.Succeeded
             ? new NodeAnswer("done", FormattableString.Invariant($"{name} {what}, at revision {done.Header.Revision}."))
             : throw Changed(name);
+    }
+
+    // etcd 3.7 omits the leases of keys that are read without values. So unless one has come, the keys are read whole,
+    // a few at a time, and only those few among which there is a lease.
+    private async Task AddLeasesAsync(List<KeyValue> keys, long revision, CancellationToken stop)
+    {
+        foreach (KeyValue[] few in keys.Exists(key => key.Lease != 0) ? [] : keys.Chunk(KeysReadWhole))
+        {
+            TxnResponse whole = await Txn.When([.. few.Select(key => Guard.Lease(KeyRange.Single(key.Key)).EqualTo(0))])
+                .Else([.. few.Select(key => Op.Get(new RangeRequest { Key = key.Key, Revision = revision }))])
+                .CommitAsync(Kv, Call with { Repeat = RepeatRule.Idempotent }, stop);
+            foreach ((KeyValue key, ResponseOp read) in few.Zip(whole.Responses))
+            {
+                key.Lease = read.ResponseRange.Kvs.Single().Lease;
+            }
+        }
     }
 
     private async Task<KeyValue?> ReadAsync(ByteString key, long revision, CancellationToken stop) =>

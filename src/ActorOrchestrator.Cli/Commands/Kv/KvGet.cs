@@ -46,12 +46,47 @@ internal sealed class KvGet : Verb, IOperation
             return ExitCodes.Done;
         }
 
+        if (request.KeysOnly && found.Kvs.Count > 0 && found.Kvs.All(pair => pair.Lease == 0))
+        {
+            await AddLeasesAsync(etcd.Kv, request, found, stop);
+        }
+
         return call.Print(request.CountOnly
             ? Report.One(("count", found.Count), ("revision", found.Header.Revision)) with
             {
                 Document = EtcdJson.Of(found),
             }
             : Pairs(found, request.KeysOnly) with { Note = Note(found, _keys.Read(call.Arguments)) });
+    }
+
+    // etcd 3.7 omits the leases of keys without values, unless it sorts them by value. So they are read again like
+    // that, if there is a lease between the first and the last.
+    private static async Task AddLeasesAsync(
+        IEtcdKv kv, RangeRequest request, RangeResponse found, CancellationToken stop)
+    {
+        ByteString[] keys = [.. found.Kvs.Select(pair => pair.Key)
+            .Order(Comparer<ByteString>.Create((one, other) => one.Span.SequenceCompareTo(other.Span)))];
+        var again = new RangeRequest
+        {
+            Key = keys[0],
+            RangeEnd = ByteString.CopyFrom([.. keys[^1], 0]),
+            Revision = request.Revision > 0 ? request.Revision : found.Header.Revision,
+            Serializable = request.Serializable,
+            KeysOnly = true,
+            SortTarget = SortTarget.Value,
+        };
+
+        // A compare knows only the present.
+        TxnBuilder read = request.Revision > 0
+            ? Txn.Of(Op.Get(again))
+            : Txn.When(Guard.Lease(KeyRange.Between(again.Key, again.RangeEnd)).EqualTo(0)).Else(Op.Get(again));
+        TxnResponse answer = await read.CommitAsync(kv, new CallOptions { Repeat = RepeatRule.Idempotent }, stop);
+        var leases = answer.Responses.SelectMany(one => one.ResponseRange.Kvs)
+            .ToDictionary(pair => pair.Key, pair => pair.Lease);
+        foreach (KeyValue pair in found.Kvs)
+        {
+            pair.Lease = leases.GetValueOrDefault(pair.Key);
+        }
     }
 
     /// <summary>Found pairs.</summary>
