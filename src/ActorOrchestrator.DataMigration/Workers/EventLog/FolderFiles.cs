@@ -14,7 +14,7 @@ internal sealed class FolderFiles(DiskFlush? flush = null) : ISourceFiles
 
     private readonly DiskFlush _flush = flush ?? DiskFlush.Default;
 
-    // The flushed lengths of the files that are being written, or that could not be cut after a failure.
+    // The flushed lengths of the files that are being written, or whose last write has failed.
     private readonly ConcurrentDictionary<string, long> _flushed = new(StringComparer.Ordinal);
 
     public ImmutableArray<string> List(string folder) => Directory.Exists(folder)
@@ -109,7 +109,6 @@ internal sealed class FolderFiles(DiskFlush? flush = null) : ISourceFiles
         {
             // For the next process, which knows only the file.
             RandomAccess.SetLength(file, offset);
-            _flushed.TryRemove(Path.GetFullPath(path), out _);
             throw;
         }
     }
