@@ -66,7 +66,8 @@ public sealed class NewerClientTests
         var all = new RangeRequest { Key = KeyRange.Prefix("/").Key, RangeEnd = KeyRange.Prefix("/").End };
         RangeResponse before = await client.Kv.RangeAsync(all);
         await using IEtcdTransport transport = server.OpenTransport();
-        var slow = new RawCall(transport, server.Address!.Endpoints[0], EtcdMethods.RangeStream, all, readsSlowly: true);
+        var slow = new RawCall(
+            transport, server.Address!.Endpoints[0], EtcdMethods.RangeStream, all, readsSlowly: true);
         await slow.Begun;
 
         TxnResponse changed = await Txn.Of(Op.Delete(KeyRange.Single("/g")), Op.Put("/h", "new"), Op.Put("/i", "new"))

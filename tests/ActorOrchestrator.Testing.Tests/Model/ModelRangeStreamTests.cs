@@ -25,8 +25,8 @@ public sealed class ModelRangeStreamTests
 
         foreach (RangeRequest request in
             from keys in new[] { ("/", "0"), ("/020", "\0"), ("/007", ""), ("/008", ""), ("/9", "/1") }
-            from limit in new[] { -1, 0, 1, 10, 30, 44, 45 }
-            from revision in new[] { 0, 20, 46 }
+            from limit in (int[])[-1, 0, 1, 10, 30, 44, 45]
+            from revision in (int[])[0, 20, 46]
             from form in Enumerable.Range(0, 3)
             select new RangeRequest
             {
@@ -78,15 +78,15 @@ public sealed class ModelRangeStreamTests
     {
         Fill(3, bytes: 1);
         _wire.Call(EtcdMethods.Compact, new CompactionRequest { Revision = 3 });
-        EtcdError order = EtcdErrorTexts.Unimplemented with { Text = "RangeStream does not support custom sort orders" };
+        EtcdError sort = EtcdErrorTexts.Unimplemented with { Text = "RangeStream does not support custom sort orders" };
         EtcdError filter = EtcdErrorTexts.Unimplemented with { Text = "RangeStream does not support revision filters" };
 
         Refused(new RangeRequest(), EtcdErrorTexts.KeyNotProvided);
         Refused(new RangeRequest(All()) { Revision = 2 }, EtcdErrorTexts.Compacted);
         Refused(new RangeRequest(All()) { Revision = 5 }, EtcdErrorTexts.FutureRevision);
         Refused(new RangeRequest(All()) { SortOrder = (SortOrder)3 }, EtcdErrorTexts.InvalidSortOption);
-        Refused(new RangeRequest(All()) { SortOrder = SortOrder.Descend }, order);
-        Refused(new RangeRequest(All()) { SortTarget = SortTarget.Mod }, order);
+        Refused(new RangeRequest(All()) { SortOrder = SortOrder.Descend }, sort);
+        Refused(new RangeRequest(All()) { SortTarget = SortTarget.Mod }, sort);
         Refused(new RangeRequest(All()) { MaxCreateRevision = 3 }, filter);
 
         void Refused(RangeRequest request, EtcdError error) => _wire.Refused(EtcdMethods.RangeStream, request, error);
