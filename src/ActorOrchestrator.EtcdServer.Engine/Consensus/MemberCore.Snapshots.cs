@@ -25,17 +25,11 @@ internal sealed partial class MemberCore
     /// <summary>A recent snapshot as bytes, for a member that the log does not reach back to.</summary>
     public async Task<SnapshotImage> OpenImageAsync()
     {
-        if (_disk is not null)
-        {
-            await SnapshotAsync().ConfigureAwait(false);
-            return _disk.OpenImage()!;
-        }
-
-        using MemberDisk folder = Scratch();
         (StateImage image, SnapshotMeta meta) = await InSectionAsync(Picture).ConfigureAwait(false);
-        Write(folder, image, meta);
-        folder.Mark(meta, replacesLog: true);
-        return folder.OpenImage()!;
+        using (image)
+        {
+            return new SnapshotImage(meta, image.Items());
+        }
     }
 
     /// <summary>Takes a leader's snapshot in place of everything, unless this member has come as far already.</summary>

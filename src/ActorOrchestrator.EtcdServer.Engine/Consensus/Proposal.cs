@@ -30,7 +30,7 @@ internal sealed class Proposal(InternalRaftRequest request, long since) : Waiter
 
     private static byte[] Encode(InternalRaftRequest request)
     {
-        byte[] data = new byte[request.CalculateSize()];
+        byte[] data = GC.AllocateUninitializedArray<byte>(request.CalculateSize());
         request.WriteTo(data.AsSpan());
         return data;
     }

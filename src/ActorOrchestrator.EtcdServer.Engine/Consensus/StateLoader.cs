@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Buffers.Binary;
 using ActorOrchestrator.EtcdServer.Alarms;
 using ActorOrchestrator.EtcdServer.Auth;
@@ -95,8 +94,7 @@ internal sealed class StateLoader
 
     private void AddRecords(ReadOnlySpan<byte> block)
     {
-        var input = new SequenceReader<byte>(new ReadOnlySequence<byte>(block.ToArray()));
-        while (Record.TryRead(ref input, out Record? record))
+        foreach (Record record in Record.ReadAll(block))
         {
             Store().Add(record);
         }

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Diagnostics.CodeAnalysis;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.EtcdServer.Mvcc;
@@ -17,77 +16,71 @@ internal sealed partial class Record
         output.Write(_encoded);
     }
 
-    /// <summary>Takes the next record out of a snapshot.</summary>
-    /// <param name="input">Moves on behind the record.</param>
-    /// <param name="record">Null if there is none.</param>
-    /// <returns>False if the input does not hold a whole one yet; then it does not move.</returns>
-    /// <exception cref="InvalidDataException">This is no record.</exception>
-    public static bool TryRead(ref SequenceReader<byte> input, [NotNullWhen(true)] out Record? record)
-    {
-        record = null;
-        SequenceReader<byte> ahead = input;
-        if (!TryReadNumber(ref ahead, out int sub) || !TryReadNumber(ref ahead, out int length)
-            || ahead.Remaining < length)
-        {
-            return false;
-        }
-
-        record = Parse(ahead.UnreadSequence.Slice(0, length), sub);
-        ahead.Advance(length);
-        input = ahead;
-        return true;
-    }
-
     /// <summary>Reads all records of an item of a snapshot.</summary>
     /// <exception cref="InvalidDataException">It holds something else.</exception>
     public static List<Record> ReadAll(ReadOnlySpan<byte> block)
     {
-        var input = new SequenceReader<byte>(new ReadOnlySequence<byte>(block.ToArray()));
         List<Record> records = [];
-        while (TryRead(ref input, out Record? record))
+        while (!block.IsEmpty)
         {
-            records.Add(record);
+            int sub = ReadNumber(ref block) is >= 0 and <= int.MaxValue and var place ? (int)place : throw NoRecord();
+            records.Add(Parse(ReadBytes(ref block), sub));
         }
 
         return records;
     }
 
-    private static bool TryReadNumber(ref SequenceReader<byte> input, out int number)
+    // By hand: the generated parser would copy key and value once more, which is most of what a start does.
+    private static Record Parse(ReadOnlySpan<byte> encoded, int sub)
     {
-        number = 0;
-        for (int shift = 0; shift < 35; shift += 7)
-        {
-            if (!input.TryRead(out byte next))
-            {
-                return false;
-            }
-
-            number |= (next & 0x7F) << shift;
-            if (next <= 0x7F)
-            {
-                return number >= 0 ? true : throw NoRecord();
-            }
-        }
-
-        throw NoRecord();
-    }
-
-    private static Record Parse(ReadOnlySequence<byte> encoded, int sub)
-    {
-        KeyValue pair;
-        try
-        {
-            pair = KeyValue.Parser.ParseFrom(encoded);
-        }
-        catch (InvalidProtocolBufferException)
+        ReadOnlySpan<byte> key = Skips(ref encoded, KeyTag) ? ReadBytes(ref encoded) : default;
+        long created = Skips(ref encoded, CreatedTag) ? ReadNumber(ref encoded) : 0;
+        long main = Skips(ref encoded, ModifiedTag) ? ReadNumber(ref encoded) : 0;
+        long version = Skips(ref encoded, VersionTag) ? ReadNumber(ref encoded) : 0;
+        ReadOnlySpan<byte> value = Skips(ref encoded, ValueTag) ? ReadBytes(ref encoded) : default;
+        long lease = Skips(ref encoded, LeaseTag) ? ReadNumber(ref encoded) : 0;
+        if (!encoded.IsEmpty)
         {
             throw NoRecord();
         }
 
-        return pair.Version == 0
-            ? Tombstone(pair.Key.Span, pair.ModRevision, sub)
-            : Put(
-                pair.Key.Span, pair.Value.Span, pair.ModRevision, sub, pair.CreateRevision, pair.Version, pair.Lease);
+        return version == 0 ? Tombstone(key, main, sub) : Put(key, value, main, sub, created, version, lease);
+    }
+
+    private static bool Skips(scoped ref ReadOnlySpan<byte> input, byte tag)
+    {
+        bool isThere = !input.IsEmpty && input[0] == tag;
+        input = isThere ? input[1..] : input;
+        return isThere;
+    }
+
+    private static ReadOnlySpan<byte> ReadBytes(scoped ref ReadOnlySpan<byte> input)
+    {
+        long length = ReadNumber(ref input);
+        if (length < 0 || length > input.Length)
+        {
+            throw NoRecord();
+        }
+
+        ReadOnlySpan<byte> bytes = input[..(int)length];
+        input = input[(int)length..];
+        return bytes;
+    }
+
+    private static long ReadNumber(scoped ref ReadOnlySpan<byte> input)
+    {
+        long number = 0;
+        for (int i = 0; i < Math.Min(input.Length, Encoder.LongestNumber); i++)
+        {
+            number |= (long)(input[i] & 0x7F) << (7 * i);
+            if (input[i] <= 0x7F)
+            {
+                input = input[(i + 1)..];
+                return number;
+            }
+        }
+
+        throw NoRecord();
     }
 
     private static InvalidDataException NoRecord() => new("This is not a store record.");

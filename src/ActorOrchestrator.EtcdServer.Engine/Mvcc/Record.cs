@@ -77,8 +77,8 @@ internal sealed partial class Record
     public static Record Put(
         ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, long main, int sub, long created, long version, long lease)
     {
-        byte[] encoded = new byte[Encoder.SizeOf(key) + Encoder.SizeOf(created) + Encoder.SizeOf(main)
-            + Encoder.SizeOf(version) + Encoder.SizeOf(value) + Encoder.SizeOf(lease)];
+        byte[] encoded = GC.AllocateUninitializedArray<byte>(Encoder.SizeOf(key) + Encoder.SizeOf(created)
+            + Encoder.SizeOf(main) + Encoder.SizeOf(version) + Encoder.SizeOf(value) + Encoder.SizeOf(lease));
         var encoder = new Encoder(encoded);
         encoder.Write(KeyTag, key);
         encoder.Write(CreatedTag, created);

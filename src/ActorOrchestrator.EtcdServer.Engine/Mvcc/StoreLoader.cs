@@ -10,7 +10,7 @@ internal sealed class StoreLoader(ILeaseBook leases, long revision, long compact
 {
     private readonly StoreWriter _writer = new(leases, revision);
 
-    /// <summary>The next record of <see cref="StoreImage.Records"/>, read by <see cref="Record.TryRead"/>.</summary>
+    /// <summary>The next record of <see cref="StoreImage.Records"/>, read by <see cref="Record.ReadAll"/>.</summary>
     public void Add(Record record) => _writer.Load(record, isLogged: record.Main >= compactRevision);
 
     /// <summary>The store, published, when all records are added.</summary>

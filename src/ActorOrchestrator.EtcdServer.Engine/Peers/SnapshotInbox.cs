@@ -60,7 +60,7 @@ internal sealed class SnapshotInbox(MemberCore core, MemberSetting setting, Func
 
         try
         {
-            arrival.File ??= (arrival.Folder = folder()).ReceiveSnapshot();
+            arrival.File ??= folder().ReceiveSnapshot();
             arrival.File.Write(part.Bytes.Span);
             arrival.Offset += part.Bytes.Length;
         }
@@ -83,12 +83,10 @@ internal sealed class SnapshotInbox(MemberCore core, MemberSetting setting, Func
         try
         {
             SnapshotMeta meta;
-            Applier state;
+            Applier state = null!;
             using (file)
             {
-                meta = file.Complete();
-                using SnapshotReader reader = arrival.Folder!.ReadSnapshot(meta);
-                state = StateLoader.Load(setting, reader);
+                meta = file.Complete(reader => state = StateLoader.Load(setting, reader));
             }
 
             await core.InstallAsync(arrival.From, arrival.Term, meta, state).ConfigureAwait(false);
@@ -123,8 +121,6 @@ internal sealed class SnapshotInbox(MemberCore core, MemberSetting setting, Func
 
         public long Term => term;
 
-        public MemberDisk? Folder { get; set; }
-
         public SnapshotReceiver? File { get; set; }
 
         public long Offset { get; set; }
@@ -133,7 +129,7 @@ internal sealed class SnapshotInbox(MemberCore core, MemberSetting setting, Func
 
         public TransferState State { get; private set; }
 
-        public void End(TransferState state) => (State, IsLoading, File, Folder) = (state, false, null, null);
+        public void End(TransferState state) => (State, IsLoading, File) = (state, false, null);
 
         public bool Is(ulong sender, PeerFrame.SnapshotPart part) => sender == from && part.Transfer == transfer;
     }

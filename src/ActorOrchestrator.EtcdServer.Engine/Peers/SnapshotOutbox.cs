@@ -3,7 +3,7 @@ using ActorOrchestrator.EtcdServer.Snapshots;
 
 namespace ActorOrchestrator.EtcdServer.Peers;
 
-/// <summary>The snapshots that a leader sends, at most one to each member. Thread-safe; it reads files beside the
+/// <summary>The snapshots that a leader sends, at most one to each member. Thread-safe; it encodes them beside the
 /// section.</summary>
 /// <param name="core">Makes the images, and is told how each transfer has ended.</param>
 /// <param name="setting">The member's.</param>
@@ -12,7 +12,7 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
     private readonly Errands _errands = new(setting);
     private readonly Dictionary<ulong, SnapshotSending> _sending = [];
 
-    // Ticks until Raft hears of a failure: it would ask for the next snapshot at once, also of a disk that is full.
+    // Ticks until Raft hears of a failure: it would send the next snapshot at once, also to a disk that is full.
     private readonly Dictionary<ulong, int> _failed = [];
     private readonly long _bytesPerTick =
         (long)(Limits.SnapshotBytesPerSecond * setting.HeartbeatInterval.TotalSeconds);
@@ -40,7 +40,7 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
 
         if (receipt.State is TransferState.Running)
         {
-            Try(from, () => sending.OnReceipt(receipt.Offset));
+            sending.OnReceipt(receipt.Offset);
         }
         else if (receipt.State is TransferState.Installed)
         {
@@ -72,7 +72,7 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
 
     private void TickAll()
     {
-        _sending.Keys.ToList().ForEach(to => Try(to, () => Tick(to)));
+        _sending.Keys.ToList().ForEach(Tick);
         foreach (ulong to in _failed.Keys.ToArray())
         {
             if (--_failed[to] == 0 && _failed.Remove(to))
@@ -97,15 +97,15 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
         try
         {
             SnapshotImage image = await core.OpenImageAsync().ConfigureAwait(false);
-            _errands.Post(() => Try(to, IsWanted() ? () => sending.Begin(image) : image.Dispose));
-        }
-        catch (Exception failure) when (failure is ServerException or IOException)
-        {
             _errands.Post(() =>
             {
-                if (IsWanted())
+                if (_sending.GetValueOrDefault(to) == sending)
                 {
-                    Fail(to, failure);
+                    sending.Begin(image);
+                }
+                else
+                {
+                    image.Dispose();
                 }
             });
         }
@@ -113,26 +113,6 @@ internal sealed class SnapshotOutbox(MemberCore core, MemberSetting setting)
         {
             // The member has stopped, and has cleared all transfers.
         }
-
-        bool IsWanted() => _sending.GetValueOrDefault(to) == sending;
-    }
-
-    private void Try(ulong to, Action work)
-    {
-        try
-        {
-            work();
-        }
-        catch (Exception failure) when (failure is ServerException or IOException)
-        {
-            Fail(to, failure);
-        }
-    }
-
-    private void Fail(ulong to, Exception failure)
-    {
-        ServerLog.SnapshotLost(setting.Log, "AO-SRV-7009", to, failure);
-        Rest(to);
     }
 
     private void Rest(ulong to)

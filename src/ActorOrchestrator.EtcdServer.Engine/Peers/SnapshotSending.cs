@@ -22,9 +22,8 @@ internal sealed class SnapshotSending(long transfer, long term, long bytesPerTic
     /// <summary>Its number.</summary>
     public long Transfer => transfer;
 
-    /// <summary>The image is written.</summary>
+    /// <summary>The state is taken.</summary>
     /// <param name="image">Disposed with this object.</param>
-    /// <exception cref="ServerException">It is damaged.</exception>
     public void Begin(SnapshotImage image)
     {
         _image = image;
@@ -32,7 +31,6 @@ internal sealed class SnapshotSending(long transfer, long term, long bytesPerTic
     }
 
     /// <summary>The receiver has so many bytes.</summary>
-    /// <exception cref="ServerException">The image is damaged.</exception>
     public void OnReceipt(long offset)
     {
         // Less than was acknowledged: a late receipt, or a receiver that has restarted and will never get further.
@@ -56,7 +54,6 @@ internal sealed class SnapshotSending(long transfer, long term, long bytesPerTic
     /// <summary>One unit of time has passed.</summary>
     /// <param name="electionTicks">How many make an election timeout.</param>
     /// <returns>False if the receiver has been silent for too long.</returns>
-    /// <exception cref="ServerException">The image is damaged.</exception>
     public bool Tick(int electionTicks)
     {
         if (_image is null)

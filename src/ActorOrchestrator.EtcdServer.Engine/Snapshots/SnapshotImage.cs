@@ -1,64 +1,65 @@
-using System.Security.Cryptography;
-using ActorOrchestrator.EtcdServer.Storage;
+using System.Buffers;
+using ActorOrchestrator.Raft;
 
 namespace ActorOrchestrator.EtcdServer.Snapshots;
 
-/// <summary>The bytes of a snapshot: a multiple of 512, and the 32 bytes of their SHA-256.</summary>
-/// <remarks><para>One thread at a time.</para></remarks>
+/// <summary>The bytes of a snapshot's file, made as they are read: a leader sends its state without writing it first.
+/// </summary>
+/// <remarks><para>One thread at a time. It holds one block.</para></remarks>
 internal sealed class SnapshotImage : IDisposable
 {
-    private readonly IDiskFile _file;
-    private readonly string _path;
-    private readonly IncrementalHash _digest = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-    private long _offset;
-    private bool _isOver;
+    private readonly IEnumerator<(SnapshotSection Section, ReadOnlyMemory<byte> Item)> _items;
+    private readonly Buffered _made = new();
+    private readonly SnapshotWriter _writer;
+    private int _taken;
 
-    /// <summary>Opens a snapshot.</summary>
-    /// <param name="file">Disposed with this object.</param>
-    /// <param name="path">For messages.</param>
-    public SnapshotImage(IDiskFile file, string path)
-    {
-        _file = file;
-        _path = path;
-        Remaining = file.Length - SHA256.HashSizeInBytes;
-    }
+    /// <param name="meta">What it stands for.</param>
+    /// <param name="items">Its content.</param>
+    public SnapshotImage(SnapshotMeta meta, IEnumerable<(SnapshotSection Section, ReadOnlyMemory<byte> Item)> items) =>
+        (_items, _writer) = (items.GetEnumerator(), new SnapshotWriter(_made, meta));
 
-    /// <summary>How many bytes come before the digest.</summary>
-    public long Remaining { get; private set; }
-
-    /// <summary>Reads on. The digest comes by itself, last.</summary>
-    /// <param name="buffer">32 bytes or more.</param>
-    /// <returns>How many bytes there are now; 0 after the digest.</returns>
-    /// <exception cref="ServerException">The file is damaged: the digest is not given out.</exception>
+    /// <summary>Reads on.</summary>
+    /// <returns>How many bytes there are now; 0 at the end.</returns>
     public int Read(Span<byte> buffer)
     {
-        if (_isOver)
+        while (_taken == _made.Bytes.WrittenCount && !_made.IsComplete)
         {
-            return 0;
+            _made.Bytes.ResetWrittenCount();
+            _taken = 0;
+            if (_items.MoveNext())
+            {
+                _writer.Add(_items.Current.Section, _items.Current.Item.Span);
+            }
+            else
+            {
+                _writer.Complete();
+            }
         }
 
-        _isOver = Remaining == 0;
-        Span<byte> part = buffer[..(int)Math.Min(buffer.Length, _isOver ? SHA256.HashSizeInBytes : Remaining)];
-        bool isWhole = _file.Read(part, _offset) == part.Length;
-        if (!isWhole || (_isOver && !part.SequenceEqual(_digest.GetHashAndReset())))
-        {
-            throw StorageErrors.Damaged(_path, _offset, "it has changed since it was written.");
-        }
-
-        if (!_isOver)
-        {
-            _digest.AppendData(part);
-            _offset += part.Length;
-            Remaining -= part.Length;
-        }
-
-        return part.Length;
+        int count = Math.Min(buffer.Length, _made.Bytes.WrittenCount - _taken);
+        _made.Bytes.WrittenSpan.Slice(_taken, count).CopyTo(buffer);
+        _taken += count;
+        return count;
     }
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        _digest.Dispose();
-        _file.Dispose();
+        _items.Dispose();
+        _writer.Dispose();
+        _made.Dispose();
+    }
+
+    private sealed class Buffered : ISnapshotOutput
+    {
+        public ArrayBufferWriter<byte> Bytes { get; } = new();
+
+        public bool IsComplete { get; private set; }
+
+        public void Write(ReadOnlySpan<byte> bytes) => Bytes.Write(bytes);
+
+        public void Complete() => IsComplete = true;
+
+        public void Dispose() => Bytes.ResetWrittenCount();
     }
 }

@@ -56,12 +56,17 @@ internal sealed class SnapshotReader : IDisposable
     public static SnapshotMeta Verify(IDiskFile file, string path)
     {
         using var reader = new SnapshotReader(file, path, checksDigest: true);
-        while (reader.TryRead(out _, out _))
+        reader.ReadToEnd();
+        return reader.Meta;
+    }
+
+    /// <summary>Checks what is left of it.</summary>
+    public void ReadToEnd()
+    {
+        while (TryRead(out _, out _))
         {
             // Reading is all that it takes.
         }
-
-        return reader.Meta;
     }
 
     /// <summary>Reads the next item, in the order written.</summary>

@@ -4,7 +4,7 @@ using ActorOrchestrator.Raft;
 namespace ActorOrchestrator.EtcdServer.Snapshots;
 
 /// <summary>Takes the bytes of a snapshot and makes them a file of the folder. One thread at a time.</summary>
-internal sealed class SnapshotReceiver : IDisposable
+internal sealed class SnapshotReceiver : ISnapshotOutput
 {
     // The flushes of the log wait behind what the disk is writing: a whole snapshot would stop them for seconds.
     private const int FlushedAtOnce = 4 << 20;
@@ -29,8 +29,7 @@ internal sealed class SnapshotReceiver : IDisposable
         _file = Guard(() => disk.Create(_unfinished));
     }
 
-    /// <summary>Adds the next bytes.</summary>
-    /// <exception cref="ServerException">They cannot be written; the member can go on.</exception>
+    /// <inheritdoc/>
     public void Write(ReadOnlySpan<byte> bytes)
     {
         try
@@ -49,19 +48,17 @@ internal sealed class SnapshotReceiver : IDisposable
         }
     }
 
-    /// <summary>Ends it: every byte was checked and is on the disk. It counts once it is marked.</summary>
+    /// <summary>Ends a file that this member has written: it is on the disk, and each block was read again. It counts
+    /// once it is marked.</summary>
+    /// <exception cref="ServerException">It is damaged, or cannot be written; the member can go on.</exception>
+    public void Complete() => Complete(checksDigest: false, static reader => reader.ReadToEnd());
+
+    /// <summary>Ends a file that another member has sent, and loads it in the pass that checks every byte. It counts
+    /// once it is marked.</summary>
+    /// <param name="load">Reads it to its end.</param>
     /// <returns>What it stands for.</returns>
     /// <exception cref="ServerException">It is damaged, or cannot be written; the member can go on.</exception>
-    public SnapshotMeta Complete() => Guard(() =>
-    {
-        _file.Flush();
-        SnapshotMeta meta = SnapshotReader.Verify(_file, _unfinished);
-        _file.Dispose();
-        _disk.Rename(_unfinished, Path.Combine(_folder, new SnapshotId(meta.Term, meta.Index).FileName));
-        _isComplete = true;
-        _disk.FlushFolder(_folder);
-        return meta;
-    });
+    public SnapshotMeta Complete(Action<SnapshotReader> load) => Complete(checksDigest: true, load);
 
     /// <summary>Deletes what was written, unless it is complete.</summary>
     public void Dispose()
@@ -82,6 +79,22 @@ internal sealed class SnapshotReceiver : IDisposable
             // Whoever wrote has been told of the disk already; the next start deletes the file.
         }
     }
+
+    private SnapshotMeta Complete(bool checksDigest, Action<SnapshotReader> read) => Guard(() =>
+    {
+        _file.Flush();
+        SnapshotMeta meta;
+        using (var reader = new SnapshotReader(_file, _unfinished, checksDigest))
+        {
+            read(reader);
+            meta = reader.Meta;
+        }
+
+        _disk.Rename(_unfinished, Path.Combine(_folder, new SnapshotId(meta.Term, meta.Index).FileName));
+        _isComplete = true;
+        _disk.FlushFolder(_folder);
+        return meta;
+    });
 
     private static T Guard<T>(Func<T> work)
     {

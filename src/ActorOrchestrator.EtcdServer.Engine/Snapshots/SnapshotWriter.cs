@@ -9,7 +9,7 @@ namespace ActorOrchestrator.EtcdServer.Snapshots;
 /// <summary>Writes a snapshot. One thread at a time.</summary>
 internal sealed class SnapshotWriter : IDisposable
 {
-    private readonly SnapshotReceiver _file;
+    private readonly ISnapshotOutput _file;
     private readonly IncrementalHash _digest = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
     private byte[] _block = ArrayPool<byte>.Shared.Rent(SnapshotBlock.Bytes);
     private int _used = SnapshotBlock.HeaderBytes;
@@ -22,7 +22,7 @@ internal sealed class SnapshotWriter : IDisposable
     /// <summary>Begins a snapshot.</summary>
     /// <param name="file">Gets its bytes; disposed with this object.</param>
     /// <param name="meta">What it stands for.</param>
-    public SnapshotWriter(SnapshotReceiver file, SnapshotMeta meta)
+    public SnapshotWriter(ISnapshotOutput file, SnapshotMeta meta)
     {
         _file = file;
         Put(SnapshotMetaBytes.Of(meta));
@@ -50,7 +50,7 @@ internal sealed class SnapshotWriter : IDisposable
         Put(item);
     }
 
-    /// <summary>Ends it: it is on the disk and was read again. It counts once it is marked.</summary>
+    /// <summary>Ends it. A file is then on the disk and was read again, and counts once it is marked.</summary>
     /// <exception cref="ServerException">It cannot be written; the member can go on.</exception>
     public void Complete()
     {

@@ -20,6 +20,7 @@ namespace ActorOrchestrator.EtcdServer.Snapshots;
 internal sealed record StoreContent(
     long Revision, long CompactRevision, ImmutableArray<LeaseItem> Leases, AuthImage Auth, IEnumerable<Record> Records)
 {
+    // A call for each record would take longer than writing it.
     private const int BlockBytes = 64 << 10;
 
     /// <summary>Reads and checks a whole snapshot. Its records stay in the file.</summary>
@@ -95,7 +96,7 @@ internal sealed record StoreContent(
     {
         using var digest = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         byte[] head = new byte[1 + sizeof(int)];
-        foreach ((SnapshotSection section, ReadOnlyMemory<byte> item) in Items([]))
+        foreach ((SnapshotSection section, ReadOnlyMemory<byte> item) in Items([], [], []))
         {
             head[0] = (byte)section;
             BinaryPrimitives.WriteInt32LittleEndian(head.AsSpan(1), item.Length);
@@ -111,10 +112,38 @@ internal sealed record StoreContent(
     /// <param name="members">Of the new cluster.</param>
     public void WriteTo(SnapshotWriter writer, IEnumerable<Member> members)
     {
-        foreach ((SnapshotSection section, ReadOnlyMemory<byte> item) in Items(members))
+        foreach ((SnapshotSection section, ReadOnlyMemory<byte> item) in Items(members, [], []))
         {
             writer.Add(section, item.Span);
         }
+    }
+
+    /// <summary>The items of a snapshot. Each is valid until the next one is asked for.</summary>
+    /// <param name="members">Of the cluster; a removed one has only its id.</param>
+    /// <param name="alarms">Those that restrict the cluster.</param>
+    /// <param name="headerTail">Follows the revisions in the header.</param>
+    public IEnumerable<(SnapshotSection Section, ReadOnlyMemory<byte> Item)> Items(
+        IEnumerable<Member> members, IEnumerable<AlarmMember> alarms, byte[] headerTail)
+    {
+        byte[] header = new byte[(2 * sizeof(long)) + headerTail.Length];
+        var numbers = new ByteWriter(header);
+        numbers.Int64(Revision);
+        numbers.Int64(CompactRevision);
+        numbers.Bytes(headerTail);
+
+        // The lease's remainder stands in the field that answers show it in.
+        IEnumerable<IMessage> leases = Leases.OrderBy(lease => lease.Id).Select(
+            lease => new LeaseTimeToLiveResponse { ID = lease.Id, GrantedTTL = lease.Ttl, TTL = lease.Remaining });
+        var status = new AuthStatusResponse { Enabled = Auth.IsEnabled, AuthRevision = (ulong)Auth.Revision };
+
+        return Encode(SnapshotSection.Members, members)
+            .Prepend((SnapshotSection.Header, header))
+            .Concat(Encode(SnapshotSection.Alarms, alarms))
+            .Concat(Encode(SnapshotSection.Leases, leases))
+            .Concat(Blocks())
+            .Concat(Encode(SnapshotSection.Auth, [status]))
+            .Concat(Encode(SnapshotSection.Users, Auth.Users))
+            .Concat(Encode(SnapshotSection.Roles, Auth.Roles));
     }
 
     private static IEnumerable<Record> RecordsOf(Func<SnapshotReader> open, CancellationToken stop)
@@ -133,26 +162,6 @@ internal sealed record StoreContent(
     private static IEnumerable<(SnapshotSection, ReadOnlyMemory<byte>)> Encode(
         SnapshotSection section, IEnumerable<IMessage> messages) =>
         messages.Select(message => (section, (ReadOnlyMemory<byte>)message.ToByteArray()));
-
-    // Each item is valid until the next one is asked for.
-    private IEnumerable<(SnapshotSection Section, ReadOnlyMemory<byte> Item)> Items(IEnumerable<Member> members)
-    {
-        byte[] header = new byte[2 * sizeof(long)];
-        var numbers = new ByteWriter(header);
-        numbers.Int64(Revision);
-        numbers.Int64(CompactRevision);
-        IEnumerable<IMessage> leases = Leases.OrderBy(lease => lease.Id).Select(
-            lease => new LeaseTimeToLiveResponse { ID = lease.Id, GrantedTTL = lease.Ttl, TTL = lease.Remaining });
-        var status = new AuthStatusResponse { Enabled = Auth.IsEnabled, AuthRevision = (ulong)Auth.Revision };
-
-        return Encode(SnapshotSection.Members, members)
-            .Prepend((SnapshotSection.Header, header))
-            .Concat(Encode(SnapshotSection.Leases, leases))
-            .Concat(Blocks())
-            .Concat(Encode(SnapshotSection.Auth, [status]))
-            .Concat(Encode(SnapshotSection.Users, Auth.Users))
-            .Concat(Encode(SnapshotSection.Roles, Auth.Roles));
-    }
 
     private IEnumerable<(SnapshotSection, ReadOnlyMemory<byte>)> Blocks()
     {

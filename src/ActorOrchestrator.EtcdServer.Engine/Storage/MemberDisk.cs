@@ -139,19 +139,6 @@ internal sealed class MemberDisk : IDisposable
     public SnapshotReader? OpenSnapshot() =>
         OpenNewest(out string path) is { } file ? new SnapshotReader(file, path) : null;
 
-    /// <summary>Reads a snapshot that is complete, whether it is marked or not.</summary>
-    /// <exception cref="ServerException">It is damaged, or a newer one was marked and it is gone.</exception>
-    public SnapshotReader ReadSnapshot(SnapshotMeta meta)
-    {
-        string path = Path.Combine(_folder.Snap, new SnapshotId(meta.Term, meta.Index).FileName);
-        return new(_disk.Open(path, FileAccess.Read) ?? throw StorageErrors.Damaged(path, 0, "it is gone."), path);
-    }
-
-    /// <summary>The snapshot that was marked last as bytes, for another member.</summary>
-    /// <returns>Null if there is none.</returns>
-    public SnapshotImage? OpenImage() =>
-        OpenNewest(out string path) is { } file ? new SnapshotImage(file, path) : null;
-
     /// <summary>Lets the folder go. What was not flushed is up to the system.</summary>
     public void Dispose()
     {

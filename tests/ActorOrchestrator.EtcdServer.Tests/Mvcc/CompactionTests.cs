@@ -103,17 +103,13 @@ public sealed class CompactionTests
     public void A_record_is_read_from_a_snapshot_only_when_it_is_there_as_a_whole()
     {
         var file = new ArrayBufferWriter<byte>();
-        Record.Put("key"u8, new byte[300], main: 5, sub: 2, created: 4, version: 2, lease: 7).WriteTo(file);
+        Record.Put("key"u8, new byte[300], main: 5, sub: 2, created: 4, version: 2, lease: -7).WriteTo(file);
 
-        for (int length = 0; length <= file.WrittenCount; length++)
-        {
-            var input = new SequenceReader<byte>(new ReadOnlySequence<byte>(file.WrittenMemory[..length]));
-            bool isWhole = Record.TryRead(ref input, out Record? record);
-
-            Assert.Equal(length == file.WrittenCount, isWhole);
-            Assert.Equal(isWhole ? length : 0, input.Consumed);
-            Assert.Equal(isWhole ? "5.2 PUT (3 B)" : null, record?.ToString());
-        }
+        Assert.All(Enumerable.Range(1, file.WrittenCount - 1), length =>
+            Assert.Throws<InvalidDataException>(() => Record.ReadAll(file.WrittenSpan[..length])));
+        Record read = Assert.Single(Record.ReadAll(file.WrittenSpan));
+        Assert.Equal("5.2 PUT (3 B)", read.ToString());
+        Assert.Equal((4, 2, -7, 300), (read.Created, read.Version, read.Lease, read.Value.Length));
     }
 
     private static RangeRequest Get(string key, long revision = 0) =>

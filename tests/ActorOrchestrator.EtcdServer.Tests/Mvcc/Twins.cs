@@ -92,13 +92,7 @@ internal sealed class Twins
         }
 
         var loader = new StoreLoader(_leases, view.Revision, view.CompactRevision);
-        var reader = new SequenceReader<byte>(new ReadOnlySequence<byte>(file.WrittenMemory));
-        while (Record.TryRead(ref reader, out Record? record))
-        {
-            loader.Add(record);
-        }
-
-        Assert.True(reader.End);
+        Record.ReadAll(file.WrittenSpan).ForEach(loader.Add);
         _store = loader.Finish();
     }
 

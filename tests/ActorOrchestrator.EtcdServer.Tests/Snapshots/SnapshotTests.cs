@@ -1,4 +1,4 @@
-using System.Security.Cryptography;
+using System.Text;
 using ActorOrchestrator.EtcdServer.Snapshots;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.EtcdServer.Tests.Storage;
@@ -8,7 +8,7 @@ namespace ActorOrchestrator.EtcdServer.Tests.Snapshots;
 
 /// <summary>
 /// Goal: a snapshot gives back what was put into it, in the order of a restore (S39), or says that it cannot; its image
-/// is a backup that etcd's tools accept.
+/// has the bytes of its file.
 /// Method: members on simulated disks.
 /// </summary>
 public sealed class SnapshotTests
@@ -77,17 +77,15 @@ public sealed class SnapshotTests
     [InlineData(0)]
     [InlineData(300)]
     [InlineData(2_000_000)]
-    public void The_image_is_whole_pages_and_their_digest(int itemBytes)
+    public void The_image_has_the_bytes_of_the_file(int itemBytes)
     {
-        using MemberDisk member = new SimDisk().Open(out _);
+        var disk = new SimDisk();
+        using MemberDisk member = disk.Open(out _);
         member.Add(1, "one");
-        member.Save(1, new string('x', itemBytes));
+        string text = new('x', itemBytes);
+        SnapshotMeta meta = member.Save(1, text, "last");
 
-        byte[][] blobs = ReadBlobs(member);
-
-        byte[] image = [.. blobs[..^1].SelectMany(blob => blob)];
-        Assert.Equal(0, image.Length % 512);
-        Assert.Equal(SHA256.HashData(image), blobs[^1]);
+        Assert.Equal(disk.Contents[disk.Last(Folders.Snap)], ReadBlobs(meta, text, "last").SelectMany(blob => blob));
     }
 
     [Fact]
@@ -101,8 +99,8 @@ public sealed class SnapshotTests
         {
             follower.Add(1, "other");
             using SnapshotReceiver receiver = follower.ReceiveSnapshot();
-            Array.ForEach(ReadBlobs(leader), blob => receiver.Write(blob));
-            Assert.Equal(meta, receiver.Complete());
+            Array.ForEach(ReadBlobs(meta, "a", "b"), blob => receiver.Write(blob));
+            Assert.Equal(meta, receiver.Complete(reader => reader.ReadToEnd()));
 
             follower.Mark(meta, replacesLog: true);
             Assert.Equal(["a", "b"], follower.OpenSnapshot()!.ReadAll());
@@ -136,8 +134,8 @@ public sealed class SnapshotTests
                 using MemberDisk member = rotten.Open(out _);
                 member.OpenSnapshot()!.ReadAll();
 
-                // A start does without the digest of the whole; whoever gives the image away does not.
-                ReadBlobs(member);
+                // A start does without the digest of the whole; whoever checks or receives a file does not.
+                SnapshotReader.Verify(rotten.Open(path, FileAccess.Read)!, path);
             });
 
             Assert.Equal("AO-RFT-6002", refusal.Code);
@@ -158,7 +156,7 @@ public sealed class SnapshotTests
         {
             using SnapshotReceiver receiver = member.ReceiveSnapshot();
             receiver.Write(image);
-            receiver.Complete();
+            receiver.Complete(reader => reader.ReadToEnd());
         }
         catch (ServerException)
         {
@@ -167,9 +165,10 @@ public sealed class SnapshotTests
         }
     }
 
-    private static byte[][] ReadBlobs(MemberDisk member)
+    private static byte[][] ReadBlobs(SnapshotMeta meta, params string[] texts)
     {
-        using SnapshotImage image = member.OpenImage()!;
+        using var image = new SnapshotImage(
+            meta, texts.Select(text => (SnapshotSection.Records, (ReadOnlyMemory<byte>)Encoding.UTF8.GetBytes(text))));
         var blobs = new List<byte[]>();
         var buffer = new byte[32 * 1024];
         for (int count; (count = image.Read(buffer)) > 0;)
