@@ -16,12 +16,6 @@ internal sealed partial class MemberCore
     private long _snapshotIndex;
     private long _snapshotBytes;
 
-    /// <summary>Writes everything that is applied now into a snapshot, unless there is one already.</summary>
-    /// <returns>Completes when it is on the disk, or when the one that was under way is.</returns>
-    /// <exception cref="ServerException">The disk is full, or fails.</exception>
-    public async Task SnapshotAsync() =>
-        await (await InSectionAsync(BeginSnapshot).ConfigureAwait(false)).ConfigureAwait(false);
-
     /// <summary>A recent snapshot as bytes, for a member that the log does not reach back to.</summary>
     public async Task<SnapshotImage> OpenImageAsync()
     {
@@ -82,7 +76,8 @@ internal sealed partial class MemberCore
     // As much log as there is store: so snapshots write no more than the log does, however large the store is.
     private void SnapshotIfDue()
     {
-        if (_disk is not null && _index - _snapshotIndex >= _setting.SnapshotCount
+        if (_disk is not null && _snapshot is not { IsCompleted: false }
+            && _index - _snapshotIndex >= _setting.SnapshotCount
             && _disk.LogBytes >= Math.Max(_setting.SnapshotLogBytes, _snapshotBytes))
         {
             _ = TryAsync(BeginSnapshot());
@@ -107,12 +102,6 @@ internal sealed partial class MemberCore
 
     private Task BeginSnapshot()
     {
-        if (_snapshot is { IsCompleted: false } || _disk is null
-            || (_index == _snapshotIndex && _snapshot is not { IsFaulted: true }))
-        {
-            return _snapshot ?? Task.CompletedTask;
-        }
-
         (StateImage image, SnapshotMeta meta) = Picture();
         _snapshotIndex = _index;
         _snapshotBytes = View.SizeBytes;

@@ -38,9 +38,7 @@ public sealed class CorruptionCheckTests
         new SimCluster(snapshotCount: 1).Play(async (cluster, leader, one, _) =>
         {
             await DamageAsync(cluster, one);
-            await leader.Client.Kv.PutAsync("later", "");
-            await cluster.WaitAsync(1);
-            await one.Core.SnapshotAsync();
+            await CauseSnapshotAsync(cluster, leader);
             one.CutPower();
 
             one.Server.Start();
@@ -69,11 +67,11 @@ public sealed class CorruptionCheckTests
 
     [Fact]
     public void The_alarm_survives_a_snapshot_and_ends_with_its_member() =>
-        new SimCluster(checks: new(AtStart: true, null, Every: Second)).Play(async (cluster, leader, one, other) =>
+        new SimCluster(snapshotCount: 1, checks: new(true, null, Second)).Play(async (cluster, leader, one, other) =>
         {
             await DamageAsync(cluster, one);
             await cluster.UntilAsync(() => other.Core.Alarms.Excluded.Contains(one.Id));
-            await other.Core.SnapshotAsync();
+            await CauseSnapshotAsync(cluster, leader);
             other.CutPower();
             other.Server.Start();
             Assert.Equal([one.Id], await CorruptAsync(other));
@@ -160,6 +158,13 @@ public sealed class CorruptionCheckTests
         Assert.Equal((before.Hash, -1, revision), (after.Hash, after.CompactRevision, after.HashRevision));
         Assert.Equal(revision, before.HashRevision);
     });
+
+    // One is due when the log is larger than the store was at the last.
+    private static async Task CauseSnapshotAsync(SimCluster cluster, SimMember leader)
+    {
+        await leader.Client.Kv.PutAsync("later", new string('x', 10_000));
+        await cluster.WaitAsync(1);
+    }
 
     private static async Task<long> DamageAsync(SimCluster cluster, SimMember member)
     {
