@@ -1,3 +1,5 @@
+using Google.Protobuf;
+
 namespace ActorOrchestrator.EtcdServer.Metrics;
 
 /// <summary>The figures of a member. Whoever knows one changes it; <c>/metrics</c> shows them under etcd's names.
@@ -5,7 +7,10 @@ namespace ActorOrchestrator.EtcdServer.Metrics;
 /// <remarks><para>Thread-safe. A change costs some nanoseconds, so hot paths may make it.</para></remarks>
 internal sealed class ServerMetrics
 {
-    /// <summary>Calls over the network.</summary>
+    // etcd's default for the same.
+    private static readonly TimeSpan SlowApply = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Calls of clients.</summary>
     public GrpcFigures Grpc { get; } = new();
 
     /// <summary>Bytes of messages that clients sent.</summary>
@@ -14,11 +19,11 @@ internal sealed class ServerMetrics
     /// <summary>Bytes of messages that clients were sent.</summary>
     public Figure ClientSent { get; } = new();
 
-    /// <summary>Bytes that other members sent.</summary>
-    public Figure PeerReceived { get; } = new();
+    /// <summary>The traffic with each other member.</summary>
+    public PeerFigures Peers { get; } = new();
 
-    /// <summary>Bytes that other members were sent.</summary>
-    public Figure PeerSent { get; } = new();
+    /// <summary>The checks of <c>/livez</c> and <c>/readyz</c>.</summary>
+    public HealthFigures HealthChecks { get; } = new();
 
     /// <summary>Health checks with a good answer.</summary>
     public Figure HealthSuccesses { get; } = new();
@@ -50,23 +55,26 @@ internal sealed class ServerMetrics
     /// <summary>Proposals without one.</summary>
     public Figure ProposalsFailed { get; } = new();
 
-    /// <summary>Entries that took longer than 100 ms to apply.</summary>
+    /// <summary>Batches of entries that took longer than 100 ms to apply.</summary>
     public Figure SlowApplies { get; } = new();
 
     /// <summary>Linearizable reads that were not confirmed in time.</summary>
     public Figure ReadIndexesFailed { get; } = new();
 
+    /// <summary>Questions for a read index that had to be repeated.</summary>
+    public Figure SlowReadIndexes { get; } = new();
+
+    /// <summary>Heartbeats that this member, as leader, sent more than an interval late.</summary>
+    public Figure LateHeartbeats { get; } = new();
+
     /// <summary>Flushes of the log.</summary>
     public Durations WalFsync { get; } = new(TimeSpan.FromMilliseconds(1), 14);
 
-    /// <summary>Publishing a batch of changes to readers.</summary>
+    /// <summary>Applying a batch of committed entries to the store, which is in memory.</summary>
     public Durations BackendCommit { get; } = new(TimeSpan.FromMilliseconds(1), 14);
 
     /// <summary>Writing a snapshot.</summary>
     public Durations BackendSnapshot { get; } = new(TimeSpan.FromMilliseconds(10), 17);
-
-    /// <summary>Round trips to other members.</summary>
-    public Durations PeerRoundTrip { get; } = new(TimeSpan.FromMicroseconds(100), 16);
 
     /// <summary>Bytes of the data that are allocated.</summary>
     public Figure DbSize { get; } = new();
@@ -124,4 +132,38 @@ internal sealed class ServerMetrics
 
     /// <summary>Leases that expired.</summary>
     public Figure LeasesExpired { get; } = new();
+
+    /// <summary>A batch of committed entries was applied.</summary>
+    public void CountBatch(TimeSpan took)
+    {
+        BackendCommit.Add(took);
+        if (took > SlowApply)
+        {
+            SlowApplies.Increment();
+        }
+    }
+
+    /// <summary>Counts what the store has done, by its response; of a transaction also the operations that it took.
+    /// </summary>
+    public void CountDone(IMessage? response)
+    {
+        Figure? done = response switch
+        {
+            PutResponse => Puts,
+            RangeResponse => Ranges,
+            DeleteRangeResponse => Deletes,
+            TxnResponse => Txns,
+            LeaseGrantResponse => LeasesGranted,
+            LeaseRevokeResponse => LeasesRevoked,
+            _ => null,
+        };
+        done?.Increment();
+
+        // By index: an enumerator would be allocated.
+        for (int at = 0; response is TxnResponse txn && at < txn.Responses.Count; at++)
+        {
+            ResponseOp op = txn.Responses[at];
+            CountDone(op.ResponsePut ?? op.ResponseRange ?? op.ResponseDeleteRange ?? (IMessage?)op.ResponseTxn);
+        }
+    }
 }

@@ -19,6 +19,9 @@ internal sealed class MemberState(MemberCore core, ServerMetrics metrics, long q
     public bool IsDefragmenting => false;
 
     /// <inheritdoc/>
+    public bool IsCorrupt => core.Alarms.Has(AlarmType.Corrupt);
+
+    /// <inheritdoc/>
     public ImmutableArray<AlarmMember> Alarms => core.Alarms.Listed;
 
     /// <inheritdoc/>
@@ -30,6 +33,7 @@ internal sealed class MemberState(MemberCore core, ServerMetrics metrics, long q
         Progress progress = core.Progress;
         StoreView view = core.View;
         WatchStats watches = core.Watches.Stats;
+        metrics.Peers.Show(core.Identity.MemberId, core.Members);
         metrics.HasLeader.Value = HasLeader ? 1 : 0;
         metrics.IsLeader.Value = progress.Leader == core.Identity.MemberId ? 1 : 0;
         metrics.IsLearner.Value = IsLearner ? 1 : 0;

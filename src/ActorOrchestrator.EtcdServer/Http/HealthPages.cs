@@ -61,8 +61,11 @@ internal sealed class HealthPages(IEtcdServices services, IServerState state)
     }
 
     private string? AlarmReason(StringValues excluded) => state.Alarms
-        .Where(member => !excluded.Contains(NameOf(member.Alarm), StringComparer.Ordinal))
-        .Select(member => $"ALARM {NameOf(member.Alarm)}")
+        .Select(member => member.Alarm)
+        .Where(alarm => alarm is not AlarmType.Corrupt)
+        .Concat(state.IsCorrupt ? [AlarmType.Corrupt] : [])
+        .Where(alarm => !excluded.Contains(NameOf(alarm), StringComparer.Ordinal))
+        .Select(alarm => $"ALARM {NameOf(alarm)}")
         .FirstOrDefault();
 
     private static string NameOf(AlarmType alarm) => alarm switch
@@ -76,12 +79,14 @@ internal sealed class HealthPages(IEtcdServices services, IServerState state)
         Exchange exchange, ImmutableArray<string> checks, Dictionary<string, StringValues> query)
     {
         StringValues excluded = IsGroup(exchange.Request.Path) ? query.GetValueOrDefault("exclude") : default;
+        string group = exchange.Request.Path.Split('/')[1];
         var lines = new StringBuilder();
         var isHealthy = true;
         foreach (string check in checks.Where(check => !excluded.Contains(check, StringComparer.Ordinal)))
         {
             string? failure = await CheckAsync(check).ConfigureAwait(false);
             isHealthy &= failure is null;
+            state.Metrics.HealthChecks.Add(group, check, isHealthy: failure is null);
             lines.Append(failure is null ? $"[+]{check} ok\n" : $"[-]{check} failed: {failure}\n");
         }
 
@@ -99,7 +104,7 @@ internal sealed class HealthPages(IEtcdServices services, IServerState state)
     /// <returns>What is wrong; null if nothing is.</returns>
     private ValueTask<string?> CheckAsync(string check) => check switch
     {
-        DataCorruption => new(state.Alarms.Any(member => member.Alarm is AlarmType.Corrupt) ? "alarm activated" : null),
+        DataCorruption => new(state.IsCorrupt ? "alarm activated" : null),
         SerializableRead => ReadAsync(isSerializable: true),
         LinearizableRead => ReadAsync(isSerializable: false),
         NonLearner => new(state.IsLearner ? "not supported for learner" : null),

@@ -15,6 +15,10 @@ internal interface IServerState
     /// <summary>Whether the member is rewriting its data, and would rather not be asked.</summary>
     bool IsDefragmenting { get; }
 
+    /// <summary>Whether a CORRUPT alarm stops the service of this member. One that names another member may not.
+    /// </summary>
+    bool IsCorrupt { get; }
+
     /// <summary>The alarms of the whole cluster.</summary>
     ImmutableArray<AlarmMember> Alarms { get; }
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Metrics;
 
 namespace ActorOrchestrator.EtcdServer.Http;
@@ -16,21 +15,22 @@ internal static class MetricsText
         var text = new StringBuilder();
         foreach (MetricName metric in MetricName.All)
         {
-            if (metric.Read is { } read)
+            Begin(text, metric.Name, metric.Type, metric.Help);
+            foreach (Series series in metric.Read(metrics))
             {
-                Begin(text, metric.Name, metric.Type, metric.Help);
-                Line(text, metric.Name, "", read(metrics).Value);
-            }
-            else
-            {
-                Begin(text, metric.Name, "histogram", metric.Help);
-                WriteDurations(text, metric.Name, metric.Durations!(metrics));
+                if (series.Durations is { } durations)
+                {
+                    WriteDurations(text, metric.Name, series.Labels, durations);
+                }
+                else
+                {
+                    Line(text, metric.Name, series.Labels, series.Value);
+                }
             }
         }
 
         WriteVersion(text, "etcd_server_version", "server_version", version);
         WriteVersion(text, "etcd_cluster_version", "cluster_version", Version.Parse(version).ToString(2));
-        WriteCalls(text, metrics.Grpc);
         ProcessFigures.Write(text);
         return text.ToString();
     }
@@ -42,70 +42,31 @@ internal static class MetricsText
     /// <summary>Writes a line.</summary>
     /// <param name="text">Is added to.</param>
     /// <param name="name">The metric.</param>
-    /// <param name="labels">With their braces, or empty.</param>
+    /// <param name="labels">Without braces, or empty.</param>
     /// <param name="value">The figure.</param>
-    public static void Line(StringBuilder text, string name, string labels, double value) => text.Append(
-        CultureInfo.InvariantCulture, $"{name}{labels} {value}\n");
+    public static void Line(StringBuilder text, string name, string labels, double value) =>
+        text.Append(name).Append(labels is "" ? "" : $"{{{labels}}}").Append(' ').Append(Number(value)).Append('\n');
+
+    private static string Number(double value) =>
+        double.IsPositiveInfinity(value) ? "+Inf" : value.ToString(CultureInfo.InvariantCulture);
 
     private static void WriteVersion(StringBuilder text, string name, string label, string version)
     {
         Begin(text, name, "gauge", $"Always 1; the label {label} has the version.");
-        Line(text, name, $$"""{{{label}}="{{version}}"}""", 1);
+        Line(text, name, $"{label}=\"{version}\"", 1);
     }
 
-    private static void WriteDurations(StringBuilder text, string name, Durations durations)
+    private static void WriteDurations(StringBuilder text, string name, string labels, Durations durations)
     {
         long count = 0;
         for (var bucket = 0; bucket <= durations.Buckets; bucket++)
         {
             count += durations.CountOf(bucket);
-            string end = bucket == durations.Buckets
-                ? "+Inf"
-                : durations.EndOf(bucket).TotalSeconds.ToString(CultureInfo.InvariantCulture);
-            Line(text, $"{name}_bucket", $$"""{le="{{end}}"}""", count);
+            double end = bucket == durations.Buckets ? double.PositiveInfinity : durations.EndOf(bucket).TotalSeconds;
+            Line(text, $"{name}_bucket", $"{labels}{(labels is "" ? "" : ",")}le=\"{Number(end)}\"", count);
         }
 
-        Line(text, $"{name}_sum", "", durations.Sum.TotalSeconds);
-        Line(text, $"{name}_count", "", count);
+        Line(text, $"{name}_sum", labels, durations.Sum.TotalSeconds);
+        Line(text, $"{name}_count", labels, count);
     }
-
-    private static void WriteCalls(StringBuilder text, GrpcFigures calls)
-    {
-        const string Started = "grpc_server_started_total", Handled = "grpc_server_handled_total";
-        Begin(text, Started, "counter", "Calls that began, by method.");
-        foreach (ServedMethod served in ServedMethods.All)
-        {
-            Line(text, Started, $$"""{{{LabelsOf(served)}}}""", calls.StartedOf(served));
-        }
-
-        Begin(text, Handled, "counter", "Calls that ended, by method and status.");
-        foreach (ServedMethod served in ServedMethods.All)
-        {
-            foreach (GrpcStatusCode status in Enum.GetValues<GrpcStatusCode>())
-            {
-                // A line for each status that never was would make most of the page.
-                if (calls.HandledOf(served, status) is var count && (count > 0 || status is GrpcStatusCode.OK))
-                {
-                    Line(text, Handled, $$"""{grpc_code="{{NameOf(status)}}",{{LabelsOf(served)}}}""", count);
-                }
-            }
-        }
-    }
-
-    private static string LabelsOf(ServedMethod served)
-    {
-        string type = (served.Method.RequestStreams, served.Method.ResponseStreams) switch
-        {
-            (true, true) => "bidi_stream",
-            (true, false) => "client_stream",
-            (false, true) => "server_stream",
-            _ => "unary",
-        };
-        EtcdMethod method = served.Method;
-        return $"grpc_method=\"{method.Name}\",grpc_service=\"{method.Service}\",grpc_type=\"{type}\"";
-    }
-
-    // Go's spelling, by which boards and alerts ask.
-    private static string NameOf(GrpcStatusCode status) =>
-        status is GrpcStatusCode.Cancelled ? "Canceled" : status.ToString();
 }

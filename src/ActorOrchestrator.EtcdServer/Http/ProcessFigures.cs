@@ -20,9 +20,11 @@ internal static class ProcessFigures
             new DateTimeOffset(process.StartTime).ToUnixTimeMilliseconds() / 1000d);
         if (Directory.Exists(Descriptors))
         {
-            Write(text, "process_open_fds", "gauge", "Open file descriptors.",
-                Directory.EnumerateFileSystemEntries(Descriptors).Count());
-            Write(text, "process_max_fds", "gauge", "Maximum number of open file descriptors.", OpenFiles.Limit());
+            (int open, double limit) = (Directory.EnumerateFileSystemEntries(Descriptors).Count(), OpenFiles.Limit());
+            Write(text, "process_open_fds", "gauge", "Open file descriptors.", open);
+            Write(text, "process_max_fds", "gauge", "Maximum number of open file descriptors.", limit);
+            Write(text, "os_fd_used", "gauge", "Open file descriptors.", open);
+            Write(text, "os_fd_limit", "gauge", "Maximum number of open file descriptors.", limit);
         }
     }
 

@@ -13,6 +13,8 @@ internal sealed class FakeState : IServerState
 
     public bool IsDefragmenting { get; set; }
 
+    public bool IsCorrupt { get; set; }
+
     public ImmutableArray<AlarmMember> Alarms { get; set; } = [];
 
     public ServerMetrics Metrics { get; } = new();

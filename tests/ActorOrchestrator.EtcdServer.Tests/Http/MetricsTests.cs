@@ -1,7 +1,9 @@
 using System.Globalization;
+using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Http;
 using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.Testing;
+using ActorOrchestrator.Testing.Virtual;
 
 namespace ActorOrchestrator.EtcdServer.Tests.Http;
 
@@ -18,7 +20,8 @@ public sealed class MetricsTests
         return string.Join('\n', page.Split('\n')
             .Where(line => line.StartsWith($"# {words[0]} ", StringComparison.Ordinal))
             .Select(line => line[$"# {words[0]} ".Length..])
-            .Where(line => !line.StartsWith("process_", StringComparison.Ordinal)));
+            .Where(line => !line.StartsWith("process_", StringComparison.Ordinal)
+                && !line.StartsWith("os_", StringComparison.Ordinal)));
     });
 
     [Fact]
@@ -43,6 +46,37 @@ public sealed class MetricsTests
         const string Put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"";
         Assert.Contains($"grpc_server_started_total{{{Put}}} 1", lines);
         Assert.Contains($"grpc_server_handled_total{{grpc_code=\"Canceled\",{Put}}} 1", lines);
+    }
+
+    [Fact]
+    public void Without_a_quota_no_store_is_full() => Assert.Contains(
+        "etcd_server_quota_backend_bytes +Inf", MetricsText.Write(new ServerMetrics(), "3.5.30").Split('\n'));
+
+    [Fact]
+    public void Counting_allocates_nothing()
+    {
+        var metrics = new ServerMetrics();
+        var ledger = new CallLedger(metrics, new RecordingLog());
+        var life = new CallLife(new VirtualTime(), CancellationToken.None);
+        ServedMethod method = ServedMethods.Find(EtcdMethods.Txn.Path)!;
+        var inner = new TxnResponse { Responses = { new ResponseOp { ResponsePut = new() } } };
+        var response = new TxnResponse { Responses = { new ResponseOp { ResponseTxn = inner } } };
+        Count();
+
+        long before = GC.GetAllocatedBytesForCurrentThread();
+        Count();
+
+        Assert.Equal(before, GC.GetAllocatedBytesForCurrentThread());
+        Assert.Equal((4, 2), (metrics.Txns.Value, metrics.Puts.Value));
+
+        void Count()
+        {
+            ledger.Began(method);
+            life.Begin(request: null, Timeout.InfiniteTimeSpan);
+            metrics.CountDone(response);
+            metrics.CountBatch(TimeSpan.Zero);
+            ledger.Ended(method, GrpcStatusCode.OK, life);
+        }
     }
 
     [Fact]

@@ -67,8 +67,18 @@ public sealed class PagesTests
         await AssertAsync("/readyz", 200, "ok\n");
 
         _state.Alarms = [.. _state.Alarms, new AlarmMember { Alarm = AlarmType.Corrupt }];
+        _state.IsCorrupt = true;
         await AssertAsync("/health?exclude=NOSPACE", 503, """{"health":"false","reason":"ALARM CORRUPT"}""");
         await AssertAsync("/readyz/data_corruption", 503, "[-]data_corruption failed: alarm activated\n\n");
+    }
+
+    [Fact]
+    public async Task An_alarm_that_stops_only_another_member_leaves_this_one_healthy()
+    {
+        _state.Alarms = [new AlarmMember { Alarm = AlarmType.Corrupt, MemberID = 2 }];
+
+        await AssertAsync("/health", 200, """{"health":"true","reason":""}""");
+        await AssertAsync("/readyz", 200, "ok\n");
     }
 
     [Fact]
