@@ -68,6 +68,7 @@ internal sealed class LeaderDuties(MemberCore core, MemberSetting setting)
             ttl = core.Leases.KeepAlive(id);
         }
 
+        core.Metrics.LeasesRenewed.Add(ttl > 0 ? 1 : 0);
         return ttl is null ? null : new LeaseKeepAliveResponse { ID = id, TTL = ttl.Value };
     }
 

@@ -113,6 +113,7 @@ internal sealed partial class MemberCore
         }
         else if (outcome.Refusal is null)
         {
+            Metrics.CountDone(outcome.Applied.Response);
             _setting.OnApplied?.Invoke(entry.Index, request, _applier.Store);
             if (beforeCompaction is not null)
             {

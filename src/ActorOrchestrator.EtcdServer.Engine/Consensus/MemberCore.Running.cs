@@ -88,11 +88,7 @@ internal sealed partial class MemberCore : ILogOwner
             Ready ready = _raft.Ready();
             FollowLeader();
             bool isFlushed = Save(ready);
-            foreach (Entry entry in ready.CommittedEntries.Span)
-            {
-                Apply(entry);
-            }
-
+            ApplyAll(ready.CommittedEntries.Span);
             foreach (ReadState read in ready.ReadStates.Span)
             {
                 _reads.OnAnswer(read);
@@ -103,6 +99,23 @@ internal sealed partial class MemberCore : ILogOwner
         }
 
         _retention.Trim(_index, View.SizeBytes);
+    }
+
+    // Timed as a batch, so that the clock is not read for each entry.
+    private void ApplyAll(ReadOnlySpan<Entry> entries)
+    {
+        if (entries.IsEmpty)
+        {
+            return;
+        }
+
+        long from = _setting.Time.GetTimestamp();
+        foreach (ref readonly Entry entry in entries)
+        {
+            Apply(entry);
+        }
+
+        Metrics.CountBatch(_setting.Time.GetElapsedTime(from));
     }
 
     /// <returns>Whether the whole log is on the disk now.</returns>

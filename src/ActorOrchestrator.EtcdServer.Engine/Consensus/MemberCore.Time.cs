@@ -10,6 +10,7 @@ internal sealed partial class MemberCore
     private readonly long _started;
     private Action? _tick;
     private int _ticking;
+    private long? _tickedAsLeader;
     private int? _ticksRemoved;
     private (long Flush, int Ticks) _flushing;
     private bool _hasLeaseEnded;
@@ -49,12 +50,13 @@ internal sealed partial class MemberCore
             return;
         }
 
+        CountLateHeartbeat();
         _raft.Tick();
         _peers.Tick();
         _leader.Tick();
         _proposals.DropAnswered();
         long since = PatienceBegins;
-        _setting.Metrics.ReadIndexesFailed.Add(_reads.Tick(since, _setting.ElectionTicks / 2));
+        Metrics.ReadIndexesFailed.Add(_reads.Tick(since, _setting.ElectionTicks / 2, Metrics.SlowReadIndexes));
         _calls.Tick(since, _setting.ElectionTicks / 2);
         _changes.Refuse(since, EtcdErrorTexts.RequestTimedOut);
         EndLeases();
@@ -70,6 +72,16 @@ internal sealed partial class MemberCore
         {
             End(new ServerException("AO-SRV-7007", $"It was {Identity}."));
         }
+    }
+
+    private void CountLateHeartbeat()
+    {
+        if (_tickedAsLeader is { } last && _setting.Time.GetElapsedTime(last) > 2 * _setting.HeartbeatInterval)
+        {
+            Metrics.LateHeartbeats.Increment();
+        }
+
+        _tickedAsLeader = IsSettled && Members.All.Count > 1 ? _setting.Time.GetTimestamp() : null;
     }
 
     // It ends a little later: its answer to the removal, and its last commit index, have to get out.

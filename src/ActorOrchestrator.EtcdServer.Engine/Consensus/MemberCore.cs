@@ -63,6 +63,9 @@ internal sealed partial class MemberCore
     /// <summary>The watches.</summary>
     public WatchHub Watches { get; }
 
+    /// <summary>Where it counts what it does.</summary>
+    public Metrics.ServerMetrics Metrics => _setting.Metrics;
+
     /// <summary>How many requests wait to be applied.</summary>
     public int Waiting => _proposals.Waiters.Count;
 

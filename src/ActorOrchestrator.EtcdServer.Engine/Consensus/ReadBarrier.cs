@@ -79,12 +79,14 @@ internal sealed class ReadBarrier(RaftNode raft, Completions completions, long f
     /// <summary>One unit of time has passed.</summary>
     /// <param name="since">Those who came before this timestamp have waited for too long.</param>
     /// <param name="repeatTicks">After how many a question counts as lost.</param>
+    /// <param name="repeated">Counts those questions.</param>
     /// <returns>How many were refused.</returns>
-    public int Tick(long since, int repeatTicks)
+    public int Tick(long since, int repeatTicks, Metrics.Figure repeated)
     {
         int refused = Refuse(since, EtcdErrorTexts.RequestTimedOut);
         if (++_ticksUnanswered >= repeatTicks)
         {
+            repeated.Add(_asked.Count > 0 ? 1 : 0);
             AskAgain();
         }
 

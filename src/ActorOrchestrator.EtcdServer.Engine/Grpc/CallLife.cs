@@ -51,6 +51,12 @@ internal sealed class CallLife(TimeProvider time, CancellationToken stopping)
     private bool _isWatched;
     private CallOver _over;
 
+    /// <summary>Its clock.</summary>
+    public TimeProvider Time => time;
+
+    /// <summary>How long ago the call began.</summary>
+    public TimeSpan Elapsed => time.GetElapsedTime(_began);
+
     /// <summary>Why the call is over, if it is.</summary>
     public CallOver Over
     {
@@ -96,7 +102,7 @@ internal sealed class CallLife(TimeProvider time, CancellationToken stopping)
     {
         _request = request;
         _timeout = timeout;
-        _began = timeout == Timeout.InfiniteTimeSpan ? 0 : time.GetTimestamp();
+        _began = time.GetTimestamp();
     }
 
     /// <summary>The call is over before its answer. Only the first reason counts.</summary>

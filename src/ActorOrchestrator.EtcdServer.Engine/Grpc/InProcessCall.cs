@@ -73,7 +73,7 @@ internal sealed class InProcessCall : IEtcdCall
             IMessage request = InProcessRequest.Copy(
                 message, _served.Method.RequestReader, _transport.MaxMessageBytes);
             reply = await _transport.Services.CallAsync(_served.Method, request, _call).ConfigureAwait(false);
-            _transport.Ledger.Ended(_served, GrpcStatusCode.OK);
+            _transport.Ledger.Ended(_served, GrpcStatusCode.OK, _life, request);
         }
         catch (Exception e)
         {

@@ -16,6 +16,7 @@ internal sealed partial class InProcessStream : IServerStream
                 ThrowIfOver();
                 if (_requests.TryDequeue(out IMessage? request))
                 {
+                    _transport.Ledger.Figures.Received(_served);
                     return request;
                 }
 
@@ -34,6 +35,7 @@ internal sealed partial class InProcessStream : IServerStream
     /// <inheritdoc/>
     public void Write(Reply reply)
     {
+        _transport.Ledger.Figures.Sent(_served);
         lock (_gate)
         {
             _replies.Enqueue(reply);
@@ -81,7 +83,7 @@ internal sealed partial class InProcessStream : IServerStream
         try
         {
             await _transport.Services.StreamAsync(_served.Method, this, _call).ConfigureAwait(false);
-            _transport.Ledger.Ended(_served, GrpcStatusCode.OK);
+            _transport.Ledger.Ended(_served, GrpcStatusCode.OK, _life);
         }
         catch (Exception e)
         {

@@ -22,6 +22,7 @@ internal sealed class KvService(Answers answers, int operationsMax, Quota quota)
         _core.DemandRunning();
         StoreView view = _core.View;
         Reply reply = view.Range(request, _core.Header(view.Revision));
+        _core.Metrics.Ranges.Increment();
 
         // A5: who has lost his permission meanwhile must not see what was written since.
         _core.Auth.Check(caller, request);
@@ -85,6 +86,7 @@ internal sealed class KvService(Answers answers, int operationsMax, Quota quota)
         _core.DemandRunning();
         StoreView view = _core.View;
         TxnResponse response = view.Txn(request);
+        _core.Metrics.CountDone(response);
         response.Header = _core.Header(view.Revision);
         _core.Auth.Check(caller, request);
         return response;

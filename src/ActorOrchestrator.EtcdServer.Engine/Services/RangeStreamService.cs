@@ -27,6 +27,7 @@ internal sealed class RangeStreamService(Answers answers, ClusterGate gate, int 
         }
 
         RangeChunks chunks = Begin(request, call);
+        answers.Core.Metrics.Ranges.Increment();
         while (!chunks.IsDone)
         {
             answers.Core.DemandRunning();

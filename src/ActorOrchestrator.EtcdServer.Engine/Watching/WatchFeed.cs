@@ -20,8 +20,9 @@ internal sealed class WatchFeed(WatchHubOptions options)
     /// <summary>The newest revision that was offered. Belongs to who offers.</summary>
     public long Offered { get; set; }
 
-    /// <summary>How many watches of the stream catch up. Set by its loop, for metrics.</summary>
-    public int Behind { get; set; }
+    /// <summary>How many watches of the stream catch up. Set by its loop, for metrics. While the client does not
+    /// read, the loop stands: then at least one is behind as soon as a revision finds no room.</summary>
+    public int Behind { get => Math.Max(field, Volatile.Read(ref _missedFrom) == 0 ? 0 : 1); set; }
 
     /// <summary>How many events it was told of. Set by its loop, for metrics.</summary>
     public long Sent { get; set; }

@@ -86,6 +86,7 @@ internal sealed partial class WatchStream
 
             if (_behind.Count > 0)
             {
+                _feed.Behind = _behind.Count;
                 await CatchUpAsync().ConfigureAwait(false);
             }
 

@@ -49,7 +49,7 @@ internal sealed class GatewayEndpoint(
         }
 
         CallLife life = exchange.BeginLife(PatienceOf(exchange));
-        var stream = new GatewayStream(exchange, served.Method, _maxBytes, life);
+        var stream = new GatewayStream(exchange, served, _maxBytes, life, ledger.Figures);
         try
         {
             if (served.IsUnary)
@@ -66,12 +66,12 @@ internal sealed class GatewayEndpoint(
                 await stream.EndAsync().ConfigureAwait(false);
             }
 
-            ledger.Ended(served, GrpcStatusCode.OK);
+            ledger.Ended(served, GrpcStatusCode.OK, life, stream.Request);
         }
         catch (JsonException e)
         {
             var outcome = new CallOutcome(GrpcStatusCode.InvalidArgument, e.Message);
-            ledger.Ended(served, outcome.Status);
+            ledger.Ended(served, outcome.Status, life);
             await stream.FailAsync(outcome, isUnreadable: true).ConfigureAwait(false);
         }
         catch (Exception e)

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.IO.Pipelines;
 using ActorOrchestrator.EtcdServer.Grpc;
 using ActorOrchestrator.EtcdServer.Http;
+using ActorOrchestrator.EtcdServer.Metrics;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.EtcdServer.Gateway;
@@ -9,15 +10,19 @@ namespace ActorOrchestrator.EtcdServer.Gateway;
 /// <summary>The messages of a call in JSON: objects one after the other in the request, lines in the answer.
 /// </summary>
 /// <param name="exchange">Carries them.</param>
-/// <param name="method">Whose messages.</param>
+/// <param name="served">Whose messages.</param>
 /// <param name="maxBytes">Of one object.</param>
 /// <param name="life">Knows when the call is over.</param>
-internal sealed class GatewayStream(Exchange exchange, EtcdMethod method, long maxBytes, CallLife life) : IServerStream
+/// <param name="figures">Counts the messages.</param>
+internal sealed class GatewayStream(
+    Exchange exchange, ServedMethod served, long maxBytes, CallLife life, GrpcFigures figures) : IServerStream
 {
     private readonly PipeReader _input = exchange.Input;
     private readonly GatewayLines _lines = new(exchange.Output);
     private JsonObjects _objects;
-    private bool _hasRead;
+
+    /// <summary>The request that was read last.</summary>
+    public IMessage? Request { get; private set; }
 
     /// <summary>Whether the answer has begun.</summary>
     public bool HasWritten { get; private set; }
@@ -26,7 +31,7 @@ internal sealed class GatewayStream(Exchange exchange, EtcdMethod method, long m
     /// <exception cref="System.Text.Json.JsonException">It is not JSON, or not that of the message.</exception>
     public async ValueTask<IMessage?> ReadAsync()
     {
-        if (_hasRead && !method.RequestStreams)
+        if (Request is not null && !served.Method.RequestStreams)
         {
             return null;
         }
@@ -74,7 +79,8 @@ internal sealed class GatewayStream(Exchange exchange, EtcdMethod method, long m
             HasWritten = true;
         }
 
-        _lines.Add("result", json => ProtoJsonWriter.Write(json, reply.ToMessage(method.ResponseReader)));
+        figures.Sent(served);
+        _lines.Add("result", json => ProtoJsonWriter.Write(json, reply.ToMessage(served.Method.ResponseReader)));
     }
 
     /// <inheritdoc/>
@@ -99,7 +105,7 @@ internal sealed class GatewayStream(Exchange exchange, EtcdMethod method, long m
             _lines.Add("error", json => GatewayAnswer.WriteStreamOutcome(json, outcome));
             await _lines.SendAsync(CancellationToken.None).ConfigureAwait(false);
         }
-        else if (method.ResponseStreams && !isUnreadable)
+        else if (served.Method.ResponseStreams && !isUnreadable)
         {
             GatewayAnswer.WriteStreamError(exchange, outcome);
         }
@@ -111,11 +117,11 @@ internal sealed class GatewayStream(Exchange exchange, EtcdMethod method, long m
 
     // Nothing is an object without fields, for a method that needs one. What is no object is the parser's to refuse.
     private IMessage? ReadLast(in ReadOnlySequence<byte> rest) =>
-        ProtoJsonReader.IsBlank(rest) && method.RequestStreams ? null : Parse(rest);
+        ProtoJsonReader.IsBlank(rest) && served.Method.RequestStreams ? null : Parse(rest);
 
     private IMessage Parse(in ReadOnlySequence<byte> json)
     {
-        _hasRead = true;
-        return ProtoJsonReader.Read(json, method.RequestReader);
+        figures.Received(served);
+        return Request = ProtoJsonReader.Read(json, served.Method.RequestReader);
     }
 }

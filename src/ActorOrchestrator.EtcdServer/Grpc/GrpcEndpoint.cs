@@ -77,7 +77,7 @@ internal sealed class GrpcEndpoint(
             hasAnswered = true;
             metrics.ClientSent.Add(await reply.WriteFrameAsync(exchange.Output).ConfigureAwait(false));
             End(exchange, hasAnswered, default);
-            ledger.Ended(served, GrpcStatusCode.OK);
+            ledger.Ended(served, GrpcStatusCode.OK, life, request);
         }
         catch (Exception e)
         {
@@ -93,12 +93,12 @@ internal sealed class GrpcEndpoint(
     {
         exchange.AllowSilence();
         CallLife life = exchange.BeginLife(patience);
-        var stream = new GrpcStream(exchange, served.Method, _frames, life, metrics);
+        var stream = new GrpcStream(exchange, served, _frames, life, metrics);
         try
         {
             await services.StreamAsync(served.Method, stream, CallOf(exchange, life)).ConfigureAwait(false);
             End(exchange, stream.HasWritten, default);
-            ledger.Ended(served, GrpcStatusCode.OK);
+            ledger.Ended(served, GrpcStatusCode.OK, life);
         }
         catch (Exception e)
         {

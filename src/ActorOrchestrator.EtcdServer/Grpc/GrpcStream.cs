@@ -8,7 +8,8 @@ namespace ActorOrchestrator.EtcdServer.Grpc;
 
 /// <summary>The messages of a call over HTTP/2 with several of them.</summary>
 internal sealed class GrpcStream(
-    Exchange exchange, EtcdMethod method, GrpcFrameReader frames, CallLife life, ServerMetrics metrics) : IServerStream
+    Exchange exchange, ServedMethod served, GrpcFrameReader frames, CallLife life, ServerMetrics metrics)
+    : IServerStream
 {
     private readonly PipeReader _input = exchange.Input;
     private readonly PipeWriter _output = exchange.Output;
@@ -45,7 +46,8 @@ internal sealed class GrpcStream(
                     // What follows has not been looked at, so the next read does not wait.
                     seen = rest.Start;
                     metrics.ClientReceived.Add(GrpcFrameWriter.PrefixBytes + payload.Length);
-                    return method.RequestReader.ParseFrom(payload);
+                    metrics.Grpc.Received(served);
+                    return served.Method.RequestReader.ParseFrom(payload);
                 }
 
                 if (read.IsCompleted)
@@ -70,6 +72,7 @@ internal sealed class GrpcStream(
             HasWritten = true;
         }
 
+        metrics.Grpc.Sent(served);
         metrics.ClientSent.Add(reply.WriteFrameTo(_output));
     }
 

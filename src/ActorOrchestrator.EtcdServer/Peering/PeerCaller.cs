@@ -28,11 +28,12 @@ internal sealed class PeerCaller(Stream stream, ulong member, MemberCore core, P
     /// <exception cref="InvalidDataException">A frame is damaged or too large.</exception>
     public async Task RunAsync(CancellationTokenSource silence)
     {
+        Metrics.Figure received = setting.Metrics.Peers.Of(member).Received;
         long echoed = setting.Time.GetTimestamp();
         while (await stream.ReadAsync(_buffer.AsMemory(_filled), CancellationToken.None).ConfigureAwait(false)
             is > 0 and var count)
         {
-            setting.Metrics.PeerReceived.Add(count);
+            received.Add(count);
             _filled += count;
             Parse();
 

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Threading.Channels;
+using ActorOrchestrator.EtcdServer.Metrics;
 using ActorOrchestrator.EtcdServer.Peers;
 
 namespace ActorOrchestrator.EtcdServer.Peering;
@@ -27,6 +28,7 @@ internal sealed class PeerLink : IAsyncDisposable
     private readonly ulong _member;
     private readonly PeerNetwork _network;
     private readonly PeerSetting _setting;
+    private readonly PeerFigures.Peer _figures;
     private readonly Task _running;
     private long _bytes;
     private long _used;
@@ -35,6 +37,7 @@ internal sealed class PeerLink : IAsyncDisposable
     public PeerLink(ulong member, PeerNetwork network, PeerSetting setting)
     {
         (_member, _network, _setting) = (member, network, setting);
+        _figures = setting.Metrics.Peers.Of(member);
         _used = setting.Time.GetTimestamp();
         _running = Task.Run(RunAsync);
     }
@@ -50,6 +53,10 @@ internal sealed class PeerLink : IAsyncDisposable
         {
             Interlocked.Add(ref _bytes, PeerCodec.WeightOf(frame));
             _frames.Writer.TryWrite(frame);
+        }
+        else
+        {
+            _figures.SendFailures.Increment();
         }
     }
 
@@ -87,6 +94,7 @@ internal sealed class PeerLink : IAsyncDisposable
             }
             catch (Exception failure) when (PeerSockets.IsOfConnection(failure))
             {
+                _figures.SendFailures.Add(_stopped.IsCancellationRequested ? 0 : 1);
                 string why = silence.IsCancellationRequested ? "it does not answer"
                     : failure is EndOfStreamException ? "it has closed the connection"
                     : failure.Message.TrimEnd('.');
@@ -139,7 +147,7 @@ internal sealed class PeerLink : IAsyncDisposable
             await stream.ReadExactlyAsync(echo, CancellationToken.None).ConfigureAwait(false);
             if (BinaryPrimitives.ReadInt64LittleEndian(echo) is not 0 and var sent)
             {
-                _setting.Metrics.PeerRoundTrip.Add(_setting.Time.GetElapsedTime(sent));
+                _figures.RoundTrip.Add(_setting.Time.GetElapsedTime(sent));
             }
         }
     }
@@ -155,7 +163,7 @@ internal sealed class PeerLink : IAsyncDisposable
                 Write(frame, output);
             }
 
-            _setting.Metrics.PeerSent.Add(output.WrittenCount);
+            _figures.Sent.Add(output.WrittenCount);
             await stream.WriteAsync(output.WrittenMemory, CancellationToken.None).ConfigureAwait(false);
             output.ResetWrittenCount();
             output = output.Capacity > BufferBytesKept ? new() : output;
