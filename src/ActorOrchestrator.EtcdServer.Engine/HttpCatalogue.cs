@@ -14,7 +14,7 @@ internal static class HttpCatalogue
             "Check the exception in the log, and report it."),
         new(
             "AO-SRV-7202",
-            "The server cannot listen on a client address.",
+            "The server cannot listen on an address for clients or metrics.",
             "Another process is using the port, the machine does not have the address, or it is a host name.",
             "Give an IP address of this machine, or localhost, and a port that is free."),
         new(

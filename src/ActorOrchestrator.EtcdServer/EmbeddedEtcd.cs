@@ -34,7 +34,7 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
     }
 
     /// <summary>Where clients connect to; null if there is no socket.</summary>
-    public EtcdAddress? Address => _listener is null ? null : new EtcdAddress(_listener.Endpoints);
+    public EtcdAddress? Address => _listener is { Endpoints: [_, ..] endpoints } ? new EtcdAddress(endpoints) : null;
 
     /// <summary>Completes when the server has ended, by <see cref="DisposeAsync"/>.</summary>
     /// <exception cref="ServerException">
@@ -68,7 +68,7 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
             }
 
             Connect(parts, options.WhyAlone);
-            listener = options.ListenClientUrls.Count == 0
+            listener = options.ListenClientUrls.Count + options.ListenMetricsUrls.Count == 0
                 ? null
                 : await EtcdListener.StartAsync(
                     ServerParts.Listening(options) with { LastPorts = LastPorts(parts.Core) }, parts.Services,

@@ -29,6 +29,13 @@ public sealed class EtcdServerOptions
     /// <value>The default is a free port of the loopback interface. None: only clients in this process.</value>
     public IList<EtcdEndpoint> ListenClientUrls { get; } = [new EtcdEndpoint("127.0.0.1", 0, Tls: false)];
 
+    /// <summary>
+    /// Further addresses that serve <c>/metrics</c> and the health pages, and never the API. With <c>http</c> they need
+    /// no certificate; with <c>https</c> they are secured by <see cref="Tls"/>, as those of clients.
+    /// </summary>
+    /// <value>The default is none. The client addresses serve these pages in any case.</value>
+    public IList<EtcdEndpoint> ListenMetricsUrls { get; } = [];
+
     /// <summary>What clients are told to connect to.</summary>
     /// <value>The default is where the server listens.</value>
     public IList<string> AdvertiseClientUrls { get; } = [];
@@ -101,7 +108,7 @@ public sealed class EtcdServerOptions
     public TimeSpan ElectionTimeout { get; set; } = TimeSpan.FromSeconds(1);
 
     /// <summary>The minimum number of entries between two snapshots.</summary>
-    /// <value>The default is 10,000; 100 to 10,000,000.</value>
+    /// <value>The default is 10,000; 1 to 10,000,000.</value>
     public int SnapshotCount { get; set; } = 10_000;
 
     /// <summary>How large the store may become; beyond that, only deletes and compactions are accepted.</summary>
@@ -178,6 +185,11 @@ public sealed class EtcdServerOptions
     /// </remarks>
     /// <value>The default is false.</value>
     public bool ForceNewCluster { get; set; }
+
+    /// <summary>Requests that take longer are logged, at most one each second. Streams and the waits for a lock or an
+    /// election are not.</summary>
+    /// <value>The default is 300 milliseconds; more than zero, and at most 1 day.</value>
+    public TimeSpan WarningUnaryRequestDuration { get; set; } = Grpc.CallLedger.DefaultSlowCall;
 
     /// <summary>The clock and the timers.</summary>
     /// <value>The default is the system clock; simulations pass a virtual one.</value>

@@ -32,14 +32,18 @@ internal static class OptionsCheck
             Between(nameof(options.AuthTokenTtl), options.AuthTokenTtl, Time(1), Time(365 * 86_400)),
             Between(nameof(options.CorruptCheckTime), options.CorruptCheckTime, Time(0), Time(365 * 86_400)),
             Between(nameof(options.CompactHashCheckTime), options.CompactHashCheckTime, Time(0.1), Time(365 * 86_400)),
-            Between(nameof(options.SnapshotCount), options.SnapshotCount, 100, 10_000_000),
+            Between(nameof(options.SnapshotCount), options.SnapshotCount, 1, 10_000_000),
             Between(nameof(options.BcryptCost), options.BcryptCost, 4, 31),
+            Between(
+                nameof(options.WarningUnaryRequestDuration), options.WarningUnaryRequestDuration,
+                TimeSpan.FromTicks(1), Time(86_400)),
             Between(nameof(options.MaxTxnOps), options.MaxTxnOps, 1, 1_000_000),
             Between(nameof(options.MaxRequestBytes), options.MaxRequestBytes, 1 << 10, 1 << 30),
             Between(nameof(options.AutoCompactionRetention), options.AutoCompactionRetention, 0, 1L << 40),
             Wrong(
                 nameof(options.Tls), "nothing",
-                options.Tls is not null || !options.ListenClientUrls.Any(endpoint => endpoint.Tls),
+                options.Tls is not null
+                    || !options.ListenClientUrls.Concat(options.ListenMetricsUrls).Any(endpoint => endpoint.Tls),
                 "certificates, since an address is https", "new EtcdServerTlsOptions(\"server.crt\", \"server.key\")"),
             Wrong(
                 nameof(options.Tls), "ClientCertAuth without TrustedCaFile",

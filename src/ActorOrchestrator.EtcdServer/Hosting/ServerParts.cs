@@ -96,14 +96,16 @@ internal sealed record ServerParts(
         {
             MaxRequestBytes = options.MaxRequestBytes,
         });
-        return new(
-            core, services, new MemberState(core, metrics, quota), new CallLedger(metrics, options.Log), network);
+        var ledger = new CallLedger(metrics, options.Log) { SlowCall = options.WarningUnaryRequestDuration };
+        return new(core, services, new MemberState(core, metrics, quota), ledger, network);
     }
 
     /// <summary>How clients are served.</summary>
     public static ListenerOptions Listening(EtcdServerOptions options) => new()
     {
         Addresses = [.. options.ListenClientUrls],
+        MetricsAddresses = [.. options.ListenMetricsUrls],
+        SlowCall = options.WarningUnaryRequestDuration,
         Time = options.Time ?? Clock,
         Tls = options.Tls is { } tls ? Securing(tls) : null,
         MaxRequestBytes = options.MaxRequestBytes,

@@ -6,6 +6,9 @@ namespace ActorOrchestrator.EtcdServer.Http;
 /// <summary>What the server tells about who may come in.</summary>
 internal static partial class AccessLog
 {
+    [LoggerMessage(7050, LogLevel.Information, "Serving metrics and health on {Address}.")]
+    public static partial void ServingMetrics(ILogger log, EtcdEndpoint address);
+
     [LoggerMessage(7205, LogLevel.Warning, "{Code} The client at {Client} was rejected: {Why}.")]
     public static partial void Refused(ILogger log, string code, IPEndPoint? client, string why);
 

@@ -10,6 +10,7 @@ namespace ActorOrchestrator.EtcdServer.Http;
 /// <summary>Accepts the connections of one address, and sends each to where its version of HTTP is spoken.</summary>
 /// <param name="listener">Bound.</param>
 /// <param name="certificates">For an address with TLS; null for one without.</param>
+/// <param name="isForMetrics">Whether it serves only metrics and health.</param>
 /// <param name="http1">Where connections go that speak HTTP/1.1.</param>
 /// <param name="http2">Where connections go that speak HTTP/2.</param>
 /// <param name="places">One for each connection that may be open; more wait to be accepted.</param>
@@ -19,6 +20,7 @@ namespace ActorOrchestrator.EtcdServer.Http;
 internal sealed partial class ClientPort(
     IConnectionListener listener,
     ServerCertificates? certificates,
+    bool isForMetrics,
     ConnectionQueue http1,
     ConnectionQueue http2,
     SemaphoreSlim places,
@@ -33,7 +35,8 @@ internal sealed partial class ClientPort(
     private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(100);
 
     private readonly Entrance _entrance = new(
-        IsSecure: certificates is not null, IPAddress.IsLoopback(((IPEndPoint)listener.EndPoint).Address));
+        IsSecure: certificates is not null, IPAddress.IsLoopback(((IPEndPoint)listener.EndPoint).Address),
+        isForMetrics);
 
     private readonly CancellationTokenSource _stopped = new();
     private Task _accepting = Task.CompletedTask;

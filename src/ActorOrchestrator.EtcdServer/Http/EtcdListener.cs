@@ -16,6 +16,9 @@ internal sealed class EtcdListener : IAsyncDisposable
     /// </summary>
     private const int Overhead = 512 * 1024;
 
+    // Monitors have places of their own: a probe that waits behind clients gets a busy member killed.
+    private const int MonitorsMax = 1_000;
+
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _stopping;
     private readonly ImmutableArray<ClientPort> _ports;
@@ -33,11 +36,19 @@ internal sealed class EtcdListener : IAsyncDisposable
         _ports = ports;
         _kestrel = kestrel;
         _stopping = stopping;
-        Endpoints = [.. options.Addresses.Zip(ports, (address, port) => address with { Port = port.Port })];
+        ImmutableArray<EtcdEndpoint> taken =
+        [
+            .. options.Addresses.Concat(options.MetricsAddresses)
+                .Zip(ports, (address, port) => address with { Port = port.Port }),
+        ];
+        (Endpoints, MetricsEndpoints) = (taken[..options.Addresses.Length], taken[options.Addresses.Length..]);
     }
 
     /// <summary>Where clients are served, with the ports that were taken.</summary>
     public ImmutableArray<EtcdEndpoint> Endpoints { get; }
+
+    /// <summary>Where only metrics and health are served, with the ports that were taken.</summary>
+    public ImmutableArray<EtcdEndpoint> MetricsEndpoints { get; }
 
     /// <summary>Starts to listen.</summary>
     /// <exception cref="ServerException">An address or a certificate cannot be used.</exception>
@@ -54,21 +65,22 @@ internal sealed class EtcdListener : IAsyncDisposable
         FrontDoor door = MakeDoor(options, services, state, refused, log, stopping.Token);
         await kestrel.StartAsync(door, CancellationToken.None).ConfigureAwait(false);
 
-        var places = new SemaphoreSlim(OpenFiles.ConnectionsMax(options.MaxConnections, OpenFiles.Limit()));
+        (SemaphoreSlim clients, SemaphoreSlim monitors) = Places(options);
         var ports = new List<ClientPort>();
         try
         {
             SocketTransportFactory sockets = KestrelSetup.CreateSockets(log);
-            foreach ((int i, EtcdEndpoint address) in options.Addresses.Index())
+            foreach ((int i, EtcdEndpoint address) in options.Addresses.Concat(options.MetricsAddresses).Index())
             {
-                int last = address.Port == 0 ? options.LastPorts.ElementAtOrDefault(i) : 0;
+                bool isForMetrics = i >= options.Addresses.Length;
+                int last = address.Port == 0 && !isForMetrics ? options.LastPorts.ElementAtOrDefault(i) : 0;
                 IConnectionListener listener =
                     (last == 0 ? null : await TryBindAsync(sockets, address with { Port = last }, certificates)
                         .ConfigureAwait(false))
                     ?? await BindAsync(sockets, address, certificates).ConfigureAwait(false);
                 ports.Add(new ClientPort(
-                    listener, address.Tls ? certificates : null, http1, http2, places, options.Time, refused,
-                    log));
+                    listener, address.Tls ? certificates : null, isForMetrics, http1, http2,
+                    isForMetrics ? monitors : clients, options.Time, refused, log));
             }
         }
         catch
@@ -84,14 +96,7 @@ internal sealed class EtcdListener : IAsyncDisposable
         }
 
         var started = new EtcdListener(options, [.. ports], kestrel, stopping);
-        if (options.Tls?.ClientCaFile is not null)
-        {
-            foreach (EtcdEndpoint open in started.Endpoints.Where(endpoint => !endpoint.Tls))
-            {
-                AccessLog.Open(log, "AO-SRV-7206", open);
-            }
-        }
-
+        started.Announce(log, needsCertificates: options.Tls?.ClientCaFile is not null);
         return started;
     }
 
@@ -107,6 +112,27 @@ internal sealed class EtcdListener : IAsyncDisposable
 
     /// <summary>Stops at once.</summary>
     public ValueTask DisposeAsync() => new(StopAsync(TimeSpan.Zero));
+
+    private static (SemaphoreSlim Clients, SemaphoreSlim Monitors) Places(ListenerOptions options)
+    {
+        int wanted = options.MetricsAddresses.IsEmpty ? 0 : MonitorsMax;
+        int all = OpenFiles.ConnectionsMax(options.MaxConnections + wanted, OpenFiles.Limit());
+        int monitors = Math.Min(wanted, (all / 10) + 1);
+        return (new(Math.Min(options.MaxConnections, all - monitors)), new(monitors));
+    }
+
+    private void Announce(ILogger log, bool needsCertificates)
+    {
+        foreach (EtcdEndpoint open in Endpoints.Where(endpoint => needsCertificates && !endpoint.Tls))
+        {
+            AccessLog.Open(log, "AO-SRV-7206", open);
+        }
+
+        foreach (EtcdEndpoint address in MetricsEndpoints)
+        {
+            AccessLog.ServingMetrics(log, address);
+        }
+    }
 
     private async Task StopOnceAsync(TimeSpan deadline)
     {
@@ -126,7 +152,7 @@ internal sealed class EtcdListener : IAsyncDisposable
         CancellationToken stopping)
     {
         var healthy = new HealthServices(services, state, options.Time);
-        var ledger = new CallLedger(state.Metrics, log);
+        var ledger = new CallLedger(state.Metrics, log) { SlowCall = options.SlowCall };
         long maxMessageBytes = (long)options.MaxRequestBytes + Overhead;
         return new FrontDoor(
             options,

@@ -44,6 +44,12 @@ internal sealed class FrontDoor(
     /// <inheritdoc/>
     public Task ProcessRequestAsync(Exchange context)
     {
+        // No data is served there, so any name will do: probes and scrapers call it by all kinds of them.
+        if (!options.MetricsAddresses.IsEmpty && context.Entrance.IsForMetrics)
+        {
+            return pages.ServeMonitorAsync(context);
+        }
+
         string? contentType = context.Request.Headers.ContentType;
         if (GrpcHeaders.IsGrpc(contentType))
         {

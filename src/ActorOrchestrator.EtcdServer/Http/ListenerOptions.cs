@@ -6,8 +6,14 @@ namespace ActorOrchestrator.EtcdServer.Http;
 /// <summary>Where clients are served, and how.</summary>
 internal sealed record ListenerOptions
 {
-    /// <summary>At least one. The host is an IP address, or <c>localhost</c>; port 0 takes a free one.</summary>
+    /// <summary>The host is an IP address, or <c>localhost</c>; port 0 takes a free one.</summary>
     public required ImmutableArray<EtcdEndpoint> Addresses { get; init; }
+
+    /// <summary>Further ones, which serve only metrics and health.</summary>
+    public ImmutableArray<EtcdEndpoint> MetricsAddresses { get; init; } = [];
+
+    /// <summary>Calls that take longer are logged.</summary>
+    public TimeSpan SlowCall { get; init; } = Grpc.CallLedger.DefaultSlowCall;
 
     /// <summary>For each address with port 0 the port that it had last, which clients may remember; 0 for none. None at
     /// all if there was no last time.</summary>

@@ -14,10 +14,16 @@ internal sealed class Pages(HealthPages health, IServerState state, string versi
         + $"\"storage\":\"{EtcdVersion.MinorOf(version)}\"}}";
 
     /// <summary>Serves a request whose path is none of gRPC and none of the gateway.</summary>
-    public Task ServeAsync(Exchange exchange)
+    public Task ServeAsync(Exchange exchange) =>
+        ServeAsync(exchange, exchange.Request.Path is "/version" || IsForMonitors(exchange.Request.Path));
+
+    /// <summary>Serves any request to an address that has only metrics and health.</summary>
+    public Task ServeMonitorAsync(Exchange exchange) => ServeAsync(exchange, IsForMonitors(exchange.Request.Path));
+
+    private static bool IsForMonitors(string path) => path is "/metrics" || HealthPages.IsOne(path);
+
+    private Task ServeAsync(Exchange exchange, bool isKnown)
     {
-        string path = exchange.Request.Path;
-        bool isKnown = path is "/version" or "/metrics" || HealthPages.IsOne(path);
         if (!isKnown)
         {
             return exchange.AnswerAsync(StatusCodes.Status404NotFound, "404 page not found\n");
@@ -28,7 +34,7 @@ internal sealed class Pages(HealthPages health, IServerState state, string versi
             return exchange.RefuseMethodAsync(HttpMethods.Get);
         }
 
-        switch (path)
+        switch (exchange.Request.Path)
         {
             case "/version":
                 return exchange.AnswerAsync(StatusCodes.Status200OK, _versionPage, Json);
