@@ -1,4 +1,6 @@
 using ActorOrchestrator.Cli;
+using ActorOrchestrator.Cli.Serving;
 
 using var interrupts = new Interrupts();
-return await Ao.RunAsync(args, Shell.OfThisProcess(TimeProvider.System), interrupts.Stop);
+string[] words = ServerProcess.IsNameOfProcess() ? [ServerProcess.Verb, .. args] : args;
+return await Ao.RunAsync(words, Shell.OfThisProcess(TimeProvider.System), interrupts.Stop);

@@ -127,10 +127,7 @@ internal static class CommandTree
             string? end = parseResult.CommandResult.Command switch
             {
                 RootCommand => null,
-                EtcdVerb verb => "Example:\n"
-                    + $"  {verb.Example}\n\n"
-                    + "It accepts all etcd flags, and variables such as ETCD_NAME. Those that do not apply are ignored "
-                    + "with a warning.",
+                EtcdVerb verb => $"Example:\n  {verb.Example}\n\n{EtcdVerb.Notes}",
                 Verb verb => $"Example:\n  {verb.Example}\n\nType ao --help for the options common to all verbs.",
                 _ => "Type --help after one of them for its options and an example.",
             };

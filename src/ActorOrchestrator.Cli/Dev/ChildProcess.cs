@@ -60,6 +60,14 @@ internal sealed class ChildProcess : IAsyncDisposable
             RedirectStandardOutput = true,
             UseShellExecute = false,
         };
+
+        // They are meant for another etcd of this machine. With them, the one started here would serve that one's data,
+        // take its port, or keep its greeting from the log that is read here.
+        foreach (string name in info.Environment.Keys.Where(IsForAnotherEtcd).ToArray())
+        {
+            info.Environment.Remove(name);
+        }
+
         return new ChildProcess(new Process { StartInfo = info }, patience, time, greeting);
     }
 
@@ -100,6 +108,10 @@ internal sealed class ChildProcess : IAsyncDisposable
         _watchdog.Dispose();
         _process.Dispose();
     }
+
+    private static bool IsForAnotherEtcd(string variable) =>
+        variable is "ETCD_CONFIG_FILE" or "ETCD_LISTEN_METRICS_URLS" or Serving.ServiceManager.Variable
+        || variable.StartsWith("ETCD_LOG", StringComparison.Ordinal);
 
     private void OnLine(string? line)
     {

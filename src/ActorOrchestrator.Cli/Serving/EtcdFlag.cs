@@ -13,4 +13,11 @@ internal sealed record EtcdFlag(string Name, string? Value, string? What, Action
 
     /// <summary>Whether it counts only among several members.</summary>
     public bool IsForPeers { get; init; }
+
+    /// <summary>Whether it asks for something that is not here, unless it is empty or switched off.</summary>
+    public bool IsRefused { get; init; }
+
+    /// <summary>Whether an invalid value is ignored with a warning: the store does not depend on the flag, and earlier
+    /// releases started with any value.</summary>
+    public bool IsLenient { get; init; }
 }

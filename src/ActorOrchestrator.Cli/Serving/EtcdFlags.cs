@@ -6,6 +6,15 @@ namespace ActorOrchestrator.Cli.Serving;
 /// <summary>The flags of etcd 3.4 to 3.6, so that whatever starts an etcd can start this one.</summary>
 internal static class EtcdFlags
 {
+    /// <summary>The flag that names a file with all others.</summary>
+    public const string ConfigFile = "config-file";
+
+    /// <summary>The flag that asks for the version, and starts nothing.</summary>
+    public const string Version = "version";
+
+    /// <summary>The flag that checks the others, and starts nothing.</summary>
+    public const string DryRun = "dry-run";
+
     private const string Experimental = "experimental-";
 
     /// <summary>All that mean something here. Help shows them in this order.</summary>
@@ -18,6 +27,9 @@ internal static class EtcdFlags
             "listen-client-urls", "URL,…", "The URLs to listen on for clients; http://localhost:2379 by default.",
             (s, v) => s.ClientUrls = Endpoints(v)),
         new("listen-client-http-urls", "URL,…", null, (s, v) => s.HttpUrls = Endpoints(v)),
+        new(
+            "listen-metrics-urls", "URL,…", "Further URLs that serve only /metrics and the health pages.",
+            (s, v) => s.MetricsUrls = v is "" ? [] : Endpoints(v)),
         new(
             "advertise-client-urls", "URL,…", "The URLs advertised to clients; the listen URLs by default.",
             (s, v) => s.AdvertisedUrls = Urls(v)),
@@ -44,7 +56,7 @@ internal static class EtcdFlags
             (s, v) => s.Options.ElectionTimeout = TimeSpan.FromMilliseconds(Number(v, 50, 50_000))),
         new(
             "snapshot-count", "N", "Minimum entries between snapshots; 10000 by default.",
-            (s, v) => s.Options.SnapshotCount = (int)Number(v, 100, 10_000_000)),
+            (s, v) => s.Options.SnapshotCount = v is "0" ? s.Options.SnapshotCount : (int)Number(v, 1, 10_000_000)),
         new(
             "quota-backend-bytes", "N", "Maximum size of the store; 2 GiB by default, -1 for no limit.",
             (s, v) => s.Options.QuotaBackendBytes = Number(v, -1, 1L << 40)),
@@ -62,8 +74,9 @@ internal static class EtcdFlags
             (s, v) => s.Options.MaxRequestBytes = (int)Number(v, 1 << 10, 1 << 30)),
         new(
             "watch-progress-notify-interval", "TIME", "How often idle watches get progress notices; 10m by default.",
-            (s, v) => s.Options.WatchProgressNotifyInterval =
-                Duration(v, TimeSpan.FromMilliseconds(100), TimeSpan.FromDays(1))),
+            (s, v) => s.Options.WatchProgressNotifyInterval = IsZero(v)
+                ? s.Options.WatchProgressNotifyInterval
+                : Duration(v, TimeSpan.FromMilliseconds(100), TimeSpan.FromDays(1))),
         new(
             "initial-corrupt-check", null, "Compares data with the other members before serving; on by default.",
             (s, v) => s.Options.InitialCorruptCheck = Switch(v)),
@@ -77,6 +90,9 @@ internal static class EtcdFlags
             "compact-hash-check-time", "TIME", "The least time between two such comparisons; 1m by default.",
             (s, v) => s.Options.CompactHashCheckTime =
                 Duration(v, TimeSpan.FromMilliseconds(100), TimeSpan.FromDays(365))),
+        new(
+            "feature-gates", "NAME=BOOL,…", "InitialCorruptCheck and CompactHashCheck; other gates are ignored.",
+            SetGates) { IsLenient = true },
         new("cert-file", "FILE", "PEM file with the certificate, for https.", (s, v) => s.Tls.CertFile = Text(v)),
         new("key-file", "FILE", "PEM file with its key.", (s, v) => s.Tls.KeyFile = Text(v)),
         new(
@@ -97,7 +113,9 @@ internal static class EtcdFlags
         new(
             "auth-token-ttl", "SECONDS", "How long a token lives after its last use; 300 by default.",
             (s, v) => s.Options.AuthTokenTtl = TimeSpan.FromSeconds(Number(v, 1, 31_536_000))),
-        new("bcrypt-cost", "N", "The cost of hashing new passwords, 4 to 31; 10 by default.", SetBcryptCost),
+        new(
+            "bcrypt-cost", "N", "The cost of hashing new passwords, 4 to 31; 10 by default.",
+            (s, v) => s.Options.BcryptCost = (int)Number(v, 4, 31)) { IsLenient = true },
         new(
             "force-new-cluster", null, "Makes this member the only one of a new cluster, with all its data.",
             (s, v) => s.Options.ForceNewCluster = Switch(v)),
@@ -110,7 +128,29 @@ internal static class EtcdFlags
         new(
             "unsafe-no-fsync", null, "Does not wait for the disk: a power cut loses acknowledged writes.",
             (s, v) => s.Options.Durability = Switch(v) ? Durability.None : Durability.Fsync),
-        new("dry-run", null, null, (s, v) => s.IsDryRun = Switch(v)),
+        new(
+            "log-level", "LEVEL", "debug, info, warn, error, panic or fatal; info by default.",
+            (s, v) => s.Log.Level = LogSetting.LevelOf(v)) { IsLenient = true },
+        new(
+            "log-format", "FORMAT", "json or console, as etcd writes them; plain lines by default.",
+            (s, v) => s.Log.NamedFormat = OneOf(v, "json", "console") == 0 ? LogFormat.Json : LogFormat.Console)
+        { IsLenient = true },
+        new(
+            "logger", "NAME", "zap writes JSON, unless --log-format is given.",
+            (s, v) => s.Log.IsZap = OneOf(v, "zap", "capnslog") == 0) { IsLenient = true },
+        new(
+            "log-outputs", "OUTPUT,…", "stderr, stdout, or files to append to; stderr by default.",
+            (s, v) => s.Log.Outputs = Names(v)),
+        new(
+            "warning-unary-request-duration", "TIME", "Requests that take longer are logged; 300ms by default.",
+            (s, v) => s.Options.WarningUnaryRequestDuration = IsZero(v)
+                ? s.Options.WarningUnaryRequestDuration
+                : Duration(v, TimeSpan.FromTicks(1), TimeSpan.FromDays(1))) { IsLenient = true },
+        new(
+            ConfigFile, "FILE", "etcd's YAML file; all other flags and variables are then ignored.",
+            (s, v) => s.ConfigFile = v is "" ? null : v),
+        new(Version, null, "Shows the version of etcd whose API is served.", (s, v) => s.AsksVersion = Switch(v)),
+        new(DryRun, null, "Checks the flags, and starts nothing.", (s, v) => s.IsDryRun = Switch(v)),
     ];
 
     /// <summary>All flags.</summary>
@@ -125,16 +165,36 @@ internal static class EtcdFlags
         return All.FirstOrDefault(flag => flag.Name.Equals(bare, StringComparison.Ordinal));
     }
 
-    // As etcd, which starts with the default then.
-    private static void SetBcryptCost(ServerSetting setting, string value)
+    /// <summary>What the help says below the flags that have an effect.</summary>
+    public static ImmutableArray<string> Notes() =>
+    [
+        "Each flag can also be a variable, such as ETCD_NAME. Started under the name etcd, ao is this verb.",
+        $"Ignored, with a warning: {NamesOf(flag => flag.Set is null)}.",
+        $"Refused, except with etcd's default: "
+            + $"{NamesOf(flag => flag is { IsRefused: true, IsForPeers: false })}.",
+        $"Refused among several members: {NamesOf(flag => flag is { IsRefused: true, IsForPeers: true })}.",
+        "Absent: Unix sockets, http and https on one port, etcd gateway, etcd grpc-proxy, /debug/vars.",
+    ];
+
+    private static string NamesOf(Func<EtcdFlag, bool> isMeant) =>
+        string.Join(", ", All.Where(isMeant).Select(flag => $"--{flag.Name}").Order(StringComparer.Ordinal));
+
+    private static void SetGates(ServerSetting setting, string value)
     {
-        try
+        foreach ((string gate, bool isOn) in Gates(value))
         {
-            setting.Options.BcryptCost = (int)Number(value, 4, 31);
-        }
-        catch (FormatException wrong)
-        {
-            setting.Warnings.Add($"--bcrypt-cost={value} is ignored. {wrong.Message}");
+            switch (gate)
+            {
+                case "InitialCorruptCheck":
+                    setting.Options.InitialCorruptCheck = isOn;
+                    break;
+                case "CompactHashCheck":
+                    setting.Options.CompactHashCheckEnabled = isOn;
+                    break;
+                default:
+                    setting.Ignored.Add($"the feature gate {gate}");
+                    break;
+            }
         }
     }
 }

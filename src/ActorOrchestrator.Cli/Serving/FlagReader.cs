@@ -2,8 +2,9 @@ using ActorOrchestrator.Cli.Grammar;
 
 namespace ActorOrchestrator.Cli.Serving;
 
-/// <summary>From the words behind <c>ao etcd</c>, and etcd's variables, to a setting with all that is wrong with it.
-/// Pure.</summary>
+/// <summary>From the words behind <c>ao etcd</c>, etcd's variables and its file, to a setting with all that is wrong
+/// with it. Pure.</summary>
+/// <remarks>A flag counts more than a variable. As in etcd, a file counts instead of both.</remarks>
 internal sealed class FlagReader
 {
     /// <summary>What the names of etcd's variables begin with.</summary>
@@ -11,7 +12,7 @@ internal sealed class FlagReader
 
     private readonly ServerSetting _setting = new();
     private readonly HashSet<EtcdFlag> _typed = [];
-    private readonly List<string> _ignored = [];
+    private readonly List<FlagValue> _values = [];
 
     private FlagReader()
     {
@@ -19,11 +20,19 @@ internal sealed class FlagReader
 
     /// <summary>Reads them.</summary>
     /// <param name="words">What was typed: <c>--x=y</c>, <c>--x y</c>, each also with one dash.</param>
-    /// <param name="variables">Those whose names begin with <see cref="Variables"/>. A flag counts more.</param>
+    /// <param name="variables">Those whose names begin with <see cref="Variables"/>.</param>
+    /// <param name="open">Opens the file of <c>--config-file</c>.</param>
     public static ServerSetting Read(
-        ImmutableArray<string> words, IEnumerable<KeyValuePair<string, string>> variables)
+        ImmutableArray<string> words, IEnumerable<KeyValuePair<string, string>> variables,
+        Func<string, TextReader> open)
     {
         var reader = new FlagReader();
+        if (words is [("gateway" or "grpc-proxy") and var command, ..])
+        {
+            reader._setting.Errors.Add($"There is no {command} here. Use that of etcd, or connect to the members.");
+            return reader._setting;
+        }
+
         for (int at = 0; at < words.Length;)
         {
             at = reader.ReadFlag(words, at);
@@ -34,14 +43,31 @@ internal sealed class FlagReader
             reader.ReadVariable(name, value);
         }
 
-        ServerSetting setting = reader._setting;
-        if (reader._ignored.Count > 0)
+        reader.TakeAll(open);
+        reader._setting.Complete();
+        return reader._setting;
+    }
+
+    private static bool IsCommand(FlagValue value) =>
+        value.Flag.Name is EtcdFlags.ConfigFile or EtcdFlags.Version or EtcdFlags.DryRun;
+
+    private void TakeAll(Func<string, TextReader> open)
+    {
+        _values.FindAll(IsCommand).ForEach(Take);
+        _values.RemoveAll(IsCommand);
+        if (_setting.ConfigFile is not { } path)
         {
-            setting.Warnings.Add($"Ignored, not applicable to this server: {string.Join(", ", reader._ignored)}.");
+            _values.ForEach(Take);
+            return;
         }
 
-        setting.Complete();
-        return setting;
+        if (_values.Count > 0)
+        {
+            string ignored = string.Join(", ", _values.Select(value => value.Said));
+            _setting.Warnings.Add($"Ignored, since only {path} counts: {ignored}.");
+        }
+
+        ConfigFile.Read(path, open, _setting).FindAll(value => !IsCommand(value)).ForEach(Take);
     }
 
     private static bool IsFlag(string word) => word is ['-', _, ..];
@@ -68,11 +94,11 @@ internal sealed class FlagReader
         _typed.Add(flag);
         if (parts is [_, var value])
         {
-            Take(flag, said, value);
+            _values.Add(new(flag, said, value));
         }
         else if (flag.IsSwitch)
         {
-            Take(flag, said, "true");
+            _values.Add(new(flag, said, "true"));
         }
         else if (next is null)
         {
@@ -80,7 +106,7 @@ internal sealed class FlagReader
         }
         else
         {
-            Take(flag, said, next);
+            _values.Add(new(flag, said, next));
             return at + 1;
         }
 
@@ -95,10 +121,10 @@ internal sealed class FlagReader
         }
 
         string name = variable[Variables.Length..].ToLowerInvariant().Replace('_', '-');
-        if (EtcdFlags.Find(name) is not { } flag)
+        if (EtcdFlags.Find(name) is not { Name: not EtcdFlags.Version } flag)
         {
-            // Other programs have variables that begin so, too.
-            _setting.Warnings.Add($"{variable} is ignored: there is no flag --{name}.");
+            // Other programs have variables that begin so, too: images and installers set ETCD_VERSION.
+            _setting.Warnings.Add($"{variable} is ignored: there is no setting --{name}.");
         }
         else if (_typed.Contains(flag))
         {
@@ -106,26 +132,37 @@ internal sealed class FlagReader
         }
         else
         {
-            Take(flag, variable, value);
+            _values.Add(new(flag, variable, value));
         }
     }
 
-    private void Take(EtcdFlag flag, string said, string value)
+    private void Take(FlagValue value)
     {
+        (EtcdFlag flag, string said, string text) = value;
         if (flag.Set is null)
         {
-            _ignored.Add(said);
+            _setting.Ignored.Add(said);
             return;
         }
 
         try
         {
-            flag.Set(_setting, value);
+            flag.Set(_setting, text);
+        }
+        catch (FormatException wrong) when (flag.IsLenient)
+        {
+            _setting.Warnings.Add($"{said}={text} is invalid, and ignored. {wrong.Message}");
         }
         catch (FormatException wrong)
         {
             List<string> faults = flag.IsForPeers ? _setting.Cluster.Obstacles : _setting.Errors;
-            faults.Add($"{said}={value} is invalid. {wrong.Message}");
+            faults.Add($"{said}={text} is invalid. {wrong.Message}");
         }
     }
 }
+
+/// <summary>What a flag, a variable or a line of a file says.</summary>
+/// <param name="Flag">Which flag it stands for.</param>
+/// <param name="Said">How and where it was spelled, for messages.</param>
+/// <param name="Text">Its value, as the flag would have it.</param>
+internal sealed record FlagValue(EtcdFlag Flag, string Said, string Text);

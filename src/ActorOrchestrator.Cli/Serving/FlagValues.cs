@@ -23,10 +23,20 @@ internal static class FlagValues
 
     /// <summary>A duration in its bounds.</summary>
     public static TimeSpan Duration(string value, TimeSpan first, TimeSpan last) =>
-        Durations.Parse(value) is var duration && duration >= first && duration <= last
+        (IsZero(value) ? TimeSpan.Zero : Durations.Parse(value)) is var duration
+            && duration >= first && duration <= last
             ? duration
             : throw new FormatException(string.Create(
                 CultureInfo.InvariantCulture, $"Allowed: {first.TotalMilliseconds}ms to {last.TotalHours}h."));
+
+    /// <summary>Whether a duration is none, which Go also takes without a unit.</summary>
+    public static bool IsZero(string duration) => duration is "0" or "0s";
+
+    /// <summary>Features, each with whether it is on.</summary>
+    public static ImmutableArray<(string Gate, bool IsOn)> Gates(string value) => [.. Names(value).Select(gate =>
+        gate.Split('=', 2, StringSplitOptions.TrimEntries) is [{ Length: > 0 } name, var isOn]
+            ? (name, Switch(isOn))
+            : throw new FormatException("Allowed: names with true or false, such as InitialCorruptCheck=true."))];
 
     /// <summary>On or off, as Go reads it.</summary>
     public static bool Switch(string value) => value switch

@@ -9,20 +9,23 @@ internal static class ForeignFlags
     [
         "backend-batch-interval", "backend-batch-limit", "backend-bbolt-freelist-type",
         "bootstrap-defrag-threshold-megabytes", "client-cert-file", "client-key-file",
-        "compaction-batch-limit", "compaction-sleep-interval", "discovery-fallback",
-        "discovery-proxy", "discovery-srv-name", "distributed-tracing-address", "distributed-tracing-instance-id",
+        "compaction-batch-limit", "compaction-sleep-interval", "discovery-cacert", "discovery-cert",
+        "discovery-dial-timeout", "discovery-fallback", "discovery-keepalive-time", "discovery-keepalive-timeout",
+        "discovery-key", "discovery-password", "discovery-proxy", "discovery-request-timeout", "discovery-srv-name",
+        "discovery-token", "discovery-user", "distributed-tracing-address", "distributed-tracing-instance-id",
         "distributed-tracing-sampling-rate", "distributed-tracing-service-name", "downgrade-check-time",
-        "feature-gates", "grpc-keepalive-interval", "grpc-keepalive-min-time", "grpc-keepalive-timeout", "log-format",
-        "log-level", "log-outputs", "log-package-levels", "log-rotation-config-json", "logger",
+        "grpc-keepalive-interval", "grpc-keepalive-min-time", "grpc-keepalive-timeout", "log-package-levels",
+        "log-rotation-config-json",
         "max-concurrent-streams", "max-snapshots", "max-wals", "metrics", "proxy-dial-timeout", "proxy-failure-wait",
         "proxy-read-timeout", "proxy-refresh-interval", "proxy-write-timeout", "raft-read-timeout",
         "raft-write-timeout", "self-signed-cert-validity", "snapshot-catchup-entries", "v2-deprecation",
-        "wait-cluster-ready-timeout", "wal-dir", "warning-apply-duration", "warning-unary-request-duration",
+        "wait-cluster-ready-timeout", "wal-dir", "warning-apply-duration",
     ];
 
     private static readonly ImmutableArray<string> Switches =
     [
-        "debug", "enable-distributed-tracing", "enable-grpc-gateway",
+        "debug", "disable-log-sampling", "discovery-insecure-skip-tls-verify", "discovery-insecure-transport",
+        "enable-distributed-tracing", "enable-grpc-gateway",
         "enable-lease-checkpoint", "enable-lease-checkpoint-persist", "enable-log-rotation", "enable-pprof",
         "initial-election-tick-advance", "memory-mlock", "peer-skip-client-san-verification",
         "pre-vote", "socket-reuse-address", "socket-reuse-port", "stop-grpc-service-on-defrag",
@@ -43,14 +46,11 @@ internal static class ForeignFlags
         OnlySwitchedOff("auto-tls", "Certificates are not generated: pass --cert-file and --key-file."),
         Only("client-cert-allowed-hostname", "", "Names in client certificates are not checked."),
         Only("client-crl-file", "", "Certificate revocation lists are not supported."),
-        Only("config-file", "", "Configuration files are not supported: pass the settings as flags."),
         Only("discovery", "", NoDiscovery),
         Only("discovery-endpoints", "", NoDiscovery),
         Only("discovery-srv", "", NoDiscovery),
         OnlySwitchedOff("enable-v2", "The v2 API is not supported."),
         Only("enable-v2v3", "", "The v2 API is not supported."),
-        new("listen-metrics-urls", "URL,…", null, (s, _) => s.Warnings.Add(
-            "--listen-metrics-urls is ignored: /metrics and /health are served on the client URLs.")),
         Only("proxy", "off", "Proxy mode is not supported."),
     ];
 
@@ -61,7 +61,8 @@ internal static class ForeignFlags
         {
             throw new FormatException(why);
         }
-    });
+    })
+    { IsRefused = true };
 
     /// <summary>A switch that is refused when it is on.</summary>
     public static EtcdFlag OnlySwitchedOff(string name, string why) => new(name, null, null, (_, value) =>
@@ -70,5 +71,6 @@ internal static class ForeignFlags
         {
             throw new FormatException(why);
         }
-    });
+    })
+    { IsRefused = true };
 }

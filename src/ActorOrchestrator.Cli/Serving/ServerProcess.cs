@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.EtcdServer.Hosting;
@@ -16,12 +17,23 @@ internal static class ServerProcess
     /// <summary>Its name as a verb.</summary>
     public const string Verb = "etcd";
 
-    private const string Version = "--version";
     private const string Removed = "AO-SRV-7007";
 
     /// <summary>Whether it is asked for. Its help is that of a verb.</summary>
     public static bool IsMeant(IReadOnlyList<string> words) =>
         words is [Verb, ..] && !words.Any(word => word is "--help" or "-help" or "-h" or "-?");
+
+    /// <summary>Whether this process was started under the name <c>etcd</c>, as units and manifests for etcd do.
+    /// </summary>
+    public static bool IsNameOfProcess()
+    {
+        // .NET tells only where a link leads. Linux keeps the name that was called.
+        const string CommandLine = "/proc/self/cmdline";
+        string? called = File.Exists(CommandLine)
+            ? File.ReadAllText(CommandLine).Split('\0')[0]
+            : Environment.ProcessPath;
+        return Path.GetFileName(called) is Verb or $"{Verb}.exe";
+    }
 
     /// <summary>Runs it.</summary>
     /// <param name="words">What was typed behind <see cref="Verb"/>.</param>
@@ -30,24 +42,28 @@ internal static class ServerProcess
     /// <returns>One of <see cref="ExitCodes"/>; never throws.</returns>
     public static async Task<int> RunAsync(ImmutableArray<string> words, Shell shell, CancellationToken stop)
     {
+        LineLog? log = null;
         try
         {
-            if (words is [Version or "-version", ..])
+            ServerSetting setting = FlagReader.Read(
+                words, shell.VariablesOf(FlagReader.Variables),
+                path => File.OpenText(Path.Combine(shell.Folder, path)));
+            if (setting.AsksVersion)
             {
-                // The first line is for tools made for etcd.
-                shell.Out.Write($"etcd Version: {ServerParts.Version}\nServer: ao, on .NET {Environment.Version}\n");
+                shell.Out.Write(VersionText());
                 await shell.Out.FlushAsync(CancellationToken.None);
                 return ExitCodes.Done;
             }
 
-            ServerSetting setting = FlagReader.Read(words, shell.VariablesOf(FlagReader.Variables));
             if (setting.Errors.Count > 0)
             {
                 ImmutableArray<string> errors = [.. setting.Errors.Distinct(StringComparer.Ordinal)];
                 throw new CliException("AO-CLI-9103", exit: ExitCodes.Usage, details: errors);
             }
 
-            await RunAsync(setting, shell, stop);
+            // A dry run answers whoever has typed it, and leaves no file.
+            log = new LineLog(setting.IsDryRun ? new LogSetting() : setting.Log, shell);
+            await RunAsync(setting, log, shell, stop);
             return ExitCodes.Done;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -59,16 +75,38 @@ internal static class ServerProcess
 #pragma warning restore CA1031
         {
             var fault = Fault.Of(failure);
-            shell.Error.Write(FaultText.Of(fault, OutputFormat.Table, shell.Screen));
+            if (log?.WriteEnd(fault) is not true)
+            {
+                shell.Error.Write(FaultText.Of(fault, OutputFormat.Table, shell.Screen));
+            }
 
             // As etcd: a service manager must not start a removed member again and again.
             return fault.Code is Removed ? ExitCodes.Done : fault.Exit;
         }
+        finally
+        {
+            log?.Dispose();
+        }
     }
 
-    private static async Task RunAsync(ServerSetting setting, Shell shell, CancellationToken stop)
+    // etcd's four lines, which tools read by their names or their places, and who really answers.
+    private static string VersionText()
     {
-        var log = new LineLog(shell.Error, shell.Time);
+        string system = RuntimeInformation.RuntimeIdentifier switch
+        {
+            _ when OperatingSystem.IsLinux() => "linux",
+            _ when OperatingSystem.IsMacOS() => "darwin",
+            _ when OperatingSystem.IsWindows() => "windows",
+            var other => other,
+        };
+        Architecture processor = RuntimeInformation.ProcessArchitecture;
+        return $"etcd Version: {ServerParts.Version}\nGit SHA: none\nGo Version: none\n"
+            + $"Go OS/Arch: {system}/{(processor is Architecture.X64 ? "amd64" : $"{processor}".ToLowerInvariant())}\n"
+            + $"Server: ao, on .NET {Environment.Version}\n";
+    }
+
+    private static async Task RunAsync(ServerSetting setting, LineLog log, Shell shell, CancellationToken stop)
+    {
         CheckPeerCertificate(setting, shell.Time);
         setting.Warnings.ForEach(warning => log.Write(LogLevel.Warning, warning));
         EtcdServerOptions options = setting.Options;
@@ -81,14 +119,26 @@ internal static class ServerProcess
         options.Log = log;
         options.Time = shell.Time;
         log.Write(LogLevel.Information, $"{options.Name} is starting on {options.DataDir}.");
+        var manager = new ServiceManager(shell.Variable(ServiceManager.Variable), log);
         await using EmbeddedEtcd etcd = await StartAsync(options, setting.MustExist, stop);
         try
         {
+            // As etcd: one of several members is ready when it has a leader. If it ends before, Ended says why.
+            await Task.WhenAny(etcd.Ready, etcd.Ended).WaitAsync(stop);
+            if (etcd.Ready.IsCompletedSuccessfully)
+            {
+                manager.Ready();
+            }
+
             await etcd.Ended.WaitAsync(stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
             log.Write(LogLevel.Information, $"{options.Name} is stopping.");
+        }
+        finally
+        {
+            manager.Stopping();
         }
     }
 

@@ -20,6 +20,9 @@ internal sealed class ServerSetting
     /// <summary>Where they are served too: etcd speaks only HTTP there.</summary>
     public ImmutableArray<EtcdEndpoint> HttpUrls { get; set; } = [];
 
+    /// <summary>Where only metrics and health are served.</summary>
+    public ImmutableArray<EtcdEndpoint> MetricsUrls { get; set; } = [];
+
     /// <summary>What clients are told to connect to.</summary>
     public ImmutableArray<string> AdvertisedUrls { get; set; } = [];
 
@@ -44,6 +47,18 @@ internal sealed class ServerSetting
     /// <summary>Whether it is only looked whether all is usable.</summary>
     public bool IsDryRun { get; set; }
 
+    /// <summary>Whether only the version is asked for.</summary>
+    public bool AsksVersion { get; set; }
+
+    /// <summary>The file that says everything instead of flags and variables; null if there is none.</summary>
+    public string? ConfigFile { get; set; }
+
+    /// <summary>What is logged, how and where.</summary>
+    public LogSetting Log { get; } = new();
+
+    /// <summary>What was said and means nothing here, as it was spelled.</summary>
+    public List<string> Ignored { get; } = [];
+
     /// <summary>What is not as somebody may think, a sentence each.</summary>
     public List<string> Warnings { get; } = [];
 
@@ -53,8 +68,13 @@ internal sealed class ServerSetting
     /// <summary>Puts together what several flags say.</summary>
     public void Complete()
     {
+        if (Ignored.Count > 0)
+        {
+            Warnings.Add($"Ignored, not applicable to this server: {string.Join(", ", Ignored)}.");
+        }
+
         Options.DataDir ??= $"{Options.Name}.etcd";
-        Fill(Options.ListenClientUrls, [.. ClientUrls, .. HttpUrls]);
+        CompleteAddresses();
         Fill(Options.AdvertiseClientUrls, AdvertisedUrls);
         Fill(Options.Cors, Cors);
         Fill(Options.HostWhitelist, HostWhitelist);
@@ -71,7 +91,7 @@ internal sealed class ServerSetting
         }
 
         Cluster.Complete(this);
-        bool hasHttps = Options.ListenClientUrls.Any(url => url.Tls);
+        bool hasHttps = Options.ListenClientUrls.Concat(Options.ListenMetricsUrls).Any(url => url.Tls);
         if (!hasHttps && (Tls.HasFiles || (Tls.IsRestricted && Options.PeerTls is null)))
         {
             Warnings.Add("Certificates need an https address, but --listen-client-urls has none.");
@@ -89,6 +109,22 @@ internal sealed class ServerSetting
         {
             list.Add(item);
         }
+    }
+
+    // As etcd: an address that is named twice is opened once. Each port 0 is another port.
+    private static ImmutableArray<EtcdEndpoint> Unique(ImmutableArray<EtcdEndpoint> urls) =>
+        [.. urls.Where((url, at) => url.Port == 0 || urls.IndexOf(url) == at)];
+
+    private void CompleteAddresses()
+    {
+        ImmutableArray<EtcdEndpoint> clients = Unique([.. ClientUrls, .. HttpUrls]);
+        ImmutableArray<EtcdEndpoint> shared = [.. MetricsUrls.Where(url => url.Port != 0).Intersect(clients)];
+        Fill(Options.ListenClientUrls, clients);
+        Fill(Options.ListenMetricsUrls, Unique(MetricsUrls).RemoveRange(shared));
+        Warnings.AddRange(shared.Select(url => $"{url} of --listen-metrics-urls is a client URL, and serves the API."));
+        ImmutableArray<EtcdEndpoint> all = [.. clients, .. MetricsUrls];
+        Errors.AddRange(all.Where(url => url is { Tls: true, Port: not 0 } && all.Contains(url with { Tls = false }))
+            .Select(url => $"{url.Authority} cannot serve both http and https. Give each a port of its own."));
     }
 
     private void CompleteCompaction()

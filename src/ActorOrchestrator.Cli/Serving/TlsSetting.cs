@@ -53,7 +53,7 @@ internal sealed class TlsSetting
             Restrict(new(CertFile ?? "", KeyFile ?? "", TrustedCaFile, ClientCertAuth), errors);
         if (CertFile is null || KeyFile is null)
         {
-            errors.Add("Clients are served over https, which needs --cert-file and --key-file.");
+            errors.Add("An https address for clients or metrics needs --cert-file and --key-file.");
             return null;
         }
 

@@ -34,8 +34,9 @@ public sealed class LineFormatterTests
     public void A_server_writes_one_line_for_an_event()
     {
         using var output = new StringWriter { NewLine = "\n" };
+        using var log = new LineLog(new(), new Shell { Out = output, Error = output, In = Stream.Null, Time = Clock });
 
-        new LineLog(output, Clock).Log(LogLevel.Information, 7, Name, null, (name, _) => $"{name} starts.");
+        log.Log(LogLevel.Information, 7, Name, null, (name, _) => $"{name} starts.");
 
         Assert.EndsWith(
             @"  a\r\n17:00 forged\x1b[2J starts." + "\n", output.ToString(), StringComparison.Ordinal);

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Cli.Serving;
 
 namespace ActorOrchestrator.Cli.Commands.Cluster;
@@ -18,6 +19,10 @@ internal sealed class EtcdVerb : Verb
                 : Flag($"--{flag.Name}", flag.What!));
         }
     }
+
+    /// <summary>What the help says of the flags that it does not list.</summary>
+    public static string Notes =>
+        string.Join("\n\n", EtcdFlags.Notes().Select(note => string.Join('\n', Wrapping.Lines(note, Limits.Columns))));
 
     /// <inheritdoc/>
     public override Task<int> RunAsync(Call call, CancellationToken stop) => throw CliException.Usage(
