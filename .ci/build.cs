@@ -13,14 +13,14 @@ const string Help = """
 
       run [argument...]     starts a whole cluster on this machine and shows it at work; the arguments are ao dev's
       test                  installs missing servers, builds, and runs all tests but the slow ones
-        --slow              runs the slow ones: second transport, contracts on MySQL, packaging
+        --slow              runs the slow ones: second transport, contracts on MySQL, Patroni, Kubernetes, packaging
         --unit              runs the quick tests that need no server
         --filter EXPRESSION runs what dotnet test selects by it
       bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, migration,
                             mysql or capture with the rows wanted
       pack                  packs all packages into artifacts/packages
       format                checks the formatting; --fix repairs it
-      install               installs what the tests need: Debian packages, and MySQL where micromamba is
+      install               installs what the tests need: Debian packages, and with micromamba MySQL and Kubernetes
       build                 compiles everything with the analyzers, which run and test leave out
       restore, help
     """;

@@ -18,4 +18,7 @@ fi
 export DEBIAN_FRONTEND=noninteractive
 apt-get -q -y update
 apt-get -q -y --no-remove install "$@" # MariaDB must not replace a MySQL that is installed.
-case "$*" in *mariadb-server*) [ ! -d /run/systemd/system ] || systemctl disable mariadb ;; esac
+[ -d /run/systemd/system ] || exit 0
+for package; do
+    case $package in mariadb-server | postgresql | patroni) systemctl disable "${package%-server}" ;; esac
+done

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 
 namespace ActorOrchestrator.TestRunner;
 
@@ -9,10 +10,10 @@ namespace ActorOrchestrator.TestRunner;
 /// <param name="IsInstalled">Looks each time.</param>
 internal sealed record Need(string Property, string Name, ImmutableArray<string> DebianPackages, Func<bool> IsInstalled)
 {
-    /// <summary>Where the tests and <c>ao dev</c> look for MySQL.</summary>
-    public static readonly string MySqlFolder = Path.Combine(
+    /// <summary>Where the tests and <c>ao dev</c> look for programs from conda-forge, each in a folder.</summary>
+    private static readonly string Cache = Path.Combine(
         Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify),
-        ".cache", "actororchestrator", "mysql");
+        ".cache", "actororchestrator");
 
     public static readonly Need Etcd =
         new("NeedsEtcd", "etcd", ["etcd-server", "etcd-client"], HasEtcd) { ChosenBy = IfSet("AO_ETCD") };
@@ -21,7 +22,16 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
         new("NeedsMariaDb", "MariaDB", ["mariadb-server"], () => Exists("mariadbd") || Exists("/usr/sbin/mariadbd"));
 
     public static readonly Need MySql =
-        new("NeedsMySql", "MySQL 8.4", [], () => Exists(Path.Combine(MySqlFolder, "bin", "mysqld")));
+        FromConda("NeedsMySql", "MySQL 8.4", "mysql", "mysqld", "mysql-server=8.4", "mysql-client=8.4");
+
+    public static readonly Need KubeApiServer = FromConda(
+        "NeedsKubeApiServer", "kube-apiserver 1.34", "kubernetes", "kube-apiserver", "kubernetes-server=1.34");
+
+    // Apart from Patroni, so that a PostgreSQL which the machine has already is left as it is.
+    public static readonly Need PostgreSql = new("NeedsPostgreSql", "PostgreSQL", ["postgresql"], HasPostgreSql);
+
+    public static readonly Need Patroni =
+        new("NeedsPatroni", "Patroni", ["patroni", "python3-etcd"], () => Exists("patroni"));
 
     public static readonly Need Chromium =
         new("NeedsChromium", "Chromium", ["chromium"], () => Exists(Variable("AO_CHROMIUM") ?? "chromium"))
@@ -31,7 +41,18 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
 
     public static readonly Need Node = new("NeedsNode", "Node.js 20.19 or later", ["nodejs", "npm"], HasNode);
 
-    public static readonly ImmutableArray<Need> All = [Etcd, MariaDb, MySql, Chromium, Node];
+    /// <summary>Those of this platform. The test of kube-apiserver is compiled only where conda-forge has it.
+    /// </summary>
+    public static readonly ImmutableArray<Need> All =
+    [
+        Etcd, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni,
+        .. OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture is Architecture.X64
+            ? [KubeApiServer]
+            : Array.Empty<Need>(),
+    ];
+
+    /// <summary>How conda-forge installs it, if Debian lacks it.</summary>
+    public CondaPackages? Conda { get; init; }
 
     /// <summary>The variable that names the program, if it is set. Installing a package would not help then.</summary>
     public string? ChosenBy { get; init; }
@@ -40,6 +61,16 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
     public static bool Exists(string program) => (Variable("PATH") ?? "").Split(Path.PathSeparator)
         .Select(folder => Path.Combine(folder, program))
         .Any(path => File.Exists(path) || File.Exists(path + ".exe"));
+
+    private static Need FromConda(
+        string property, string name, string folder, string program, params ImmutableArray<string> packages) =>
+        new(property, name, [], () => Exists(Path.Combine(Cache, folder, "bin", program)))
+        {
+            Conda = new(Path.Combine(Cache, folder), program, packages),
+        };
+
+    private static bool HasPostgreSql() => Exists("initdb") || (Directory.Exists("/usr/lib/postgresql")
+        && Directory.GetDirectories("/usr/lib/postgresql").Any(version => Exists($"{version}/bin/initdb")));
 
     private static string? Variable(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
@@ -64,3 +95,9 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
             && version >= new Version(20, 19);
     }
 }
+
+/// <summary>Packages of conda-forge.</summary>
+/// <param name="Folder">Where they are installed.</param>
+/// <param name="Program">The file in its <c>bin</c> by which they count as installed.</param>
+/// <param name="Names">With their versions.</param>
+internal sealed record CondaPackages(string Folder, string Program, ImmutableArray<string> Names);

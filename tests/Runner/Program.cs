@@ -35,9 +35,11 @@ int Install()
             return process.ExitCode;
         },
     };
-    Need[] needs = selection.IsUnit ? [] : [.. projects.SelectMany(project => project.Needs)];
+    Need[] needs = [.. args[0] is "prepare" ? projects.SelectMany(selection.NeedsOf) : projects.SelectMany(All)];
     bool mayContinue = setup.Install(needs) && (args[0] is "prepare" || needs.All(need => need.IsInstalled()));
     return mayContinue ? 0 : 1;
+
+    static IEnumerable<Need> All(TestProject project) => project.Needs;
 }
 
 async Task<int> RunAsync()

@@ -31,11 +31,14 @@ internal sealed class Setup
                 ["sh", ".ci/install-debian.sh", .. packages]));
         }
 
-        if (missing.Any(need => need.DebianPackages.IsEmpty) && HasProgram("micromamba"))
+        foreach (Need need in missing)
         {
-            steps.Add((
-                $"{Need.MySql.Name}: with micromamba from conda-forge, into {Need.MySqlFolder}",
-                ["sh", ".ci/install-mysql.sh", Need.MySqlFolder]));
+            if (need.Conda is { } conda && HasProgram("micromamba"))
+            {
+                steps.Add((
+                    $"{need.Name}: with micromamba from conda-forge, into {conda.Folder}",
+                    ["sh", ".ci/install-conda.sh", conda.Folder, conda.Program, .. conda.Names]));
+            }
         }
 
         if (steps is not [] && IsAllowed(steps.Select(step => step.What)))

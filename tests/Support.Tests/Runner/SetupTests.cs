@@ -64,7 +64,32 @@ public sealed class SetupTests
         Assert.StartsWith("A is missing. Correct or unset AO_A,", $"{_output}", StringComparison.Ordinal);
     }
 
-    private bool Install(string? answer, bool isCi, bool hasInstaller = true, int exitCode = 0, string? chosenBy = null)
+    [Fact]
+    public void What_only_a_slow_project_needs_is_installed_only_for_the_slow_tests()
+    {
+        var slow = new TestProject("A.Tests", [Need.Patroni], IsSlow: true);
+
+        Assert.Empty(new Selection().NeedsOf(slow));
+        Assert.Empty(new Selection(Filter: "Name~A").NeedsOf(slow));
+        Assert.Equal([Need.Patroni], new Selection(IsSlow: true).NeedsOf(slow));
+        Assert.Equal([Need.Patroni], new Selection().NeedsOf(slow with { IsSlow = false }));
+    }
+
+    [Fact]
+    public void What_Debian_lacks_is_installed_from_conda_forge_and_nothing_else_with_it()
+    {
+        var need = new Need("NeedsC", "C", [], () => _isInstalled) { Conda = new("c-folder", "cd", ["c-server=1"]) };
+
+        Assert.True(Install(answer: null, isCi: true, need: need));
+
+        Assert.Equal(
+            ["ran sh .ci/install-conda.sh c-folder cd c-server=1"],
+            $"{_output}".Split(Environment.NewLine).Where(line => line.StartsWith("ran ", StringComparison.Ordinal)));
+    }
+
+    private bool Install(
+        string? answer, bool isCi, bool hasInstaller = true, int exitCode = 0, string? chosenBy = null,
+        Need? need = null)
     {
         var setup = new Setup
         {
@@ -79,7 +104,7 @@ public sealed class SetupTests
                 return exitCode;
             },
         };
-        var need = new Need("NeedsA", "A", ["a-server"], () => _isInstalled) { ChosenBy = chosenBy };
+        need ??= new Need("NeedsA", "A", ["a-server"], () => _isInstalled) { ChosenBy = chosenBy };
         return setup.Install([need, need, new Need("NeedsB", "B", ["b-server"], () => true)]);
     }
 }
