@@ -33,6 +33,7 @@ internal sealed class LeaderDuties(MemberCore core, MemberSetting setting)
         // only said after a new confirmation: a successor may have granted it.
         if (request is LeaseKeepAliveRequest soon && IsConfirmed && core.Leases.KeepAlive(soon.ID) is > 0 and var ttl)
         {
+            core.Metrics.LeasesRenewed.Increment();
             return new LeaseKeepAliveResponse { ID = soon.ID, TTL = ttl };
         }
 
