@@ -9,7 +9,7 @@ namespace ActorOrchestrator.EtcdServer.Grpc;
 internal readonly struct Reply
 {
     // Small enough to stay in the processor's cache, and for the other streams of a connection not to wait for long.
-    private const int PartBytes = 128 << 10;
+    private const int PartBytes = 64 << 10;
 
     private readonly IMessage? _message;
     private readonly IEncodedMessage? _encoded;

@@ -15,10 +15,14 @@ internal sealed partial class Record
     // This object and the array, and its places in the tree and in the log.
     private const int OverheadBytes = 136;
 
-    private readonly byte[] _encoded;
+    // A record lives until it is compacted, so the collector would copy it into each older generation. For a large one
+    // that costs more than writing it to the log.
+    private const int PinnedAbove = 4 << 10;
+
     private readonly int _keyLength;
     private readonly int _valueStart;
     private readonly int _valueLength;
+    private byte[] _encoded;
 
     private Record(byte[] encoded, int keyLength, int valueStart, int valueLength) =>
         (_encoded, _keyLength, _valueStart, _valueLength) = (encoded, keyLength, valueStart, valueLength);
@@ -77,8 +81,9 @@ internal sealed partial class Record
     public static Record Put(
         ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, long main, int sub, long created, long version, long lease)
     {
-        byte[] encoded = GC.AllocateUninitializedArray<byte>(Encoder.SizeOf(key) + Encoder.SizeOf(created)
-            + Encoder.SizeOf(main) + Encoder.SizeOf(version) + Encoder.SizeOf(value) + Encoder.SizeOf(lease));
+        int size = Encoder.SizeOf(key) + Encoder.SizeOf(created) + Encoder.SizeOf(main)
+            + Encoder.SizeOf(version) + Encoder.SizeOf(value) + Encoder.SizeOf(lease);
+        byte[] encoded = GC.AllocateUninitializedArray<byte>(size, pinned: size > PinnedAbove);
         var encoder = new Encoder(encoded);
         encoder.Write(KeyTag, key);
         encoder.Write(CreatedTag, created);
@@ -104,6 +109,16 @@ internal sealed partial class Record
         encoder.Write(KeyTag, key);
         encoder.Write(ModifiedTag, main);
         return new Record(encoded, key.Length, 0, 0) { Main = main, Sub = sub };
+    }
+
+    /// <summary>Lets the collector move its bytes, so that the gaps around them can be released. Any thread: readers
+    /// find the same bytes in the old array and in the new one.</summary>
+    public void Unpin()
+    {
+        if (_encoded.Length > PinnedAbove)
+        {
+            Volatile.Write(ref _encoded, [.. _encoded]);
+        }
     }
 
     /// <summary>The newest change of the key up to a revision; null if there is none.</summary>

@@ -13,6 +13,9 @@ internal sealed class MaintenanceService(Answers answers, string version, long q
     // The size of a new store of etcd. Tools divide by what they are told; the quota counts only what is stored.
     private const long MinDbSize = 20_480;
 
+    // Its place among the generations that the collector reports.
+    private const int PinnedHeap = 4;
+
     private readonly MemberCore _core = answers.Core;
 
     /// <summary>How the member is.</summary>
@@ -64,7 +67,16 @@ internal sealed class MaintenanceService(Answers answers, string version, long q
     {
         answers.Admit(call, request);
         await _core.CompactedAsync().ConfigureAwait(false);
-        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        Collect();
+
+        // Copying needs room for what is alive, so it is done only if the gaps are larger than that.
+        GCGenerationInfo pinned = GC.GetGCMemoryInfo(GCKind.FullBlocking).GenerationInfo[PinnedHeap];
+        if (pinned.FragmentationAfterBytes > pinned.SizeAfterBytes / 2)
+        {
+            await UnpinAsync().ConfigureAwait(false);
+            Collect();
+        }
+
         return new(new DefragmentResponse { Header = answers.Header() });
     }
 
@@ -112,6 +124,18 @@ internal sealed class MaintenanceService(Answers answers, string version, long q
             _ when !Version.TryParse(request.Version, out _) => EtcdErrorTexts.WrongDowngradeVersionFormat,
             _ => EtcdErrorTexts.InvalidDowngradeTarget,
         });
+    }
+
+    private static void Collect() =>
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+
+    private async Task UnpinAsync()
+    {
+        using StoreImage image = await _core.InSectionAsync(() => _core.View.OpenImage()).ConfigureAwait(false);
+        foreach (Record record in image.Records())
+        {
+            record.Unpin();
+        }
     }
 
     // As Go prints the message.

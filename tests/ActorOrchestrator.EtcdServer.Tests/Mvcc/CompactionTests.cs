@@ -112,6 +112,21 @@ public sealed class CompactionTests
         Assert.Equal((4, 2, -7, 300), (read.Created, read.Version, read.Lease, read.Value.Length));
     }
 
+    [Fact]
+    public void A_large_record_keeps_its_content_when_it_is_unpinned()
+    {
+        byte[] value = new byte[10_000];
+        new Random(1).NextBytes(value);
+        var record = Record.Put("key"u8, value, main: 5, sub: 0, created: 4, version: 2, lease: 7);
+        ReadOnlyMemory<byte> before = record.Encoded;
+
+        record.Unpin();
+
+        Assert.False(before.Span.Overlaps(record.Encoded.Span));
+        Assert.Equal(before.ToArray(), record.Encoded.ToArray());
+        Assert.Equal(value, record.Value.ToArray());
+    }
+
     private static RangeRequest Get(string key, long revision = 0) =>
         new() { Key = ByteString.CopyFromUtf8(key), Revision = revision };
 
