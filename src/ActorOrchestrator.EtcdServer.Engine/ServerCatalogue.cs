@@ -69,7 +69,8 @@ internal static class ServerCatalogue
             "Some were founded again with empty folders, or returned with older copies of theirs. Each side has writes "
             + "that the other lacks.",
             "Decide which side has the data that you want. If it is the majority, remove the other member and add it "
-            + "with an empty folder. If not, stop all, and restore that member's folder with ao store snapshot restore."),
+            + "with an empty folder. If not, stop all, and restore that member's folder with "
+            + "ao store snapshot restore."),
         new(
             "AO-SRV-7014",
             "The data of members differs.",

@@ -53,7 +53,8 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
             }
 
             session.IsLossUrgent = _leases.Count <= MaxUrgentSessions;
-            lease.Timer = _timers.CreateTimer(_ => Tick(lease), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            lease.Timer = _timers.CreateTimer(
+                _ => Tick(lease), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
             _idle?.Dispose();
             _idle = null;
         }

@@ -242,7 +242,9 @@ internal sealed class CorruptionCheck(MemberCore core, RaftNode raft, HistoryGua
         if (member == 0 ? core.Alarms.Has(AlarmType.Corrupt) : core.Alarms.Excluded.Contains(member))
         {
             _alarmed.Add(member);
-            string who = member == 0 ? "the voters, of which no majority agrees" : MemberNames.Of(core.Members, [member]);
+            string who = member == 0
+                ? "the voters, of which no majority agrees"
+                : MemberNames.Of(core.Members, [member]);
             ServerLog.Corrupt(setting.Log, "AO-SRV-7014", index, who);
         }
         else

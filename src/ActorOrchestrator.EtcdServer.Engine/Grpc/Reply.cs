@@ -45,8 +45,9 @@ internal readonly struct Reply
     /// never in memory as a whole, and the streams of a connection take turns.</summary>
     /// <returns>How many bytes the frame has.</returns>
     /// <exception cref="OperationCanceledException">The client has gone.</exception>
-    public ValueTask<int> WriteFrameAsync(PipeWriter output) =>
-        _encoded is IPartedMessage { Size: > PartBytes } large ? WritePartsAsync(large, output) : new(WriteFrameTo(output));
+    public ValueTask<int> WriteFrameAsync(PipeWriter output) => _encoded is IPartedMessage { Size: > PartBytes } large
+        ? WritePartsAsync(large, output)
+        : new(WriteFrameTo(output));
 
     /// <summary>The generated message.</summary>
     /// <param name="reader">Reads it, if it is encoded already.</param>

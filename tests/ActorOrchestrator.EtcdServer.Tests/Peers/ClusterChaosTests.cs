@@ -18,7 +18,8 @@ public sealed class ClusterChaosTests
 {
     private const int Clients = 4, Faults = 12, Ttl = 2;
 
-    private static readonly CorruptionChecks Checks = new(AtStart: true, AfterCompaction: null, TimeSpan.FromSeconds(1));
+    private static readonly CorruptionChecks Checks =
+        new(AtStart: true, AfterCompaction: null, TimeSpan.FromSeconds(1));
 
     private readonly SimCluster _twin = SimCluster.Twin();
     private readonly HashSet<ulong> _damaged = [];

@@ -61,7 +61,8 @@ public sealed class FailoverTests
         SimCluster.Run(async (cluster, leader, one, _) =>
         {
             const int Ttl = 2;
-            var keep = new LeaseKeepAliveRequest { ID = (await leader.Client.Lease.GrantAsync(new() { TTL = Ttl })).ID };
+            long lease = (await leader.Client.Lease.GrantAsync(new() { TTL = Ttl })).ID;
+            var keep = new LeaseKeepAliveRequest { ID = lease };
             await leader.Core.AskLeaderAsync(keep);
             cluster.Drops = (_, to, _) => to == leader.Id;
             one.Core.Receive(leader.Id, new PeerFrame.Consensus(

@@ -17,7 +17,7 @@ public sealed class OtherHistoryTests
     [InlineData(false, 60)]
     [InlineData(true, 1)]
     [InlineData(true, 60)]
-    public void The_last_of_a_history_stops_when_the_majority_has_gone_on_without_its_writes(bool hasCopies, int writes) =>
+    public void The_last_of_a_history_stops_when_the_majority_has_gone_on_without_it(bool hasCopies, int writes) =>
         Seeds.ForEach(5, seed => new SimCluster(seed, checks: NoChecks).Play(async (cluster, old, one, other) =>
         {
             var copies = new[] { one, other }.Select(member => hasCopies ? member.Disk.Contents : null).ToList();

@@ -63,7 +63,7 @@ internal sealed class Subtask : IAsyncDisposable
         ConnectorSet.Default.WithTarget("mysql", context => new MySqlTarget(context)).WithSource(
             "mysql",
             (context, tracker) => new MySqlSource(
-                context, tracker, file => new WatchedDisk(file, BeforeDiskWrite), new DiskFlush(BeforeFlush))))
+                context, tracker, file => new WatchedDisk(file, BeforeDiskWrite), flush: new(BeforeFlush))))
         .Create(new RunnerSetting(Config, 1, Folder, TimeProvider.System) { Replaced = Replaced, Forced = Forced });
 
     public static Task<Subtask> OnAsync(SourceServers servers, string sql) =>
