@@ -56,8 +56,7 @@ internal static class Ao
         }
         catch (EtcdException failed)
         {
-            Settings settings = globals.Read(parsed, shell);
-            return Fail(Fault.Of(failed).AskedAt(settings.Endpoints, settings.EndpointsFrom));
+            return Fail(await LostQuorum.ExplainAsync(failed, globals.Read(parsed, shell), shell, stop));
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

@@ -3,6 +3,10 @@ namespace ActorOrchestrator.EtcdServer;
 /// <summary>What can be wrong with the server and its options.</summary>
 internal static class ServerCatalogue
 {
+    private const string NoMajority =
+        "If this has happened to most members, stop the one that has the data, copy its folder, and start it with "
+        + "--force-new-cluster.";
+
     /// <summary>The lines, in the order of their codes.</summary>
     public static ImmutableArray<AoError> Lines { get; } =
     [
@@ -40,7 +44,7 @@ internal static class ServerCatalogue
             "AO-SRV-7008",
             "This member's log contradicts its cluster.",
             "Its data folder was lost, replaced by an older copy, or written without flushes before a power cut.",
-            "Remove the member from the cluster, delete its data folder, and add it as a new member."),
+            $"Remove the member from the cluster, delete its data folder, and add it as a new member. {NoMajority}"),
         new(
             "AO-SRV-7009",
             "The transfer of a snapshot between members failed.",
@@ -62,7 +66,7 @@ internal static class ServerCatalogue
             "The cluster knows the member, but its data folder is missing or empty. It would lose its Raft votes and "
             + "acknowledged entries.",
             "Correct --data-dir. If the data is gone, remove the member, add it again, and start it with "
-            + "--initial-cluster-state existing."),
+            + $"--initial-cluster-state existing. {NoMajority}"),
         new(
             "AO-SRV-7013",
             "Members of one cluster have different histories.",

@@ -154,7 +154,8 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
             }
             catch (RefusedException) when (!_core.IsOver)
             {
-                PeerLog.Waiting(_options.Log, "AO-SRV-7214", WrongPeerUrls());
+                string hint = Joining.Mismatch(_options, _core.Identity.MemberId, _core.Members);
+                PeerLog.Waiting(_options.Log, "AO-SRV-7214", hint);
                 await Task.Delay(_options.HeartbeatInterval, _options.Time ?? ServerParts.Clock).ConfigureAwait(false);
             }
             catch (RefusedException)
@@ -165,15 +166,6 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
 
         throw new OperationCanceledException("The server has ended before it was ready.");
     }
-
-    // The others call a member where the cluster has it, whatever it is started with.
-    private string WrongPeerUrls() =>
-        _core.Members.All.GetValueOrDefault(_core.Identity.MemberId) is { } self && !Founding.IsAt(self, _options)
-        && Founding.PeerUrls(_options) is var given and not [EtcdServerOptions.DefaultPeerUrl]
-            ? $" The others call this member at {string.Join(',', self.PeerURLs)}, but it was started with "
-                + $"{string.Join(',', given)}. If it has moved, type: ao store member update {self.ID:x} "
-                + $"--peer-urls {string.Join(',', given)}"
-            : "";
 
     private async Task EndedAsync()
     {

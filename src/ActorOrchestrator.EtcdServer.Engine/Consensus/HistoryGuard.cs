@@ -22,6 +22,7 @@ internal sealed class HistoryGuard(MemberCore core, MemberSetting setting)
     private readonly ConcurrentDictionary<ulong, ulong?> _latestIds = new();
     private readonly Dictionary<ulong, long> _divergedAt = [];
     private volatile bool _hasDiverged;
+    private Task _confirming = Task.CompletedTask;
     private long _ticks;
 
     /// <summary>The members that have lately shown another history.</summary>
@@ -85,19 +86,20 @@ internal sealed class HistoryGuard(MemberCore core, MemberSetting setting)
     public void Refuse(ulong member, string evidence)
     {
         OnDiverged(member, evidence);
-        core.Send(member, new PeerFrame.Diverged());
+        core.Send(member, new PeerFrame.Diverged(HasMajority: false));
     }
 
-    /// <summary>This member and another one have different histories.</summary>
-    public void OnDiverged(ulong member, string evidence)
+    /// <summary>Another member has found that the two have different histories.</summary>
+    /// <exception cref="ServerException">It speaks for the majority: this member must stop.</exception>
+    public void OnTold(ulong member, PeerFrame.Diverged told, RaftNode raft)
     {
-        if (!_divergedAt.ContainsKey(member))
-        {
-            ServerLog.OtherHistory(setting.Log, "AO-SRV-7013", member, evidence);
-        }
+        OnDiverged(member, "it has found entries that contradict each other");
 
-        _divergedAt[member] = _ticks;
-        _hasDiverged = true;
+        // With other members than the sender's, this one may belong to a majority too.
+        if (told.HasMajority && raft.Conf.IsVoter(member) && (raft.Leader == 0 || raft.Leader == member))
+        {
+            throw Outvoted($"The majority behind {MemberNames.Of(core.Members, [member])}");
+        }
     }
 
     /// <summary>One unit of time has passed.</summary>
@@ -122,8 +124,43 @@ internal sealed class HistoryGuard(MemberCore core, MemberSetting setting)
         ulong[] voters = [.. conf.Voters.Where(_divergedAt.ContainsKey)];
         if (voters.Length > conf.Voters.Length / 2)
         {
-            throw new ServerException("AO-SRV-7013", $"The majority, {MemberNames.Of(core.Members, voters)}, has "
-                + "another history than this member, which therefore stops. Its data folder is unchanged.");
+            throw Outvoted($"The majority, {MemberNames.Of(core.Members, voters)},");
         }
+
+        // Only the leader may see the contradiction, and a learner hears nobody else.
+        if (core.Progress.Leader == core.Identity.MemberId && _confirming.IsCompleted
+            && _ticks % setting.ElectionTicks == 0)
+        {
+            _confirming = ConfirmAsync([.. Diverged]);
+        }
+    }
+
+    private static ServerException Outvoted(string majority) => new(
+        "AO-SRV-7013",
+        $"{majority} has another history than this member, which therefore stops. Its data folder is unchanged.");
+
+    // A leader that has slept through a recovery still believes that it leads, and must stop nobody.
+    private async Task ConfirmAsync(ulong[] diverged)
+    {
+        try
+        {
+            await core.CatchUpAsync().ConfigureAwait(false);
+            Array.ForEach(diverged, member => core.Send(member, new PeerFrame.Diverged(HasMajority: true)));
+        }
+        catch (RefusedException)
+        {
+            // There is no majority behind this member.
+        }
+    }
+
+    private void OnDiverged(ulong member, string evidence)
+    {
+        if (!_divergedAt.ContainsKey(member))
+        {
+            ServerLog.OtherHistory(setting.Log, "AO-SRV-7013", member, evidence);
+        }
+
+        _divergedAt[member] = _ticks;
+        _hasDiverged = true;
     }
 }

@@ -149,8 +149,8 @@ internal sealed partial class MemberCore
         {
             case PeerFrame.Consensus consensus when !_history.Admits(from, consensus, _index):
                 break;
-            case PeerFrame.Diverged:
-                _history.OnDiverged(from, "it says so");
+            case PeerFrame.Diverged diverged:
+                _history.OnTold(from, diverged, _raft);
                 break;
             case PeerFrame.Removed:
                 OnRemoved();

@@ -17,6 +17,8 @@ internal readonly record struct CallOutcome(GrpcStatusCode Status, string Text, 
     /// <returns>Of an exception without a meaning: its message, and never its stack.</returns>
     public static CallOutcome Of(Exception failure, CallOver over) => failure switch
     {
+        // At Cancelled, etcd's Go client gives a watch up for good, instead of going on at another member.
+        RefusedException { Error.Status: GrpcStatusCode.Cancelled } when over is CallOver.ServerStops => Stopped,
         RefusedException refused => Of(refused.Error),
         GrpcFrameException frame => new(frame.Status, frame.Text),
         InvalidProtocolBufferException broken => new(

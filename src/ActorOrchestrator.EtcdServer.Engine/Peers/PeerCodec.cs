@@ -79,8 +79,8 @@ internal static class PeerCodec
             case PeerFrame.Removed:
                 Write(output, Kind.Removed, [], []);
                 break;
-            case PeerFrame.Diverged:
-                Write(output, Kind.Diverged, [], []);
+            case PeerFrame.Diverged diverged:
+                Write(output, Kind.Diverged, [diverged.HasMajority ? 1 : 0], []);
                 break;
             case PeerFrame.Digest digest:
                 Write(output, Kind.Digest, [digest.Index, digest.Value, digest.WantsAnswer ? 1 : 0], []);
@@ -115,7 +115,7 @@ internal static class PeerCodec
                 Kind.SnapshotReceipt =>
                     new PeerFrame.SnapshotReceipt(input.Int64(), input.Int64(), (TransferState)input.Int64()),
                 Kind.Removed => new PeerFrame.Removed(),
-                Kind.Diverged => new PeerFrame.Diverged(),
+                Kind.Diverged => new PeerFrame.Diverged(input.Int64() != 0),
                 Kind.Digest => new PeerFrame.Digest(input.Int64(), (uint)input.Int64(), input.Int64() != 0),
                 _ => null,
             };

@@ -47,7 +47,8 @@ internal abstract record PeerFrame
     public sealed record Removed : PeerFrame;
 
     /// <summary>The sender has dropped a message, because the receiver has another history.</summary>
-    public sealed record Diverged : PeerFrame;
+    /// <param name="HasMajority">Whether a majority has confirmed the sender's history since it found that out.</param>
+    public sealed record Diverged(bool HasMajority) : PeerFrame;
 
     /// <summary>The sender's part of a comparison.</summary>
     /// <param name="Index">Of the entry that has asked for it.</param>

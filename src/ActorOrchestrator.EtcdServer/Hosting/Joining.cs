@@ -1,4 +1,5 @@
 using ActorOrchestrator.EtcdServer.Consensus;
+using ActorOrchestrator.EtcdServer.Members;
 using ActorOrchestrator.EtcdServer.Peering;
 using ActorOrchestrator.EtcdServer.Storage;
 
@@ -11,6 +12,29 @@ internal sealed class Joining(EtcdServerOptions options, PeerSetting peers)
 {
     // The member that is asked may not have applied the addition yet.
     private const int Rounds = 4;
+
+    /// <summary>Why the others may not reach a member: they call it where the cluster has it, whatever its options say.
+    /// </summary>
+    /// <returns>Sentences with a space before them; empty if the options agree with the folder.</returns>
+    public static string Mismatch(EtcdServerOptions options, ulong id, MemberTable members)
+    {
+        ImmutableArray<string> urls = Founding.PeerUrls(options);
+        if (members.All.GetValueOrDefault(id) is not { } self || Founding.IsAt(self, options)
+            || urls is [EtcdServerOptions.DefaultPeerUrl])
+        {
+            return "";
+        }
+
+        string given = string.Join(',', urls);
+        if (members.All.Values.FirstOrDefault(member => Founding.IsAt(member, options)) is { } other)
+        {
+            return $" This is the data folder of member {self.ID:x} ({self.Name}), but {given} is the address of "
+                + $"member {other.ID:x} ({other.Name}). Start each member with its own folder.";
+        }
+
+        return $" The others call this member at {string.Join(',', self.PeerURLs)}, but it was started with {given}. "
+            + $"If it has moved, type: ao store member update {self.ID:x} --peer-urls {given}";
+    }
 
     /// <summary>Finds it out.</summary>
     /// <exception cref="ServerException">The cluster has no place for this member, or cannot be reached.</exception>

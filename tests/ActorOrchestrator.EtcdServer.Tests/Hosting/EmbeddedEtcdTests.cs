@@ -60,6 +60,22 @@ public sealed class EmbeddedEtcdTests : IDisposable
     }
 
     [Fact]
+    public async Task A_stop_ends_a_watch_with_the_status_at_which_clients_go_to_another_member()
+    {
+        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync();
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        using var watch = new HttpRequestMessage(HttpMethod.Post, $"{server.Address!.Endpoints[0]}/v3/watch")
+        {
+            Content = new StringContent("""{"create_request":{"key":"YQ=="}}"""),
+        };
+        using HttpResponseMessage answer = await http.SendAsync(watch, HttpCompletionOption.ResponseHeadersRead);
+
+        await server.DisposeAsync();
+
+        Assert.Contains("\"grpc_code\":14", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task It_takes_another_port_if_its_last_one_is_taken()
     {
         var options = new EtcdServerOptions { DataDir = _folder.FullName };

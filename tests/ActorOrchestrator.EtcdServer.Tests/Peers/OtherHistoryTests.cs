@@ -37,6 +37,47 @@ public sealed class OtherHistoryTests
         }));
 
     [Fact]
+    public void The_last_of_a_history_stops_also_when_the_others_have_forgotten_the_terms_that_contradict_it() =>
+        new SimCluster(checks: NoChecks).Play(async (cluster, old, one, other) =>
+        {
+            IReadOnlyDictionary<string, byte[]>[] copies = [one.Disk.Contents, other.Disk.Contents];
+            await PutAsync(old, "bob", times: 10);
+            cluster.Members.ForEach(member => member.CutPower());
+            (one, other) = (cluster.StartWith(one, copies[0]), cluster.StartWith(other, copies[1]));
+            for (int term = 0; term < 2 * Timeline.MaxSpans; term++)
+            {
+                SimMember leader = await cluster.SettleAsync();
+                await leader.Core.MoveLeaderAsync(leader == one ? other.Id : one.Id);
+            }
+
+            old.Server.Start();
+
+            Assert.Equal("AO-SRV-7013", await old.EndedAsync());
+            Assert.True(one.Runs && other.Runs);
+        });
+
+    [Fact]
+    public void Members_that_were_removed_and_return_with_older_folders_do_not_stop_the_one_that_is_left() =>
+        new SimCluster(checks: NoChecks).Play(async (cluster, left, one, other) =>
+        {
+            IReadOnlyDictionary<string, byte[]>[] copies = [one.Disk.Contents, other.Disk.Contents];
+            foreach (SimMember removed in new[] { one, other })
+            {
+                await left.Client.Cluster.MemberRemoveAsync(removed.Id);
+                await removed.EndedAsync();
+            }
+
+            cluster.Isolate(left);
+            (one, other) = (cluster.StartWith(one, copies[0]), cluster.StartWith(other, copies[1]));
+            await PutAsync(one, "cid", times: 1);
+
+            cluster.Heal();
+            await cluster.WaitAsync(10);
+
+            await PutAsync(left, "ann", times: 1);
+        });
+
+    [Fact]
     public void A_leader_of_the_old_history_that_wakes_up_stops_nobody_but_itself() =>
         new SimCluster(checks: NoChecks).Play(async (cluster, old, one, other) =>
         {

@@ -39,7 +39,7 @@ public sealed class PeerCodecTests
         (new PeerFrame.SnapshotPart(1, 2, 3, "x"u8.ToArray()), $"06 {N(1)} {N(2)} {N(3)} 01000000 78"),
         (new PeerFrame.SnapshotReceipt(1, 2, TransferState.Installed), $"07 {N(1)} {N(2)} {N(1)} 00000000"),
         (new PeerFrame.Removed(), "08 00000000"),
-        (new PeerFrame.Diverged(), "09 00000000"),
+        (new PeerFrame.Diverged(HasMajority: true), $"09 {N(1)} 00000000"),
         (new PeerFrame.Digest(1, 2, WantsAnswer: true), $"0A {N(1)} {N(2)} {N(1)} 00000000"),
     ];
 

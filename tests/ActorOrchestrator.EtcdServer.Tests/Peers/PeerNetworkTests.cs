@@ -1,5 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
+using ActorOrchestrator.EtcdServer.Hosting;
+using ActorOrchestrator.EtcdServer.Members;
 
 namespace ActorOrchestrator.EtcdServer.Tests.Peers;
 
@@ -65,6 +67,20 @@ public sealed class PeerNetworkTests
 
         Assert.Contains("--initial-cluster-state existing", refused.Message, StringComparison.Ordinal);
         await SocketCluster.ReadyAsync(await cluster.StartAsync("b", "a,b", Join));
+    }
+
+    [Fact]
+    public void A_member_with_the_folder_of_another_is_told_whose_it_is()
+    {
+        var options = new EtcdServerOptions { Name = "a", InitialAdvertisePeerUrls = { [0] = "http://a:2380" } };
+        var members = MemberTable.Of(
+        [
+            new Member { ID = 0xA, Name = "a", PeerURLs = { "http://a:2380" } },
+            new Member { ID = 0xB, Name = "b", PeerURLs = { "http://b:2380" } },
+        ]);
+
+        Assert.Equal("", Joining.Mismatch(options, 0xA, members));
+        Assert.Contains("folder of member b (b)", Joining.Mismatch(options, 0xB, members), StringComparison.Ordinal);
     }
 
     [Fact]
