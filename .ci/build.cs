@@ -168,15 +168,14 @@ int CallRunner(string verb) => Dotnet([$"{Runner}/bin/Debug/net10.0/Runner.dll",
 
 int Pack() => Dotnet("pack", "src/Packages.proj", "-c", "Release", "--nologo", "-o", "artifacts/packages");
 
-// The build fails on the analyzers and on the rules of style, so checking looks only at what it does not see:
-// white space, and the order of imports. Repairing applies the rules of style too.
+// The build fails on the analyzers and on the rules of style, and a test on the order of imports. So checking looks
+// only at white space, for which no project has to be loaded. Repairing applies the rules of style too.
 int Format()
 {
     string[] verify = fix ? [] : ["--verify-no-changes"];
-    string[] styleRules = fix ? [] : ["--diagnostics", "IMPORTS"];
     return InTurn(
         () => Dotnet(["format", "whitespace", "--folder", "--exclude", "**/bin", "**/obj", .. verify]),
-        () => Dotnet(["format", "style", Solution, "--no-restore", .. styleRules, .. verify]),
+        () => fix ? Dotnet("format", "style", Solution, "--no-restore") : 0,
         () => OnPath("node") ? Start(["node", $"{Dashboard}/Page/build.mjs", fix ? "--fix" : "--check"])
             : Fail("The page cannot be checked: install Node.js 20.19 or later."));
 }
@@ -194,6 +193,12 @@ int Start(string[] command) => Wait(new ProcessStartInfo(command[0], command[1..
 
 (int Exit, string Output) Wait(ProcessStartInfo start)
 {
+    if (start.ArgumentList is ["msbuild" or "restore" or "format" or "pack", ..])
+    {
+        // On few cores, profiling the compiler costs more than it gains.
+        start.Environment["DOTNET_TieredPGO"] = "0";
+    }
+
     using Process process = child = Process.Start(start)!;
     string output = start.RedirectStandardOutput ? process.StandardOutput.ReadToEnd() : "";
     process.WaitForExit();

@@ -19,7 +19,9 @@ internal sealed record TestProject(
     [
         .. from folder in Directory.GetDirectories("tests", "*.Tests").Order(StringComparer.Ordinal)
            from file in Directory.GetFiles(folder, "*.csproj")
-           select Parse(Path.GetFileNameWithoutExtension(file), XDocument.Load(file)),
+           let project = Parse(Path.GetFileNameWithoutExtension(file), XDocument.Load(file))
+           orderby project.IsSlow descending // The longest first, or one core would finish them alone.
+           select project,
     ];
 
     public static TestProject Parse(string name, XDocument file)

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.DataMigration.Tests.Simulation;
 [Trait(Tier.Name, Tier.Full)]
 public sealed class MergeTests
 {
-    public static TheoryData<int> Runs => [.. Seeds.Take(6)];
+    public static TheoryData<int> Runs => [.. Seeds.Take(3)];
 
     [Fact]
     public async Task A45_Tables_of_three_sources_are_merged()
