@@ -65,7 +65,7 @@ internal static class Errors
             "AO-CLI-9022",
             "The leadership was lost.",
             "The lease could not be kept alive, or the candidate key was deleted.",
-            "Check the health of etcd, then campaign again."),
+            "Check the health of etcd, and that the user may still log in and write the key. Then campaign again."),
         new(
             "AO-CLI-9023",
             "etcd did not confirm the watch.",

@@ -4,8 +4,8 @@ using ActorOrchestrator.Cli.Grammar;
 namespace ActorOrchestrator.Cli.Serving;
 
 /// <summary>From etcd's configuration file to the flags that say the same. Pure.</summary>
-/// <remarks>Its keys are the flags' names, except in its sections. What etcd ignores in a file is ignored here too,
-/// with a warning, so that one file means the same to both.</remarks>
+/// <remarks>Its keys are the flags' names in any case, except in its sections. What etcd ignores in a file is
+/// ignored here too, with a warning, so that one file means the same to both.</remarks>
 internal sealed class ConfigFile
 {
     private const string Client = "client-transport-security";
@@ -44,7 +44,7 @@ internal sealed class ConfigFile
 
             foreach ((string key, YamlField field) in YamlFields.Parse(new string(text, 0, length)))
             {
-                file.ReadTop(key, field);
+                file.ReadTop(key.ToLowerInvariant(), field);
             }
         }
         catch (Exception wrong) when (wrong is FormatException or IOException or UnauthorizedAccessException)
@@ -73,8 +73,17 @@ internal sealed class ConfigFile
         "no" or "n" or "off" when flag.IsSwitch => "false",
         _ when flag.Value is "TIME" && long.TryParse(text, CultureInfo.InvariantCulture, out long number) && number > 0
             => string.Create(CultureInfo.InvariantCulture, $"{number / MillisecondNanoseconds}ms"),
+        _ when flag.Value is "N" or "MS" or "SECONDS" && WholeNumber(text) is { } whole => whole,
         _ => text,
     };
+
+    // YAML also writes 10_000, and Helm 8.589934592e+09.
+    private static string? WholeNumber(string text) =>
+        decimal.TryParse(
+            text.Replace("_", "", StringComparison.Ordinal), NumberStyles.Float, CultureInfo.InvariantCulture,
+            out decimal number) && decimal.IsInteger(number)
+            ? number.ToString("0", CultureInfo.InvariantCulture)
+            : null;
 
     private void ReadTop(string key, YamlField field)
     {
@@ -110,7 +119,8 @@ internal sealed class ConfigFile
 
         foreach ((string key, YamlField field) in whole.Fields ?? [])
         {
-            Add(FlagOf(section, key), $"{section}.{key}", field, SecurityKeys.Select(own => $"{section}.{own}"));
+            EtcdFlag? flag = FlagOf(section, key.ToLowerInvariant());
+            Add(flag, $"{section}.{key}", field, SecurityKeys.Select(own => $"{section}.{own}"));
         }
     }
 

@@ -26,7 +26,9 @@ internal static class EtcdFlags
         new(
             "listen-client-urls", "URL,…", "The URLs to listen on for clients; http://localhost:2379 by default.",
             (s, v) => s.ClientUrls = Endpoints(v)),
-        new("listen-client-http-urls", "URL,…", null, (s, v) => s.HttpUrls = Endpoints(v)),
+        new(
+            "listen-client-http-urls", "URL,…", "Further URLs for clients; they serve gRPC too.",
+            (s, v) => s.HttpUrls = Endpoints(v)),
         new(
             "listen-metrics-urls", "URL,…", "Further URLs that serve only /metrics and the health pages.",
             (s, v) => s.MetricsUrls = v is "" ? [] : Endpoints(v)),
@@ -112,7 +114,8 @@ internal static class EtcdFlags
             (s, v) => s.Tls.CipherSuites = CipherSuites(v)),
         new(
             "auth-token-ttl", "SECONDS", "How long a token lives after its last use; 300 by default.",
-            (s, v) => s.Options.AuthTokenTtl = TimeSpan.FromSeconds(Number(v, 1, 31_536_000))),
+            (s, v) => s.Options.AuthTokenTtl =
+                v is "0" ? s.Options.AuthTokenTtl : TimeSpan.FromSeconds(Number(v, 1, 31_536_000))),
         new(
             "bcrypt-cost", "N", "The cost of hashing new passwords, 4 to 31; 10 by default.",
             (s, v) => s.Options.BcryptCost = (int)Number(v, 4, 31)) { IsLenient = true },

@@ -94,7 +94,8 @@ internal sealed class ServerSetting
         bool hasHttps = Options.ListenClientUrls.Concat(Options.ListenMetricsUrls).Any(url => url.Tls);
         if (!hasHttps && (Tls.HasFiles || (Tls.IsRestricted && Options.PeerTls is null)))
         {
-            Warnings.Add("Certificates need an https address, but --listen-client-urls has none.");
+            string given = Tls.HasFiles ? "Certificates" : "Versions and ciphers of TLS";
+            Warnings.Add($"{given} need an https address, but --listen-client-urls has none.");
         }
 
         Options.Tls = hasHttps ? Tls.Complete(Errors) : null;

@@ -30,7 +30,7 @@ internal static class SnapshotImport
         }
         catch (Exception failed) when (StorageErrors.IsOfDisk(failed))
         {
-            throw StorageErrors.Of(failed);
+            throw failed is IOException ? StorageErrors.OfSnapshot(failed) : StorageErrors.Of(failed);
         }
     }
 

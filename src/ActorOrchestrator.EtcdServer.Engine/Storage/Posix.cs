@@ -14,11 +14,15 @@ internal static class Posix
     private const int FullSync = 51;
     private const int DontNeed = 4;
 
+    // Not before they are called: Windows has neither, and macOS has no fdatasync.
+    private static readonly Lazy<SyncCall> FSync = new(() => Find("fsync"));
+    private static readonly Lazy<SyncCall> FDataSync = new(() => Find("fdatasync"));
+
     /// <summary>Waits until the data of a file is on the disk, with its length.</summary>
     public static void FlushFile(SafeFileHandle file, string path)
     {
         // fsync waits for the file's times too, and so, now and then, for all that the file system's journal holds.
-        while ((OperatingSystem.IsLinux() ? FDataSync(file) : Sync(file)) != 0)
+        while ((OperatingSystem.IsLinux() ? FDataSync.Value(file) : Sync(file)) != 0)
         {
             int error = Marshal.GetLastPInvokeError();
             if (error != Interrupted)
@@ -85,11 +89,11 @@ internal static class Posix
     {
         if (!OperatingSystem.IsMacOS())
         {
-            return FSync(file);
+            return FSync.Value(file);
         }
 
         int result = FControl(file, FullSync);
-        return result != 0 && IsUnsupported(Marshal.GetLastPInvokeError()) ? FSync(file) : result;
+        return result != 0 && IsUnsupported(Marshal.GetLastPInvokeError()) ? FSync.Value(file) : result;
     }
 
     // EBADF, EINVAL and ENOTTY; ENOSYS and ENOTSUP, whose numbers differ between the systems.
@@ -131,14 +135,6 @@ internal static class Posix
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int FAdvise(SafeFileHandle file, long offset, long length, int advice);
 
-    [DllImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int FDataSync(SafeFileHandle file);
-
-    [DllImport("libc", EntryPoint = "fsync", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int FSync(SafeFileHandle file);
-
     [DllImport("libc", EntryPoint = "flock", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int FLock(SafeFileHandle file, int operation);
@@ -146,4 +142,12 @@ internal static class Posix
     [DllImport("libc", EntryPoint = "open", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Open(byte[] path, int flags);
+
+    [UnmanagedFunctionPointer(CallingConvention.Cdecl, SetLastError = true)]
+    private delegate int SyncCall(SafeFileHandle file);
+
+    // Looked up as a C program's calls are. An import from libc would pass by a preloaded library, and with it the
+    // tools by which operators make a disk fail on purpose.
+    private static SyncCall Find(string name) => Marshal.GetDelegateForFunctionPointer<SyncCall>(
+        NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), name));
 }

@@ -54,7 +54,7 @@ internal static class StorageCatalogue
         new(
             "AO-RFT-6009",
             "A snapshot could not be written.",
-            "The disk is full or has failed. The member keeps running; its log grows until a snapshot succeeds.",
+            "The disk is full or has failed. A member keeps running, and its log grows; a restore leaves nothing.",
             "Free some space, or check the disk."),
         new(
             "AO-RFT-6010",

@@ -156,6 +156,12 @@ internal static class ProtoJsonReader
     }
 
     // Not the value: it may be a password.
-    private static JsonException Wrong(FieldDescriptor field, JsonElement json) => new(
-        $"{field.FullName} takes {field.FieldType}{(field.IsRepeated ? " in a list" : "")}, not {json.ValueKind}");
+    private static JsonException Wrong(FieldDescriptor field, JsonElement json) => field.FieldType switch
+    {
+        FieldType.Bytes when json.ValueKind is JsonValueKind.String => new($"{field.FullName} is not base64"),
+        FieldType.Enum when json.ValueKind is JsonValueKind.String && !field.IsRepeated =>
+            new($"{field.FullName} takes one of {string.Join(", ", field.EnumType.Values.Select(one => one.Name))}"),
+        _ => new(
+            $"{field.FullName} takes {field.FieldType}{(field.IsRepeated ? " in a list" : "")}, not {json.ValueKind}"),
+    };
 }

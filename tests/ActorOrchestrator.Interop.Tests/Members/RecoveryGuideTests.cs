@@ -35,6 +35,9 @@ public sealed partial class RecoveryGuideTests : IDisposable
         Assert.Matches("AO-RFT-6031", leaderless);
         Assert.Matches("AO-RFT-6031", await _ao.RunAsync("store snapshot status last.snap"));
 
+        (_, string advice) = await _ao.TryAsync($"store member list --timeout 1s --endpoints {third.Endpoint}");
+        Assert.Matches("has no leader.*--force-new-cluster", advice.ReplaceLineEndings(" "));
+
         string all = string.Join(',', cluster.Members.Select(member => $"{member.Name}={member.PeerUrl}"));
         foreach (ServerProcess member in cluster.Members[..2])
         {

@@ -33,7 +33,9 @@ internal sealed class AoShell : IDisposable
             Folder = _folder.FullName,
             Connect = options =>
             {
-                options.CallDeadline = RealTime.Patience;
+                options.CallDeadline = command.Contains("--timeout", StringComparison.Ordinal)
+                    ? options.CallDeadline
+                    : RealTime.Patience;
                 return new EtcdClient(options);
             },
         };

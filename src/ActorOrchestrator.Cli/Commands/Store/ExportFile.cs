@@ -37,7 +37,9 @@ internal static class ExportFile
             }
 
             File.Move(unfinished, path, overwrite: false);
+            unfinished = path;
             FileDisk.Flush.NameOf(path);
+            unfinished = "";
         }
         catch (Exception failed) when (StorageErrors.IsOfDisk(failed))
         {

@@ -46,11 +46,11 @@ internal sealed record SnapshotFile(long Bytes, uint Hash)
                     throw new CliException("AO-CLI-9122");
                 }
 
-                FileDisk.Flush.File(file);
+                Flush(() => FileDisk.Flush.File(file), $"Nothing was saved, and {path} is as it was.");
             }
 
             File.Move(unfinished, path, overwrite: true);
-            FileDisk.Flush.NameOf(path);
+            Flush(() => FileDisk.Flush.NameOf(path), $"{path} is the new backup, but a power cut may undo that.");
             return bytes;
         }
         catch
@@ -114,5 +114,18 @@ internal sealed record SnapshotFile(long Bytes, uint Hash)
         }
 
         return options;
+    }
+
+    private static void Flush(Action flush, string consequence)
+    {
+        try
+        {
+            flush();
+        }
+        catch (IOException failed)
+        {
+            throw new CliException(
+                "AO-CLI-9011", $"{failed.Message}. {consequence}", "Free some space, or save to another disk.");
+        }
     }
 }

@@ -24,8 +24,10 @@ public sealed class SnapshotFlushTests : IDisposable
         IAsyncEnumerable<SnapshotResponse> parts = new[] { page, SHA256.HashData(page) }
             .Select(blob => new SnapshotResponse { Blob = ByteString.CopyFrom(blob) }).ToAsyncEnumerable();
 
-        await Assert.ThrowsAsync<IOException>(() => SnapshotFile.SaveAsync(parts, path, CancellationToken.None));
+        CliException failed =
+            await Assert.ThrowsAsync<CliException>(() => SnapshotFile.SaveAsync(parts, path, CancellationToken.None));
 
+        Assert.Contains("Nothing was saved", failed.Message, StringComparison.Ordinal);
         Assert.Equal("old", await File.ReadAllTextAsync(path));
         Assert.Single(_folder.GetFiles());
     }
