@@ -45,8 +45,10 @@ public sealed class DevEtcdTests : IDisposable
                 CancellationToken.None));
 
         Assert.Equal("AO-CLI-9101", refused.Fault.Code);
-        Assert.Contains(refused.Fault.Details, line =>
-            line.Contains("address already in use", StringComparison.OrdinalIgnoreCase));
+
+        // The message may be wrapped anywhere.
+        string said = string.Join(' ', refused.Fault.Details.Select(line => line.Trim()));
+        Assert.Contains("address already in use", said, StringComparison.OrdinalIgnoreCase);
     }
 
     [Fact]
