@@ -31,7 +31,7 @@ internal sealed class DiskFlush(Action<string>? before = null)
         before?.Invoke(path);
         if (OperatingSystem.IsWindows())
         {
-#pragma warning disable RS0030 // On Windows it reports its errors.
+#pragma warning disable RS0030 // It is banned for hiding a failed fsync on Unix; on Windows it throws.
             RandomAccess.FlushToDisk(file);
 #pragma warning restore RS0030
         }
