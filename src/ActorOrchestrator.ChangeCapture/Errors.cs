@@ -24,7 +24,7 @@ internal static class Errors
             "AO-CAP-8103",
             "The log that a feed needs will be purged soon.",
             "The feed lags by more than half of the source's log retention period.",
-            "Repair or resume the feed, or raise binlog_expire_logs_seconds."),
+            "Repair or resume the feed, or raise binlog_expire_logs_seconds (on RDS: binlog retention hours)."),
         new(
             "AO-CAP-8104",
             "The source cannot be read at present.",
@@ -53,9 +53,24 @@ internal static class Errors
         new(
             "AO-CAP-8109",
             "A feed is blocked by its source.",
-            "An XA transaction is prepared but neither committed nor rolled back, or a table of the snapshot is "
-                + "locked.",
-            "The feed continues by itself. Look at XA RECOVER and SHOW PROCESSLIST."),
+            "An XA transaction is undecided, a table of the snapshot is locked, or the host that is read does not get "
+                + "the newest changes.",
+            "The feed continues by itself. Look at XA RECOVER, SHOW PROCESSLIST and SHOW REPLICA STATUS."),
+        new(
+            "AO-CAP-8110",
+            "A setting of the source or of a table puts changes at risk.",
+            "A foreign key cascades, the log is kept too briefly, the connection has no TLS, or a variable has changed.",
+            "Do what the note says. It goes when the cause has gone."),
+        new(
+            "AO-CAP-8111",
+            "The source does not have the history that the feed has sent.",
+            "It was restored from a backup, its log was reset, or a replica has taken over without all transactions.",
+            "Empty the consumer's tables, and type `ao feed resume NAME --snapshot`. Or list a host that has it."),
+        new(
+            "AO-CAP-8112",
+            "Changes may be missing from the log that the feed has read.",
+            "The server filters its log or its replication, or two hosts differ in errant transactions.",
+            "Remove the filter. If tables of the feed were affected, type `ao feed snapshot NAME TABLE`."),
         new(
             "AO-CAP-8201",
             "The sink has permanently rejected a message.",

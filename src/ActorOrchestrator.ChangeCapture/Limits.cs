@@ -33,9 +33,6 @@ internal static class Limits
     /// <summary>Attempts in a row to see what the log has shown; then the log is read for a while.</summary>
     public const int ViewAttempts = 5;
 
-    /// <summary>The largest row of a snapshot: the servers' own limit.</summary>
-    public const int RowBytes = 1 << 30;
-
     /// <summary>What is cached for each table; a full cache is emptied.</summary>
     public const int CachedTables = 4_096;
 
@@ -77,9 +74,6 @@ internal static class Limits
 
     /// <summary>For a connection to a source or sink; then the next host is tried.</summary>
     public static readonly TimeSpan Connect = TimeSpan.FromSeconds(10);
-
-    /// <summary>How long a query may be silent. The log is not read during it.</summary>
-    public static readonly TimeSpan Query = TimeSpan.FromMinutes(2);
 
     /// <summary>How long the log is read before a chunk that could not be had is tried again.</summary>
     public static readonly TimeSpan ChunkRetry = TimeSpan.FromSeconds(2);

@@ -28,6 +28,8 @@ public sealed class BinlogClient : IAsyncDisposable
     /// <summary>The position after the last whole transaction that the caller has received.</summary>
     public BinlogCheckpoint Checkpoint { get; private set; }
 
+    internal long FileCreatedAt => _connection.FileCreatedAt;
+
     /// <summary>Logs in, checks the server's settings, and asks for the log. It makes one attempt.</summary>
     /// <param name="options">Which server, and how.</param>
     /// <param name="start">Where to start; null is the present end of the log, by GTID if the server has them.</param>

@@ -48,6 +48,9 @@ public sealed record FeedView(string Name, FeedState State)
     /// </summary>
     public TimeSpan Delay { get; init; }
 
+    /// <summary>The database server that it reads or has read last, as <c>host:port</c>; null for none.</summary>
+    public string? Host { get; init; }
+
     /// <summary>The source's log retention period; null if it is unlimited or unknown.</summary>
     public TimeSpan? KeepsLog { get; init; }
 
@@ -123,6 +126,7 @@ public sealed record FeedView(string Name, FeedState State)
             KeepsLog = status.KeepsLogSeconds is > 0 and <= uint.MaxValue and long seconds
                 ? TimeSpan.FromSeconds(seconds)
                 : null,
+            Host = status.Host,
             Changes = status.Changes,
             ChangesPerSecond = status.ChangesPerSecond,
             Position = status.Checkpoint.Position,

@@ -39,6 +39,9 @@ internal sealed record StatusRecord : StoredRecord
     /// <summary>How long the source keeps its log; null for ever, or unknown.</summary>
     public long? KeepsLogSeconds { get; init; }
 
+    /// <summary>The host that is read, or was read last.</summary>
+    public string? Host { get; init; }
+
     /// <summary>How many the sink has got, repeats included.</summary>
     public long Changes { get; init; }
 
@@ -56,6 +59,9 @@ internal sealed record Cursor
 
     /// <summary>The server whose file and offset the position names.</summary>
     public long Server { get; init; }
+
+    /// <summary>By which the source tells the log of the position from another with the same numbers.</summary>
+    public string? Proof { get; init; }
 
     public long Ts { get; init; }
 

@@ -32,6 +32,7 @@ internal static class StartPlan
                 {
                     Position = request.From,
                     Server = 0,
+                    Proof = null,
                     Snapshots = request.Snapshot.IsEmpty ? cursor.Snapshots : [],
                 };
             }

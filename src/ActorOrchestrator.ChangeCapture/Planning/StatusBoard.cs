@@ -1,4 +1,5 @@
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Sources;
 
 namespace ActorOrchestrator.ChangeCapture.Planning;
 
@@ -33,6 +34,18 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
         status.Notes.Length < Limits.Notes && !status.Notes.Contains($"{note}", StringComparer.Ordinal)
             ? status with { Notes = status.Notes.Add($"{note}") }
             : status);
+
+    /// <summary>Its warnings, of which there are few, take no room from other notes.</summary>
+    public void Report(SourceReport report) => Change(status => status with
+    {
+        Host = report.Host,
+        KeepsLogSeconds = (long?)report.KeepsLog?.TotalSeconds,
+        Notes =
+        [
+            .. status.Notes.Where(note => !note.StartsWith(SourceReport.Code, StringComparison.Ordinal)),
+            .. report.Warnings.Select(warning => $"{warning}"),
+        ],
+    });
 
     /// <summary>The source has answered.</summary>
     /// <param name="elapsed">The monotonic clock.</param>

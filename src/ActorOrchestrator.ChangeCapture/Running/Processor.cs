@@ -125,7 +125,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             ServerId = _store.ServerId,
             MayAct = () => MayAct,
             Note = note => Note(board, note),
-            KeepsLog = seconds => board.Change(status => status with { KeepsLogSeconds = seconds }),
+            Report = report => Report(board, report),
         }.Open();
         await PrepareAsync(board, feed, spec, source, stop).ConfigureAwait(false);
         var context = new SinkContext(spec, order.Epoch, () => MayAct, scope.Time, scope.SessionTtl);
@@ -185,6 +185,16 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
     {
         board.Note(note);
         scope.Log.FeedWarns(note.Code, order.Name, note.Reason);
+    }
+
+    private void Report(StatusBoard board, SourceReport report)
+    {
+        foreach (Finding warning in report.Warnings.Where(one => !board.Status.Notes.Contains($"{one}")))
+        {
+            scope.Log.FeedWarns(warning.Code, order.Name, warning.Reason);
+        }
+
+        board.Report(report);
     }
 
     /// <returns>Whether etcd has the status now.</returns>

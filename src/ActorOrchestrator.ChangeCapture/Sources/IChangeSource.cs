@@ -30,6 +30,16 @@ internal sealed record Piece(IReadOnlyList<Change> Changes, Cursor? After, DateT
     public Finding? Hindrance { get; init; }
 }
 
+/// <summary>The server that a feed reads.</summary>
+/// <param name="Host">With its port.</param>
+/// <param name="KeepsLog">Null for ever, or unknown.</param>
+/// <param name="Warnings">They replace those of the last report.</param>
+internal sealed record SourceReport(string Host, TimeSpan? KeepsLog, ImmutableArray<Finding> Warnings)
+{
+    /// <summary>The code of all such warnings.</summary>
+    public const string Code = "AO-CAP-8110";
+}
+
 /// <summary>What a source knows of its feed and its capture.</summary>
 internal sealed record SourceContext(FeedSpec Spec, IEtcdClient Etcd, TimeProvider Time)
 {
@@ -45,8 +55,8 @@ internal sealed record SourceContext(FeedSpec Spec, IEtcdClient Etcd, TimeProvid
     /// <summary>Takes what does not stop the feed, but should be known.</summary>
     public Action<Finding> Note { get; init; } = static _ => { };
 
-    /// <summary>Takes the seconds for which the source keeps its log; null for ever.</summary>
-    public Action<long?> KeepsLog { get; init; } = static _ => { };
+    /// <summary>Takes what is known of the server that is read, at each connect and whenever it changes.</summary>
+    public Action<SourceReport> Report { get; init; } = static _ => { };
 
     public IChangeSource Open() => Spec.Source switch
     {

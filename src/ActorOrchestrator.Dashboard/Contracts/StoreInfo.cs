@@ -90,4 +90,5 @@ internal sealed record ChangefeedInfo(
     [Description("Changes up to this timestamp are durable in the sink.")] string CheckpointTs,
     [Description("Changes up to this timestamp have been read.")] string ResolvedTs,
     [Description("The snapshot in progress.")] ChangeCapture.SnapshotProgress? Snapshot,
-    ImmutableArray<string> Notes);
+    ImmutableArray<string> Notes,
+    [Description("The database server that it reads or has read last.")] string? Host);

@@ -30,7 +30,7 @@ internal static class MigrationViews
     public static ChangefeedInfo Of(FeedView feed) => new(
         feed.Name, feed.State, feed.Since, feed.Code, feed.Reason, feed.NextTry, feed.Capture, feed.Delay, feed.Changes,
         feed.ChangesPerSecond, feed.Position, FormattableString.Invariant($"{feed.CheckpointTs}"),
-        FormattableString.Invariant($"{feed.ResolvedTs}"), feed.Snapshot, feed.Notes);
+        FormattableString.Invariant($"{feed.ResolvedTs}"), feed.Snapshot, feed.Notes, feed.Host);
 
     /// <summary>The store has empty texts where the API has null.</summary>
     public static string? Some(string text) => text is "" ? null : text;

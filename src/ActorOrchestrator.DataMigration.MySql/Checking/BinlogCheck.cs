@@ -4,6 +4,7 @@ using ActorOrchestrator.DataMigration.MySql.Connecting;
 using ActorOrchestrator.DataMigration.Values.Expressions;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
@@ -15,84 +16,81 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
     /// <param name="stop">Gives up.</param>
     public async Task RunAsync(IReadOnlyList<MovedTable> tables, bool isNew, CancellationToken stop)
     {
-        if (server["log_bin"] is not "ON")
+        if (config.From.Server is not { } login)
         {
-            report.Error(
-                "AO-CHK-4803", CheckItems.BinlogEnable,
-                $"{server.Name} writes no binlog. Write log-bin and binlog-format=ROW under [mysqld] in its option "
-                + "file, and restart it.");
             return;
         }
 
-        CheckVariables();
+        // Not the task's id: the server would disconnect a running subtask.
+        uint id = (uint)RandomNumberGenerator.GetInt32(1 << 30, int.MaxValue);
+        BinlogOptions options =
+            ReplicationOptions.Of(login, id) with { StopAtEnd = true, ReconnectsMax = 0, AllowStatements = true };
+        if (await FindAsync(options, tables, stop).ConfigureAwait(false) is not { } found)
+        {
+            return;
+        }
+
+        foreach (SourceFinding finding in found)
+        {
+            Report(finding);
+        }
+
+        if (config.From.ServerId is not 0 && server.Profile.Id == config.From.ServerId)
+        {
+            report.Error(
+                "AO-CHK-4806", CheckItems.ServerId,
+                $"{server.Name}: server-id in its file is the server's own. Remove it, and type `ao source update`.");
+        }
+
         CheckImage(tables);
-        await CheckReplicaAsync(stop).ConfigureAwait(false);
-        string log = !server.IsMariaDb && server.Version >= new Version(8, 2) ? "BINARY LOG" : "MASTER";
-        List<string[]>? status = await server.TryQueryAsync($"SHOW {log} STATUS", stop).ConfigureAwait(false);
-        if (status is [[_, _, var only, var ignored, ..]])
+        if (isNew && config.Mode is TaskMode.Incremental
+            && !found.Any(one => one.Problem is SourceProblem.NoLog or SourceProblem.MissingPrivilege))
         {
-            CheckSchemas(tables, only, ignored);
-        }
-
-        if (status is null || !server.Grants.Has("REPLICATION SLAVE"))
-        {
-            report.Error(
-                "AO-CHK-4807", CheckItems.ReplicationPrivilege,
-                $"{server.Name}: the account may not read the binlog. Type: "
-                + server.Grant("REPLICATION SLAVE, REPLICATION CLIENT"));
-        }
-        else if (isNew && config is { Mode: TaskMode.Incremental, From.Server: { } login })
-        {
-            await CheckStartAsync(login, stop).ConfigureAwait(false);
+            await CheckStartAsync(options, stop).ConfigureAwait(false);
         }
     }
 
-    private string Set(string assignment) =>
-        $"Type: SET GLOBAL {assignment}; write it into the option file too, and let the clients of {config.Source} "
-        + "reconnect.";
-
-    private void CheckVariables()
+    /// <returns>Null if the replication client cannot ask, which is a finding.</returns>
+    private async Task<ImmutableArray<SourceFinding>?> FindAsync(
+        BinlogOptions options, IReadOnlyList<MovedTable> tables, CancellationToken stop)
     {
-        if (server["binlog_format"] is not ("ROW" or "") and var format)
+        var needs = new SourceNeeds(_ => false) { Gtids = config.From.EnableGtid };
+        try
         {
-            report.Error(
-                "AO-CHK-4804", CheckItems.BinlogFormat,
-                $"{server.Name} has binlog_format {format}, which logs statements in place of rows. "
-                + Set("binlog_format = 'ROW'"));
+            SourceMonitor source = await SourceMonitor.OpenAsync(options, needs, stop).ConfigureAwait(false);
+            await using (source.ConfigureAwait(false))
+            {
+                // What is wrong with a table itself has been told with its definition.
+                ImmutableDictionary<QualifiedName, SourceTable> names =
+                    tables.ToImmutableDictionary(table => (QualifiedName)table.Name, _ => default(SourceTable));
+                return SourceCheck.Of(source.State with { Tables = names, IsPlainText = false }, needs);
+            }
         }
-
-        if (server["server_id"] is "0" || server["server_id"].Is($"{config.From.ServerId}"))
+        catch (BinlogException failure)
         {
-            report.Error("AO-CHK-4806", CheckItems.ServerId, server["server_id"] is "0"
-                ? $"{server.Name} has server_id 0, and refuses replicas. {Set("server_id = 1")}"
-                : $"{server.Name}: server-id in its file is the server's own. Remove it, and type `ao source update`.");
-        }
-
-        if (config.From.EnableGtid && !server.IsMariaDb && server["gtid_mode"] is not "ON")
-        {
-            report.Error(
-                "AO-CHK-4803", CheckItems.BinlogEnable,
-                $"{server.Name} has gtid_mode {server["gtid_mode"]}. Write enable-gtid: false in its file, or restart "
-                + "it with gtid-mode=ON and enforce-gtid-consistency=ON.");
+            report.Error("AO-CHK-4801", "", $"{server.Name}: {failure.Detail}");
+            return null;
         }
     }
 
-    private async Task CheckReplicaAsync(CancellationToken stop)
+    private void Report(SourceFinding finding)
     {
-        if ((server["log_slave_updates"] is "OFF" || server["log_replica_updates"] is "OFF")
-            && (await server.StatusAsync("Slave_running", stop).ConfigureAwait(false) is "ON") is var replicates
-            && (replicates || server["read_only"] is "ON"))
+        (string code, string item) = finding.Problem switch
         {
-            report.Add(
-                "AO-CHK-4803", replicates, CheckItems.BinlogEnable,
-                $"{server.Name} seems to be a replica that does not log what it replicates. Restart it with "
-                + "log-slave-updates, or read from its primary.");
-        }
+            SourceProblem.StatementFormat => ("AO-CHK-4804", CheckItems.BinlogFormat),
+            SourceProblem.NoServerId => ("AO-CHK-4806", CheckItems.ServerId),
+            SourceProblem.MissingPrivilege => ("AO-CHK-4807", CheckItems.ReplicationPrivilege),
+            SourceProblem.LogFilter or SourceProblem.ReplicaFilter => ("AO-CHK-4808", CheckItems.BinlogDb),
+            _ => ("AO-CHK-4803", CheckItems.BinlogEnable),
+        };
+        bool isError = finding.Problem is not (SourceProblem.ReplicationStands or SourceProblem.ShortRetention);
+        string other = finding.Problem is SourceProblem.NoGtids ? " Or write enable-gtid: false in its file." : "";
+        report.Add(code, isError, item, $"{server.Name}: {finding.Text}{other}");
     }
 
     private void CheckImage(IReadOnlyList<MovedTable> tables)
     {
-        if (server["binlog_row_image"] is not (("MINIMAL" or "NOBLOB") and var image))
+        if (server["binlog_row_image"] is not ("MINIMAL" or "NOBLOB"))
         {
             return;
         }
@@ -108,24 +106,12 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
         {
             report.Error(
                 "AO-CHK-4805", CheckItems.RowImage,
-                $"{server.Name} has binlog_row_image {image}, but {need} needs full row images. "
-                + Set("binlog_row_image = 'FULL'"));
+                $"{server.Name}: {need} needs full row images, but "
+                + server.Profile.AdviseChange("binlog_row_image", "FULL"));
         }
     }
 
-    private void CheckSchemas(IReadOnlyList<MovedTable> tables, string only, string ignored)
-    {
-        foreach (string schema in tables.Select(table => table.Name.Schema).Distinct(StringComparer.Ordinal)
-            .Where(name => only is "" ? ignored.Split(',').Any(name.Is) : !only.Split(',').Any(name.Is)))
-        {
-            report.Error(
-                "AO-CHK-4808", CheckItems.BinlogDb,
-                $"{server.Name} does not log changes of {Quoted.Write(schema)}. Restart it "
-                + (only is "" ? $"without binlog-ignore-db={schema}." : $"with binlog-do-db={schema}."));
-        }
-    }
-
-    private async Task CheckStartAsync(DatabaseServer login, CancellationToken stop)
+    private async Task CheckStartAsync(BinlogOptions options, CancellationToken stop)
     {
         if (config.Settings.Meta is not { } meta)
         {
@@ -138,15 +124,9 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
 
         try
         {
-            ServerFlavor flavor = server.IsMariaDb ? ServerFlavor.MariaDb : ServerFlavor.MySql;
             BinlogCheckpoint start = meta.BinlogGtid is "" || (!config.From.EnableGtid && meta.BinlogName is not "")
                 ? new(new BinlogPosition(meta.BinlogName, meta.BinlogPos), null)
-                : new(null, GtidSet.Parse(flavor, meta.BinlogGtid));
-
-            // Not the task's id: the server would disconnect a running subtask.
-            uint id = (uint)RandomNumberGenerator.GetInt32(1 << 30, int.MaxValue);
-            BinlogOptions options =
-                ReplicationOptions.Of(login, id) with { StopAtEnd = true, ReconnectsMax = 0, AllowStatements = true };
+                : new(null, GtidSet.Parse(server.Profile.Flavor, meta.BinlogGtid));
             BinlogClient client = await BinlogClient.ConnectAsync(options, start, stop).ConfigureAwait(false);
             await using (client.ConfigureAwait(false))
             {

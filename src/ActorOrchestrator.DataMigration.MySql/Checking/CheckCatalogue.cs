@@ -23,8 +23,9 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4803",
             "A source does not write the binlog that a task needs.",
-            "The binlog, GTIDs or the logging of replicated changes are off.",
-            "Restart the server with the option that the message names."),
+            "The binlog, GTIDs or the logging of replicated changes are off; its replication stands; or RDS keeps "
+                + "the binlog too briefly.",
+            "Change the setting that the message names."),
         new(
             "AO-CHK-4804",
             "A source logs statements in place of rows.",
@@ -48,7 +49,7 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4808",
             "A source does not log a schema that is moved.",
-            "binlog-do-db or binlog-ignore-db leaves it out.",
+            "binlog-do-db, binlog-ignore-db or a replication filter leaves it out.",
             "Change that option, and restart the server."),
         new(
             "AO-CHK-4809",
@@ -111,5 +112,10 @@ internal static class CheckCatalogue
             "A task would read its own writes.",
             "Source and target are one server, and a target table is among those that are moved.",
             "Correct target-database, routes or block-allow-list."),
+        new(
+            "AO-CHK-4821",
+            "A server is reached over the network without TLS.",
+            "Its file has no security, so rows travel in plain text, and the server's identity is not verified.",
+            "Write security: { ssl-ca: ca.pem } beside host."),
     ];
 }

@@ -2,6 +2,8 @@ using System.Globalization;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
 using ActorOrchestrator.MySql.Connecting;
+using ActorOrchestrator.MySql.Servers;
+using ActorOrchestrator.MySql.Sources;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
@@ -12,7 +14,6 @@ internal sealed class CheckedServer
     private const uint QuerySeconds = 60;
 
     private readonly MySqlConnection _connection;
-    private readonly Dictionary<string, string> _variables = new(StringComparer.OrdinalIgnoreCase);
     private string _account = "";
 
     private CheckedServer(string name, MySqlConnection connection) => (Name, _connection) = (name, connection);
@@ -22,13 +23,12 @@ internal sealed class CheckedServer
 
     public Grants Grants { get; private set; } = new([]);
 
-    public bool IsMariaDb => this["version"].Contains("MariaDB", StringComparison.OrdinalIgnoreCase);
+    public ServerProfile Profile { get; private set; } = new([]);
 
-    public Version Version =>
-        Version.TryParse(string.Join('.', this["version"].Split('.').Take(2)), out Version? known) ? known : new(0, 0);
+    public bool IsMariaDb => Profile.IsMariaDb;
 
     /// <summary>A global variable; empty if the server lacks it.</summary>
-    public string this[string variable] => _variables.GetValueOrDefault(variable, "");
+    public string this[string variable] => Profile[variable];
 
     /// <summary>Connects and runs checks. A failure of the server is a finding.</summary>
     public static async Task VisitAsync(
@@ -43,7 +43,7 @@ internal sealed class CheckedServer
             {
                 var server = new CheckedServer(name, connection);
                 await server.ReadAsync(stop).ConfigureAwait(false);
-                await server.CheckAsync(report, stop).ConfigureAwait(false);
+                await server.CheckAsync(login, report, stop).ConfigureAwait(false);
                 await check(server).ConfigureAwait(false);
             }
         }
@@ -105,28 +105,29 @@ internal sealed class CheckedServer
     private async Task ReadAsync(CancellationToken stop)
     {
         await QueryAsync("SET sql_mode = '', sql_quote_show_create = 1", stop).ConfigureAwait(false);
-        foreach (string[] row in await QueryAsync("SHOW GLOBAL VARIABLES", stop).ConfigureAwait(false))
-        {
-            _variables[row[0]] = row[1];
-        }
-
-        string user = (await QueryAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false))[0][0];
-        int at = user.LastIndexOf('@');
-        _account = $"{Quoted.Text(user[..Math.Max(0, at)])}@{Quoted.Text(user[(at + 1)..])}";
+        Profile = new ServerProfile(await QueryAsync("SHOW GLOBAL VARIABLES", stop).ConfigureAwait(false));
+        _account = Grants.AccountOf((await QueryAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false))[0][0]);
         Grants = new Grants((await QueryAsync("SHOW GRANTS", stop).ConfigureAwait(false)).Select(row => row[0]));
     }
 
     /// <summary>What sources and targets have in common.</summary>
-    private async Task CheckAsync(CheckReport report, CancellationToken stop)
+    private async Task CheckAsync(DatabaseServer login, CheckReport report, CancellationToken stop)
     {
         // A subtask opens 16 for rows at most, and two more.
         const int Wanted = 18;
-        if (Version < (IsMariaDb ? new Version(10, 11) : new Version(8, 4)))
+        if (!Profile.IsAtLeast(new Version(8, 4), new Version(10, 11)))
         {
             report.Add(
-                "AO-CHK-4802", Version < (IsMariaDb ? new Version(10, 1) : new Version(5, 6)), CheckItems.Version,
+                "AO-CHK-4802", !Profile.IsAtLeast(new Version(5, 6), new Version(10, 1)), CheckItems.Version,
                 $"{Name} runs {this["version"]}; the tested versions are MySQL 8.4 and MariaDB 10.11. Upgrade it, or "
                 + "try the task on a copy first.");
+        }
+
+        if (SourceCheck.IsPlainText(login.Host, login.Security is not null))
+        {
+            report.Warn(
+                "AO-CHK-4821", "",
+                $"{Name}: {SourceCheck.PlainText} Write security: {{ ssl-ca: ca.pem }} beside host.");
         }
 
         string connected = await StatusAsync("Threads_connected", stop).ConfigureAwait(false);

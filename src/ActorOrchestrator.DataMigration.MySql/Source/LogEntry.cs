@@ -1,25 +1,47 @@
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
-using MySqlConnector;
+using ActorOrchestrator.MySql.Servers;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source;
 
 /// <summary>Finds the place to enter a server's log at, and makes sure that a position means the same there.</summary>
-internal sealed class LogEntry(SourceScope scope, ServerFacts facts, MySqlConnection connection)
+internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
 {
+    private ServerProfile Server => source.Server;
+
+    private SqlQuery Query => source.Session.TextsAsync;
+
+    /// <summary>Where the log of a task begins whose full copy was taken at a place of a server.</summary>
+    public static async Task<LogPosition> FirstAtAsync(
+        SourceScope scope, BinlogCheckpoint place, long serverId, CancellationToken stop)
+    {
+        using SqlSession session = await SqlSession.OpenAsync(scope.LogOptions(isScan: true), stop).ConfigureAwait(false);
+        if (session.Server.Id != serverId)
+        {
+            throw AnotherServer(scope);
+        }
+
+        return await FirstAtAsync(session, place, stop).ConfigureAwait(false);
+    }
+
+    public static RunnerException AnotherServer(SourceScope scope) =>
+        new("AO-SRC-4600", $"Another server now answers at {scope.Server.Address}.", isPassing: true);
+
     /// <summary>Where an incremental task begins: at its meta, or else now.</summary>
     public async Task<LogPosition> FirstAsync(CancellationToken stop)
     {
         if (scope.Config.Settings.Meta is not { } meta || meta is { BinlogName: "", BinlogGtid: "" })
         {
-            return ResumeNote.First(await facts.EndAsync(connection, stop).ConfigureAwait(false), facts.Id);
+            BinlogCheckpoint end = await Server.EndAsync(Query, stop).ConfigureAwait(false);
+            return await FirstAtAsync(source.Session, end, stop).ConfigureAwait(false);
         }
 
         if (meta.BinlogGtid is not "" && (scope.Config.From.EnableGtid || meta.BinlogName is ""))
         {
-            return GtidSet.TryParse(facts.Flavor, meta.BinlogGtid, out GtidSet? gtids)
-                ? ResumeNote.First(new BinlogCheckpoint(null, gtids), facts.Id)
+            return GtidSet.TryParse(Server.Flavor, meta.BinlogGtid, out GtidSet? gtids)
+                ? await FirstAtAsync(source.Session, new BinlogCheckpoint(null, gtids), stop).ConfigureAwait(false)
                 : throw WrongMeta($"binlog-gtid \"{meta.BinlogGtid}\" is not a GTID set of {scope.Server.Address}");
         }
 
@@ -27,56 +49,59 @@ internal sealed class LogEntry(SourceScope scope, ServerFacts facts, MySqlConnec
         var offset = new BinlogPosition(meta.BinlogName, meta.BinlogPos);
         await scope.ScanAsync(new BinlogCheckpoint(offset, null), stop).AnyAsync(next => next is BeginEvent, stop)
             .ConfigureAwait(false);
-        BinlogCheckpoint place = await facts.AtAsync(connection, offset, stop).ConfigureAwait(false);
+        BinlogCheckpoint place = await Server.AtAsync(Query, offset, stop).ConfigureAwait(false);
         return place.Gtids is null && scope.Config.From.EnableGtid
             ? throw WrongMeta("binlog-gtid is missing, and the source says enable-gtid: true")
-            : ResumeNote.First(place, facts.Id);
+            : await FirstAtAsync(source.Session, place, stop).ConfigureAwait(false);
     }
 
     /// <summary>The start of the transaction that a position lies in.</summary>
     /// <exception cref="RunnerException">AO-SRC-4611: this server cannot continue there.</exception>
-    public async Task<BinlogCheckpoint> FindAsync(LogPosition position, CancellationToken stop)
+    public async Task<Resumption.Continues> FindAsync(LogPosition position, CancellationToken stop)
     {
         var note = ResumeNote.Of(position, scope);
-        bool isSame = note.ServerId == facts.Id;
-        BinlogPosition? offset = isSame && position.File is not "" ? new(position.File, position.Offset) : null;
-        if (!note.ByGtid)
-        {
-            return isSame
-                ? new BinlogCheckpoint(offset, null)
-                : throw Diverged(scope, position, "it has another server_id, and the position has no GTIDs");
-        }
-
-        if (!GtidSet.TryParse(facts.Flavor, position.Gtid, out GtidSet? gtids))
+        GtidSet? gtids = null;
+        if (note.ByGtid && !GtidSet.TryParse(Server.Flavor, position.Gtid, out gtids))
         {
             throw Diverged(scope, position, "it is a different kind of server");
         }
 
-        if (!isSame && (await facts.EndAsync(connection, stop).ConfigureAwait(false)).Gtids?.Contains(gtids) is false)
+        var stored = new BinlogCheckpoint(position.File is "" ? null : new(position.File, position.Offset), gtids);
+        Resumption.Continues from = await new LogHistory(source).ResumeAsync(stored, note.ServerId, note.Proof, stop)
+            .ConfigureAwait(false) switch
         {
-            throw new RunnerException(
+            Resumption.Behind behind => throw new RunnerException(
                 "AO-SRC-4612",
-                $"{scope.Server.Address} lacks transactions of {gtids} that the target has. Wait until it has caught "
-                + $"up. If they were lost in a failover, {scope.StartOver}",
-                isPassing: true);
+                $"{scope.Server.Address} lacks transactions of {behind.Lacking} that the target has. Wait until it has "
+                + $"caught up. If they were lost in a failover, {scope.StartOver}",
+                isPassing: true),
+            Resumption.Lost lost => throw Diverged(scope, position, lost.Why),
+            var continues => (Resumption.Continues)continues,
+        };
+        if (from.Warning is { } errant)
+        {
+            scope.Warn($"{scope.Server.Address}: {errant}");
         }
 
-        var place = new BinlogCheckpoint(offset, gtids);
-        await CheckMarksAsync(place, position, stop).ConfigureAwait(false);
-        return place;
+        await CheckMarksAsync(from.Start, position, stop).ConfigureAwait(false);
+        return from;
     }
 
     public static RunnerException Diverged(SourceScope scope, LogPosition position, string why) => new(
         "AO-SRC-4611",
-        $"{scope.Server.Address} cannot continue at {position}: {why}. Point the source at the former server with "
-        + $"ao source update <file>, or {scope.StartOver}");
+        $"{scope.Server.Address} cannot continue at {position with { Note = "" }}: {why}. Point the source at a server "
+        + $"that has the former log with ao source update <file>, or {scope.StartOver}");
+
+    private static async Task<LogPosition> FirstAtAsync(
+        SqlSession session, BinlogCheckpoint place, CancellationToken stop) =>
+        ResumeNote.First(place, await LogHistory.ProveAsync(session, place.Position, stop).ConfigureAwait(false));
 
     /// <summary>Tables that are ahead count transactions in the order of the server they were read from. In another
     /// order, going back would repeat or skip their rows.</summary>
     private async Task CheckMarksAsync(BinlogCheckpoint place, LogPosition position, CancellationToken stop)
     {
         var marks = new Queue<LogPosition>(scope.Tracker.Marks
-            .Where(mark => mark > position && ResumeNote.Of(mark, scope).ServerId != facts.Id).Order());
+            .Where(mark => mark > position && ResumeNote.Of(mark, scope).ServerId != Server.Id).Order());
         if (marks.Count is 0)
         {
             return;

@@ -2,7 +2,7 @@ using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Source.Copying;
 using ActorOrchestrator.DataMigration.MySql.Source.Following;
 using ActorOrchestrator.EtcdServer.Storage;
-using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Sources;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source;
@@ -32,18 +32,17 @@ internal sealed class MySqlSource(
         Warnings = _scope.Warnings.AddRange(_job?.Progress.Warnings ?? []),
     };
 
-    public ValueTask<LogPosition> FindStartAsync(CancellationToken cancellationToken) => ConnectedAsync(
-        (connection, facts) => new LogEntry(_scope, facts, connection).FirstAsync(cancellationToken),
-        cancellationToken);
+    public ValueTask<LogPosition> FindStartAsync(CancellationToken cancellationToken) =>
+        CheckedAsync(entry => entry.FirstAsync(cancellationToken), cancellationToken);
 
     public ValueTask<IReadOnlyDictionary<TableName, TableDefinition>> GetTablesAsync(
         LogPosition position, CancellationToken cancellationToken) =>
-        ConnectedAsync<IReadOnlyDictionary<TableName, TableDefinition>>(
-            async (connection, facts) =>
+        CheckedAsync<IReadOnlyDictionary<TableName, TableDefinition>>(
+            async entry =>
             {
-                var entry = new LogEntry(_scope, facts, connection);
-                BinlogCheckpoint place = await entry.FindAsync(position, cancellationToken).ConfigureAwait(false);
-                return await new UpstreamTables(_scope, connection).AtAsync(place, cancellationToken)
+                Resumption.Continues from = await entry.FindAsync(position, cancellationToken).ConfigureAwait(false);
+                using MySqlConnection connection = await _scope.OpenAsync(cancellationToken).ConfigureAwait(false);
+                return await new UpstreamTables(_scope, connection).AtAsync(from.Start, cancellationToken)
                     .ConfigureAwait(false);
             },
             cancellationToken);
@@ -52,6 +51,11 @@ internal sealed class MySqlSource(
         CancellationToken cancellationToken)
     {
         await DisposeAsync().ConfigureAwait(false);
+        if (_scope.FollowsLog)
+        {
+            await CheckedAsync(Task.FromResult, cancellationToken).ConfigureAwait(false);
+        }
+
         _job = new CopyJob(_scope, Folder);
         return await ExplainAsync(_job.BeginAsync(cancellationToken)).ConfigureAwait(false);
     }
@@ -79,9 +83,8 @@ internal sealed class MySqlSource(
             return;
         }
 
-        _log = await ConnectedAsync(
-            (connection, facts) => LogFollower.OpenAsync(_scope, connection, facts, position, cancellationToken),
-            cancellationToken).ConfigureAwait(false);
+        _log = await ExplainAsync<LogFollower>(new(LogFollower.OpenAsync(_scope, position, cancellationToken)))
+            .ConfigureAwait(false);
     }
 
     public ValueTask<LogEvent?> ReadAsync(CancellationToken cancellationToken) =>
@@ -104,15 +107,17 @@ internal sealed class MySqlSource(
         return Interlocked.Exchange(ref _job, null)?.DisposeAsync() ?? ValueTask.CompletedTask;
     }
 
-    private ValueTask<T> ConnectedAsync<T>(Func<MySqlConnection, ServerFacts, Task<T>> work, CancellationToken stop)
+    private ValueTask<T> CheckedAsync<T>(Func<LogEntry, Task<T>> work, CancellationToken stop)
     {
         return ExplainAsync(RunAsync());
 
         async ValueTask<T> RunAsync()
         {
-            using MySqlConnection connection = await _scope.OpenAsync(stop).ConfigureAwait(false);
-            ServerFacts facts = await ServerFacts.ReadAsync(_scope, connection, stop).ConfigureAwait(false);
-            return await work(connection, facts).ConfigureAwait(false);
+            ServerWatch watch = await ServerWatch.OpenAsync(_scope, stop).ConfigureAwait(false);
+            await using (watch.ConfigureAwait(false))
+            {
+                return await work(new LogEntry(_scope, watch.Source)).ConfigureAwait(false);
+            }
         }
     }
 

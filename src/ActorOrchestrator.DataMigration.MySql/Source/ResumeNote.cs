@@ -3,11 +3,13 @@ using System.IO.Hashing;
 using System.Text;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source;
 
 /// <summary>What a position notes besides file, offset and GTIDs. As text <c>g7-1a2b3c4d</c>: <c>g</c> or <c>f</c> and
-/// the server, then the digest of the open transaction, then those of prepared ones, each behind a hyphen.</summary>
+/// the server, then the digest of the open transaction, then those of prepared ones and the proof, each behind a
+/// hyphen. Version 0.2.0 takes the proof for the digest of a prepared transaction, and keeps it.</summary>
 /// <param name="ByGtid">Whether reading resumes by the GTID set, which may be empty.</param>
 /// <param name="ServerId">The server that file and offset belong to.</param>
 internal sealed record ResumeNote(bool ByGtid, long ServerId)
@@ -18,6 +20,9 @@ internal sealed record ResumeNote(bool ByGtid, long ServerId)
     /// <summary>Digests of the XA transactions that were seen prepared, and not yet decided.</summary>
     public ImmutableArray<string> Prepared { get; init; } = [];
 
+    /// <summary>Null in a position of version 0.2.0.</summary>
+    public LogProof? Proof { get; init; }
+
     /// <exception cref="RunnerException">AO-SRC-4611.</exception>
     public static ResumeNote Of(LogPosition position, SourceScope scope)
     {
@@ -26,7 +31,8 @@ internal sealed record ResumeNote(bool ByGtid, long ServerId)
             ? new ResumeNote(parts[0][0] is 'g', server)
             {
                 Open = parts.ElementAtOrDefault(1) ?? "",
-                Prepared = [.. parts.Skip(2)],
+                Prepared = [.. parts.Skip(2).Where(part => LogProof.Parse(part) is null)],
+                Proof = parts.Skip(2).Select(LogProof.Parse).LastOrDefault(proof => proof is not null),
             }
             : throw new RunnerException(
                 "AO-SRC-4611", $"The checkpoint \"{position}\" is not a position in a binlog, so {scope.StartOver}");
@@ -36,8 +42,8 @@ internal sealed record ResumeNote(bool ByGtid, long ServerId)
         XxHash32.HashToUInt32(Encoding.UTF8.GetBytes(text)).ToString("x8", CultureInfo.InvariantCulture);
 
     /// <summary>The position at which a task begins.</summary>
-    public static LogPosition First(BinlogCheckpoint place, long serverId) =>
-        new ResumeNote(place.Gtids is not null, serverId).At(place, 1);
+    public static LogPosition First(BinlogCheckpoint place, LogProof proof) =>
+        new ResumeNote(place.Gtids is not null, proof.ServerId) { Proof = proof }.At(place, 1);
 
     /// <summary>The position before a transaction.</summary>
     public LogPosition At(BinlogCheckpoint place, long transaction) =>
@@ -45,8 +51,14 @@ internal sealed record ResumeNote(bool ByGtid, long ServerId)
         {
             Transaction = transaction,
             Gtid = place.Gtids?.ToString() ?? "",
-            Note = string.Create(
-                CultureInfo.InvariantCulture,
-                $"{(ByGtid ? 'g' : 'f')}{ServerId}-{Open}-{string.Join('-', Prepared)}").TrimEnd('-'),
+            Note = ToString(),
         };
+
+    public override string ToString()
+    {
+        string prepared = Prepared.IsEmpty ? "" : $"{string.Join('-', Prepared)}-";
+        return string.Create(
+            CultureInfo.InvariantCulture, $"{(ByGtid ? 'g' : 'f')}{ServerId}-{Open}-{prepared}{Proof?.Text}")
+            .TrimEnd('-');
+    }
 }

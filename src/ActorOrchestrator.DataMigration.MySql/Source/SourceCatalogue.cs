@@ -23,7 +23,8 @@ internal static class SourceCatalogue
         new(
             "AO-SRC-4603",
             "The upstream server does not log what the task needs.",
-            "Its binlog is off, its binlog_format is not ROW, or it lacks the GTIDs that the source demands.",
+            "Its binlog is off or not ROW, it lacks the GTIDs that the source demands, or it is a replica that does "
+                + "not log.",
             "Change the setting that the message names, and type `ao task resume <task>`."),
         new(
             "AO-SRC-4604",
@@ -43,7 +44,8 @@ internal static class SourceCatalogue
         new(
             "AO-SRC-4611",
             "The upstream server cannot continue at the task's position.",
-            "It is a different server, and it has no GTIDs or its transactions are in a different order.",
+            "It was restored from a backup, its log was reset, or it is another server with other transactions or "
+                + "without GTIDs.",
             "Go back to the former server, or drop the target's tables and start the task with --remove-meta."),
         new(
             "AO-SRC-4612",

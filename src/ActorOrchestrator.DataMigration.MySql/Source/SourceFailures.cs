@@ -35,7 +35,7 @@ internal static class SourceFailures
             BinlogException { Kind: BinlogErrorKind.LogPurged } => new RunnerException(
                 "AO-SRC-4604",
                 $"{server} no longer has the binlog that the task needs: it was purged. Raise "
-                + $"binlog_expire_logs_seconds, and {scope.StartOver}",
+                + $"binlog_expire_logs_seconds (on RDS and Aurora: binlog retention hours), and {scope.StartOver}",
                 cause: failure),
             BinlogException log => new RunnerException(log.Code, log.Detail, log.IsTransient, log),
             MySqlException sql when IsDenied(sql) =>

@@ -7,6 +7,7 @@ using ActorOrchestrator.DataMigration.MySql.Connecting;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Sources;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source;
@@ -16,9 +17,11 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
 {
     // A server's own defaults could cut a result short, or change how it shows definitions.
     private const string Session = "SET SESSION sql_mode = '', sql_quote_show_create = 1, sql_big_selects = 1, "
-        + "sql_select_limit = 18446744073709551615, autocommit = 1, net_write_timeout = 3600, wait_timeout = 604800";
+        + "sql_select_limit = 18446744073709551615, autocommit = 1, net_write_timeout = 3600, wait_timeout = 604800 "
+        + SqlSession.FlavorSettings;
 
     private ImmutableArray<string> _warnings = [];
+    private ImmutableArray<string> _findings = [];
 
     public SubtaskConfig Config => context.Config;
 
@@ -26,7 +29,7 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
 
     public TimeProvider Time => context.Time;
 
-    public ImmutableArray<string> Warnings => _warnings;
+    public ImmutableArray<string> Warnings => _findings.AddRange(_warnings);
 
     /// <summary>The CREATE DATABASE statements of the last listing of tables.</summary>
     public ImmutableArray<string> Databases { get; set; } = [];
@@ -57,16 +60,16 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
             ? all
             : all.Add(sentence));
 
+    /// <summary>Replaces the warnings of the last check of the server.</summary>
+    public void Report(IEnumerable<string> findings) => _findings = [.. findings];
+
     public async Task<MySqlConnection> OpenAsync(CancellationToken stop)
     {
         MySqlConnection? connection = null;
         try
         {
             connection = await Connections.OpenAsync(Server, stop).ConfigureAwait(false);
-            string own = ServerFacts.FlavorOf(connection) is ServerFlavor.MariaDb
-                ? "max_statement_time = 0"
-                : "max_execution_time = 0 /*!80030 , show_gipk_in_create_table_and_information_schema = 1 */";
-            await connection.RunAsync($"{Session}, {own}", stop).ConfigureAwait(false);
+            await connection.RunAsync(Session, stop).ConfigureAwait(false);
             return Interlocked.Exchange(ref connection, null);
         }
         catch (MySqlException failure) when (connection is null)
@@ -86,18 +89,17 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
         return await connection.RunAsync(sql, stop).ConfigureAwait(false);
     }
 
-    public Task<BinlogClient> OpenLogAsync(BinlogCheckpoint start, bool isScan, CancellationToken stop)
+    public BinlogOptions LogOptions(bool isScan) => ReplicationOptions.Of(Server, ReplicaId(isScan)) with
     {
-        BinlogOptions options = ReplicationOptions.Of(Server, ReplicaId(isScan)) with
-        {
-            // The subtask reconnects, so that each new connection is checked against its position.
-            ReconnectsMax = 0,
-            AllowStatements = true,
-            StopAtEnd = isScan,
-            Clock = Time,
-        };
-        return BinlogClient.ConnectAsync(options, start, stop);
-    }
+        // The subtask reconnects, so that each new connection is checked against its position.
+        ReconnectsMax = 0,
+        AllowStatements = true,
+        StopAtEnd = isScan,
+        Clock = Time,
+    };
+
+    public Task<BinlogClient> OpenLogAsync(BinlogCheckpoint start, bool isScan, CancellationToken stop) =>
+        BinlogClient.ConnectAsync(LogOptions(isScan), start, stop);
 
     /// <summary>The events from a place to the present end of the log.</summary>
     public async IAsyncEnumerable<BinlogEvent> ScanAsync(

@@ -30,8 +30,6 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
                 $"{problem} Exclude the table, or accept this with ignore-checking-items: [foreign_key_cascade] in "
                 + $"the task's file. Type ao task update <file>, then {scope.Resume}");
         }
-
-        scope.Warn(problem);
     }
 
     public async Task<ImmutableArray<UpstreamTable>> ListAsync(CancellationToken stop)

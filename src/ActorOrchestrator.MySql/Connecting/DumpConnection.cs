@@ -2,6 +2,7 @@ using System.Text;
 using ActorOrchestrator.MySql.Decoding;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Servers;
 using ActorOrchestrator.MySql.Wire;
 
 namespace ActorOrchestrator.MySql.Connecting;
@@ -21,6 +22,8 @@ internal sealed class DumpConnection(
 
     /// <summary>The place after the transactions that were decoded.</summary>
     public BinlogCheckpoint Checkpoint => _decoder.Transactions.Checkpoint;
+
+    public long FileCreatedAt => _decoder.Transactions.FileCreatedAt;
 
     public static Task<DumpConnection> OpenAsync(
         BinlogOptions options, BinlogCheckpoint? start, ServerFacts? previous, CancellationToken cancellation) =>
@@ -51,7 +54,11 @@ internal sealed class DumpConnection(
         ServerFacts? previous,
         CancellationToken cancellation)
     {
-        ServerFacts server = await ServerFacts.ReadAsync(channel, options, cancellation).ConfigureAwait(false);
+        // A global limit would cut the answers short, and a forced character set would recode them.
+        await channel.QueryAsync("SET NAMES utf8mb4, sql_select_limit = 65535, sql_big_selects = ON", cancellation)
+            .ConfigureAwait(false);
+        ServerProfile profile = await ServerProfile.ReadAsync(channel.TextsAsync, cancellation).ConfigureAwait(false);
+        ServerFacts server = await ServerFacts.ReadAsync(channel, profile, options, cancellation).ConfigureAwait(false);
         if (previous is not null && start?.Gtids is null
             && (previous.Info.ServerId, previous.Uuid) != (server.Info.ServerId, server.Uuid))
         {
@@ -62,8 +69,8 @@ internal sealed class DumpConnection(
         }
 
         BinlogCheckpoint? end =
-            options.StopAtEnd ? await server.EndAsync(channel, cancellation).ConfigureAwait(false) : null;
-        start ??= end ?? await server.EndAsync(channel, cancellation).ConfigureAwait(false);
+            options.StopAtEnd ? await profile.EndAsync(channel.TextsAsync, cancellation).ConfigureAwait(false) : null;
+        start ??= end ?? await profile.EndAsync(channel.TextsAsync, cancellation).ConfigureAwait(false);
         await channel.QueryAsync(DumpRequest.Settings(options, server, start), cancellation).ConfigureAwait(false);
         await RegisterAsync(channel, options, cancellation).ConfigureAwait(false);
         await channel.CommandAsync(DumpRequest.Dump(options, server.Info, start), cancellation).ConfigureAwait(false);

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ActorOrchestrator.MySql.Schemas;
 
 namespace ActorOrchestrator.MySql.Connecting;
 
@@ -15,6 +16,21 @@ internal sealed partial class Grants(IEnumerable<string> lines)
 
     [GeneratedRegex(@"\\?.", RegexOptions.Singleline, 10_000)]
     private static partial Regex PatternLetter { get; }
+
+    /// <summary>CURRENT_USER() as GRANT takes it.</summary>
+    public static string AccountOf(string user)
+    {
+        int at = user.LastIndexOf('@');
+        return $"{Quoted.Text(user[..Math.Max(0, at)])}@{Quoted.Text(user[(at + 1)..])}";
+    }
+
+    /// <summary>The regular expression for a pattern of LIKE.</summary>
+    public static string LikeAsRegex(string pattern) => "^" + PatternLetter.Replace(pattern, letter => letter.Value switch
+    {
+        "%" => ".*",
+        "_" => ".",
+        var other => Regex.Escape(other[^1..]),
+    }) + "$";
 
     /// <param name="privilege">Such as <c>LOCK TABLES</c>.</param>
     /// <param name="schema">Empty for the whole server.</param>
@@ -37,15 +53,11 @@ internal sealed partial class Grants(IEnumerable<string> lines)
 
         public bool IsGlobal => _schema is "";
 
-        private Regex Schemas => field ??= new Regex(
-            $"^{PatternLetter.Replace(_schema, one => Translate(one.Value))}$", RegexOptions.NonBacktracking);
+        private Regex Schemas => field ??= new Regex(LikeAsRegex(_schema), RegexOptions.NonBacktracking);
 
         public bool Covers(string privilege, string schema, string table) =>
             _privileges.Any(one => one is "ALL PRIVILEGES" || one.Equals(privilege, StringComparison.Ordinal))
             && (IsGlobal
                 || (_table is "" ? schema is not "" && Schemas.IsMatch(schema) : (_schema, _table) == (schema, table)));
-
-        private static string Translate(string letter) =>
-            letter is "%" ? ".*" : letter is "_" ? "." : Regex.Escape(letter[^1..]);
     }
 }

@@ -37,6 +37,11 @@ internal sealed class EventDecoder(ServerFacts server, BinlogOptions options, Bi
             throw BinlogException.Corrupt($"the event after {Position} has a wrong checksum");
         }
 
+        if (isFormat)
+        {
+            Transactions.FileCreatedAt = header.Seconds;
+        }
+
         if (header.End != 0 && header.Type is not (EventType.Heartbeat or EventType.HeartbeatV2))
         {
             // A large transaction makes a file longer than 4 GiB, where the header's offset starts again at 0.

@@ -21,6 +21,9 @@ internal sealed class TransactionTracker(BinlogCheckpoint start, bool allowsStat
     /// <summary>A dump by GTID begins at the top of a file, before the place that the GTID set stands for.</summary>
     public bool HasFoundStart { get; private set; } = start.Gtids is null;
 
+    /// <summary>The Unix time at which the present file was begun.</summary>
+    public long FileCreatedAt { get; set; }
+
     public BinlogEvent? Next() => _ready.TryDequeue(out BinlogEvent? next) ? next : null;
 
     public void At(EventHeader header, BinlogPosition position) => (_header, _position) = (header, position);
@@ -49,7 +52,7 @@ internal sealed class TransactionTracker(BinlogCheckpoint start, bool allowsStat
         EndSearch();
         Pass(_position with { Offset = _position.Offset - _header.Size });
         (IsOpen, _gtid, _isExplicit) = (true, transaction.Gtid, transaction.IsExplicit);
-        Emit(new BeginEvent(_gtid, Checkpoint));
+        Emit(new BeginEvent(_gtid, Checkpoint) { FileCreatedAt = FileCreatedAt });
         Emit(transaction.Xid is { } xid ? new XaEvent(XaStep.Start, xid) : null);
     }
 

@@ -20,7 +20,11 @@ public abstract record BinlogEvent
 /// <summary>A transaction begins.</summary>
 /// <param name="Gtid">Its id; null on MySQL without GTIDs.</param>
 /// <param name="Checkpoint">Where to start to read this transaction again.</param>
-public sealed record BeginEvent(Gtid? Gtid, BinlogCheckpoint Checkpoint) : BinlogEvent;
+public sealed record BeginEvent(Gtid? Gtid, BinlogCheckpoint Checkpoint) : BinlogEvent
+{
+    /// <summary>The Unix time at which its file was begun.</summary>
+    internal long FileCreatedAt { get; init; }
+}
 
 /// <summary>A transaction ends.</summary>
 /// <param name="Checkpoint">Where to start to read what follows.</param>

@@ -7,6 +7,8 @@ namespace ActorOrchestrator.MySql.Positions;
 /// <param name="Offset">Bytes from the start of the file; the first event is at 4.</param>
 public readonly record struct BinlogPosition(string File, long Offset) : IComparable<BinlogPosition>
 {
+    internal long FileNumber => NumberOf(File);
+
     /// <summary>Whether the left position is earlier.</summary>
     public static bool operator <(BinlogPosition left, BinlogPosition right) => left.CompareTo(right) < 0;
 

@@ -17,6 +17,9 @@ public abstract class GtidSet
 
     internal abstract int RangeCount { get; }
 
+    /// <summary>Each <see cref="OriginOf"/> of its transactions, once.</summary>
+    internal abstract IEnumerable<uint> Origins { get; }
+
     /// <summary>The set before a server's first transaction.</summary>
     public static GtidSet Empty(ServerFlavor flavor) => Parse(flavor, "");
 
@@ -48,6 +51,17 @@ public abstract class GtidSet
 
     /// <summary>Returns the set in the server's notation, on one line.</summary>
     public abstract override string ToString();
+
+    /// <summary>What a GTID counts within: MariaDB's domain, or a hash of MySQL's source and tag.</summary>
+    internal static uint OriginOf(Gtid gtid) =>
+        gtid is MySqlGtid one ? MySqlGtidSet.OriginOf(one.Source, one.Tag) : ((MariaDbGtid)gtid).Domain;
+
+    internal GtidSet Only(uint origin) => Only(other => other == origin);
+
+    internal abstract GtidSet Only(Func<uint, bool> keepsOrigin);
+
+    /// <summary>On MariaDB, the other set's domains replace its own.</summary>
+    internal abstract GtidSet Union(GtidSet other);
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => obj is GtidSet other && Flavor == other.Flavor

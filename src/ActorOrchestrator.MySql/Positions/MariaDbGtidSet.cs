@@ -11,6 +11,10 @@ internal sealed class MariaDbGtidSet(ImmutableSortedDictionary<uint, MariaDbGtid
 
     internal override int RangeCount => _domains.Count;
 
+    internal override IEnumerable<uint> Origins => _domains.Keys;
+
+    public IEnumerable<MariaDbGtid> Lasts => _domains.Values;
+
     public static MariaDbGtidSet? Of(string[] parts)
     {
         Dictionary<uint, MariaDbGtid> found = [];
@@ -39,4 +43,12 @@ internal sealed class MariaDbGtidSet(ImmutableSortedDictionary<uint, MariaDbGtid
     public override bool Contains(GtidSet other) => other is MariaDbGtidSet set && set._domains.Values.All(Contains);
 
     public override string ToString() => string.Join(',', _domains.Values);
+
+    public MariaDbGtid? LastOf(uint domain) => _domains.GetValueOrDefault(domain);
+
+    internal override GtidSet Only(Func<uint, bool> keepsOrigin) =>
+        new MariaDbGtidSet(_domains.RemoveRange(_domains.Keys.Where(domain => !keepsOrigin(domain))));
+
+    internal override GtidSet Union(GtidSet other) =>
+        new MariaDbGtidSet(_domains.SetItems(((MariaDbGtidSet)other)._domains));
 }

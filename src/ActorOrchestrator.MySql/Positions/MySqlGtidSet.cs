@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.IO.Hashing;
 using System.Text;
 using ActorOrchestrator.MySql.Wire;
 
@@ -33,6 +34,15 @@ internal sealed class MySqlGtidSet : GtidSet
     public override ServerFlavor Flavor => ServerFlavor.MySql;
 
     internal override int RangeCount => _intervals.Count;
+
+    internal override IEnumerable<uint> Origins => _intervals.Select(one => one.Origin).Distinct();
+
+    public static uint OriginOf(Guid source, string tag)
+    {
+        Span<byte> bytes = stackalloc byte[64];
+        source.TryWriteBytes(bytes);
+        return XxHash32.HashToUInt32(bytes[..(16 + Encoding.ASCII.GetBytes(tag, bytes[16..]))]);
+    }
 
     public static MySqlGtidSet? Of(string[] parts)
     {
@@ -117,6 +127,20 @@ internal sealed class MySqlGtidSet : GtidSet
         return [.. bytes];
     }
 
+    /// <summary>The set without one transaction.</summary>
+    public MySqlGtidSet Without(uint origin, long number) => new(
+    [
+        .. _intervals.SelectMany(one => one.Origin == origin && one.First <= number && number <= one.Last
+            ? [one with { Last = number - 1 }, one with { First = number + 1 }]
+            : new[] { one }).Where(one => one.First <= one.Last),
+    ]);
+
+    internal override GtidSet Only(Func<uint, bool> keepsOrigin) =>
+        new MySqlGtidSet(_intervals.FindAll(one => keepsOrigin(one.Origin)));
+
+    internal override GtidSet Union(GtidSet other) =>
+        new MySqlGtidSet([.. _intervals, .. ((MySqlGtidSet)other)._intervals]);
+
     private bool Covers(Interval other) =>
         _intervals.Exists(one => one.HasOriginOf(other) && one.First <= other.First && other.Last <= one.Last);
 
@@ -132,6 +156,8 @@ internal sealed class MySqlGtidSet : GtidSet
 
     private readonly record struct Interval(Guid Source, string Tag, long First, long Last)
     {
+        public uint Origin => OriginOf(Source, Tag);
+
         public bool HasOriginOf(Interval other) =>
             Source == other.Source && string.Equals(Tag, other.Tag, StringComparison.Ordinal);
     }

@@ -1,5 +1,6 @@
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.MySql.Settling;
 
@@ -7,14 +8,15 @@ namespace ActorOrchestrator.MySql.Settling;
 /// <remarks>Events wait in memory until their outcome is known. If they are too many, it forgets them, reads on to the
 /// outcome, and then reads them again. Rows of an XA transaction come where it was prepared: it has kept their locks,
 /// so nothing between there and its commit has touched them.</remarks>
-internal sealed class SettledLog(ILogScope scope, BinlogCheckpoint start) : IAsyncDisposable
+internal sealed class SettledLog(ILogScope scope, SourceMonitor source, Resumption.Continues from) : IAsyncDisposable
 {
     private const int EventOverheadBytes = 200;
 
     private readonly Outcomes _outcomes = new(scope);
+    private readonly ProofTracker _proofs = new(() => source.State, scope.Wants, from.Proof);
     private readonly Queue<BinlogEvent> _held = new();
     private readonly long _openedAt = scope.Time.GetTimestamp();
-    private (BinlogCheckpoint Place, long Number) _reentry = (start, 0);
+    private (BinlogCheckpoint Place, long Number) _reentry = (from.Start, 0);
     private CancellationTokenSource _closing = new();
     private BinlogClient? _client;
     private Task<BinlogEvent?>? _pending;
@@ -29,6 +31,9 @@ internal sealed class SettledLog(ILogScope scope, BinlogCheckpoint start) : IAsy
 
     /// <summary>The end of the last transaction that was received, released or not; null before the first.</summary>
     public BinlogCheckpoint? Received { get; private set; }
+
+    /// <summary>What to store with any checkpoint up to the last event that was released.</summary>
+    public LogProof Proof => _proofs.Proof!;
 
     /// <summary>Whether the last read gave nothing because the server sent nothing.</summary>
     public bool IsIdle { get; private set; }
@@ -117,7 +122,16 @@ internal sealed class SettledLog(ILogScope scope, BinlogCheckpoint start) : IAsy
     {
         BinlogEvent next = _held.Dequeue();
         _heldBytes -= SizeOf(next);
-        _reentry = next is BeginEvent begin ? (begin.Checkpoint, _released) : _reentry;
+        if (next is BeginEvent begin)
+        {
+            _reentry = (begin.Checkpoint, _released);
+            if (_proofs.FollowsUnlogged(begin))
+            {
+                throw scope.Refused(begin, "follows others that the server has replicated without logging them");
+            }
+        }
+
+        _proofs.See(next);
         return _outcomes.Release(_released++, next) ? next : null;
     }
 

@@ -50,7 +50,7 @@ internal static class ServerErrors
         BinlogErrorKind.ServerIdTaken => "Another replica uses this server id. Give each one an id of its own.",
         BinlogErrorKind.ConnectionLost => "The server ended the connection. Check that it is running.",
         BinlogErrorKind.LogPurged => "The binary log for this position was purged, or never existed. Make a new full "
-            + "copy, and raise binlog_expire_logs_seconds.",
+            + "copy, and raise binlog_expire_logs_seconds (on RDS and Aurora: binlog retention hours).",
         BinlogErrorKind.BinlogOff => "The binary log is off. Restart the server with --log-bin --binlog-format=ROW.",
         BinlogErrorKind.InvalidStart =>
             "The server cannot read its log from this position. Check that the position belongs to this server.",

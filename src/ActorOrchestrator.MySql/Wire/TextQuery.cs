@@ -12,11 +12,11 @@ internal static class TextQuery
 
     /// <summary>Runs a statement with a small result.</summary>
     public static async Task<List<string?[]>> QueryAsync(
-        this PacketChannel channel, string sql, CancellationToken cancellation)
+        this PacketChannel channel, string sql, CancellationToken cancellation, List<string>? columns = null)
     {
         List<string?[]> rows = [];
         long total = 0;
-        await channel.ScanAsync(sql, Limits.AnswerBytesMax, Keep, cancellation).ConfigureAwait(false);
+        await channel.ScanAsync(sql, Limits.AnswerBytesMax, Keep, cancellation, columns).ConfigureAwait(false);
         return rows;
 
         void Keep(ReadOnlyMemory<byte>?[] row)
@@ -28,10 +28,27 @@ internal static class TextQuery
         }
     }
 
-    /// <summary>Runs a query, and hands over its rows one by one, in an array that is reused.</summary>
+    /// <summary>The same, with NULL as an empty text.</summary>
+    public static async Task<List<string[]>> TextsAsync(
+        this PacketChannel channel, string sql, CancellationToken cancellation) =>
+        (await channel.QueryAsync(sql, cancellation).ConfigureAwait(false))
+        .ConvertAll(row => Array.ConvertAll(row, value => value ?? ""));
+
+    /// <summary>The same, with each row by the names of its columns.</summary>
+    public static async Task<List<Dictionary<string, string>>> RecordsAsync(
+        this PacketChannel channel, string sql, CancellationToken cancellation)
+    {
+        List<string> columns = [];
+        List<string?[]> rows = await channel.QueryAsync(sql, cancellation, columns).ConfigureAwait(false);
+        return rows.ConvertAll(row => columns.Zip(row)
+            .ToDictionary(field => field.First, field => field.Second ?? "", StringComparer.OrdinalIgnoreCase));
+    }
+
+    /// <summary>Runs a query, and hands over its rows one by one, in an array that is reused. The names of its columns
+    /// are added to a list, if one is given.</summary>
     public static async Task ScanAsync(
         this PacketChannel channel, string sql, int rowBytesMax, Action<ReadOnlyMemory<byte>?[]> take,
-        CancellationToken cancellation)
+        CancellationToken cancellation, List<string>? columns = null)
     {
         await channel.CommandAsync([Query, .. Encoding.UTF8.GetBytes(sql)], cancellation).ConfigureAwait(false);
         byte[] packet = await channel.ReadAsync(rowBytesMax, cancellation).ConfigureAwait(false);
@@ -50,7 +67,22 @@ internal static class TextQuery
                 Fill(new(packet), row);
                 take(row);
             }
+            else
+            {
+                columns?.Add(NameOf(new(packet)));
+            }
         }
+    }
+
+    /// <summary>Catalog, schema, table and the table's own name come first.</summary>
+    private static string NameOf(ByteReader definition)
+    {
+        for (int skipped = 0; skipped < 4; skipped++)
+        {
+            definition.PackedBytes();
+        }
+
+        return Encoding.UTF8.GetString(definition.PackedBytes().Span);
     }
 
     private static void Fill(ByteReader reader, ReadOnlyMemory<byte>?[] row)

@@ -80,7 +80,7 @@ public sealed class SourceErrorsContract(SourceServers servers)
 
         await subtask.SetGlobalAsync("binlog_format", "STATEMENT");
 
-        await subtask.FailsAsync("AO-SRC-4603", "SET GLOBAL binlog_format = 'ROW'");
+        await subtask.FailsAsync("AO-SRC-4603", "binlog_format = 'ROW'");
     }
 
     [Theory]

@@ -38,7 +38,7 @@ internal sealed class ChunkReader(SourceContext context, SqlSession server)
                 ? await SelectAsync(_plan, table, after, stop).ConfigureAwait(false)
                 : null;
         }
-        catch (BinlogException busy) when (SourceFailures.IsLocked(busy))
+        catch (BinlogException busy) when (SqlSession.IsLocked(busy))
         {
             Hindrance = new Finding("AO-CAP-8109", $"The snapshot waits for a lock on {table}. Changes continue.");
             await server.QueryAsync("ROLLBACK", stop).ConfigureAwait(false);
@@ -109,7 +109,7 @@ internal sealed class ChunkReader(SourceContext context, SqlSession server)
             await server.QueryAsync($"SELECT 1 FROM {table} LIMIT 0", stop).ConfigureAwait(false);
             return await TableShape.ReadAsync(server, table, stop).ConfigureAwait(false);
         }
-        catch (BinlogException gone) when (SourceFailures.IsNoSuchTable(gone))
+        catch (BinlogException gone) when (SqlSession.IsNoSuchTable(gone))
         {
             return null;
         }

@@ -3,7 +3,9 @@ using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Rows;
+using ActorOrchestrator.MySql.Servers;
 using ActorOrchestrator.MySql.Settling;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 
@@ -15,39 +17,80 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
     private readonly SettledLog _log;
     private readonly LogWindow _window;
     private readonly ChunkReader _chunks;
-    private readonly BinlogCheckpoint _start;
+    private readonly HostWatch _watch;
+    private readonly Resumption.Continues _from;
     private long? _refusedAt;
+    private bool _isInTransaction;
 
     /// <param name="context">The feed.</param>
-    /// <param name="server">It is closed when no snapshot needs it any more.</param>
+    /// <param name="host">Where it continues.</param>
+    /// <param name="server">For chunks. It is closed when no snapshot needs it any more.</param>
+    /// <param name="choice">Knows the other hosts.</param>
     /// <param name="cursor">Where to start.</param>
-    public LogFollower(SourceContext context, SqlSession server, Cursor cursor)
+    private LogFollower(SourceContext context, ChosenHost host, SqlSession server, HostChoice choice, Cursor cursor)
     {
-        var stored = BinlogCheckpoint.Parse(cursor.Position!);
-        (_context, _server) = (context, server);
-
-        // File and offset mean nothing on another server.
-        _start = cursor.Server == server.ServerId ? stored : stored with { Position = null };
-        _window = new LogWindow(context.Spec, cursor, _start, server.IsMariaDb ? "mariadb" : "mysql", server.ServerId);
+        (_context, _server, _from) = (context, server, host.From!);
+        ServerProfile profile = host.Source.Server;
+        _window = new LogWindow(context.Spec, cursor, _from.Start, profile.IsMariaDb ? "mariadb" : "mysql", profile.Id);
         _chunks = new ChunkReader(context, server);
-        _log = new SettledLog(this, _start);
+        _log = new SettledLog(this, host.Source, _from);
+        _watch = new HostWatch(context, host.Source, choice);
     }
+
+    /// <summary>The cursor with its proof.</summary>
+    public Piece Start => new([], Proved(_window.Cursor), null) { Hindrance = Hindrance };
 
     public TimeProvider Time => _context.Time;
 
     public TimeSpan StepWait => Limits.StatusInterval / 2;
 
-    private Finding? Hindrance =>
-        _log.Hindrance is not "" and var prepared ? new Finding("AO-CAP-8109", prepared) : _chunks.Hindrance;
+    private Finding? Hindrance => _log.Hindrance is not "" and var prepared
+        ? new Finding("AO-CAP-8109", prepared)
+        : _watch.Hindrance ?? _chunks.Hindrance;
 
-    public Task ConnectAsync(CancellationToken stop) => _log.ConnectAsync(stop);
+    public static async Task<LogFollower> OpenAsync(
+        SourceContext context, ChosenHost host, HostChoice choice, Cursor cursor, CancellationToken stop)
+    {
+        SqlSession server = await SqlSession.OpenAsync(host.Source.Session.Options, stop).ConfigureAwait(false);
+        var follower = new LogFollower(context, host, server, choice, cursor);
+        try
+        {
+            if (server.Server.Id != host.Source.Server.Id)
+            {
+                throw AnotherServer();
+            }
 
-    public async ValueTask<Piece> NextAsync(CancellationToken stop)
+            follower._watch.Report();
+            await follower._log.ConnectAsync(stop).ConfigureAwait(false);
+            if (host.From?.Warning is { } errant)
+            {
+                context.Note(ServerCheck.At(host.Source, "AO-CAP-8112", errant));
+            }
+
+            return follower;
+        }
+        catch
+        {
+            await follower.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    /// <returns>Null if the feed should choose its host again.</returns>
+    public async ValueTask<Piece?> NextAsync(CancellationToken stop)
     {
         try
         {
+            await _watch.PollAsync(Proved(_window.Cursor), _log.IsIdle && !_log.ExpectsMore, stop).ConfigureAwait(false);
+            if (_watch.WantsAnotherHost && !_isInTransaction)
+            {
+                return null;
+            }
+
+            // A part of a transaction does not move the position, but a server that lacks it has another history.
             Piece piece = await StepAsync(stop).ConfigureAwait(false);
-            return Hindrance is { } hindrance ? piece with { Hindrance = hindrance } : piece;
+            Cursor? after = piece.After ?? (piece.Changes.Count > 0 ? _window.Cursor : null);
+            return piece with { After = after is null ? null : Proved(after), Hindrance = Hindrance };
         }
         catch (BinlogException failure)
         {
@@ -63,10 +106,10 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
         BinlogClient client = _context.MayAct()
             ? await BinlogClient.ConnectAsync(_server.Options, start, stop).ConfigureAwait(false)
             : throw new FeedException("AO-CAP-8104", "This capture has lost its session.", isFinal: false);
-        if (client.Server.ServerId != _server.ServerId)
+        if (client.Server.ServerId != _server.Server.Id)
         {
             await client.DisposeAsync().ConfigureAwait(false);
-            throw new BinlogException(BinlogErrorKind.ServerChanged, "Another server answers at this address now.");
+            throw AnotherServer();
         }
 
         return client;
@@ -78,7 +121,20 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _server.Dispose();
+        await _watch.DisposeAsync().ConfigureAwait(false);
         await _log.DisposeAsync().ConfigureAwait(false);
+    }
+
+    private static BinlogException AnotherServer() =>
+        new(BinlogErrorKind.ServerChanged, "Another server answers at this address now.");
+
+    private Cursor Proved(Cursor cursor) => cursor with { Proof = _log.Proof.Text };
+
+    /// <summary>What a chunk has to see; this server never gets the errant transactions of another.</summary>
+    private BinlogCheckpoint Received()
+    {
+        BinlogCheckpoint received = _log.Received ?? _from.Start;
+        return received with { Gtids = received.Gtids?.Only(origin => !_from.Foreign.Contains(origin)) };
     }
 
     private async ValueTask<Piece> StepAsync(CancellationToken stop)
@@ -87,8 +143,7 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
         {
             if (_window.WantsChunk && !(_refusedAt is { } at && Time.GetElapsedTime(at) < Limits.ChunkRetry))
             {
-                _window.Chunk =
-                    await _chunks.ReadAsync(_window.Cursor, _log.Received ?? _start, stop).ConfigureAwait(false);
+                _window.Chunk = await _chunks.ReadAsync(_window.Cursor, Received(), stop).ConfigureAwait(false);
                 _refusedAt = _window.Chunk is null ? Time.GetTimestamp() : null;
             }
             else if (_window.Cursor.Snapshots.IsEmpty)
@@ -101,7 +156,14 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
                 return chunk;
             }
 
-            if (await _log.StepAsync(stop).ConfigureAwait(false) is { } next && _window.Take(next) is { } piece)
+            BinlogEvent? next = await _log.StepAsync(stop).ConfigureAwait(false);
+            _isInTransaction = next is BeginEvent || (_isInTransaction && next is not CommitEvent);
+            if (next is QueryEvent query)
+            {
+                await _watch.CheckAsync(query, stop).ConfigureAwait(false);
+            }
+
+            if (next is not null && _window.Take(next) is { } piece)
             {
                 return piece;
             }

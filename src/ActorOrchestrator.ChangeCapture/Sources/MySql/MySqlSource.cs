@@ -4,114 +4,150 @@ using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 
-/// <summary>MySQL or MariaDB: the first of its hosts that can serve the feed.</summary>
-internal sealed class MySqlSource(SourceContext context, MySqlSpec spec) : IChangeSource
+/// <summary>MySQL or MariaDB, on whichever of its hosts can serve the feed.</summary>
+internal sealed class MySqlSource : IChangeSource
 {
+    private readonly SourceContext _context;
+    private readonly ImmutableArray<BinlogOptions> _hosts;
+    private readonly SourceNeeds _needs;
+    private readonly HostChoice _choice;
+
+    public MySqlSource(SourceContext context, MySqlSpec spec)
+    {
+        (_context, _needs) = (context, ServerCheck.NeedsOf(context.Spec));
+        _hosts = [.. spec.Hosts.Select(address => OptionsOf(spec, address))];
+        _choice = new HostChoice(_hosts, _needs);
+    }
+
     /// <summary>Every host, since each may have to take over; but one that works is enough.</summary>
     public async Task<ImmutableArray<Finding>> CheckAsync(CancellationToken stop)
     {
         List<Finding> found = [];
         List<FeedException> silent = [];
-        foreach (BinlogOptions host in spec.Hosts.Select(OptionsOf))
+        bool anyServes = false;
+        List<SourceMonitor> sources = [];
+        try
         {
-            try
+            foreach (BinlogOptions host in _hosts)
             {
-                using SqlSession server = await SqlSession.OpenAsync(host, stop).ConfigureAwait(false);
-                found.AddRange(await ServerCheck.RunAsync(server, context.Spec, stop).ConfigureAwait(false));
+                try
+                {
+                    sources.Add(await SourceMonitor.OpenAsync(host, _needs, stop).ConfigureAwait(false));
+                    await sources[^1].CheckTablesAsync(stop).ConfigureAwait(false);
+                    anyServes |= !sources[^1].Findings.Any(one => ServerCheck.Refuses(one) || ServerCheck.Filters(one));
+                }
+                catch (BinlogException failure)
+                {
+                    silent.Add(SourceFailures.Of(failure, host));
+                }
             }
-            catch (BinlogException failure)
+
+            if (silent.Count == _hosts.Length)
             {
-                silent.Add(SourceFailures.Of(failure, host));
+                throw SourceFailures.OfAll(silent);
+            }
+
+            foreach (SourceMonitor source in sources)
+            {
+                bool isSpare = anyServes || silent is not [];
+                found.AddRange(await ExplainAsync(source, ServerCheck.RunAsync(source, _context.Spec, isSpare, stop))
+                    .ConfigureAwait(false));
+            }
+        }
+        finally
+        {
+            foreach (SourceMonitor source in sources)
+            {
+                await source.DisposeAsync().ConfigureAwait(false);
             }
         }
 
-        return silent.Count < spec.Hosts.Length
-            ? [.. found.Distinct(), .. silent.Select(one => one.Finding with { IsWarning = true })]
-            : throw SourceFailures.OfAll(silent);
+        return [.. found.Distinct(), .. silent.Select(one => one.Finding with { IsWarning = true })];
+    }
+
+    public async Task<Cursor> BeginAsync(Cursor cursor, CancellationToken stop)
+    {
+        SourceMonitor source = (await _choice.ChooseAsync(cursor, stop).ConfigureAwait(false)).Source;
+        await using (source.ConfigureAwait(false))
+        {
+            return await ExplainAsync(source, BeginAsync(source.Session, cursor, stop)).ConfigureAwait(false);
+        }
+    }
+
+    public async IAsyncEnumerable<Piece> ReadAsync(Cursor cursor, [EnumeratorCancellation] CancellationToken stop)
+    {
+        for (BinlogOptions? former = null; ;)
+        {
+            ChosenHost host = await _choice.ChooseAsync(cursor, stop).ConfigureAwait(false);
+            if (ReferenceEquals(host.Source.Session.Options, former))
+            {
+                _choice.SwitchFailed();
+            }
+
+            former = host.Source.Session.Options;
+            await using (host.Source.ConfigureAwait(false))
+            {
+                LogFollower follower = await ExplainAsync(
+                    host.Source, LogFollower.OpenAsync(_context, host, _choice, cursor, stop)).ConfigureAwait(false);
+                await using (follower.ConfigureAwait(false))
+                {
+                    // A checkpoint without a proof gets one, whether or not anything is written.
+                    for (Piece? piece = follower.Start; piece is not null;)
+                    {
+                        cursor = piece.After ?? cursor;
+                        yield return piece;
+                        piece = await follower.NextAsync(stop).ConfigureAwait(false);
+                    }
+                }
+            }
+        }
     }
 
     /// <summary>It starts where queries see everything before: what lies between would be in neither a snapshot nor
     /// the log.</summary>
-    public Task<Cursor> BeginAsync(Cursor cursor, CancellationToken stop) => FirstAsync(
-        async session =>
-        {
-            using SqlSession server = session;
-            BinlogCheckpoint end = await server.VisibleAsync(stop).ConfigureAwait(false);
-            if (end.Position is var (file, offset))
-            {
-                string gtids = await server.ScalarAsync(
-                    $"SELECT IFNULL(BINLOG_GTID_POS({SqlSession.Literal(file)}, {offset}), '?')", stop)
-                    .ConfigureAwait(false);
-                end = GtidSet.TryParse(ServerFlavor.MariaDb, gtids, out GtidSet? set)
-                    ? end with { Gtids = set }
-                    : throw new BinlogException(BinlogErrorKind.InvalidStart, $"It knows no GTIDs for {end}.");
-            }
-
-            string now = await server.ScalarAsync("SELECT FLOOR(UNIX_TIMESTAMP(NOW(3)) * 1000)", stop)
-                .ConfigureAwait(false);
-            long ts = long.Parse(now, CultureInfo.InvariantCulture) << LogWindow.CounterBits;
-            return cursor with { Position = $"{end}", Server = server.ServerId, Ts = Math.Max(cursor.Ts + 1, ts) };
-        },
-        stop);
-
-    public async IAsyncEnumerable<Piece> ReadAsync(Cursor cursor, [EnumeratorCancellation] CancellationToken stop)
+    private static async Task<Cursor> BeginAsync(SqlSession session, Cursor cursor, CancellationToken stop)
     {
-        LogFollower follower = await FirstAsync(
-            async server =>
-            {
-                var opened = new LogFollower(context, server, cursor);
-                await opened.ConnectAsync(stop).ConfigureAwait(false);
-                context.KeepsLog(server.KeepsLogSeconds);
-                return opened;
-            },
-            stop).ConfigureAwait(false);
-        await using (follower.ConfigureAwait(false))
+        BinlogCheckpoint end = await session.VisibleAsync(stop).ConfigureAwait(false);
+        if (end.Position is { } position)
         {
-            while (true)
-            {
-                yield return await follower.NextAsync(stop).ConfigureAwait(false);
-            }
+            end = await session.Server.AtAsync(session.TextsAsync, position, stop).ConfigureAwait(false);
+        }
+
+        if (end.Gtids is null)
+        {
+            throw new BinlogException(BinlogErrorKind.InvalidStart, $"It knows no GTIDs for {end}.");
+        }
+
+        LogProof proof = await LogHistory.ProveAsync(session, end.Position, stop).ConfigureAwait(false);
+        string now = await session.ScalarAsync("SELECT FLOOR(UNIX_TIMESTAMP(NOW(3)) * 1000)", stop)
+            .ConfigureAwait(false);
+        long ts = long.Parse(now, CultureInfo.InvariantCulture) << LogWindow.CounterBits;
+        return cursor with
+        {
+            Position = $"{end}",
+            Server = session.Server.Id,
+            Proof = proof.Text,
+            Ts = Math.Max(cursor.Ts + 1, ts),
+        };
+    }
+
+    private static async Task<T> ExplainAsync<T>(SourceMonitor source, Task<T> work)
+    {
+        try
+        {
+            return await work.ConfigureAwait(false);
+        }
+        catch (BinlogException failure)
+        {
+            throw SourceFailures.Of(failure, source.Session.Options);
         }
     }
 
-    /// <param name="use">Owns the session unless it fails.</param>
-    /// <param name="stop">Gives up.</param>
-    private async Task<T> FirstAsync<T>(Func<SqlSession, Task<T>> use, CancellationToken stop)
-    {
-        List<FeedException> failures = [];
-        foreach (BinlogOptions host in spec.Hosts.Select(OptionsOf))
-        {
-            SqlSession? server = null;
-            try
-            {
-                server = await SqlSession.OpenAsync(host, stop).ConfigureAwait(false);
-                if (ServerCheck.Settings(server).Where(one => !one.IsWarning).ToArray() is [var first, ..] wrong)
-                {
-                    failures.Add(new FeedException(first.Code, string.Join(' ', wrong.Select(one => one.Reason))));
-                    continue;
-                }
-
-                T result = await use(server).ConfigureAwait(false);
-                server = null;
-                return result;
-            }
-            catch (BinlogException failure)
-            {
-                failures.Add(SourceFailures.Of(failure, host));
-            }
-            finally
-            {
-                server?.Dispose();
-            }
-        }
-
-        throw SourceFailures.OfAll(failures);
-    }
-
-    private BinlogOptions OptionsOf((string Host, int Port) address) => new()
+    private BinlogOptions OptionsOf(MySqlSpec spec, (string Host, int Port) address) => new()
     {
         Host = address.Host,
         Port = address.Port,
@@ -119,12 +155,12 @@ internal sealed class MySqlSource(SourceContext context, MySqlSpec spec) : IChan
         Password = spec.Password,
         Tls = spec.Tls,
         AllowPublicKeyRetrieval = spec.Tls is null,
-        ServerId = spec.ServerId is 0 || context.IsVisitor ? context.ServerId : spec.ServerId,
+        ServerId = spec.ServerId is 0 || _context.IsVisitor ? _context.ServerId : spec.ServerId,
         ConnectTimeout = Limits.Connect,
 
         // The feed reconnects, so that it asks its session and tries its other hosts.
         ReconnectsMax = 0,
         AllowStatements = true,
-        Clock = context.Time,
+        Clock = _context.Time,
     };
 }

@@ -1,61 +1,59 @@
 using System.Globalization;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Files;
-using ActorOrchestrator.MySql.Connecting;
 using ActorOrchestrator.MySql.Schemas;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 
-/// <summary>Finds all that is wrong with a server for a feed, each with what to type.</summary>
+/// <summary>Finds all that is wrong with a server for a feed, and says what each finding means for it.</summary>
 internal static class ServerCheck
 {
-    public static IEnumerable<Finding> Settings(SqlSession server)
+    public static SourceNeeds NeedsOf(FeedSpec spec) => new(name => name.Table is "" || spec.Filter.Passes(name))
     {
-        string set = server.IsMariaDb ? "SET GLOBAL" : "SET PERSIST";
-        string keep = server.IsMariaDb ? " Change it in the server's configuration too." : "";
-        if (server["log_bin"] is not "ON")
-        {
-            yield return Wrong(server, "log_bin is OFF. Restart the server with --log-bin.");
-        }
+        SelfDescribingRows = true,
+        Gtids = true,
+        Schemas =
+        [
+            .. spec.Filter.Rules.Where(rule => !rule.IsNot && rule.Schema.Glob is null).Select(rule => rule.Schema.Text),
+        ],
+    };
 
-        foreach ((string name, string wanted) in (ValueTuple<string, string>[])
-            [("binlog_format", "ROW"), ("binlog_row_image", "FULL"), ("binlog_row_metadata", "FULL")])
-        {
-            if (!server[name].Equals(wanted, StringComparison.Ordinal))
-            {
-                yield return Wrong(server, server[name] is ""
-                    ? $"It has no {name}. A feed needs MySQL 8.0 or MariaDB 10.5."
-                    : $"{name} is {server[name]}.{keep} Type: {set} {name} = '{wanted}';");
-            }
-        }
+    /// <summary>Whether no feed can read such a server.</summary>
+    public static bool Refuses(SourceFinding finding) => finding.Problem is SourceProblem.NoLog
+        or SourceProblem.StatementFormat or SourceProblem.PartialRows or SourceProblem.NoColumnNames
+        or SourceProblem.NoGtids or SourceProblem.NoServerId or SourceProblem.ReplicaDoesNotLog;
 
-        if (!server.IsMariaDb && server["gtid_mode"] is not "ON")
-        {
-            string[] steps = ["OFF", "OFF_PERMISSIVE", "ON_PERMISSIVE", "ON"];
-            IEnumerable<string> rest = steps[(steps.IndexOf(server["gtid_mode"]) + 1)..]
-                .Select(step => $" SET PERSIST gtid_mode = {step};");
-            yield return Wrong(server, $"gtid_mode is {server["gtid_mode"]}. Type, on replicas too: "
-                + $"SET PERSIST enforce_gtid_consistency = ON;{string.Concat(rest)}");
-        }
+    /// <summary>Whether changes of the feed's tables are lost for good while such a server is read.</summary>
+    public static bool Filters(SourceFinding finding) =>
+        finding.Problem is SourceProblem.LogFilter or SourceProblem.ReplicaFilter;
 
-        if ((server["log_slave_updates"] is "OFF" || server["log_replica_updates"] is "OFF")
-            && !(server.IsMariaDb && server["gtid_slave_pos"] is ""))
-        {
-            yield return Wrong(server, "It does not log what it replicates. Restart it with --log-slave-updates.")
-                with
-            { IsWarning = true };
-        }
-    }
+    public static Finding At(SourceMonitor source, string code, string text) =>
+        new(code, $"{SourceFailures.AddressOf(source.Session.Options)}: {text}");
 
-    public static async Task<ImmutableArray<Finding>> RunAsync(SqlSession server, FeedSpec spec, CancellationToken stop)
+    /// <summary>What the status says of a server that is read. Privileges are left to the server, which knows better.
+    /// </summary>
+    public static SourceReport ReportOf(SourceMonitor source) => new(
+        SourceFailures.AddressOf(source.Session.Options),
+        source.State.Retention,
+        [
+            .. from finding in source.Findings
+               where !Filters(finding)
+                   && finding.Problem is not (SourceProblem.MissingPrivilege or SourceProblem.ReplicationStands)
+               select At(source, SourceReport.Code, finding.Text),
+        ]);
+
+    /// <summary>For a feed that has not begun.</summary>
+    /// <param name="source">One of its hosts, whose tables are checked.</param>
+    /// <param name="spec">The feed.</param>
+    /// <param name="isSpare">Whether another host can serve it, so that this one only cannot take over.</param>
+    /// <param name="stop">Gives up.</param>
+    public static async Task<ImmutableArray<Finding>> RunAsync(
+        SourceMonitor source, FeedSpec spec, bool isSpare, CancellationToken stop)
     {
-        List<string?[]> lines = await server.QueryAsync("SHOW GRANTS", stop).ConfigureAwait(false);
-        string user = await server.ScalarAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false);
-        int at = user.LastIndexOf('@');
-        string account = $"{Quoted.Text(user[..at])}@{Quoted.Text(user[(at + 1)..])}";
-        var found = await server.TablesAsync(spec.Filter.Passes, stop).ConfigureAwait(false);
+        SqlSession server = source.Session;
         List<ChangeTable> tables = [];
-        foreach ((QualifiedName name, _) in found)
+        foreach (QualifiedName name in source.State.Tables.Keys.OrderBy(name => $"{name}", StringComparer.Ordinal))
         {
             tables.AddRange(await TableShape.ReadAsync(server, name, stop).ConfigureAwait(false) is { } shape
                 ? [shape.Table]
@@ -67,53 +65,51 @@ internal static class ServerCheck
             .ConfigureAwait(false);
         return
         [
-            .. Settings(server),
-            .. Privileges(server, new Grants(lines.Select(line => line[0] ?? "")), account, spec, found.Count > 0),
-            .. found.Where(table => table.IsVersioned).Take(Limits.Notes).Select(table => new Finding(
-                "AO-CAP-8205",
-                $"{table.Name} is system-versioned, so its log has history rows too. Leave it out of tables.")),
+            .. source.Findings.Select(finding => Weigh(source, finding, isSpare)),
+            .. Visibility(source, spec),
             .. TableCheck.Of(spec, [.. tables]),
             .. int.Parse(readers, CultureInfo.InvariantCulture) < Limits.LogReaders ? (Finding[])[] :
             [
-                Wrong(server,
-                    $"{readers} connections are already reading its whole log. Put more tables into fewer feeds.")
-                    with { IsWarning = true },
+                Warning(source, $"{readers} connections are already reading its whole log. Put more tables into fewer "
+                    + "feeds."),
             ],
         ];
     }
 
-    private static Finding Wrong(SqlSession server, string what) =>
-        new("AO-CAP-8101", $"{server.Options.Host}:{server.Options.Port}: {what}");
-
-    private static IEnumerable<Finding> Privileges(
-        SqlSession server, Grants grants, string account, FeedSpec spec, bool seesTables)
+    private static Finding Weigh(SourceMonitor source, SourceFinding finding, bool isSpare) => finding.Problem switch
     {
-        if (!grants.Has("REPLICATION SLAVE") || !(grants.Has("REPLICATION CLIENT") || grants.Has("BINLOG MONITOR")))
-        {
-            yield return Wrong(server, "The account may not read the log. Type: GRANT REPLICATION SLAVE, "
-                + $"REPLICATION CLIENT ON *.* TO {account};");
-        }
+        SourceProblem.SystemVersioned => new Finding("AO-CAP-8205", finding.Text),
+        SourceProblem.ReplicaDoesNotLog or SourceProblem.ReplicaFilter when isSpare =>
+            Warning(source, $"It cannot take over. {finding.Text}"),
+        SourceProblem.MissingPrivilege => At(source, "AO-CAP-8101", finding.Text),
+        _ when Refuses(finding) || Filters(finding) => At(source, "AO-CAP-8101", finding.Text),
+        _ => At(source, SourceReport.Code, finding.Text) with { IsWarning = true },
+    };
 
-        // Without the privilege a table is invisible, and a snapshot would leave it out without a word.
+    private static Finding Warning(SourceMonitor source, string text) =>
+        At(source, "AO-CAP-8101", text) with { IsWarning = true };
+
+    // Without the privilege a table is invisible, and a snapshot would leave it out without a word.
+    private static IEnumerable<Finding> Visibility(SourceMonitor source, FeedSpec spec)
+    {
+        bool seesTables = !source.State.Tables.IsEmpty;
         string[] hidden =
         [
             .. from rule in spec.Filter.Rules
                let schema = rule.Schema.Glob is null ? rule.Schema.Text : ""
                let table = schema is not "" && rule.Table.Glob is null ? rule.Table.Text : ""
-               where spec.HasSnapshot && !rule.IsNot && !grants.Has("SELECT", schema, table)
-               select $"GRANT SELECT ON {Part(schema)}.{Part(table)} TO {account};",
+               where spec.HasSnapshot && !rule.IsNot && !source.State.Grants.Has("SELECT", schema, table)
+               select $"GRANT SELECT ON {Part(schema)}.{Part(table)} TO {source.State.Account};",
         ];
         if (hidden is not [])
         {
-            yield return Wrong(server, "A snapshot leaves out the tables that the account may not read. Type: "
-                + string.Join(' ', hidden.Distinct(StringComparer.Ordinal))) with
-            { IsWarning = seesTables };
+            Finding unseen = Warning(source, "A snapshot leaves out the tables that the account may not read. Type: "
+                + string.Join(' ', hidden.Distinct(StringComparer.Ordinal)));
+            yield return unseen with { IsWarning = seesTables };
         }
         else if (!seesTables)
         {
-            yield return Wrong(
-                server, $"No table matches {string.Join(", ", spec.Tables)} yet.") with
-            { IsWarning = true };
+            yield return Warning(source, $"No table matches {string.Join(", ", spec.Tables)} yet.");
         }
 
         static string Part(string name) => name is "" ? "*" : Quoted.Write(name);

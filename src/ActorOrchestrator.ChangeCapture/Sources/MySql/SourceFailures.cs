@@ -5,14 +5,11 @@ namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 /// <summary>Says which failures of a server time can heal.</summary>
 internal static class SourceFailures
 {
-    public static bool IsNoSuchTable(BinlogException failure) => failure.ServerError is 1146 or 1049;
-
-    /// <summary>A lock did not come in time, a deadlock, or the table was being rebuilt.</summary>
-    public static bool IsLocked(BinlogException failure) => failure.ServerError is 1205 or 1213 or 1412;
+    public static string AddressOf(BinlogOptions server) => $"{server.Host}:{server.Port}";
 
     public static FeedException Of(BinlogException failure, BinlogOptions server)
     {
-        string at = $"{server.Host}:{server.Port}";
+        string at = AddressOf(server);
         (string code, string reason, bool isFinal) = failure.Kind switch
         {
             BinlogErrorKind.LogPurged =>

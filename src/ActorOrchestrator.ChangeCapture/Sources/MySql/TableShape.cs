@@ -43,7 +43,7 @@ internal sealed class TableShape
                 && (part[2] is "PRIMARY" || (prefix is null && type is not "HASH")));
             return new TableShape(name, columns, isKey ? [.. first.Select(part => names.IndexOf(part[4]!))] : []);
         }
-        catch (BinlogException gone) when (SourceFailures.IsNoSuchTable(gone))
+        catch (BinlogException gone) when (SqlSession.IsNoSuchTable(gone))
         {
             return null;
         }

@@ -52,6 +52,7 @@ internal sealed class FeedShow : FeedVerb
             ("resolvedTs", $"{feed.ResolvedTs}"),
             ("snapshot", feed.Snapshot is not { } under ? "done" : under.Table ?? "waits"),
             ("snapshotRows", feed.Snapshot?.Rows), ("tablesLeft", feed.Snapshot?.TablesLeft), ("capture", feed.Capture),
+            ("host", feed.Host),
         ];
         bool isForPeople = call.Settings.Output is OutputFormat.Table;
         call.Print(

@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Servers;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
@@ -36,7 +37,7 @@ internal static class CopyChecks
 
     /// <summary>Repeating changes only leads to the right rows if each names its row and brings all of it.</summary>
     public static void ForSafeMode(
-        SourceScope scope, ServerFacts facts, IReadOnlyDictionary<TableName, TableDefinition> tables)
+        SourceScope scope, ServerProfile facts, IReadOnlyDictionary<TableName, TableDefinition> tables)
     {
         string? why = !facts.HasGtids ? "gtid_mode is not ON"
             : !facts.HasFullRows ? "binlog_row_image is not FULL"

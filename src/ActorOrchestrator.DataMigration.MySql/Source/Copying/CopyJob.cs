@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Servers;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
@@ -50,7 +51,7 @@ internal sealed class CopyJob(SourceScope scope, CopyFolder folder) : IAsyncDisp
     {
         folder.Create();
         using MySqlConnection control = await scope.OpenAsync(stop).ConfigureAwait(false);
-        ServerFacts facts = await ServerFacts.ReadAsync(scope, control, stop).ConfigureAwait(false);
+        ServerProfile facts = await ServerProfile.ReadAsync(control.RunAsync, stop).ConfigureAwait(false);
         UpstreamSnapshot snapshot = _snapshot = new UpstreamSnapshot(scope, facts);
         await RestartOnDdlAsync(PlanAsync(control, snapshot, stop)).ConfigureAwait(false);
         if (_place is { } place)
@@ -135,7 +136,7 @@ internal sealed class CopyJob(SourceScope scope, CopyFolder folder) : IAsyncDisp
         }
     }
 
-    private async Task RunAsync(UpstreamSnapshot snapshot, ServerFacts facts)
+    private async Task RunAsync(UpstreamSnapshot snapshot, ServerProfile facts)
     {
         ConcurrentQueue<TableChunk> shared = new(_chunks.Where(chunk => chunk.Table.HasSnapshots));
         ConcurrentQueue<TableChunk> locked = new(_chunks.Where(chunk => !chunk.Table.HasSnapshots));
@@ -155,7 +156,7 @@ internal sealed class CopyJob(SourceScope scope, CopyFolder folder) : IAsyncDisp
             if (_place is { } place)
             {
                 await CopyChecks.AfterReadingAsync(scope, place, _chunks, _stop.Token).ConfigureAwait(false);
-                position = ResumeNote.First(place, facts.Id).ToString();
+                position = $"{await LogEntry.FirstAtAsync(scope, place, facts.Id, _stop.Token).ConfigureAwait(false)}";
             }
 
             folder.WriteManifest(new CopyManifest(RandomNumberGenerator.GetHexString(16), position, _note, Contents()));
@@ -170,7 +171,7 @@ internal sealed class CopyJob(SourceScope scope, CopyFolder folder) : IAsyncDisp
     }
 
     private async ValueTask CopyAsync(
-        MySqlConnection connection, ServerFacts facts, ConcurrentQueue<TableChunk> chunks, BlockWriter writer,
+        MySqlConnection connection, ServerProfile facts, ConcurrentQueue<TableChunk> chunks, BlockWriter writer,
         CancellationToken stop)
     {
         await connection.RunAsync("SET SESSION character_set_results = binary", stop).ConfigureAwait(false);
@@ -179,7 +180,7 @@ internal sealed class CopyJob(SourceScope scope, CopyFolder folder) : IAsyncDisp
             await chunk.CopyAsync(scope, connection, writer, stop).ConfigureAwait(false);
             chunk.ReadBefore = _place is null
                 ? default
-                : await facts.OffsetAsync(connection, stop).ConfigureAwait(false);
+                : (await facts.LogStatusAsync(connection.RunAsync, stop).ConfigureAwait(false)).End;
             if (chunk.Table.HasSnapshots)
             {
                 // This releases the table for DDLs, and keeps the snapshot.

@@ -2,12 +2,13 @@ using System.Globalization;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Servers;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
 
 /// <summary>Connections that all see the moved tables as they were at one place of the log.</summary>
-internal sealed class UpstreamSnapshot(SourceScope scope, ServerFacts facts) : IDisposable
+internal sealed class UpstreamSnapshot(SourceScope scope, ServerProfile facts) : IDisposable
 {
     private const string Start = "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ; "
         + "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY; SAVEPOINT chunk";
@@ -54,12 +55,12 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerFacts facts) : I
         if (facts.IsMariaDb && facts.HasLog)
         {
             BinlogPosition shared = await StartAtOnePlaceAsync(stop).ConfigureAwait(false);
-            Place = hasPlace ? await facts.AtAsync(control, shared, stop).ConfigureAwait(false) : null;
+            Place = hasPlace ? await facts.AtAsync(control.RunAsync, shared, stop).ConfigureAwait(false) : null;
             return;
         }
 
         // MySQL counts a GTID as executed after its commit, so later snapshots have all that is before this place.
-        Place = hasPlace ? await facts.EndAsync(control, stop).ConfigureAwait(false) : null;
+        Place = hasPlace ? await facts.EndAsync(control.RunAsync, stop).ConfigureAwait(false) : null;
         IsExact = isLocked;
         KeepReaders(at => isLocked || at is 0);
         await Task.WhenAll(Readers.Select(reader => reader.RunAsync(Start, stop))).ConfigureAwait(false);
@@ -127,7 +128,7 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerFacts facts) : I
     {
         try
         {
-            BinlogCheckpoint end = await facts.EndAsync(control, stop).ConfigureAwait(false);
+            BinlogCheckpoint end = await facts.EndAsync(control.RunAsync, stop).ConfigureAwait(false);
             await scope.ScanAsync(end, stop).AnyAsync(stop).ConfigureAwait(false);
             return facts.LogsRows;
         }

@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
 
@@ -15,6 +16,7 @@ internal sealed class LogCursor(SourceScope scope, LogPosition start, long serve
     private ResumeNote _note = ResumeNote.Of(start, scope) with { ServerId = serverId, Open = "" };
     private TableName? _table;
     private long _runs;
+    private string _open = "";
 
     public LogPosition Position { get; private set; } = start with { Step = 0 };
 
@@ -24,9 +26,19 @@ internal sealed class LogCursor(SourceScope scope, LogPosition start, long serve
     /// <summary>Not before any row of the present run.</summary>
     public LogPosition RunEnd => Position with { Step = (_runs * RunSteps) - 1 };
 
+    /// <summary>Positions from here on have this proof.</summary>
+    public void Prove(LogProof proof)
+    {
+        if (!ReferenceEquals(proof, _note.Proof))
+        {
+            _note = _note with { Proof = proof };
+            Position = Position.Step is 0 ? Position : Position with { Note = $"{_note with { Open = _open }}" };
+        }
+    }
+
     public void Begin(BeginEvent begin)
     {
-        string open = ResumeNote.Digest($"{begin.Gtid}");
+        string open = _open = ResumeNote.Digest($"{begin.Gtid}");
         if (Position.Transaction == start.Transaction && start.Step > 0
             && !open.Equals(ResumeNote.Of(start, scope).Open, StringComparison.Ordinal))
         {

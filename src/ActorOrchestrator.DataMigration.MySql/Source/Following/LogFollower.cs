@@ -1,9 +1,9 @@
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Events;
-using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Rows;
+using ActorOrchestrator.MySql.Servers;
 using ActorOrchestrator.MySql.Settling;
-using MySqlConnector;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
 
@@ -12,6 +12,7 @@ internal sealed class LogFollower : IAsyncDisposable
 {
     private readonly SourceScope _scope;
     private readonly SettledLog _log;
+    private readonly ServerWatch _watch;
     private readonly LogCursor _cursor;
     private readonly RowDecoders _decoders;
     private readonly StatementGate _statements;
@@ -23,25 +24,35 @@ internal sealed class LogFollower : IAsyncDisposable
     private bool _hasBegun;
     private bool _hasMoved;
 
-    private LogFollower(SourceScope scope, ServerFacts facts, LogPosition start, BinlogCheckpoint place)
+    private LogFollower(SourceScope scope, ServerWatch watch, LogPosition start, Resumption.Continues from)
     {
+        ServerProfile server = watch.Source.Server;
+        _watch = watch;
         (_scope, _given, _safeTransactions) = (scope, start, Queries.Number(scope.Tracker.CopyNote));
-        _cursor = new LogCursor(scope, start, facts.Id);
-        _decoders = new RowDecoders(scope, facts.IsMariaDb);
+        _cursor = new LogCursor(scope, start, server.Id);
+        _decoders = new RowDecoders(scope, server.IsMariaDb);
         _statements = new StatementGate(scope);
-        _log = new SettledLog(new SubtaskLogScope(scope, facts.Id), place);
+        _log = new SettledLog(new SubtaskLogScope(scope, server.Id), watch.Source, from);
     }
 
-    public string Hindrance => _log.Hindrance;
+    public string Hindrance => _log.Hindrance is "" ? _watch.Hindrance : _log.Hindrance;
 
-    public static async Task<LogFollower> OpenAsync(
-        SourceScope scope, MySqlConnection connection, ServerFacts facts, LogPosition start, CancellationToken stop)
+    public static async Task<LogFollower> OpenAsync(SourceScope scope, LogPosition start, CancellationToken stop)
     {
-        BinlogCheckpoint place = await new LogEntry(scope, facts, connection).FindAsync(start, stop)
-            .ConfigureAwait(false);
-        var follower = new LogFollower(scope, facts, start, place);
-        await follower._log.ConnectAsync(stop).ConfigureAwait(false);
-        return follower;
+        ServerWatch watch = await ServerWatch.OpenAsync(scope, stop).ConfigureAwait(false);
+        try
+        {
+            Resumption.Continues from = await new LogEntry(scope, watch.Source).FindAsync(start, stop)
+                .ConfigureAwait(false);
+            var follower = new LogFollower(scope, watch, start, from);
+            await follower._log.ConnectAsync(stop).ConfigureAwait(false);
+            return follower;
+        }
+        catch
+        {
+            await watch.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
     }
 
     public async ValueTask<LogEvent?> ReadAsync(CancellationToken stop)
@@ -51,6 +62,7 @@ internal sealed class LogFollower : IAsyncDisposable
             LogEvent? next = NextRow();
             if (next is null && await _log.StepAsync(stop).ConfigureAwait(false) is { } logged)
             {
+                _cursor.Prove(_log.Proof);
                 next = await TranslateAsync(logged, stop).ConfigureAwait(false);
             }
 
@@ -62,6 +74,7 @@ internal sealed class LogFollower : IAsyncDisposable
 
             if (_log.IsIdle)
             {
+                await _watch.PollAsync(stop).ConfigureAwait(false);
                 return _hasMoved || _log.ExpectsMore || _cursor.Position.Step > 0 ? Heartbeat() : null;
             }
         }
@@ -69,7 +82,11 @@ internal sealed class LogFollower : IAsyncDisposable
         return Heartbeat();
     }
 
-    public ValueTask DisposeAsync() => _log.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await _watch.DisposeAsync().ConfigureAwait(false);
+        await _log.DisposeAsync().ConfigureAwait(false);
+    }
 
     private LogEvent.Heartbeat Heartbeat()
     {
@@ -105,6 +122,7 @@ internal sealed class LogFollower : IAsyncDisposable
             case RowsEvent rows:
                 return await OnRowsAsync(rows, stop).ConfigureAwait(false);
             case QueryEvent query:
+                await _watch.CheckAsync(query, stop).ConfigureAwait(false);
                 _cursor.Enter(null);
                 (LogPosition before, LogPosition end) = (_cursor.Position, _cursor.Advance());
                 return end > _given
@@ -119,6 +137,7 @@ internal sealed class LogFollower : IAsyncDisposable
                     $"The server reports that changes are missing from its log ({incident.Message}).");
                 return null;
             case CommitEvent commit:
+                await _watch.PollAsync(stop).ConfigureAwait(false);
                 return OnCommit(commit);
             case RotateEvent rotate:
                 _cursor.Pass(rotate.Checkpoint);

@@ -22,8 +22,7 @@ internal sealed class SubtaskLogScope(SourceScope scope, long serverId) : ILogSc
         if (client.Server.ServerId != serverId)
         {
             await client.DisposeAsync().ConfigureAwait(false);
-            throw new RunnerException(
-                "AO-SRC-4600", $"Another server now answers at {scope.Server.Address}.", isPassing: true);
+            throw LogEntry.AnotherServer(scope);
         }
 
         return client;

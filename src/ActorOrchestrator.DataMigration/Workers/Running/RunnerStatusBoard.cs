@@ -43,7 +43,8 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
         bool isParked = ReferenceEquals(_shown, state.Tables)
             ? !_status.Parked.IsEmpty
             : state.Tables.Values.Any(table => table.Park is not null);
-        bool isCaughtUp = !setting.IsEventLog && state.Unit is SyncUnit.Sync && pump.IsAtEnd && !isParked;
+        bool isCaughtUp = !setting.IsEventLog && state.Unit is SyncUnit.Sync && pump.IsAtEnd && !isParked
+            && progress.Hindrance is "";
 
         // The target is as old as its oldest table, so time stands still while one waits for a DDL.
         _currentAt = isCaughtUp ? setting.Time.GetUtcNow().ToUnixTimeMilliseconds()

@@ -19,7 +19,7 @@ internal sealed class SourceTracker(RunnerSetting setting) : ISourceTracker
         .Where(position => position > LogPosition.Start)
         .Distinct();
 
-    public bool IsReplaced(LogPosition position) => setting.Replaced.ContainsKey($"{position}");
+    public bool IsReplaced(LogPosition position) => setting.Replaced.At(position) is not null;
 
     public bool IsMoved(TableName table) => Core.Moves(table);
 

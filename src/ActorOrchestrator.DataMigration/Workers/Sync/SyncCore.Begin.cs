@@ -61,7 +61,7 @@ internal sealed partial class SyncCore
         KeyValuePair<TableName, SyncTable>[] free =
         [
             .. from table in state.Tables
-               where table.Value.Park is { Ddls.IsEmpty: false } park && replaced.ContainsKey($"{park.Reached}")
+               where table.Value.Park is { Ddls.IsEmpty: false } park && replaced.At(park.Reached) is not null
                select KeyValuePair.Create(table.Key, table.Value with { Park = null }),
         ];
         state = Settle(free is [] || state.Wait is not null ? state : GoBack(state, free));

@@ -54,7 +54,7 @@ internal sealed partial class SyncCore
     private SyncStep OnDdl(SyncState state, SyncState after, LogEvent.Ddl ddl)
     {
         string position = $"{ddl.End}";
-        Sifted sifted = Sieve.Sift(after, ddl, replaced.GetValueOrDefault(position));
+        Sifted sifted = Sieve.Sift(after, ddl, replaced.At(ddl.End));
         if (sifted.Online is var (real, written))
         {
             return Alter(state, sifted.State, ddl, real, new DdlOrigin(written, IsSpread: true));

@@ -410,6 +410,7 @@ export interface ChangefeedInfo {
   resolvedTs: string
   snapshot: SnapshotProgress | null
   notes: string[]
+  host: string | null
 }
 
 export type StoreRole = 'leader' | 'follower' | 'learner'

@@ -77,6 +77,7 @@ function Feed({ feed }: { feed: ChangefeedInfo }) {
       <Facts
         of={{
           Capture: feed.capture ?? 'none',
+          Host: feed.host,
           Delay: duration(feed.delay),
           Changes: number(feed.changes),
           Rate: `${number(feed.changesPerSecond)} /s`,

@@ -1,0 +1,90 @@
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Schemas.Ddl;
+using ActorOrchestrator.MySql.Sources;
+
+namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
+
+/// <summary>Tells the status what is wrong with the host that a feed reads, and finds out when another is better.
+/// </summary>
+internal sealed class HostWatch(SourceContext context, SourceMonitor source, HostChoice choice) : IAsyncDisposable
+{
+    private static readonly TimeSpan SurveyInterval = TimeSpan.FromSeconds(5);
+
+    private readonly Poller<HostSurvey> _surveys = new(context.Time, SurveyInterval);
+    private (ImmutableArray<SourceFinding> Findings, TimeSpan? Retention) _reported;
+    private HostSurvey _survey = new();
+    private Finding? _trouble;
+
+    /// <summary>Why changes do not arrive, although the log is read.</summary>
+    public Finding? Hindrance => _trouble ?? _survey.Rival;
+
+    public bool WantsAnotherHost => _survey.HasBetter;
+
+    /// <summary>Returns at once, as a rule.</summary>
+    /// <param name="cursor">How far the log is read.</param>
+    /// <param name="isIdle">Whether that is its end.</param>
+    /// <param name="stop">Gives up.</param>
+    public async ValueTask PollAsync(Cursor cursor, bool isIdle, CancellationToken stop)
+    {
+        await source.PollAsync(stop).ConfigureAwait(false);
+        Report();
+        _survey = await _surveys.PollAsync(
+            (choice, source, cursor, isIdle),
+            static (it, limit) => it.choice.SurveyAsync(
+                it.source.Session.Options, it.source.State.Replication, it.cursor, it.isIdle, limit))
+            .ConfigureAwait(false) ?? _survey;
+    }
+
+    /// <exception cref="FeedException">AO-CAP-8205: history rows would follow.</exception>
+    public async Task CheckAsync(QueryEvent query, CancellationToken stop)
+    {
+        if (source.Server.IsMariaDb && SourceTables.AddsVersioning(query)
+            && StatementHead.Read(query.Sql, query.Schema, (TextModes)(query.SqlMode ?? 0)).Tables is [var table, ..]
+            && context.Spec.Filter.Passes(table))
+        {
+            throw Versioned(SourceCheck.Versioned($"{table}"));
+        }
+
+        await source.CheckTablesAsync(query, stop).ConfigureAwait(false);
+        Report();
+    }
+
+    /// <exception cref="FeedException">The feed cannot continue on this host.</exception>
+    public void Report()
+    {
+        if (_reported == (source.Findings, source.State.Retention))
+        {
+            return;
+        }
+
+        if (source.Find(SourceProblem.SystemVersioned) is { } versioned)
+        {
+            throw Versioned(versioned.Text);
+        }
+
+        if (source.Find(SourceProblem.ReplicaDoesNotLog) is { } unlogged)
+        {
+            Finding why = ServerCheck.At(source, "AO-CAP-8104", unlogged.Text);
+            throw new FeedException(why.Code, why.Reason, isFinal: false);
+        }
+
+        _reported = (source.Findings, source.State.Retention);
+        _trouble = source.Find(SourceProblem.ReplicationStands) is { } stands
+            ? ServerCheck.At(source, "AO-CAP-8109", stands.Text)
+            : null;
+        context.Report(ServerCheck.ReportOf(source));
+
+        // The rows stay missing when the filter has gone, and so does the note.
+        foreach (SourceFinding filter in source.Findings.Where(ServerCheck.Filters))
+        {
+            _trouble = ServerCheck.At(source, "AO-CAP-8112", filter.Text);
+            context.Note(_trouble);
+        }
+    }
+
+    public ValueTask DisposeAsync() => _surveys.DisposeAsync();
+
+    private static FeedException Versioned(string text) =>
+        new("AO-CAP-8205", $"{text} Or drop the versioning, and resume the feed with --snapshot.");
+}

@@ -1,0 +1,84 @@
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Sources;
+
+namespace ActorOrchestrator.DataMigration.MySql.Source;
+
+/// <summary>Checks the upstream server at each connect and while its log is read, and says what the findings mean for
+/// a subtask.</summary>
+internal sealed class ServerWatch : IAsyncDisposable
+{
+    private readonly SourceScope _scope;
+    private ImmutableArray<SourceFinding> _reported;
+
+    private ServerWatch(SourceScope scope, SourceMonitor source) => (_scope, Source) = (scope, source);
+
+    public SourceMonitor Source { get; }
+
+    /// <summary>Why changes do not arrive, although the log is read; empty if they do.</summary>
+    public string Hindrance { get; private set; } = "";
+
+    /// <exception cref="RunnerException">AO-SRC-4603: the task cannot follow this server's log.</exception>
+    public static async Task<ServerWatch> OpenAsync(SourceScope scope, CancellationToken stop)
+    {
+        var needs = new SourceNeeds(table => scope.Moves(table)) { Gtids = scope.Config.From.EnableGtid };
+        var watch = new ServerWatch(
+            scope, await SourceMonitor.OpenAsync(scope.LogOptions(isScan: true), needs, stop).ConfigureAwait(false));
+        try
+        {
+            if (watch.Source.Findings.FirstOrDefault(one => one.Problem is SourceProblem.NoLog
+                or SourceProblem.StatementFormat or SourceProblem.NoGtids or SourceProblem.NoServerId) is { } wrong)
+            {
+                string other = wrong.Problem is SourceProblem.NoGtids ? " Or write enable-gtid: false in its file." : "";
+                throw new RunnerException("AO-SRC-4603", $"{watch.Tell(wrong)}{other} Then {scope.Resume}");
+            }
+
+            await watch.Source.CheckTablesAsync(stop).ConfigureAwait(false);
+            watch.Report();
+            return watch;
+        }
+        catch
+        {
+            await watch.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    /// <summary>Returns at once, as a rule.</summary>
+    public async ValueTask PollAsync(CancellationToken stop)
+    {
+        await Source.PollAsync(stop).ConfigureAwait(false);
+        Report();
+    }
+
+    public async Task CheckAsync(QueryEvent query, CancellationToken stop)
+    {
+        await Source.CheckTablesAsync(query, stop).ConfigureAwait(false);
+        Report();
+    }
+
+    public ValueTask DisposeAsync() => Source.DisposeAsync();
+
+    private string Tell(SourceFinding finding) => $"{_scope.Server.Address}: {finding.Text}";
+
+    private void Report()
+    {
+        if (_reported == Source.Findings)
+        {
+            return;
+        }
+
+        if (Source.Find(SourceProblem.ReplicaDoesNotLog) is { } unlogged)
+        {
+            throw new RunnerException("AO-SRC-4603", $"{Tell(unlogged)} For the primary, type ao source update <file>, "
+                + $"then {_scope.Resume} This log lacks what was replicated so far; to stay on it, {_scope.StartOver}");
+        }
+
+        // Privileges are left to the server, which knows better.
+        _reported = Source.Findings;
+        _scope.Report(_reported
+            .Where(one => one.Problem is not (SourceProblem.MissingPrivilege or SourceProblem.ReplicationStands))
+            .Select(Tell));
+        Hindrance = Source.Find(SourceProblem.ReplicationStands) is { } stands ? Tell(stands) : "";
+    }
+}

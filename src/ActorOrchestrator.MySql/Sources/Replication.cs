@@ -1,0 +1,132 @@
+using System.Text.RegularExpressions;
+using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Schemas;
+using ActorOrchestrator.MySql.Servers;
+
+namespace ActorOrchestrator.MySql.Sources;
+
+/// <summary>Whether a server replicates from others.</summary>
+/// <param name="IsReplica">It has a source, whether or not it gets anything from there.</param>
+/// <param name="IsStarted">It applies what it gets, or waits for its source to return.</param>
+/// <param name="Standstill">Why nothing arrives from one of its sources; null if all is well.</param>
+/// <param name="Filters">One for each source.</param>
+internal sealed record Replication(
+    bool IsReplica, bool IsStarted, string? Standstill, ImmutableArray<ReplicationFilter> Filters)
+{
+    public static Replication None { get; } = new(false, false, null, []);
+
+    public bool IsRunning => IsReplica && Standstill is null;
+
+    public static async Task<Replication> ReadAsync(SqlSession session, ServerProfile server, CancellationToken stop)
+    {
+        string sql = server switch
+        {
+            { IsMariaDb: true } => "SHOW ALL SLAVES STATUS",
+            _ when server.Version >= new Version(8, 0, 22) => "SHOW REPLICA STATUS",
+            _ => "SHOW SLAVE STATUS",
+        };
+        try
+        {
+            return Of(await session.RecordsAsync(sql, stop).ConfigureAwait(false));
+        }
+        catch (BinlogException denied) when (SqlSession.IsDenied(denied))
+        {
+            // On MySQL such an account cannot read the log's status either, which is a finding of its own.
+            return server.IsMariaDb
+                ? Guess(
+                    server,
+                    await session.TextsAsync("SHOW GLOBAL STATUS LIKE 'Slave%running'", stop).ConfigureAwait(false),
+                    await session.LoggedAsync(stop).ConfigureAwait(false))
+                : None;
+        }
+    }
+
+    /// <param name="channels">The rows of SHOW REPLICA STATUS, in the words of any release.</param>
+    public static Replication Of(IReadOnlyList<Dictionary<string, string>> channels)
+    {
+        static string Get(Dictionary<string, string> channel, string name) => channel.GetValueOrDefault(name)
+            ?? channel.GetValueOrDefault(name.Replace("Slave_", "Replica_", StringComparison.Ordinal), "");
+
+        static string? StandstillOf(Dictionary<string, string> channel) =>
+            (Get(channel, "Slave_IO_Running"), Get(channel, "Slave_SQL_Running")) switch
+            {
+                ("Yes", "Yes") => null,
+                (_, "No") when Get(channel, "Last_SQL_Errno") is not "0" and var error =>
+                    $"it has stopped at error {error}",
+                ("No", _) when Get(channel, "Last_IO_Errno") is not "0" and var error =>
+                    $"its source has refused it with error {error}",
+                ("No", _) or (_, "No") => "it is stopped",
+                _ => "it cannot reach its source",
+            };
+
+        // The texts of the errors are left out: they can quote rows.
+        return new Replication(
+            channels.Count > 0,
+            channels.Any(one => Get(one, "Slave_SQL_Running") is "Yes" && Get(one, "Slave_IO_Running") is not "No"),
+            channels.Select(StandstillOf).FirstOrDefault(why => why is not null),
+            [.. channels.Select(channel => new ReplicationFilter(name => Get(channel, name)))]);
+    }
+
+    /// <summary>MariaDB's REPLICATION CLIENT does not include the status of replication, so an account may have only
+    /// counters and variables to go by.</summary>
+    /// <param name="server">A MariaDB.</param>
+    /// <param name="status">Slave_running, which is about the default connection, and Slaves_running.</param>
+    /// <param name="logged">The end of its log.</param>
+    public static Replication Guess(ServerProfile server, IEnumerable<string[]> status, GtidSet logged)
+    {
+        string Get(string name) => status.FirstOrDefault(row => row[0].Equals(name, StringComparison.Ordinal))?[1] ?? "";
+
+        var applied = GtidSet.Parse(ServerFlavor.MariaDb, server["gtid_slave_pos"]);
+        bool isRunning = Get("Slave_running") is "ON";
+        bool isStarted = isRunning || Get("Slaves_running") is not ("0" or "");
+        bool hasTakenOver = server["read_only"] is "OFF"
+            && ((MariaDbGtidSet)logged).Lasts.Any(last => last.ServerId == server.Id
+                && (server.LogsReplicated is false || !applied.Contains(last)));
+        if (!isStarted && (applied.IsEmpty || hasTakenOver))
+        {
+            return None;
+        }
+
+        return new Replication(
+            true, isStarted, isRunning ? null : "so it seems to an account without SLAVE MONITOR",
+            [new ReplicationFilter(name => server[name])]);
+    }
+}
+
+/// <summary>The <c>replicate-*</c> options of one channel.</summary>
+/// <param name="option">By its name in SHOW REPLICA STATUS.</param>
+internal sealed class ReplicationFilter(Func<string, string> option)
+{
+    private readonly string[] _doDb = Split(option("Replicate_Do_DB"));
+    private readonly string[] _ignoreDb = Split(option("Replicate_Ignore_DB"));
+    private readonly string[] _doTable = Split(option("Replicate_Do_Table"));
+    private readonly string[] _ignoreTable = Split(option("Replicate_Ignore_Table"));
+    private readonly string[] _wildDo = Split(option("Replicate_Wild_Do_Table"));
+    private readonly string[] _wildIgnore = Split(option("Replicate_Wild_Ignore_Table"));
+
+    public bool IsEmpty => (_doDb, _ignoreDb, _doTable, _ignoreTable, _wildDo, _wildIgnore) is ([], [], [], [], [], []);
+
+    /// <summary>The server's rule for <c>do-db</c> and <c>ignore-db</c>, of a replica and of a binlog alike.</summary>
+    public static bool Passes(string schema, string[] only, string[] ignored) =>
+        only is [] ? !Has(ignored, schema) : Has(only, schema);
+
+    public static string[] Split(string list) => list.Split(',', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>The server's order of rules for row events. An empty table stands for its schema.</summary>
+    public bool Passes(QualifiedName table)
+    {
+        string name = $"{table.Schema}.{table.Table}";
+        if (!Passes(table.Schema, _doDb, _ignoreDb))
+        {
+            return false;
+        }
+
+        return table.Table is "" || Has(_doTable, name) || (!Has(_ignoreTable, name)
+            && (Matches(_wildDo, name) || (!Matches(_wildIgnore, name) && (_doTable, _wildDo) is ([], []))));
+    }
+
+    private static bool Has(string[] names, string name) => names.Contains(name, StringComparer.OrdinalIgnoreCase);
+
+    private static bool Matches(string[] patterns, string name) => patterns.Any(pattern => Regex.IsMatch(
+        name, Connecting.Grants.LikeAsRegex(pattern), RegexOptions.IgnoreCase | RegexOptions.NonBacktracking));
+}

@@ -1,0 +1,187 @@
+using System.Globalization;
+using ActorOrchestrator.MySql.Connecting;
+using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Schemas;
+using ActorOrchestrator.MySql.Schemas.Ddl;
+using ActorOrchestrator.MySql.Servers;
+
+namespace ActorOrchestrator.MySql.Sources;
+
+/// <summary>Keeps the findings about a source up to date for as long as its log is read, on a connection of its own.
+/// </summary>
+/// <remarks>A log that is silent looks the same whether nobody writes or the server has become a replica that stands or
+/// does not log, and none of that ends a connection. So the server is asked every few seconds. Tables are asked about
+/// after each DDL that names them. One call at a time; its failures are <see cref="BinlogException"/>.</remarks>
+internal sealed class SourceMonitor : IAsyncDisposable
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
+
+    /// <summary>Behind a filter, tables come to be without a DDL in the log.</summary>
+    private static readonly TimeSpan ListingInterval = TimeSpan.FromMinutes(1);
+
+    private readonly SourceNeeds _needs;
+    private readonly TimeProvider _time;
+    private readonly Poller<SourceState> _poller;
+    private long _listedAt;
+
+    private SourceMonitor(SqlSession session, SourceNeeds needs, SourceState state)
+    {
+        (Session, _needs, _time) = (session, needs, BinlogDefaults.ClockOf(session.Options));
+        _poller = new(_time, Interval);
+        State = state;
+        Findings = SourceCheck.Of(state, needs);
+    }
+
+    /// <summary>Free for other queries until the first <see cref="PollAsync"/>.</summary>
+    public SqlSession Session { get; }
+
+    public SourceState State { get; private set; }
+
+    public ServerProfile Server => State.Server;
+
+    /// <summary>The same array until they change.</summary>
+    public ImmutableArray<SourceFinding> Findings { get; private set; }
+
+    /// <summary>Logs in and checks the server, but not yet its tables.</summary>
+    public static async Task<SourceMonitor> OpenAsync(BinlogOptions options, SourceNeeds needs, CancellationToken stop)
+    {
+        SqlSession session = await SqlSession.OpenAsync(options, stop).ConfigureAwait(false);
+        try
+        {
+            return new SourceMonitor(session, needs, await ReadAsync(session, stop).ConfigureAwait(false));
+        }
+        catch
+        {
+            session.Dispose();
+            throw;
+        }
+    }
+
+    public SourceFinding? Find(SourceProblem problem) => Findings.FirstOrDefault(one => one.Problem == problem);
+
+    public async Task CheckTablesAsync(CancellationToken stop)
+    {
+        Update(State with { Tables = await TablesAsync(null, stop).ConfigureAwait(false) });
+        _listedAt = _time.GetTimestamp();
+    }
+
+    /// <summary>Checks the tables of a statement again, as they are now; the log may be behind that.</summary>
+    public async Task CheckTablesAsync(QueryEvent query, CancellationToken stop)
+    {
+        var head = StatementHead.Read(query.Sql, query.Schema, (TextModes)(query.SqlMode ?? 0));
+        if (head.Kind is null or DdlKind.TruncateTable)
+        {
+            return;
+        }
+
+        foreach (QualifiedName name in SourceTables.NamedBy(query, head).Where(_needs.Reads))
+        {
+            Adopt(await _poller.TakeAsync().ConfigureAwait(false));
+            ImmutableDictionary<QualifiedName, SourceTable> now = await TablesAsync(name, stop).ConfigureAwait(false);
+            IEnumerable<QualifiedName> before = name.Table is ""
+                ? State.Tables.Keys.Where(table => table with { Table = "" } == name)
+                : [name];
+            Update(State with { Tables = State.Tables.RemoveRange(before).SetItems(now) });
+        }
+    }
+
+    /// <summary>Returns at once, unless the tables have to be listed.</summary>
+    public async ValueTask PollAsync(CancellationToken stop)
+    {
+        if (await _poller.PollAsync(this, static (it, limit) => it.RefreshAsync(limit)).ConfigureAwait(false)
+            is not { } state)
+        {
+            return;
+        }
+
+        Adopt(state);
+        if (State.HasFilters && _time.GetElapsedTime(_listedAt) >= ListingInterval)
+        {
+            await CheckTablesAsync(stop).ConfigureAwait(false);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _poller.DisposeAsync().ConfigureAwait(false);
+        Session.Dispose();
+    }
+
+    private static async Task<SourceState> ReadAsync(SqlSession session, CancellationToken stop)
+    {
+        ServerProfile server = session.Server;
+        string user = await session.ScalarAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false);
+        List<string[]> grants = await session.TextsAsync("SHOW GRANTS", stop).ConfigureAwait(false);
+        return new SourceState(server, await Replication.ReadAsync(session, server, stop).ConfigureAwait(false))
+        {
+            Log = await LogStatusAsync(session, stop).ConfigureAwait(false),
+            Grants = new Grants(grants.Select(line => line[0])),
+            Account = Grants.AccountOf(user),
+            RetentionHours = await RetentionHoursAsync(session, stop).ConfigureAwait(false),
+            IsPlainText = SourceCheck.IsPlainText(session.Options.Host, session.Options.Tls is not null),
+        };
+    }
+
+    private static async Task<LogStatus?> LogStatusAsync(SqlSession session, CancellationToken stop)
+    {
+        try
+        {
+            return session.Server.HasLog
+                ? await session.Server.LogStatusAsync(session.TextsAsync, stop).ConfigureAwait(false)
+                : null;
+        }
+        catch (BinlogException denied) when (SqlSession.IsDenied(denied))
+        {
+            return null;
+        }
+    }
+
+    private static async Task<int?> RetentionHoursAsync(SqlSession session, CancellationToken stop)
+    {
+        try
+        {
+            string hours = await session.ScalarAsync(
+                "SELECT value FROM mysql.rds_configuration WHERE name = 'binlog retention hours'", stop)
+                .ConfigureAwait(false);
+            return int.TryParse(hours, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : 0;
+        }
+        catch (BinlogException absent) when (SqlSession.IsDenied(absent) || SqlSession.IsNoSuchTable(absent))
+        {
+            return null;
+        }
+    }
+
+    private async Task<SourceState> RefreshAsync(CancellationToken stop)
+    {
+        ServerProfile server = await ServerProfile.ReadAsync(Session.TextsAsync, stop).ConfigureAwait(false);
+        return State with
+        {
+            Server = server,
+            Replication = await Replication.ReadAsync(Session, server, stop).ConfigureAwait(false),
+            RetentionHours = State.RetentionHours is null
+                ? null
+                : await RetentionHoursAsync(Session, stop).ConfigureAwait(false),
+        };
+    }
+
+    private Task<ImmutableDictionary<QualifiedName, SourceTable>> TablesAsync(
+        QualifiedName? only, CancellationToken stop) => SourceTables.ReadAsync(Session, _needs.Reads, only, stop);
+
+    private void Adopt(SourceState? polled)
+    {
+        if (polled is not null)
+        {
+            Update(polled with { Tables = State.Tables });
+        }
+    }
+
+    private void Update(SourceState state)
+    {
+        State = state;
+        ImmutableArray<SourceFinding> findings = SourceCheck.Of(state, _needs);
+        if (!findings.SequenceEqual(Findings))
+        {
+            Findings = findings;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+using System.Text.RegularExpressions;
+using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Schemas;
+using ActorOrchestrator.MySql.Schemas.Ddl;
+
+namespace ActorOrchestrator.MySql.Sources;
+
+/// <summary>Finds the tables whose rows change in other ways than the log tells.</summary>
+internal static partial class SourceTables
+{
+    /// <summary>A line of SHOW CREATE TABLE, with the groups <c>name</c> and <c>actions</c>.</summary>
+    [GeneratedRegex(
+        @"^  CONSTRAINT (?<name>`([^`]|``)+`) FOREIGN KEY .*\)(?<actions>[A-Z ]*),?$",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture, 10_000)]
+    public static partial Regex ForeignKey { get; }
+
+    /// <summary>Whether a match of <see cref="ForeignKey"/> changes rows of its own table.</summary>
+    public static bool Cascades(Match key) =>
+        key.Groups["actions"].Value.Split(' ').Any(word => word is "CASCADE" or "SET");
+
+    /// <param name="session">The source.</param>
+    /// <param name="reads">Which tables matter.</param>
+    /// <param name="only">One table or schema; null for all.</param>
+    /// <param name="stop">Gives up.</param>
+    public static async Task<ImmutableDictionary<QualifiedName, SourceTable>> ReadAsync(
+        SqlSession session, Func<QualifiedName, bool> reads, QualifiedName? only, CancellationToken stop)
+    {
+        Dictionary<QualifiedName, SourceTable> tables =
+            (await session.TablesAsync(reads, stop, only).ConfigureAwait(false))
+            .ToDictionary(table => table.Name, table => new SourceTable(table.IsVersioned));
+        foreach (string schema in tables.Keys.Select(name => name.Schema).Distinct(StringComparer.Ordinal).ToArray())
+        {
+            // MariaDB shows the actions of a key in information_schema only to accounts that may write.
+            List<string[]> children = await session.TextsAsync(
+                "SELECT DISTINCT TABLE_NAME FROM information_schema.KEY_COLUMN_USAGE WHERE REFERENCED_TABLE_NAME IS NOT "
+                + $"NULL AND {SqlSession.About(new QualifiedName(schema, only?.Table ?? ""))}", stop)
+                .ConfigureAwait(false);
+            foreach (QualifiedName child in children.Select(row => new QualifiedName(schema, row[0])))
+            {
+                if (tables.TryGetValue(child, out SourceTable table))
+                {
+                    bool hasCascade = await HasCascadeAsync(session, child, stop).ConfigureAwait(false);
+                    tables[child] = table with { HasCascade = hasCascade };
+                }
+            }
+        }
+
+        return [.. tables];
+    }
+
+    /// <summary>The tables of a DDL, with the new names that it gives.</summary>
+    public static IEnumerable<QualifiedName> NamedBy(QueryEvent query, StatementHead head)
+    {
+        List<Token> tokens = head.Kind is DdlKind.RenameTable or DdlKind.AlterTable ? Tokens(query) : [];
+        IEnumerable<QualifiedName> renamed =
+            from at in Enumerable.Range(0, Math.Max(tokens.Count - 1, 0))
+            where Is(tokens[at], "RENAME") || Is(tokens[at], "TO") || Is(tokens[at], "AS")
+            select at + 3 < tokens.Count && tokens[at + 2] is { Kind: TokenKind.Symbol, Text: "." }
+                ? new QualifiedName(tokens[at + 1].Text, tokens[at + 3].Text)
+                : new QualifiedName(query.Schema, tokens[at + 1].Text);
+        return head.Tables.Concat(renamed).Distinct();
+    }
+
+    /// <summary>Whether history rows of the statement's table follow it in the log.</summary>
+    public static bool AddsVersioning(QueryEvent query)
+    {
+        List<Token> tokens = query.Sql.Contains("VERSIONING", StringComparison.OrdinalIgnoreCase) ? Tokens(query) : [];
+        return Enumerable.Range(0, Math.Max(tokens.Count - 2, 0)).Any(at =>
+            (Is(tokens[at], "ADD") || Is(tokens[at], "WITH"))
+            && Is(tokens[at + 1], "SYSTEM") && Is(tokens[at + 2], "VERSIONING"));
+    }
+
+    private static async Task<bool> HasCascadeAsync(SqlSession session, QualifiedName table, CancellationToken stop)
+    {
+        try
+        {
+            List<string[]> shown = await session.TextsAsync($"SHOW CREATE TABLE {table}", stop).ConfigureAwait(false);
+            return ForeignKey.Matches(shown[0][1]).Any(Cascades);
+        }
+        catch (BinlogException away) when (
+            SqlSession.IsNoSuchTable(away) || SqlSession.IsLocked(away) || SqlSession.IsDenied(away))
+        {
+            // A DDL has it, and will be in the log; or the account may read only some of its columns.
+            return false;
+        }
+    }
+
+    private static bool Is(Token token, string word) =>
+        token.Kind is TokenKind.Word && token.Text.Equals(word, StringComparison.OrdinalIgnoreCase);
+
+    private static List<Token> Tokens(QueryEvent query)
+    {
+        var tokenizer = new Tokenizer(query.Sql, (TextModes)(query.SqlMode ?? 0));
+        List<Token> tokens = [];
+        try
+        {
+            while (tokenizer.Read() is { Kind: not TokenKind.End } token)
+            {
+                tokens.Add(token);
+            }
+        }
+        catch (DdlException)
+        {
+            // The server has executed it, so a quote that does not end is one that was decoded wrongly.
+        }
+
+        return tokens;
+    }
+}
