@@ -17,7 +17,8 @@ fi
 
 export DEBIAN_FRONTEND=noninteractive
 apt-get -q -y update
-apt-get -q -y --no-remove install "$@" # MariaDB must not replace a MySQL that is installed.
+# MariaDB must not replace a MySQL that is installed. A machine for one run of CI need not survive a power cut.
+apt-get -q -y --no-remove ${CI:+--no-install-recommends -o Dpkg::Options::=--force-unsafe-io} install "$@"
 [ -d /run/systemd/system ] || exit 0
 for package; do
     case $package in mariadb-server | postgresql | patroni) systemctl disable "${package%-server}" ;; esac

@@ -61,8 +61,7 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
             await using (source.ConfigureAwait(false))
             {
                 // What is wrong with a table itself has been told with its definition.
-                ImmutableDictionary<QualifiedName, SourceTable> names =
-                    tables.ToImmutableDictionary(table => (QualifiedName)table.Name, _ => default(SourceTable));
+                var names = tables.ToImmutableDictionary(table => (QualifiedName)table.Name, _ => default(SourceTable));
                 return SourceCheck.Of(source.State with { Tables = names, IsPlainText = false }, needs);
             }
         }

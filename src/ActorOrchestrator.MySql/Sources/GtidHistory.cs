@@ -35,19 +35,19 @@ internal sealed class GtidHistory
     private readonly SourceState _source;
     private readonly GtidExtent _log;
     private readonly GtidSet _read;
-    private readonly bool _isSame;
+    private readonly long _readFrom;
     private readonly GtidSet _purgedErrant;
 
     /// <param name="source">The server.</param>
     /// <param name="log">Its GTIDs.</param>
     /// <param name="read">Those of the checkpoint.</param>
-    /// <param name="isSame">Whether the checkpoint was taken on this server.</param>
+    /// <param name="readFrom">The id of the server that the checkpoint was taken on.</param>
     /// <param name="proof">That of the checkpoint.</param>
-    public GtidHistory(SourceState source, GtidExtent log, GtidSet read, bool isSame, LogProof? proof)
+    public GtidHistory(SourceState source, GtidExtent log, GtidSet read, long readFrom, LogProof? proof)
     {
-        (_source, _log, _read, _isSame, Sought) = (source, log, read, isSame, proof as TransactionProof);
+        (_source, _log, _read, _readFrom, Sought) = (source, log, read, readFrom, proof as TransactionProof);
         bool reachesBack = read.Origins.Select(read.Only).Any(part => Has(part) && !log.Purged.Contains(part));
-        _purgedErrant = log.Purged.Only(origin => !isSame && reachesBack
+        _purgedErrant = log.Purged.Only(origin => !IsSame && reachesBack
             && (read.Only(origin).IsEmpty || origin == OwnOrigin) && !read.Contains(log.Purged.Only(origin)));
     }
 
@@ -62,6 +62,8 @@ internal sealed class GtidHistory
             : start.Add(new MariaDbGtid(sought.Origin, sought.Writer, sought.Number)),
         _ => null,
     };
+
+    private bool IsSame => _readFrom == _source.Server.Id;
 
     private GtidSet Start => _read.Union(_purgedErrant);
 
@@ -87,7 +89,7 @@ internal sealed class GtidHistory
         if (seen is { IsSame: false })
         {
             return Lost($"its transaction {seen.Gtid} is not the one that was read: "
-                + (_isSame ? "it was restored from a backup, or its log was reset" : "it has taken over without it"));
+                + (IsSame ? "it was restored from a backup, or its log was reset" : "it has taken over without it"));
         }
 
         GtidSet start = seen is { IsSame: true } ? BehindErrantTail(seen.Gtid) : Start;
@@ -99,7 +101,7 @@ internal sealed class GtidHistory
             return Lacks(lacking.IsEmpty ? _read : lacking);
         }
 
-        if (!_isSame && !_source.Server.LogsReplicated && !_read.Contains(_log.Replicated))
+        if (!IsSame && !_source.Server.LogsReplicated && !_read.Contains(_log.Replicated))
         {
             return Lost($"it has replicated up to {_log.Replicated} without logging that");
         }
@@ -107,7 +109,7 @@ internal sealed class GtidHistory
         return new GtidVerdict(start)
         {
             Foreign = [.. foreign.Origins],
-            Warning = _isSame || _purgedErrant.Union(foreign) is not { IsEmpty: false } errant
+            Warning = IsSame || _purgedErrant.Union(foreign) is not { IsEmpty: false } errant
                 ? null
                 : $"It and the former server differ in errant transactions of {errant}, which are passed over.",
         };
@@ -124,8 +126,8 @@ internal sealed class GtidHistory
 
     /// <summary>In MariaDB's sets, what a replica has written behind the proof takes the place of the proof.</summary>
     private GtidSet BehindErrantTail(Gtid proved) =>
-        !_isSame && proved is MariaDbGtid gtid && ((MariaDbGtidSet)_read).LastOf(gtid.Domain) is { } last
-        && last.ServerId == Sought!.ServerId && last.ServerId != gtid.ServerId && last.Sequence > gtid.Sequence
+        !IsSame && proved is MariaDbGtid gtid && ((MariaDbGtidSet)_read).LastOf(gtid.Domain) is { } last
+        && last.ServerId == _readFrom && last.ServerId != gtid.ServerId && last.Sequence > gtid.Sequence
             ? Start.Add(gtid)
             : Start;
 
@@ -134,7 +136,7 @@ internal sealed class GtidHistory
     private GtidVerdict Lacks(GtidSet lacking) => this switch
     {
         _ when _source.Replication.IsStarted => new(null, new Resumption.Behind(lacking)),
-        _ when _isSame => Lost($"it lacks transactions of {lacking} that were read from it: it was restored from a "
+        _ when IsSame => Lost($"it lacks transactions of {lacking} that were read from it: it was restored from a "
             + "backup, or its log was reset or cut short"),
         _ when HasTakenOver(lacking) => Lost($"it has taken over without transactions of {lacking} that were read"),
         _ => new(null, new Resumption.Behind(lacking)),
@@ -148,10 +150,9 @@ internal sealed class GtidHistory
                 && lacking.Origins.Any(origin => !_log.Logged.Only(origin).IsEmpty);
         }
 
-        // It has written behind what it got from the very server whose later transactions it lacks.
+        // It has been a replica, and has written since.
         return ((MariaDbGtidSet)lacking).Lasts.Any(read =>
             logged.LastOf(read.Domain) is { } own && own.ServerId == _source.Server.Id
-            && ((MariaDbGtidSet)_log.Replicated).LastOf(read.Domain) is { } got
-            && got.ServerId == read.ServerId && got.Sequence < own.Sequence);
+            && ((MariaDbGtidSet)_log.Replicated).LastOf(read.Domain)?.Sequence < own.Sequence);
     }
 }

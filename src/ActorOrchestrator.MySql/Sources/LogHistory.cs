@@ -93,7 +93,7 @@ internal sealed partial class LogHistory(SourceMonitor source)
         if (start.Gtids is { } gtids)
         {
             GtidExtent log = await ExtentAsync(files[0].File, stop).ConfigureAwait(false);
-            verdict = await JudgeAsync(new GtidHistory(source.State, log, gtids, isSame, proof), stop)
+            verdict = await JudgeAsync(new GtidHistory(source.State, log, gtids, serverId, proof), stop)
                 .ConfigureAwait(false);
         }
 

@@ -11,6 +11,9 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
     private const string TaskCode = "AO-SRC-4611";
     private const string FeedCode = "AO-CAP-8111";
 
+    // MySQL takes seconds for each start.
+    private static int SeedCount => (TestRun.IsLong ? 25 : 1) * (TestServers.IsMariaDb ? 2 : 1);
+
     [Theory]
     [InlineData(true, 9, "is not the one that was read")]
     [InlineData(true, 0, "lacks transactions")]
@@ -124,7 +127,7 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
 
     [Fact]
     public async Task Through_restores_failovers_renames_and_kills_both_are_right_or_have_stopped() =>
-        await Seeds.ForEachAsync(TestRun.IsLong ? 50 : 2, async seed =>
+        await Seeds.ForEachAsync(SeedCount, async seed =>
         {
             var random = new Random(seed);
             await using LocalServer one = await StartAsync(), other = await StartAsync();

@@ -31,7 +31,7 @@ public sealed class GtidHistoryTests
         var last = new MySqlGtid(Guid.Parse(Described.A), "", 5);
         var history = new GtidHistory(
             new SourceState(Described.MySql(), Replication.None), new GtidExtent(Set(logged), Set(purged), Set("")),
-            Set(read), isSame: false, new TransactionProof(1, GtidSet.OriginOf(last), 0, 5, 1, 1));
+            Set(read), readFrom: 3, new TransactionProof(1, GtidSet.OriginOf(last), 0, 5, 1, 1));
 
         Assert.Equal(expected, Tell(history.Judge(isSame is null ? null : new Sighting(last, isSame)))
             .Replace(Described.A, "A", StringComparison.Ordinal).Replace(Described.B, "B", StringComparison.Ordinal)
@@ -51,7 +51,7 @@ public sealed class GtidHistoryTests
         static GtidSet Set(string text) => GtidSet.Parse(ServerFlavor.MariaDb, text);
         var history = new GtidHistory(
             new SourceState(Described.MariaDb(variables), Replication.None),
-            new GtidExtent(Set(logged), Set(""), Set(replicated)), Set(read), isSame: false,
+            new GtidExtent(Set(logged), Set(""), Set(replicated)), Set(read), readFrom: 3,
             new TransactionProof(3, 0, 1, 4, 1, 1));
 
         Assert.Equal("0-1-4", $"{history.SearchFrom}");
@@ -66,7 +66,7 @@ public sealed class GtidHistoryTests
         static GtidSet Set(string text) => GtidSet.Parse(ServerFlavor.MariaDb, text);
         var history = new GtidHistory(
             new SourceState(Described.MariaDb(), replicates ? Described.Replica() : Replication.None),
-            new GtidExtent(Set("0-2-3"), Set(""), Set("")), Set("0-2-5"), isSame: true, proof: null);
+            new GtidExtent(Set("0-2-3"), Set(""), Set("")), Set("0-2-5"), readFrom: 2, proof: null);
 
         Assert.Equal(expected, Tell(history.Judge(null)));
     }
