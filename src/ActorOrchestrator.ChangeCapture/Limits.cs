@@ -9,9 +9,6 @@ internal static class Limits
     /// <summary>A feed's file; far below what etcd takes as a value.</summary>
     public const int FileBytes = 256 * 1024;
 
-    /// <summary>Levels of a feed's file, which has four.</summary>
-    public const int FileDepth = 8;
-
     /// <summary>Requests that wait for a feed's capture, and snapshots that wait for each other.</summary>
     public const int Requests = 32;
 

@@ -222,18 +222,11 @@ internal static class Limits
     /// <summary>One match of a regular expression: some take longer than the universe with an unlucky name.</summary>
     public static readonly TimeSpan PatternTime = NamePattern.MatchTime;
 
-    /// <summary>Levels of a source or task file. What is described there has five.</summary>
-    public const int ConfigDepth = 20;
-
     /// <summary>Characters of a file with a password or certificates. They are stored with each subtask.</summary>
     public const int NamedFileLength = 32 * 1024;
 
     /// <summary>Threads that a task's file may ask for; more is a typing error.</summary>
     public const int ConfiguredThreads = 1_024;
-
-    /// <summary>Values of a source or task file, those that aliases repeat included: a list of 50,000 tables fits.
-    /// </summary>
-    public const int ConfigSize = 200_000;
 
     /// <summary>Values below one field that is only kept: they are stored as they are.</summary>
     public const int ConfigNodes = 10_000;

@@ -7,12 +7,6 @@ namespace ActorOrchestrator.ChangeCapture.Changes;
 /// case. Pure.</summary>
 internal sealed class TableFilter
 {
-    private static readonly ImmutableHashSet<string> SystemSchemas = ImmutableHashSet.Create(
-        StringComparer.OrdinalIgnoreCase, "mysql", "sys", "information_schema", "performance_schema");
-
-    /// <summary>What gh-ost and pt-online-schema-change fill while they work.</summary>
-    private static readonly ImmutableArray<string> ShadowEndings = ["_gho", "_ghc", "_del", "_new", "_old"];
-
     /// <exception cref="FormatException">A rule is invalid.</exception>
     public TableFilter(IEnumerable<string> rules) => Rules = [.. rules.Select(TableRule.Parse)];
 
@@ -21,7 +15,7 @@ internal sealed class TableFilter
     /// <param name="name">Without a table, it asks whether a table of the schema could pass.</param>
     public bool Passes(QualifiedName name)
     {
-        if (SystemSchemas.Contains(name.Schema))
+        if (NameRules.SystemSchemas.Contains(name.Schema))
         {
             return false;
         }
@@ -31,8 +25,7 @@ internal sealed class TableFilter
             return Rules.Any(rule => !rule.IsNot && rule.Schema.Matches(name.Schema));
         }
 
-        bool isShadow = name.Table is ['_', ..]
-            && ShadowEndings.Any(ending => name.Table.EndsWith(ending, StringComparison.Ordinal));
+        bool isShadow = NameRules.IsOfOnlineDdl(name.Table);
         return Rules.LastOrDefault(rule => rule.Matches(name)) is { IsNot: false } last
             && (!isShadow || last.Table.Text is ['_', ..]);
     }

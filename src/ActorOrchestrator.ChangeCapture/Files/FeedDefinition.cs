@@ -1,6 +1,6 @@
-using System.Text;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.ChangeCapture;
 
@@ -9,6 +9,8 @@ namespace ActorOrchestrator.ChangeCapture;
 /// </summary>
 public sealed class FeedDefinition
 {
+    private const string TooLarge = "The file is larger than 256 KiB.";
+
     private FeedDefinition(string name, string json) => (Name, Json) = (name, json);
 
     /// <summary>The feed's name, unique in its cluster.</summary>
@@ -23,17 +25,20 @@ public sealed class FeedDefinition
     public static FeedDefinition Load(string path)
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
-        using var file = new StreamReader(path, new UTF8Encoding(false, throwOnInvalidBytes: true));
-        char[] text = new char[Limits.FileBytes + 1];
-        try
+        using FileStream file = File.OpenRead(path);
+
+        // A character takes three bytes at most, so a file that fills this has too many.
+        byte[] bytes = new byte[(3 * Limits.FileBytes) + 4];
+        int length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+        if (length == bytes.Length)
         {
-            return Parse(
-                new string(text, 0, file.ReadBlock(text)), path, Path.GetDirectoryName(Path.GetFullPath(path)));
+            throw FeedReader.Invalid(path, [TooLarge]);
         }
-        catch (DecoderFallbackException)
-        {
-            throw FeedReader.Invalid(path, ["The file must be UTF-8."]);
-        }
+
+        var text = FileText.Of(bytes.AsSpan(0, length));
+        return Parse(
+            text.Text ?? throw FeedReader.Invalid(path, [$"line {text.Line}: The file {text.Problem} {FileText.Fix}"]),
+            path, Path.GetDirectoryName(Path.GetFullPath(path)));
     }
 
     /// <summary>Reads YAML or JSON. Paths in it are relative to the current folder.</summary>
@@ -52,19 +57,27 @@ public sealed class FeedDefinition
 
     private static FeedDefinition Parse(string text, string subject, string? folder)
     {
-        YamlTree tree;
-        try
+        if (text.Length > Limits.FileBytes)
         {
-            tree = text.Length > Limits.FileBytes ? throw new FormatException("The file is larger than 256 KiB.")
-                : text.Contains('\0') ? throw new FormatException("The file contains NUL characters. Save it as UTF-8.")
-                : YamlTree.Parse(text);
-        }
-        catch (FormatException wrong)
-        {
-            throw FeedReader.Invalid(subject, [wrong.Message]);
+            throw FeedReader.Invalid(subject, [TooLarge]);
         }
 
-        var reading = new Reading { Lines = tree, Folder = folder ?? Environment.CurrentDirectory };
+        if (text.Contains('\0'))
+        {
+            throw FeedReader.Invalid(subject, [$"The file contains NUL characters. {FileText.Fix}"]);
+        }
+
+        FeedJson tree;
+        try
+        {
+            tree = new FeedJson(YamlReader.Read(text, Limits.FileBytes));
+        }
+        catch (YamlFormatException wrong)
+        {
+            throw FeedReader.Invalid(subject, [$"line {Math.Max(1, wrong.Place.Line)}: {wrong.Message}"]);
+        }
+
+        var reading = new Reading { File = tree, Folder = folder ?? Environment.CurrentDirectory };
         return new FeedDefinition(FeedReader.Read(tree.Root, subject, reading).Name, tree.Root.ToJsonString());
     }
 }

@@ -28,6 +28,7 @@ internal static class FeedReader
         SourceSpec? source = SourceReader.Read(fields.Require("source", "{ type: mysql, … }").Child("source"));
         ImmutableArray<string> tables = source is EtcdSpec ? ["etcd.kv"] : Tables(fields);
         ImmutableArray<ColumnRule> columns = [.. fields.Children("columns").Select(Rule).OfType<ColumnRule>()];
+        fields.TakeNamedSecret("hash-key");
         if (columns.Any(rule => !rule.Hash.IsEmpty))
         {
             fields.Require("hash-key", "${env:HASH_KEY}");

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Hosting;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.ChangeCapture.Files;
 
@@ -10,7 +11,7 @@ internal sealed class Reading
     public List<string> Mistakes { get; } = [];
 
     /// <summary>Of a file; null for what is stored.</summary>
-    public YamlTree? Lines { get; init; }
+    public FeedJson? File { get; init; }
 
     /// <summary>Paths are rewritten to begin here; null leaves them.</summary>
     public string? Folder { get; init; }
@@ -28,11 +29,17 @@ internal sealed class Fields(JsonObject node, string path, Reading reading)
     /// <summary>The names that no getter has asked for.</summary>
     public string[] Others => [.. node.Select(one => one.Key).Except(_asked, StringComparer.Ordinal)];
 
+    /// <summary>Whether it is read from a file. What is stored was accepted by the release that stored it.</summary>
+    public bool IsOfFile => reading.File is not null;
+
     public bool Has(string name) => node[name] is not null;
+
+    /// <summary>A value as it is written, without asking for it.</summary>
+    public string Peek(string name) => $"{node[name]}";
 
     public void Wrong(string name, string what)
     {
-        long line = reading.Lines?.LineOf(node[name] ?? node) ?? 0;
+        long line = reading.File?.LineOf(node[name] ?? node) ?? 0;
         reading.Mistakes.Add($"{(line > 0 ? $"line {line}: " : "")}{path}{name}: {what}");
     }
 
@@ -47,12 +54,54 @@ internal sealed class Fields(JsonObject node, string path, Reading reading)
         return this;
     }
 
-    /// <summary>Notes a value that would be stored in etcd although it is a secret.</summary>
+    /// <summary>Notes a value that would be stored in etcd although it is a secret, or that YAML has swallowed.
+    /// </summary>
     public Fields Secret(string name)
     {
-        if (node[name] is JsonValue value && $"{value}" is not "" and var text && !References.AreIn(text))
+        if (node[name] is JsonValue value
+            && (($"{value}" is not "" and var text && !SecretReferences.AreIn(text))
+                || reading.File?.MayHideText(value) is true))
         {
             Wrong(name, $"Secrets are not stored. Write {name}: ${{env:NAME}} or ${{file:PATH}}.");
+        }
+
+        return this;
+    }
+
+    /// <summary>Rewrites <c>name-env</c> and <c>name-file</c> to the reference that they mean, which is the form that
+    /// captures of every release read.</summary>
+    public Fields TakeNamedSecret(string name)
+    {
+        SecretField? found = SecretReferences.Find(
+            name, one => one.Equals(name, StringComparison.Ordinal) ? Peek(one) : Word(one));
+        if (found is null)
+        {
+            Wrong(name, $"It is given more than once. Keep one of {name}, {name}-env and {name}-file.");
+        }
+        else if (found.Kind is not SecretKind.Text)
+        {
+            // A password that was written in place of its variable's name must not be stored either.
+            bool isName = found.Kind is SecretKind.File
+                ? !found.Value.Contains('}', StringComparison.Ordinal)
+                : SecretReferences.IsShellVariable($"${{{found.Value}}}");
+            if (isName)
+            {
+                node[name] = $"${{{(found.Kind is SecretKind.File ? "file" : "env")}:{found.Value}}}";
+            }
+            else
+            {
+                Wrong(found.Name, "It must be the name of a variable, or a path, and nothing else.");
+            }
+        }
+
+        foreach (string other in (string[])[$"{name}-env", $"{name}-file"])
+        {
+            if (found is { Value: "" } && Has(other))
+            {
+                Wrong(other, "It is empty. Name the secret, or remove the field.");
+            }
+
+            node.Remove(other);
         }
 
         return this;
@@ -140,24 +189,42 @@ internal sealed class Fields(JsonObject node, string path, Reading reading)
     {
         try
         {
-            if (References.AreMisspelledIn(text))
+            if (SecretReferences.AreMisspelledIn(text))
             {
-                throw new FormatException("Write a reference as ${env:NAME} or ${file:PATH}.");
+                throw new FormatException(SecretReferences.HowToWrite);
             }
 
-            if (reading.Folder is { } folder && References.AreIn(text))
+            if (reading.Folder is { } folder && SecretReferences.AreIn(text))
             {
-                node[name] = text = References.Anchor(text, folder);
+                node[name] = text = SecretReferences.Anchor(text, folder);
             }
 
             return text is "" ? fallback
-                : reading.Variable is { } variable ? parse(References.Resolve(text, variable))
-                : References.AreIn(text) ? fallback
+                : reading.Variable is not null ? parse(SecretReferences.Resolve(text, ValueOf))
+                : SecretReferences.AreIn(text) ? fallback
                 : parse(text);
         }
         catch (Exception wrong) when (wrong is FormatException or ArgumentException)
         {
             return Fail(name, wrong.Message, fallback);
+        }
+    }
+
+    /// <exception cref="FormatException">The variable or file is not there, or is empty.</exception>
+    private string ValueOf(SecretKind kind, string name)
+    {
+        try
+        {
+            string? value = kind is SecretKind.File
+                ? SecretReferences.ReadFile(name, ".", Limits.FileBytes)
+                : reading.Variable?.Invoke(name);
+            return value is { Length: > 0 }
+                ? value
+                : throw new FormatException($"{name} is not set, or is empty. Set it where the feed runs.");
+        }
+        catch (IOException missing)
+        {
+            throw new FormatException(missing.Message, missing);
         }
     }
 

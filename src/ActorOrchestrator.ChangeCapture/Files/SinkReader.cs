@@ -44,12 +44,22 @@ internal static class SinkReader
         return new SinkSpec { Type = type, Options = others.AddRange(options), Hook = hook };
     }
 
-    private static ImmutableDictionary<string, string> Others(Fields? fields) => fields?.Others.ToImmutableDictionary(
-        name => name,
-        name => (SecretWords.Any(word => name.Contains(word, StringComparison.OrdinalIgnoreCase))
-            ? fields.Secret(name)
-            : fields).Text(name),
-        StringComparer.Ordinal) ?? [];
+    private static ImmutableDictionary<string, string> Others(Fields fields, bool areHeaders = false)
+    {
+        Dictionary<string, string> values = new(StringComparer.Ordinal);
+        foreach (string name in fields.Others)
+        {
+            if (SecretWords.Any(word => name.Contains(word, StringComparison.OrdinalIgnoreCase))
+                || (areHeaders && fields.IsOfFile && !HookHeaders.IsHarmless(name, fields.Peek(name))))
+            {
+                fields.Secret(name);
+            }
+
+            values[name] = fields.Text(name);
+        }
+
+        return values.ToImmutableDictionary(StringComparer.Ordinal);
+    }
 
     private static void ReadKafka(Fields fields, MessageFormat format, Dictionary<string, string> options)
     {
@@ -70,7 +80,8 @@ internal static class SinkReader
 
     private static HookSpec ReadHook(Fields fields)
     {
-        ImmutableDictionary<string, string> headers = Others(fields.Child("headers"));
+        ImmutableDictionary<string, string> headers =
+            fields.Child("headers") is { } named ? Others(named, areHeaders: true) : [];
         using var probe = new HttpRequestMessage();
         foreach ((string name, string value) in headers)
         {
@@ -84,7 +95,7 @@ internal static class SinkReader
         return new HookSpec
         {
             Url = fields.Require("url", "https://example.com/hook").Parsed("url", Unresolved, UrlOf),
-            Secret = fields.Secret("secret").Parsed<byte[]?>("secret", null, SecretOf),
+            Secret = fields.TakeNamedSecret("secret").Secret("secret").Parsed<byte[]?>("secret", null, SecretOf),
             Headers = headers,
             Connections = (int)fields.Number("connections", 1, 1, 64),
             ChangesMax = (int)fields.Number("max-changes", 100, 1, Limits.BatchChanges),

@@ -43,7 +43,7 @@ internal static class SourceReader
         {
             Hosts = hosts,
             User = fields.Require("user", "feed").Text("user"),
-            Password = fields.Secret("password").Text("password"),
+            Password = fields.TakeNamedSecret("password").Secret("password").Text("password"),
             Tls = TlsOf(fields, hosts.All(host => IsLoopback(host.Host))),
             ServerId = (uint)fields.Number("server-id", 0, 1, uint.MaxValue),
         };
@@ -66,22 +66,33 @@ internal static class SourceReader
             CertificateFile = fields.FilePath("certificate"),
             KeyFile = fields.FilePath("key"),
         };
-        string chosen = fields.Choice("tls", "off", "required", "verify");
+        string chosen = fields.Choice("tls", "off", "required", "verify-ca", "verify");
         string mode = fields.Has("tls") ? chosen
             : fields.Has("ca") ? "verify"
             : isLocal && !fields.Has("certificate") ? "off"
             : "required";
-        if (fields.Has("ca") && mode is not "verify")
+        if (fields.Has("ca") && mode is not ("verify" or "verify-ca"))
         {
-            fields.Wrong("ca", "It has an effect only with tls: verify.");
+            fields.Wrong("ca", "It has an effect only with tls: verify-ca or verify.");
+        }
+
+        // Anybody can get a certificate for some name from one of the system's authorities.
+        if (mode is "verify-ca")
+        {
+            fields.Require("ca", "ca.pem");
         }
 
         if (fields.Has("certificate") != fields.Has("key") || (fields.Has("key") && mode is "off"))
         {
-            fields.Wrong("certificate", "It needs key, and tls: required or verify.");
+            fields.Wrong("certificate", "It needs key, and tls: required, verify-ca or verify.");
         }
 
-        tls.Verification = mode is "verify" ? TlsVerification.Identity : TlsVerification.None;
+        tls.Verification = mode switch
+        {
+            "verify" => TlsVerification.Identity,
+            "verify-ca" => TlsVerification.Authority,
+            _ => TlsVerification.None,
+        };
         return mode is "off" ? null : tls;
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
+using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Connecting;
 using ActorOrchestrator.MySql.Servers;
 using ActorOrchestrator.MySql.Sources;
@@ -46,6 +47,10 @@ internal sealed class CheckedServer
                 await server.CheckAsync(login, report, stop).ConfigureAwait(false);
                 await check(server).ConfigureAwait(false);
             }
+        }
+        catch (BinlogException failure) when (connection is null)
+        {
+            report.Error("AO-CHK-4801", "", $"{name}: {failure.Detail}");
         }
         catch (MySqlException failure)
         {

@@ -3,6 +3,8 @@ using System.Security.Authentication;
 using System.Text;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Secrets;
+using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Connecting;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Connecting;
@@ -19,6 +21,8 @@ internal static class Connections
     private const MySqlErrorCode AccessDeniedWithoutPassword = (MySqlErrorCode)1698;
 
     /// <exception cref="MySqlException">See <see cref="Explain"/>.</exception>
+    /// <exception cref="BinlogException">The login method or a certificate cannot be used; time does not heal that.
+    /// </exception>
     public static Task<MySqlConnection> OpenAsync(DatabaseServer server, CancellationToken stop) =>
         OpenAsync(server, null, stop);
 
@@ -26,6 +30,8 @@ internal static class Connections
     /// <param name="adjust">Changes options of the driver.</param>
     /// <param name="stop">Gives up.</param>
     /// <exception cref="MySqlException">See <see cref="Explain"/>.</exception>
+    /// <exception cref="BinlogException">The login method or a certificate cannot be used; time does not heal that.
+    /// </exception>
     public static async Task<MySqlConnection> OpenAsync(
         DatabaseServer server, Action<MySqlConnectionStringBuilder>? adjust, CancellationToken stop)
     {
@@ -41,7 +47,7 @@ internal static class Connections
         {
             if (server.Security is { } tls)
             {
-                Certificates.Use(connection, tls);
+                UseTls(connection, TlsCertificates.Load(ReplicationOptions.TlsOf(tls)));
             }
 
             await connection.OpenAsync(stop).ConfigureAwait(false);
@@ -50,9 +56,18 @@ internal static class Connections
             await command.ExecuteNonQueryAsync(stop).ConfigureAwait(false);
             return connection;
         }
-        catch
+        catch (Exception failure)
         {
             await connection.DisposeAsync().ConfigureAwait(false);
+            if (LacksLoginMethod(failure))
+            {
+                throw new BinlogException(
+                    BinlogErrorKind.LoginUnsupported,
+                    $"Cannot connect to {server.Address} as '{server.User}': its login method cannot be used "
+                    + $"({failure.Message.Trim('.', '\'')}). {Login.SupportedMethods}",
+                    failure);
+            }
+
             throw;
         }
     }
@@ -76,6 +91,31 @@ internal static class Connections
                 + "the server is running.",
         };
         return $"Cannot connect to {server.Address} as '{server.User}': {failure.Message.TrimEnd('.')}. {advice}";
+    }
+
+    private static bool LacksLoginMethod(Exception failure) => failure switch
+    {
+        NotSupportedException => true,
+
+        // The driver has no number for a method that would send the password without TLS.
+        MySqlException { ErrorCode: MySqlErrorCode.UnableToConnectToHost } =>
+            failure.Message.Contains("mysql_clear_password", StringComparison.Ordinal),
+        MySqlException refusal => Login.IsMethodRefused(refusal.Number),
+        _ => false,
+    };
+
+    /// <summary>The driver's own options take only files.</summary>
+    private static void UseTls(MySqlConnection connection, TlsCertificates certificates)
+    {
+        connection.RemoteCertificateValidationCallback = certificates.Accepts;
+        if (certificates.Own is { } own)
+        {
+            connection.ProvideClientCertificatesCallback = sent =>
+            {
+                sent.Add(own);
+                return ValueTask.CompletedTask;
+            };
+        }
     }
 
     private static MySqlConnectionStringBuilder OptionsOf(DatabaseServer server) => new()

@@ -15,12 +15,14 @@ internal static class ReplicationOptions
         Password = server.Password?.Reveal() ?? "",
         ServerId = serverId,
         AllowPublicKeyRetrieval = server.Security is null,
-        Tls = server.Security is not { } tls ? null : new BinlogTlsOptions
-        {
-            Verification = tls.VerifyHost ? TlsVerification.Identity : TlsVerification.Authority,
-            CaPem = tls.Ca is "" ? null : tls.Ca,
-            CertificatePem = tls.Certificate is "" ? null : tls.Certificate,
-            KeyPem = tls.Key?.Reveal(),
-        },
+        Tls = server.Security is { } tls ? TlsOf(tls) : null,
+    };
+
+    public static BinlogTlsOptions TlsOf(TlsSettings tls) => new()
+    {
+        Verification = tls.VerifyHost ? TlsVerification.Identity : TlsVerification.Authority,
+        CaPem = tls.Ca is "" ? null : tls.Ca,
+        CertificatePem = tls.Certificate is "" ? null : tls.Certificate,
+        KeyPem = tls.Key?.Reveal(),
     };
 }

@@ -6,6 +6,7 @@ using ActorOrchestrator.DataMigration.MySql.Target.Ddl;
 using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.Sync;
+using ActorOrchestrator.MySql;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Reading;
@@ -154,6 +155,10 @@ internal sealed class ServerReader(DatabaseServer server, string metaSchema, str
         {
             // The target's own advice is about resuming the task.
             throw new RunnerException("AO-WRK-4260", Connections.Explain(server, login), cause: login);
+        }
+        catch (RunnerException failure) when (failure.InnerException is BinlogException login)
+        {
+            throw new RunnerException("AO-WRK-4260", login.Detail, cause: login);
         }
         catch (Exception failure) when (failure is MySqlException or IOException)
         {

@@ -29,7 +29,8 @@ internal static class SourceFailures
         string said = failure.Message.TrimEnd('.');
         return failure switch
         {
-            BinlogException { Kind: BinlogErrorKind.AccessDenied } log => Login(scope, log.Detail, log),
+            BinlogException { Kind: BinlogErrorKind.AccessDenied or BinlogErrorKind.LoginUnsupported } log =>
+                Login(scope, log.Detail, log),
             BinlogException { Kind: BinlogErrorKind.MissingPrivilege } =>
                 Denied(scope, "may not read the binlog", "REPLICATION SLAVE, REPLICATION CLIENT", failure),
             BinlogException { Kind: BinlogErrorKind.LogPurged } => new RunnerException(

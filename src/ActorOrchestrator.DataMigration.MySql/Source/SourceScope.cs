@@ -50,7 +50,7 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
     public string Arguments => $"{ShellWord.Of(Config.Task)} -s {ShellWord.Of(Config.Source)}";
 
     public bool IsInternal(string schema) => schema.Equals(Config.MetaSchema, StringComparison.OrdinalIgnoreCase)
-        || TableFilter.SystemSchemas.Contains(schema);
+        || NameRules.UnmigratedSchemas.Contains(schema);
 
     public bool Moves(TableName table) => !IsInternal(table.Schema) && tracker.IsMoved(table);
 

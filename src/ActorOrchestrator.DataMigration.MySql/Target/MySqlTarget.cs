@@ -59,6 +59,16 @@ internal sealed class MySqlTarget : ITarget
             await _writer.CommitAsync(prepared).ConfigureAwait(false);
         });
 
+    public async ValueTask<ImmutableArray<string>> GetWarningsAsync(
+        IEnumerable<TableName> tables, CancellationToken cancellationToken)
+    {
+        ImmutableArray<string> found = [];
+        await ExplainedAsync(async () => found = await TargetTriggers
+            .FindAsync(tables, sql => _lanes[0].QueryAsync(sql, cancellationToken)).ConfigureAwait(false))
+            .ConfigureAwait(false);
+        return found;
+    }
+
     public ValueTask DisposeAsync() => _lanes.DisposeAsync();
 
     private async Task ConnectAsync(CancellationToken stop)

@@ -14,8 +14,9 @@ internal static class ServerErrors
     public static Trouble Classify(int number, string message) => number switch
     {
         <= 0 or 1040 or 1042 or 1043 or 1053 or (>= 1158 and <= 1161) or 1203 or 1226 or 1317 or 1927 or 2006 or 2013
-            or 3169 or 4031 or 1047 or (>= 9001 and <= 9005) => Trouble.Unreachable,
-        1213 or 1020 or 1412 or 3058 or 3101 or 8002 or 8022 or 8027 or 8028 or 9007 => Trouble.Deadlock,
+            or 3169 or 4031 or 1047 or (>= 9001 and <= 9005) or 9008 => Trouble.Unreachable,
+        1213 or 1020 or 1412 or 3058 or 3101 or 8002 or 8005 or 8022 or 8027 or 8028 or 9007 => Trouble.Deadlock,
+        8001 or 8004 or 8025 or 8175 => Trouble.TooLarge,
         1205 => Trouble.Locked,
         1044 or 1045 or 1142 or 1143 or 1227 or 8121 => Trouble.Denied,
         1021 or 1114 or 3675 => Trouble.Full,
@@ -42,8 +43,11 @@ internal static class ServerErrors
     public static RunnerException OfLogin(DatabaseServer server, MySqlException failure) =>
         Classify(failure) is Trouble.Unreachable
             ? new("AO-TGT-4701", Connections.Explain(server, failure), isPassing: true, failure)
-            : new("AO-TGT-4702", $"{Connections.Explain(server, failure)} Correct the account, or target-database "
-                + $"with ao task update <file>, {Resume}", cause: failure);
+            : OfLogin(Connections.Explain(server, failure), failure);
+
+    public static RunnerException OfLogin(string why, Exception cause) => new(
+        "AO-TGT-4702", $"{why} Correct the account, or target-database with ao task update <file>, {Resume}",
+        cause: cause);
 
     public static RunnerException Explain(DatabaseServer server, Exception failure)
     {
@@ -64,6 +68,8 @@ internal static class ServerErrors
                 + "If this persists, type SHOW PROCESSLIST there to find the session that holds them.", true),
             Trouble.StatementLog => ("AO-TGT-4707", $"{target} logs statements, which is unsafe for these writes. "
                 + $"Type SET GLOBAL binlog_format = 'ROW' there, {Resume}", false),
+            Trouble.TooLarge => ("AO-TGT-4730", $"{target} cannot take a row or a transaction of this size: {said}. "
+                + $"Raise {SizeLimitOf(number)} there, {Resume}", false),
             _ => ("AO-TGT-4707", $"{target} answered with error {number}: {said}. Remove the cause, {Resume}",
                 false),
         };
@@ -74,6 +80,13 @@ internal static class ServerErrors
     public static string Quote(string text) => string.Concat(
         text.TrimEnd('.').Take(TargetLimits.QuotedCharacters).Select(one => char.IsControl(one) ? ' ' : one))
         + (text.Length > TargetLimits.QuotedCharacters ? "…" : "");
+
+    private static string SizeLimitOf(int number) => number switch
+    {
+        8004 => "txn-total-size-limit",
+        8025 => "txn-entry-size-limit of TiDB and raft-entry-max-size of TiKV",
+        _ => "tidb_mem_quota_query",
+    };
 }
 
 /// <summary>What an error of the server means for the target.</summary>
@@ -89,4 +102,5 @@ internal enum Trouble
     Full,
     ReadOnly,
     StatementLog,
+    TooLarge,
 }

@@ -17,6 +17,10 @@ internal sealed record ServerTraits(string VersionText, long PacketBytes)
 
     public bool IsTiDb => VersionText.Contains("TiDB", StringComparison.Ordinal);
 
+    /// <summary>Whether it has GET_LOCK, which TiDB has from 6.1 on. Its text is <c>8.0.11-TiDB-v7.5.0</c>.</summary>
+    public bool HasNamedLocks => VersionText.Split('-') is not [_, "TiDB", ['v', .. var own], ..]
+        || !Version.TryParse(own, out Version? version) || version >= new Version(6, 1);
+
     /// <summary>Whether it knows <c>VALUES (…) AS n</c>. Such a server warns about VALUES(column).</summary>
     public bool HasRowAlias => !IsMariaDb && !IsTiDb && IsAtLeast(new Version(8, 0, 19));
 

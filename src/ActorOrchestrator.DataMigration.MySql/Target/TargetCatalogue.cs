@@ -80,5 +80,10 @@ internal static class TargetCatalogue
             "The target lacks a collation.",
             "The target's flavor or version differs from the source's, and has no equivalent collation.",
             "Create or alter the table by hand with another collation, or replace the statement."),
+        new(
+            "AO-TGT-4730",
+            "A row or a transaction is larger than TiDB allows.",
+            "TiDB limits the size of each row, and the size and the memory of each transaction.",
+            "Raise the limit that the message names, then type ao task resume <task>."),
     ];
 }

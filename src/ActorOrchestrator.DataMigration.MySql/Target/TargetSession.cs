@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
+using ActorOrchestrator.MySql;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Target;
@@ -30,6 +31,10 @@ internal sealed class TargetSession(MySqlConnection connection) : IAsyncDisposab
         catch (MySqlException failure)
         {
             throw ServerErrors.OfLogin(server, failure);
+        }
+        catch (BinlogException failure)
+        {
+            throw ServerErrors.OfLogin(failure.Detail, failure);
         }
 
         try

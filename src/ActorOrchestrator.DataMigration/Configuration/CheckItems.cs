@@ -2,7 +2,7 @@ using ActorOrchestrator.DataMigration.Configuration.Reading;
 
 namespace ActorOrchestrator.DataMigration.Configuration;
 
-/// <summary>The names that <c>ignore-checking-items</c> takes: DM's, and one for cascading foreign keys.</summary>
+/// <summary>The names that <c>ignore-checking-items</c> takes: DM's, and some of our own.</summary>
 internal static class CheckItems
 {
     public const string Field = "ignore-checking-items";
@@ -17,6 +17,8 @@ internal static class CheckItems
     public const string DumpPrivilege = "dump_privilege";
     public const string ReplicationPrivilege = "replication_privilege";
     public const string TargetPrivilege = "target_privilege";
+    public const string TargetTrigger = "target_trigger";
+    public const string Rules = "table_rules";
     public const string Tables = "table_schema";
     public const string Shards = "schema_of_shard_tables";
     public const string AutoIncrement = "auto_increment_ID";
@@ -30,6 +32,7 @@ internal static class CheckItems
     [
         Everything, Version, ServerId, BinlogEnable, BinlogFormat, RowImage, BinlogDb, MetaPosition, DumpPrivilege,
         ReplicationPrivilege, TargetPrivilege, Tables, Shards, AutoIncrement, OnlineDdl, ConnectionCount, Cascades,
+        TargetTrigger, Rules,
     ];
 
     public static ImmutableHashSet<string> Ignored(TaskConfig task) =>

@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Configuration.Reading;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Configuration;
 
@@ -18,7 +19,7 @@ internal static class ConfigFile
         }
 
         var findings = new Findings(file);
-        findings.Note("", new Place(text.Line, 1));
+        findings.Note("", new TextPlace(text.Line, 1));
         findings.Add("", "AO-CFG-4110", text.Problem, FileText.Fix);
         return new Parsed<T>(null, findings.All);
     }

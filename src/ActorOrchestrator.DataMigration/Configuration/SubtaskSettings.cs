@@ -6,8 +6,8 @@ namespace ActorOrchestrator.DataMigration;
 /// <summary>How a task reads one source and writes its rows.</summary>
 public sealed record SubtaskSettings : Stored
 {
-    private static readonly ImmutableArray<string> ShadowTables = ["^_(.+)_(?:new|gho)$"];
-    private static readonly ImmutableArray<string> TrashTables = ["^_(.+)_(?:ghc|del|old)$"];
+    private static readonly ImmutableArray<string> ShadowTables = [NameRules.GhostTables];
+    private static readonly ImmutableArray<string> TrashTables = [NameRules.TrashTables];
 
     /// <summary>Where an incremental task without a checkpoint starts in the binlog.</summary>
     /// <value>The default is null: at the server's current position.</value>

@@ -12,13 +12,6 @@ internal sealed class TableFilter(BlockAllowList list, Matching matching)
     private readonly ImmutableArray<(NamePattern Schema, NamePattern Table)> _ignoredTables =
         Pairs(list.IgnoreTables, matching);
 
-    /// <summary>Schemas that a database has for itself: their rows are about one server, and mean nothing on another.
-    /// The last one is where DM measures its delay.</summary>
-    public static ImmutableHashSet<string> SystemSchemas { get; } = ImmutableHashSet.Create(
-        StringComparer.OrdinalIgnoreCase,
-        "mysql", "sys", "information_schema", "performance_schema", "metrics_schema", "inspection_schema",
-        "dm_heartbeat");
-
     /// <param name="table">Without a name of a table it is about the schema.</param>
     public bool Passes(TableName table) => PassesSchema(table.Schema) && (table.Table is "" || PassesTable(table));
 
@@ -33,7 +26,7 @@ internal sealed class TableFilter(BlockAllowList list, Matching matching)
         rules.Any(rule => rule.Schema.Matches(table.Schema) && rule.Table.Matches(table.Table));
 
     private bool PassesSchema(string schema) =>
-        (matching is Matching.First || !SystemSchemas.Contains(schema)) && (_doSchemas.IsEmpty
+        (matching is Matching.First || !NameRules.UnmigratedSchemas.Contains(schema)) && (_doSchemas.IsEmpty
             ? !_ignoredSchemas.Any(pattern => pattern.Matches(schema))
             : _doSchemas.Any(pattern => pattern.Matches(schema)));
 

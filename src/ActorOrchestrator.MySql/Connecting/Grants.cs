@@ -9,8 +9,10 @@ internal sealed partial class Grants(IEnumerable<string> lines)
     private readonly ImmutableArray<Grant> _all =
         [.. lines.Select(line => Line.Match(line)).Where(match => match.Success).Select(match => new Grant(match))];
 
+    /// <summary>TiDB before 7.4 does not quote the names.</summary>
     [GeneratedRegex(
-        @"^(GRANT|(?<revoke>REVOKE)) (?<what>.+?) ON (\*|`(?<schema>([^`]|``)+)`)\.(\*|`(?<table>([^`]|``)+)`) ",
+        @"^(GRANT|(?<revoke>REVOKE)) (?<what>.+?) ON (\*|`(?<schema>([^`]|``)+)`|(?<schema>[^`]+?))"
+            + @"\.(\*|`(?<table>([^`]|``)+)`|(?<table>[^`.]+?)) (TO|FROM) ",
         RegexOptions.ExplicitCapture, 10_000)]
     private static partial Regex Line { get; }
 

@@ -7,6 +7,10 @@ namespace ActorOrchestrator.MySql.Connecting;
 /// <summary>The handshake: greeting, TLS, and the rounds of the authentication method.</summary>
 internal sealed class Login(PacketChannel channel, BinlogOptions options)
 {
+    /// <summary>The advice for an account with any other method, with either driver.</summary>
+    public const string SupportedMethods = $"Give the account {CachingSha2}, {Native}, {Sha256} or ed25519; "
+        + "mysql_clear_password needs TLS that verifies the server's identity.";
+
     private const string Native = "mysql_native_password";
     private const string CachingSha2 = "caching_sha2_password";
     private const string Sha256 = "sha256_password";
@@ -22,6 +26,10 @@ internal sealed class Login(PacketChannel channel, BinlogOptions options)
     private bool _hasAskedForKey;
 
     private byte[] Salt => new ByteReader(_salt).Take(20).ToArray();
+
+    /// <summary>Whether an error of the server says that the account's method cannot be used: the client lacks it, it
+    /// is the one from before MySQL 4.1, or its plug-in is not loaded.</summary>
+    public static bool IsMethodRefused(int serverError) => serverError is 1251 or 1275 or 1524;
 
     public async Task RunAsync(CancellationToken cancellation)
     {
@@ -116,9 +124,7 @@ internal sealed class Login(PacketChannel channel, BinlogOptions options)
         "client_ed25519" => Ed25519.Sign(_password, _salt),
         "mysql_clear_password" when options.Tls is { Verification: TlsVerification.Identity } => [.. _password, 0],
         _ => throw new BinlogException(
-            BinlogErrorKind.LoginUnsupported,
-            $"The server asks for the login method '{_method}'. Use {CachingSha2}, {Native}, {Sha256} or ed25519; "
-                + "mysql_clear_password needs TLS that verifies the server's identity."),
+            BinlogErrorKind.LoginUnsupported, $"The server asks for the login method '{_method}'. {SupportedMethods}"),
     };
 
     private byte[] WholePassword(byte keyRequest)

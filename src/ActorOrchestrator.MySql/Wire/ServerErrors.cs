@@ -1,3 +1,5 @@
+using ActorOrchestrator.MySql.Connecting;
+
 namespace ActorOrchestrator.MySql.Wire;
 
 /// <summary>Turns the server's error packets into kinds, each with what to do.</summary>
@@ -16,6 +18,7 @@ internal static class ServerErrors
         {
             // Wrong password or host; expired password; locked account.
             1044 or 1045 or 1130 or 1698 or 1820 or 1862 or 3118 or 4151 => BinlogErrorKind.AccessDenied,
+            _ when Login.IsMethodRefused(number) => BinlogErrorKind.LoginUnsupported,
             1227 => BinlogErrorKind.MissingPrivilege,
             3159 => BinlogErrorKind.TlsFailed,
             4052 => BinlogErrorKind.ServerIdTaken,
@@ -46,6 +49,7 @@ internal static class ServerErrors
         BinlogErrorKind.AccessDenied => "Access denied. Check the user, the password and the account's TLS rules.",
         BinlogErrorKind.MissingPrivilege =>
             "The user may not read the binary log. Run: GRANT REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO <user>;",
+        BinlogErrorKind.LoginUnsupported => $"The account's login method cannot be used. {Login.SupportedMethods}",
         BinlogErrorKind.TlsFailed => "The server requires TLS. Turn it on for this connection.",
         BinlogErrorKind.ServerIdTaken => "Another replica uses this server id. Give each one an id of its own.",
         BinlogErrorKind.ConnectionLost => "The server ended the connection. Check that it is running.",

@@ -1,3 +1,6 @@
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.MySql.Checking;
+
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 
 /// <summary><b>Goal</b>: what only MariaDB has. <b>Method</b>: real servers, compared by SELECT.</summary>
@@ -22,6 +25,25 @@ public sealed class MariaDbSourceTests(SourceServers servers)
         await subtask.WriteAsync(Insert);
 
         await subtask.AssertEqualAsync("SELECT id, HEX(u), HEX(a), HEX(b), c FROM t ORDER BY id");
+    }
+
+    [Fact]
+    public async Task A_login_method_that_the_driver_lacks_is_named_by_check_source_and_target()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (id INT PRIMARY KEY)");
+        await subtask.WriteAsync($"INSTALL SONAME 'auth_pam_v1'; CREATE USER {subtask.Name} IDENTIFIED VIA pam");
+        SubtaskConfig usual = subtask.Config;
+        DatabaseServer pam = usual.From.Server! with { User = subtask.Name };
+        var task = new TaskConfig("t") { TargetDatabase = new("mysql") { Server = pam }, Instances = [new("s")] };
+
+        ImmutableArray<CheckFinding> findings =
+            await new MySqlCheck().RunAsync(task, [new SourceConfig("s", "mysql") { From = new() { Server = pam } }]);
+
+        Assert.Equal(2, findings.Count(one => one.Message.Contains("'dialog'", StringComparison.Ordinal)));
+        subtask.Config = usual with { From = new Upstream { Server = pam } };
+        await subtask.FailsAsync("AO-SRC-4601", "'dialog'");
+        subtask.Config = usual with { To = task.TargetDatabase };
+        await subtask.FailsAsync("AO-TGT-4702", "'dialog'");
     }
 
     [Fact]

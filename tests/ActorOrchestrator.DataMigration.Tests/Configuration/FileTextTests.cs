@@ -1,6 +1,6 @@
 using System.Text;
 using ActorOrchestrator.DataMigration.Configuration;
-using ActorOrchestrator.DataMigration.Configuration.Reading;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Tests.Configuration;
 

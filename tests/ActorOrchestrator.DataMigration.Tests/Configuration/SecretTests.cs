@@ -32,12 +32,22 @@ public sealed class SecretTests : IDisposable
     [InlineData("password: ''", null)]
     [InlineData("password-env: PW", "from the shell")]
     [InlineData("password-file: pw.txt", "from a file ")]
+    [InlineData("password: '${env:PW}'", "from the shell")]
+    [InlineData("password: '${file:pw.txt}'", "from a file ")]
+    [InlineData("password: 'a${b}'", "a${b}")]
+    [InlineData("password: '!Winter'", "!Winter")]
+    [InlineData("password: !!str 0123", "0123")]
+    [InlineData("password: null", null)]
+    [InlineData("password: ~, password-env: PW", "from the shell")]
+    [InlineData("user: &same 'u', password: *same", "u")]
     [InlineData($"password: {OfDmctl}", "a password of two blocks")]
     public void A_password_comes_from_where_the_file_says(string field, string? password) =>
         Assert.Equal(password, Read(field, Key).Value!.From.Server!.Password?.Reveal());
 
     [Theory]
     [InlineData("password-env: hunter2", "AO-CFG-4132")]
+    [InlineData("password: '${env:hunter2}'", "AO-CFG-4132")]
+    [InlineData("password: '${hunter2}'", "AO-CFG-4132")]
     [InlineData("password-file: missing", "AO-CFG-4132")]
     [InlineData("password: hunter2, password-env: PW", "AO-CFG-4132")]
     [InlineData("security: { ssl-ca: pw.txt }", "AO-CFG-4132")]
@@ -53,6 +63,38 @@ public sealed class SecretTests : IDisposable
         Assert.Equal((code, 2), (error.Code, error.Line));
         Assert.DoesNotContain("hunter2", $"{error}", StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("!hunter2")]
+    [InlineData("!!hunter2")]
+    [InlineData("!hunter2 more")]
+    [InlineData("!")]
+    [InlineData("&hunter2")]
+    [InlineData("*hunter2")]
+    [InlineData("#hunter2")]
+    [InlineData("~")]
+    [InlineData(">")]
+    public void What_YAML_swallows_is_not_taken_for_no_password(string typed)
+    {
+        foreach (string end in (string[])["\n", "\r\n"])
+        {
+            string text = $"source-id: s # 🙂\nfrom:\n  host: db\n  password: {typed}\n  user: u\n";
+
+            ConfigError error = Assert.Single(SourceFile.Read(text.ReplaceLineEndings(end), "s.yaml").Errors);
+
+            Assert.Equal(4, error.Line);
+            Assert.Contains("single quotes", error.Fix, StringComparison.Ordinal);
+            Assert.DoesNotContain("hunter2", $"{error}", StringComparison.Ordinal);
+        }
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("# none on this server")]
+    [InlineData("\n  #password: old")]
+    public void A_password_that_is_left_empty_is_none(string typed) => Assert.Null(
+        SourceFile.Read($"source-id: s\nfrom:\n  host: db\n  password: {typed}\n  user: u\n", "s.yaml")
+            .Value!.From.Server!.Password);
 
     [Fact]
     public void A_password_of_dmctl_with_another_key_is_kept_and_explained()

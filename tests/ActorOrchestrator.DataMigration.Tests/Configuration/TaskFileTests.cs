@@ -119,7 +119,7 @@ public sealed class TaskFileTests
     [InlineData("name: t\n\tmode: all", 1, "is not valid YAML")]
     [InlineData("name: t\nroutes: { r1: {\n", 3, "is not valid YAML")]
     [InlineData("name: 'orders", 1, "is not valid YAML")]
-    [InlineData("name: *unknown", 1, "refers to *unknown")]
+    [InlineData("name: *unknown", 1, "has an alias (*) whose anchor")]
     [InlineData("name: t\n  more: 1", 2, "is not valid YAML")]
     [InlineData("\u0000\u0001", 0, "is not a single mapping of fields.")]
     public void What_is_no_document_is_refused_with_its_line(string text, int line, string problem)
@@ -144,7 +144,7 @@ public sealed class TaskFileTests
 
     [Theory]
     [InlineData("a: &a { b: 1 }\n*a : 2", 2, "is a field name")]
-    [InlineData("a: &a [*a]", 1, "refers to *a before it is fully defined")]
+    [InlineData("a: &a [*a]", 1, "has an alias (*) whose anchor is not fully defined")]
     [InlineData("? [a, b]\n: 1", 1, "is a field name")]
     public void Names_are_texts_and_aliases_repeat_what_is_complete(string text, int line, string problem)
     {

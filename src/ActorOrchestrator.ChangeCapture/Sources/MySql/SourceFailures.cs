@@ -20,8 +20,9 @@ internal static class SourceFailures
                 + "source.server-id.",
                 false),
             BinlogErrorKind.TlsFailed => (
-                "AO-CAP-8104", $"{at}: {failure.Detail} Set source.tls in the file to off, required or verify.",
-                    false),
+                "AO-CAP-8104",
+                $"{at}: {failure.Detail} Set source.tls in the file to off, required, verify-ca or verify.",
+                false),
             BinlogErrorKind.MissingPrivilege or BinlogErrorKind.BinlogOff or BinlogErrorKind.NotRowFormat
                 or BinlogErrorKind.InvalidOptions or BinlogErrorKind.LoginUnsupported =>
                 ("AO-CAP-8101", $"{at}: {failure.Detail}", true),

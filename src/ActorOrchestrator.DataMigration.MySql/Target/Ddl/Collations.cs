@@ -3,16 +3,37 @@ namespace ActorOrchestrator.DataMigration.MySql.Target.Ddl;
 /// <summary>Replaces collations that the target lacks by those of its flavor that treat case and accents alike.
 /// </summary>
 /// <param name="known">The target's collations, in lower case.</param>
-internal sealed class Collations(IReadOnlySet<string> known)
+/// <param name="isTiDb">TiDB compares latin1 and ascii by bytes only.</param>
+internal sealed class Collations(IReadOnlySet<string> known, bool isTiDb = false)
 {
-    public static async Task<Collations> ReadAsync(TargetSession session, CancellationToken stop)
+    public const string Query =
+        "SELECT COLLATION_NAME,CHARACTER_SET_NAME FROM information_schema.COLLATION_CHARACTER_SET_APPLICABILITY";
+
+    /// <param name="rows">Of <see cref="Query"/>. MariaDB lists some collations without their charset.</param>
+    /// <param name="server">The target.</param>
+    public static Collations Of(List<string[]> rows, ServerTraits server) => new(
+        rows.SelectMany(row => new[] { row[0], $"{row[1]}_{row[0]}" }).ToHashSet(StringComparer.Ordinal),
+        server.IsTiDb);
+
+    /// <summary>The collations that a statement names, in lower case.</summary>
+    public static IEnumerable<string> NamedIn(string sql) =>
+        Find([.. SqlText.Pieces(sql)]).Select(found => found.Name).Distinct(StringComparer.Ordinal);
+
+    /// <summary>The collation of the target that takes the place of one.</summary>
+    /// <param name="name">In lower case.</param>
+    /// <param name="isAlike">False if it tells texts apart that the source takes for equal. No row is lost by that,
+    /// since keys that differ upstream differ here too.</param>
+    /// <returns>Null if there is none.</returns>
+    public string? CounterpartOf(string name, out bool isAlike)
     {
-        // MariaDB lists some collations without their charset.
-        List<string[]> rows = await session.QueryAsync(
-            "SELECT COLLATION_NAME,CHARACTER_SET_NAME FROM information_schema.COLLATION_CHARACTER_SET_APPLICABILITY",
-            stop).ConfigureAwait(false);
-        return new Collations(
-            rows.SelectMany(row => new[] { row[0], $"{row[1]}_{row[0]}" }).ToHashSet(StringComparer.Ordinal));
+        string? alike = Candidates(name).FirstOrDefault(known.Contains);
+        isAlike = alike is not null;
+        if (alike is null && isTiDb && name.Split('_')[0] is ("latin1" or "ascii") and var charset)
+        {
+            return known.Contains($"{charset}_bin") ? $"{charset}_bin" : null;
+        }
+
+        return alike;
     }
 
     /// <summary>A statement with collations that the target has.</summary>
@@ -21,8 +42,26 @@ internal sealed class Collations(IReadOnlySet<string> known)
     public string Translate(string sql, out string? missing)
     {
         string[] pieces = [.. SqlText.Pieces(sql)];
-        bool isName = false;
         missing = null;
+        foreach ((int at, string name) in Find(pieces))
+        {
+            if (CounterpartOf(name, out _) is { } found)
+            {
+                pieces[at] = found;
+            }
+            else
+            {
+                missing = name;
+            }
+        }
+
+        return string.Concat(pieces);
+    }
+
+    private static List<(int At, string Name)> Find(string[] pieces)
+    {
+        List<(int, string)> found = [];
+        bool isName = false;
         for (int at = 0; at < pieces.Length; at++)
         {
             if (pieces[at] is "=" || string.IsNullOrWhiteSpace(pieces[at]))
@@ -32,14 +71,13 @@ internal sealed class Collations(IReadOnlySet<string> known)
 
             if (isName && pieces[at].Trim('`', '\'').ToLowerInvariant() is not ("default" or "\"") and var name)
             {
-                string? found = Candidates(name).FirstOrDefault(known.Contains);
-                (pieces[at], missing) = (found ?? pieces[at], found is null ? name : missing);
+                found.Add((at, name));
             }
 
             isName = pieces[at].Equals("COLLATE", StringComparison.OrdinalIgnoreCase);
         }
 
-        return string.Concat(pieces);
+        return found;
     }
 
     private static IEnumerable<string> Candidates(string name)
@@ -60,6 +98,7 @@ internal sealed class Collations(IReadOnlySet<string> known)
             ["uca1400", var accents, var capitals] => [$"0900_{accents}_{capitals}"],
             ["uca1400", "nopad", var accents, var capitals] => [$"0900_{accents}_{capitals}"],
             ["unicode", "nopad", "ci"] or ["unicode", "520", "nopad", "ci"] => ["0900_ai_ci"],
+            ["unicode", "520", "ci"] => ["0900_ai_ci"],
             _ => [],
         };
         return manners.Prepend(manner).SelectMany(_ => charsets, (each, set) => $"{set}_{each}");

@@ -142,7 +142,8 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
         string? sql = step.Plan(table, session.Server.IsMariaDb, hasRows);
         if (sql is not null)
         {
-            _collations ??= await Collations.ReadAsync(session, stop).ConfigureAwait(false);
+            _collations ??=
+                Collations.Of(await session.QueryAsync(Collations.Query, stop).ConfigureAwait(false), session.Server);
             sql = _collations.Translate(sql, out string? missing);
             if (missing is not null)
             {

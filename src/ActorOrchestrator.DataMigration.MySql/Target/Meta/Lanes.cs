@@ -76,10 +76,17 @@ internal sealed class Lanes(ConnectorContext context, DatabaseServer server, Che
             }
         }
 
-        long holder = await session.NumberAsync($"SELECT IS_USED_LOCK({LockOf(lane)})", stop).ConfigureAwait(false);
+        // TiDB got IS_USED_LOCK later than GET_LOCK, and its connection ids need not be unique.
+        string holder = "a connection";
+        if (!session.Server.IsTiDb)
+        {
+            long id = await session.NumberAsync($"SELECT IS_USED_LOCK({LockOf(lane)})", stop).ConfigureAwait(false);
+            holder = $"connection {id}";
+        }
+
         throw new RunnerException(
             "AO-TGT-4706",
-            $"Waiting for connection {holder} of the previous worker on {server.Address}, which is still executing a "
+            $"Waiting for {holder} of the previous worker on {server.Address}, which is still executing a "
             + "DDL or rolling back. SHOW PROCESSLIST there shows its progress; the task then continues by itself.",
             isPassing: true);
     }

@@ -2,8 +2,7 @@ using System.Globalization;
 using System.Numerics;
 using System.Text.Json;
 using ActorOrchestrator.Hosting;
-using YamlDotNet.Core;
-using YamlDotNet.RepresentationModel;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Reading;
 
@@ -14,14 +13,13 @@ internal sealed class Fields
     private readonly Dictionary<string, YamlNode> _left = new(StringComparer.Ordinal);
     private readonly List<string> _known = [];
 
-    public Fields(YamlMappingNode node, string path, Findings findings)
+    public Fields(YamlMapping node, string path, Findings findings)
     {
         (Path, _findings) = (path, findings);
-        foreach ((YamlNode key, YamlNode value) in MergeKeys.FieldsOf(node))
+        foreach (YamlField one in node.Fields)
         {
-            string name = key is YamlScalarNode { Value: { } text } ? text : key.ToString();
-            _left[name] = value;
-            findings.Note(PathOf(name), Document.PlaceOf(key.Start));
+            _left[one.Name] = one.Value;
+            findings.Note(PathOf(one.Name), one.Place);
         }
     }
 
@@ -34,8 +32,11 @@ internal sealed class Fields
     public bool Has(string name) => _left.ContainsKey(name);
 
     /// <summary>Whether a field that is not taken yet is this word, in any case of letters.</summary>
-    public bool Is(string name, string word) => _left.GetValueOrDefault(name) is YamlScalarNode scalar
-        && word.Equals(scalar.Value, StringComparison.OrdinalIgnoreCase);
+    public bool Is(string name, string word) => _left.GetValueOrDefault(name) is YamlScalar scalar
+        && word.Equals(scalar.Text, StringComparison.OrdinalIgnoreCase);
+
+    /// <inheritdoc cref="YamlScalar.MayHideText"/>
+    public bool MayHideText(string name) => _left.GetValueOrDefault(name) is YamlScalar { MayHideText: true };
 
     public bool IsRefused(string name) => _findings.Has(PathOf(name));
 
@@ -159,22 +160,22 @@ internal sealed class Fields
 
     private void NotePlaces(YamlNode node, string path)
     {
-        foreach ((YamlNode key, YamlNode value) in node is YamlMappingNode fields ? MergeKeys.FieldsOf(fields) : [])
+        foreach (YamlField one in (node as YamlMapping)?.Fields ?? [])
         {
-            _findings.Note($"{path}.{key}", Document.PlaceOf(key.Start));
-            NotePlaces(value, $"{path}.{key}");
+            _findings.Note($"{path}.{one.Name}", one.Place);
+            NotePlaces(one.Value, $"{path}.{one.Name}");
         }
     }
 
     private IEnumerable<(YamlNode Node, string Path)> Items(string name)
     {
         YamlNode? node = Take(name);
-        if (node is YamlSequenceNode list)
+        if (node is YamlList list)
         {
-            return list.Children.Select((item, index) =>
+            return list.Items.Select((item, index) =>
             {
                 string path = string.Create(CultureInfo.InvariantCulture, $"{PathOf(name)}[{index}]");
-                _findings.Note(path, Document.PlaceOf(item.Start));
+                _findings.Note(path, item.Place);
                 return (item, path);
             });
         }
@@ -190,7 +191,7 @@ internal sealed class Fields
 
     private Fields? ObjectOf(YamlNode node, string path)
     {
-        if (node is YamlMappingNode fields)
+        if (node is YamlMapping fields)
         {
             return new Fields(fields, path, _findings);
         }
@@ -201,9 +202,9 @@ internal sealed class Fields
 
     private string? TextOf(YamlNode node, string path)
     {
-        if (node is YamlScalarNode scalar)
+        if (node is YamlScalar scalar)
         {
-            return scalar.Value ?? "";
+            return scalar.Text;
         }
 
         _findings.Add(path, "AO-CFG-4110", "is not a string.", "Write one value after the colon.");
@@ -214,7 +215,7 @@ internal sealed class Fields
     {
         _known.Add(name);
         return _left.Remove(name, out YamlNode? node)
-            && !(node is YamlScalarNode { Style: ScalarStyle.Plain, Value: var word } && YamlWords.IsNull(word))
+            && !(node is YamlScalar { IsPlain: true, Text: var word } && YamlWords.IsNull(word))
             ? node
             : null;
     }

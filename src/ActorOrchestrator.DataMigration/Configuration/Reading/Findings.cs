@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Reading;
 
@@ -9,7 +10,7 @@ namespace ActorOrchestrator.DataMigration.Configuration.Reading;
 internal sealed partial class Findings(string file, string text = "")
 {
     private readonly string[] _lines = text.ReplaceLineEndings("\n").Split('\n');
-    private readonly Dictionary<string, Place> _places = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TextPlace> _places = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ConfigError> _errors = new(StringComparer.Ordinal);
 
     /// <summary>In the order of lines.</summary>
@@ -22,7 +23,7 @@ internal sealed partial class Findings(string file, string text = "")
     public bool Has(string path) => _errors.ContainsKey(path);
 
     /// <summary>Remembers where a field is.</summary>
-    public void Note(string path, Place place) => _places[path] = place;
+    public void Note(string path, TextPlace place) => _places[path] = place;
 
     /// <param name="path">Such as <c>routes.r1.target-schema</c>; empty for the whole document.</param>
     /// <param name="code">Such as AO-CFG-4109.</param>
@@ -36,7 +37,7 @@ internal sealed partial class Findings(string file, string text = "")
         }
 
         // What is missing has no place: it belongs to what it is missing in.
-        Place place = _places.GetValueOrDefault(Ancestry(path).FirstOrDefault(_places.ContainsKey) ?? "");
+        TextPlace place = _places.GetValueOrDefault(Ancestry(path).FirstOrDefault(_places.ContainsKey) ?? "");
         string field = path is "" ? "The document" : path;
         string where = file is "" ? "" : place.Line is 0 ? $" ({file})" : $" ({file}:{place.Line})";
         _errors[path] = new ConfigError(path, place.Line, place.Column, code, $"{field}{where} {problem}", fix);
@@ -46,7 +47,7 @@ internal sealed partial class Findings(string file, string text = "")
     /// they may be a piece of it, and only the place is told.</summary>
     public void AddQuoting(string path, string code, string problem, string fix)
     {
-        Place place = _places.GetValueOrDefault(path);
+        TextPlace place = _places.GetValueOrDefault(path);
         if (Password.Match(_lines.ElementAtOrDefault(place.Line - 1) ?? "") is { Success: true } password
             && place.Column > password.Index - "password".Length
             && !path.EndsWith("password", StringComparison.OrdinalIgnoreCase))
@@ -72,6 +73,3 @@ internal sealed partial class Findings(string file, string text = "")
         yield return "";
     }
 }
-
-/// <summary>A place in a document, from 1.</summary>
-internal readonly record struct Place(int Line, int Column);

@@ -1,7 +1,7 @@
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
+using ActorOrchestrator.MySql.Connecting;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Reading;
 
@@ -12,7 +12,8 @@ internal static class ServerFields
     {
         Fields? security = fields.Object("security");
         TlsSettings? tls = security is null ? null : Tls(security, context);
-        return new DatabaseServer(fields.Text("host"), fields.Number("port", 3306), fields.Text("user"))
+        return new DatabaseServer(
+            Resolved(fields, "host", context), fields.Number("port", 3306), Resolved(fields, "user", context))
         {
             Password = Password(fields, context) is { Length: > 0 } password ? new Secret(password) : null,
             Security = tls,
@@ -28,34 +29,52 @@ internal static class ServerFields
 
     private static string Password(Fields fields, FileContext context)
     {
-        (string text, string variable, string file) =
-            (fields.Text("password"), fields.Text("password-env"), fields.Text("password-file"));
-        if (new[] { text, variable, file }.Where(one => one is not "").Skip(1).Any())
+        bool mayHideText = fields.MayHideText("password");
+        switch (SecretReferences.Find("password", name => fields.Text(name)))
         {
-            fields.Refuse(
-                "password", "AO-CFG-4132", "is given more than once.",
-                "Keep one of password, password-env and password-file.");
-            return "";
+            case null:
+                fields.Refuse(
+                    "password", "AO-CFG-4132", "is given more than once.",
+                    "Keep one of password, password-env and password-file.");
+                return "";
+            case { Value: "" } when mayHideText:
+                fields.Refuse(
+                    "password", "AO-CFG-4132", "has no value: YAML takes what follows for a comment, or for nothing.",
+                    "Write password: 'text' in single quotes, or password: '' for none.");
+                return "";
+            case { Kind: not SecretKind.Text } named:
+                return ValueOf(fields, named.Name, named.Kind, named.Value, context);
+            case { Value: var text } when SecretReferences.IsShellVariable(text):
+                fields.Refuse("password", "AO-CFG-4132", "looks like a shell's variable.", SecretReferences.HowToWrite);
+                return "";
+            case { Value: var text }:
+                return context.Key?.DecryptDmctl(text) ?? Resolve(fields, "password", text, context);
+        }
+    }
+
+    private static string Resolved(Fields fields, string name, FileContext context) =>
+        Resolve(fields, name, fields.Text(name), context);
+
+    private static string Resolve(Fields fields, string name, string text, FileContext context) =>
+        SecretReferences.Resolve(text, (kind, named) => ValueOf(fields, name, kind, named, context));
+
+    private static string ValueOf(Fields fields, string name, SecretKind kind, string named, FileContext context)
+    {
+        if (kind is SecretKind.File)
+        {
+            return FileOf(fields, name, named, context);
         }
 
-        if (variable is "" && file is "")
-        {
-            return context.Key?.DecryptDmctl(text) ?? text;
-        }
-
-        string password = file is ""
-            ? context.Variable(variable) ?? ""
-            : FileOf(fields, "password-file", file, context).TrimEnd('\r', '\n');
-        if (password is "")
+        string value = context.Variable(named) ?? "";
+        if (value is "")
         {
             // The name is not quoted: a password may have been written in its place.
             fields.Refuse(
-                file is "" ? "password-env" : "password-file", "AO-CFG-4132",
-                file is "" ? "names a variable that is empty or not set." : "names an empty file.",
-                file is "" ? "Export it where this command runs." : "Write the password into it.");
+                name, "AO-CFG-4132", "names a variable that is empty or not set.",
+                "Export it where this command runs.");
         }
 
-        return password;
+        return value;
     }
 
     private static TlsSettings? Tls(Fields fields, FileContext context)
@@ -69,51 +88,36 @@ internal static class ServerFields
         // As in DM, an authority of one's own suffices: the certificates that MySQL generates name no host.
         bool verifiesHost = fields.Flag("verify-host", hasNames || (ca is "" && !isEmpty));
         fields.End();
-        Try(fields, "ssl-ca", ca is "" ? null : () => X509Certificate2.CreateFromPem(ca), "a certificate");
-        Try(
-            fields, "ssl-cert",
-            (certificate, key) is ("", "") ? null : () => X509Certificate2.CreateFromPem(certificate, key),
-            "a certificate with its unencrypted key in ssl-key");
-        return (isEmpty && !verifiesHost) || fields.IsRefused("ssl-ca")
-            ? null
-            : new TlsSettings(Public(ca), Public(certificate), key is "" ? null : new Secret(key), verifiesHost)
-            {
-                Unknown = names,
-            };
-    }
-
-    /// <summary>Only the certificates: the same file may hold a private key, which must not be stored as they are.
-    /// </summary>
-    private static string Public(ReadOnlySpan<char> pem)
-    {
-        var certificates = new StringBuilder();
-        for (; PemEncoding.TryFind(pem, out PemFields found); pem = pem[found.Location.End..])
+        if (ca is not "" && !TlsCertificates.IsValid(ca))
         {
-            if (pem[found.Label] is "CERTIFICATE")
-            {
-                certificates.Append(pem[found.Location]).Append('\n');
-            }
+            fields.Refuse("ssl-ca", "AO-CFG-4132", "is not a certificate.", "Name files in PEM format.");
         }
 
-        return certificates.ToString();
-    }
+        if ((certificate, key) is not ("", "") && !TlsCertificates.IsValid(certificate, key))
+        {
+            fields.Refuse(
+                "ssl-cert", "AO-CFG-4132", "is not a certificate with its unencrypted key in ssl-key.",
+                "Name files in PEM format.");
+        }
 
-    private static void Try(Fields fields, string name, Func<X509Certificate2>? load, string expected)
-    {
-        try
+        if ((isEmpty && !verifiesHost) || fields.IsRefused("ssl-ca"))
         {
-            load?.Invoke().Dispose();
+            return null;
         }
-        catch (Exception wrong) when (wrong is CryptographicException or ArgumentException)
+
+        // Certificates are stored as they are, and only the key as a secret.
+        return new TlsSettings(
+            TlsCertificates.WithoutKeys(ca), TlsCertificates.WithoutKeys(certificate),
+            key is "" ? null : new Secret(key), verifiesHost)
         {
-            fields.Refuse(name, "AO-CFG-4132", $"is not {expected}.", "Name files in PEM format.");
-        }
+            Unknown = names,
+        };
     }
 
     /// <summary>From a file, or in one of the two forms in which dmctl exports it.</summary>
     private static string Pem(Fields fields, string name, FileContext context)
     {
-        (string file, string base64) = (fields.Text(name), fields.Text($"{name}-base64"));
+        (string file, string base64) = (Resolved(fields, name, context), fields.Text($"{name}-base64"));
         ImmutableArray<string> numbers = fields.Texts($"{name}-bytes");
         try
         {

@@ -1,47 +1,40 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using YamlDotNet.Core;
-using YamlDotNet.RepresentationModel;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Reading;
 
 /// <summary>Makes JSON of YAML, for fields that are only kept.</summary>
-internal sealed class YamlJson
+internal static class YamlJson
 {
-    private int _nodes;
-    private bool _isTooLarge;
+    /// <returns>Null if it is too large to be stored as it is.</returns>
+    public static JsonElement? Of(YamlNode node) =>
+        Count(node) > Limits.ConfigNodes ? null : JsonElement.Parse(Convert(node)?.ToJsonString() ?? "null");
 
-    /// <returns>Null if it is too large: aliases can make a short text endless.</returns>
-    public static JsonElement? Of(YamlNode node)
+    private static int Count(YamlNode node) => node switch
     {
-        var maker = new YamlJson();
-        JsonNode? json = maker.Convert(node, 0);
-        return maker._isTooLarge ? null : JsonDocument.Parse(json?.ToJsonString() ?? "null").RootElement.Clone();
-    }
+        YamlMapping mapping => 1 + mapping.Fields.Sum(field => Count(field.Value)),
+        YamlList list => 1 + list.Items.Sum(Count),
+        _ => 1,
+    };
 
-    private static JsonValue? Scalar(YamlScalarNode scalar) => scalar switch
+    private static JsonValue? Scalar(YamlScalar scalar) => scalar switch
     {
-        { Style: not ScalarStyle.Plain } => JsonValue.Create(scalar.Value),
-        { Value: var word } when YamlWords.IsNull(word) => null,
-        { Value: var word } when YamlWords.Flag(word) is { } flag => JsonValue.Create(flag),
-        { Value: var text } => long.TryParse(
+        { IsPlain: false } => JsonValue.Create(scalar.Text),
+        { Text: var word } when YamlWords.IsNull(word) => null,
+        { Text: var word } when YamlWords.Flag(word) is { } flag => JsonValue.Create(flag),
+        { Text: var text } => long.TryParse(
             text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out long number)
             ? JsonValue.Create(number)
             : JsonValue.Create(text),
     };
 
-    private JsonNode? Convert(YamlNode node, int depth)
+    private static JsonNode? Convert(YamlNode node) => node switch
     {
-        _isTooLarge |= ++_nodes > Limits.ConfigNodes || depth > Limits.ConfigDepth;
-        return node switch
-        {
-            _ when _isTooLarge => null,
-            YamlMappingNode fields => new JsonObject(MergeKeys.FieldsOf(fields).Select(field => KeyValuePair.Create(
-                field.Key is YamlScalarNode { Value: { } name } ? name : field.Key.ToString(),
-                Convert(field.Value, depth + 1)))),
-            YamlSequenceNode items => new JsonArray([.. items.Children.Select(item => Convert(item, depth + 1))]),
-            _ => Scalar((YamlScalarNode)node),
-        };
-    }
+        YamlMapping mapping =>
+            new JsonObject(mapping.Fields.Select(field => KeyValuePair.Create(field.Name, Convert(field.Value)))),
+        YamlList list => new JsonArray([.. list.Items.Select(Convert)]),
+        _ => Scalar((YamlScalar)node),
+    };
 }

@@ -48,7 +48,7 @@ internal static class TaskWarnings
             {
                 bool isTable = index >= list.DoDbs.Length;
                 string at = isTable ? $"{path}.do-tables[{index - list.DoDbs.Length}]" : $"{path}.do-dbs[{index}]";
-                if (TableFilter.SystemSchemas.Contains(schema))
+                if (NameRules.UnmigratedSchemas.Contains(schema))
                 {
                     yield return $"{at} has no effect: schema {schema} is a system schema, and is never migrated.";
                 }

@@ -1,4 +1,4 @@
-using ActorOrchestrator.DataMigration.Configuration.Reading;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Workers.EventLog;
 

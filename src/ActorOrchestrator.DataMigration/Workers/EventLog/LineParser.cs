@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using ActorOrchestrator.DataMigration.Configuration.Reading;
 using ActorOrchestrator.DataMigration.Workers.Sync;
+using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Workers.EventLog;
 

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
 
-namespace ActorOrchestrator.DataMigration.Configuration.Reading;
+namespace ActorOrchestrator.MySql.Files;
 
 /// <summary>The text of a file as people save it: UTF-8, or UTF-16 that says so by its mark. Anything else is refused,
 /// since a wrong guess would put other letters into the data.</summary>
