@@ -8,6 +8,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
 [Collection(nameof(SourceServers))]
 public sealed class MySqlSourceTests(SourceServers servers)
 {
+    private const string Reader = "SELECT, REPLICATION SLAVE, REPLICATION CLIENT";
+
     [Fact]
     public async Task All_common_types_go_from_mariadb_to_mysql_and_back()
     {
@@ -39,7 +41,7 @@ public sealed class MySqlSourceTests(SourceServers servers)
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (n INT)");
 
-        await subtask.UseAccountAsync("SELECT, REPLICATION SLAVE, REPLICATION CLIENT");
+        await subtask.UseAccountAsync(Reader);
 
         await subtask.FailsAsync("AO-SRC-4630", "has no primary key");
     }
@@ -49,11 +51,61 @@ public sealed class MySqlSourceTests(SourceServers servers)
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (n INT)");
         await subtask.SetGlobalAsync("lock_wait_timeout", "1");
+        await subtask.UseAccountAsync($"{Reader}, RELOAD, PROCESS");
         await using MySqlConnection other = await servers.Upstream.OpenAsync();
 
         await other.RunAsync("LOCK TABLES noise.t WRITE", default);
 
         await subtask.FailsAsync("AO-SRC-4630", "SHOW PROCESSLIST");
+    }
+
+    [Theory]
+    [Trait(Tier.Name, Tier.Slow)]
+    [InlineData("LOCK TABLES, RELOAD", null)]
+    [InlineData("RELOAD", "long statement is running on `noise`.`slow`")]
+    [InlineData("RELOAD, PROCESS", "long statement is running in connection")]
+    public async Task A_long_statement_in_another_database_makes_neither_the_copy_nor_other_readers_wait(
+        string privileges, string? warning)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (id INT PRIMARY KEY);"
+            + "INSERT t VALUES (1); CREATE TABLE IF NOT EXISTS noise.slow SELECT 1 n");
+        await subtask.UseAccountAsync($"{Reader}, {privileges}");
+        await using MySqlConnection other = await servers.Upstream.OpenAsync();
+        Task report = other.RunAsync("SELECT SLEEP(100) FROM noise.slow", default);
+        try
+        {
+            while (await servers.Upstream.QueryAsync("SHOW OPEN TABLES FROM noise WHERE In_use > 0") is [])
+            {
+                Assert.False(report.IsCompleted);
+            }
+
+            await subtask.AssertEqualAsync();
+
+            await subtask.WriteAsync("SET lock_wait_timeout = 1; SELECT * FROM noise.slow");
+            Assert.Equal(
+                warning is not null,
+                subtask.Status.Warnings.Any(one => one.Contains(warning ?? "lock", StringComparison.Ordinal)));
+        }
+        finally
+        {
+            await servers.Upstream.ExecuteAsync($"KILL QUERY {other.ServerThread}");
+            await report.ConfigureAwait(
+                ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        }
+    }
+
+    [Fact]
+    public async Task An_open_transaction_on_a_moved_table_leaves_the_global_lock_to_the_copy()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (n INT); INSERT t VALUES (1)");
+        await subtask.SetGlobalAsync("lock_wait_timeout", "1");
+        await using MySqlConnection other = await servers.Upstream.OpenAsync();
+        await other.RunAsync($"BEGIN; INSERT {subtask.Name}.t VALUES (2)", default);
+
+        await subtask.CatchUpAsync();
+        await other.RunAsync("COMMIT", default);
+
+        await subtask.AssertEqualAsync();
     }
 
     [Fact]

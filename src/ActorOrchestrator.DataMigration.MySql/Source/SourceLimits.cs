@@ -18,7 +18,7 @@ internal static class SourceLimits
     /// <summary>A block of the copy ends with the row that passes this size.</summary>
     public const int BlockBytes = 256 * 1024;
 
-    /// <summary>Writers queue behind a lock that is being waited for, so the copy gives up soon.</summary>
+    /// <summary>For tables that are not InnoDB, whose writers queue behind a lock that is being waited for.</summary>
     public const int LockWaitSeconds = 10;
 
     /// <summary>The time for any query that reads no table.</summary>

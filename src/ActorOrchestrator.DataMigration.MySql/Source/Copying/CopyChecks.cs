@@ -37,7 +37,8 @@ internal static class CopyChecks
 
     /// <summary>Repeating changes only leads to the right rows if each names its row and brings all of it.</summary>
     public static void ForSafeMode(
-        SourceScope scope, ServerProfile facts, IReadOnlyDictionary<TableName, TableDefinition> tables)
+        SourceScope scope, ServerProfile facts, IReadOnlyDictionary<TableName, TableDefinition> tables,
+        string? obstacle)
     {
         string? why = !facts.HasGtids ? "gtid_mode is not ON"
             : !facts.HasFullRows ? "binlog_row_image is not FULL"
@@ -45,10 +46,13 @@ internal static class CopyChecks
                 .Select(table => $"{table.Key} has no primary key").FirstOrDefault();
         if (why is not null)
         {
-            throw UpstreamSnapshot.NeedsLock(scope, why);
+            throw obstacle is null
+                ? UpstreamSnapshot.NeedsLock(scope, why)
+                : WriterLock.Blocked(scope, $"{obstacle}. It cannot do without, because {why}");
         }
 
-        scope.Warn("The full copy was made without a lock. The changes of its first moments are applied in safe mode.");
+        scope.Warn($"The full copy was made without a lock{(obstacle is null ? "" : $", because {obstacle}")}. The "
+            + "changes of its first moments are applied in safe mode.");
     }
 
     /// <summary>A snapshot does not notice every DDL: not two tables that swap their names, for one.</summary>

@@ -59,7 +59,7 @@ internal sealed class CopyJob(SourceScope scope, CopyFolder folder) : IAsyncDisp
             long transactions = await CopyChecks.AfterSnapshotAsync(scope, control, place, stop).ConfigureAwait(false);
             if (!snapshot.IsExact)
             {
-                CopyChecks.ForSafeMode(scope, facts, _definitions);
+                CopyChecks.ForSafeMode(scope, facts, _definitions, snapshot.Obstacle);
                 _note = transactions.ToString(CultureInfo.InvariantCulture);
             }
         }

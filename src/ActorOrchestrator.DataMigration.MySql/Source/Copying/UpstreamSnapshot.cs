@@ -1,4 +1,3 @@
-using System.Globalization;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Positions;
@@ -26,6 +25,9 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerProfile facts) :
     /// <summary>False if the readers may also see transactions from behind <see cref="Place"/>.</summary>
     public bool IsExact { get; private set; } = true;
 
+    /// <inheritdoc cref="WriterLock.Obstacle"/>
+    public string? Obstacle { get; private set; }
+
     /// <summary>Whether a table stays locked against DDLs after it was read.</summary>
     public bool BlocksDdls { get; private set; }
 
@@ -45,7 +47,7 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerProfile facts) :
         bool hasPlace =
             scope.FollowsLog || (facts.HasLog && await MayReadLogAsync(control, stop).ConfigureAwait(false));
         bool isLocked = !facts.IsMariaDb && await StopWritersAsync(control, tables, stop).ConfigureAwait(false);
-        if (Locker is not null && !await TryLockAsync(Locker, LockSql(unsteady), stop).ConfigureAwait(false))
+        if (Locker is not null && !await TryLockAsync(Locker, unsteady, stop).ConfigureAwait(false))
         {
             hasPlace = !scope.FollowsLog && Consistency is DumpConsistency.None
                 ? false
@@ -80,9 +82,6 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerProfile facts) :
         Locker?.Dispose();
         Readers.ForEach(reader => reader.Dispose());
     }
-
-    private static string LockSql(IEnumerable<UpstreamTable> tables) =>
-        $"LOCK TABLES {string.Join(", ", tables.Select(table => $"{table.Name} READ"))}";
 
     /// <summary>The server keeps these two values in memory that all sessions share, so one reading can show the
     /// position of another session that asks for its status at that moment.</summary>
@@ -142,34 +141,35 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerProfile facts) :
     private async Task<bool> StopWritersAsync(
         MySqlConnection control, ImmutableArray<UpstreamTable> tables, CancellationToken stop)
     {
-        if (await TryLockAsync(control, "FLUSH TABLES WITH READ LOCK", stop).ConfigureAwait(false))
+        var writers = new WriterLock(scope, control);
+        if (await writers.TakeAsync(tables, stop).ConfigureAwait(false))
         {
             return true;
         }
 
-        return Consistency is DumpConsistency.Flush
-            ? throw NeedsLock(scope, "the task says --consistency flush")
-            : tables.IsEmpty || await TryLockAsync(control, LockSql(tables.Where(table => table.HasSnapshots)
-                .DefaultIfEmpty(tables[0])), stop).ConfigureAwait(false);
+        Obstacle = writers.Obstacle;
+        if (Consistency is DumpConsistency.Flush)
+        {
+            throw Obstacle is null
+                ? NeedsLock(scope, "the task says --consistency flush")
+                : WriterLock.Blocked(scope, Obstacle);
+        }
+
+        return false;
     }
 
-    private async Task<bool> TryLockAsync(MySqlConnection connection, string sql, CancellationToken stop)
+    private async Task<bool> TryLockAsync(MySqlConnection connection, UpstreamTable[] tables, CancellationToken stop)
     {
-        string seconds = SourceLimits.LockWaitSeconds.ToString(CultureInfo.InvariantCulture);
-        string limited = $"SET lock_wait_timeout = CAST(LEAST(@@lock_wait_timeout, {seconds}) AS SIGNED); {sql}";
         try
         {
-            return Consistency is not DumpConsistency.None
-                && await connection.RunIfAllowedAsync(limited, stop).ConfigureAwait(false) is not null;
+            return Consistency is not DumpConsistency.None && await WriterLock
+                .RunAsync(connection, WriterLock.LockSql(tables), SourceLimits.LockWaitSeconds, stop)
+                .ConfigureAwait(false);
         }
         catch (MySqlException late) when (late.ErrorCode is MySqlErrorCode.LockWaitTimeout)
         {
-            // Each attempt stalls the server's writers, so a person decides on the next one.
-            throw new RunnerException(
-                "AO-SRC-4630",
-                $"The full copy timed out waiting for a lock on {scope.Server.Address}. Find the long statement or "
-                + $"transaction with SHOW PROCESSLIST, let it end, and {scope.Resume}",
-                cause: late);
+            // Each attempt stalls the writers of these tables, so a person decides on the next one.
+            throw WriterLock.Blocked(scope, "the tables that are not InnoDB are in use", late);
         }
     }
 
