@@ -117,5 +117,25 @@ internal static class CheckCatalogue
             "A server is reached over the network without TLS.",
             "Its file has no security, so rows travel in plain text, and the server's identity is not verified.",
             "Write security: { ssl-ca: ca.pem } beside host."),
+        new(
+            "AO-CHK-4830",
+            "A rule of a task has no effect.",
+            "It matches no table of the sources that use it, or another rule takes precedence.",
+            "Correct its names. A rule for tables that will be created later can stay."),
+        new(
+            "AO-CHK-4831",
+            "A target table has a trigger, or may have one.",
+            "The migrated rows include what the source's triggers did, and a trigger in the target does it again.",
+            "Drop it until the migration ends. If it is meant to fire, write ignore-checking-items: [target_trigger]."),
+        new(
+            "AO-CHK-4832",
+            "The target lacks a collation of a table.",
+            "Its flavor or version has none that treats case and accents alike.",
+            "Create the table in the target with a collation of your choice before the task starts."),
+        new(
+            "AO-CHK-4833",
+            "An update adds tables without their rows.",
+            "Only later changes of a table are moved when block-allow-list admits it, or its route changes.",
+            "Give these tables a task of their own, or start the task again with --remove-meta."),
     ];
 }

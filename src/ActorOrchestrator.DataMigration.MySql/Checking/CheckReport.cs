@@ -18,6 +18,9 @@ internal sealed class CheckReport(ImmutableHashSet<string> ignored)
             .OrderBy(one => !one.IsError).ThenBy(one => one.Code, StringComparer.Ordinal),
     ];
 
+    /// <summary>The tables of the sources that could be asked, by their ids.</summary>
+    public OrderedDictionary<string, RoutedTables> Sources { get; } = new(StringComparer.Ordinal);
+
     public void Error(string code, string item, string message) => Add(code, isError: true, item, message);
 
     public void Warn(string code, string item, string message) => Add(code, isError: false, item, message);

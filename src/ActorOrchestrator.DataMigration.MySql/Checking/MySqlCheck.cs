@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.Workers.Running;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
@@ -25,13 +26,22 @@ public sealed class MySqlCheck
     /// <summary>The sources that have the task already.</summary>
     internal ImmutableArray<string> Running { get; init; } = [];
 
+    /// <summary>For an update: the subtasks that it replaces, as far as they have a full copy or have moved rows.
+    /// </summary>
+    internal ImmutableArray<SubtaskConfig> Replaced { get; init; } = [];
+
     /// <summary>Checks one server after the other. A login may take 15 seconds, and each query a minute.</summary>
     /// <param name="task">The task.</param>
     /// <param name="sources">At least the sources that the task names.</param>
     /// <param name="cancellationToken">Cancels the check.</param>
     /// <returns>Errors, then warnings; ten of a kind at most. An unreachable server is a finding, too.</returns>
     public async Task<ImmutableArray<CheckFinding>> RunAsync(
-        TaskConfig task, IEnumerable<SourceConfig> sources, CancellationToken cancellationToken = default)
+        TaskConfig task, IEnumerable<SourceConfig> sources, CancellationToken cancellationToken = default) =>
+        (await ReportAsync(task, sources, cancellationToken).ConfigureAwait(false)).Findings;
+
+    /// <summary>The same, with the tables of the sources.</summary>
+    internal async Task<CheckReport> ReportAsync(
+        TaskConfig task, IEnumerable<SourceConfig> sources, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(task);
         ArgumentNullException.ThrowIfNull(sources);
@@ -53,6 +63,8 @@ public sealed class MySqlCheck
                         .Select(subtask => StoredSecrets.Decrypted(subtask, SecretKey)),
                 ];
                 await CheckAsync(task, subtasks, report, cancellationToken).ConfigureAwait(false);
+                new RuleCheck(task, report.Sources, report).Run();
+                CheckAdded(report);
             }
         }
         catch (RunnerException failure)
@@ -64,7 +76,7 @@ public sealed class MySqlCheck
             report.Error(RouteException.Code, "", conflict.Reason);
         }
 
-        return report.Findings;
+        return report;
     }
 
     private static async Task<List<MovedTable>> CheckSourceAsync(
@@ -89,6 +101,18 @@ public sealed class MySqlCheck
         }
 
         return tables;
+    }
+
+    private void CheckAdded(CheckReport report)
+    {
+        foreach (SubtaskConfig earlier in Replaced)
+        {
+            if (report.Sources.TryGetValue(earlier.Source, out RoutedTables? source)
+                && AddedTables.Warning([.. source.AddedSince(earlier)]) is { } warning)
+            {
+                report.Warn("AO-CHK-4833", "", $"Source {earlier.Source}: {warning}");
+            }
+        }
     }
 
     private async Task CheckAsync(TaskConfig task, SubtaskConfig[] subtasks, CheckReport report, CancellationToken stop)
@@ -117,7 +141,9 @@ public sealed class MySqlCheck
             }
 
             tables = await SourcesAsync(started).ConfigureAwait(false);
-            target.CheckAccess(task.TaskMode is TaskMode.Dump ? [] : tables);
+            List<MovedTable> written = task.TaskMode is TaskMode.Dump ? [] : tables;
+            target.CheckAccess(written);
+            await target.CheckTablesAsync(written, started.Count is 0, stop).ConfigureAwait(false);
             if (started.Count is 0 && task.TaskMode is not TaskMode.Dump)
             {
                 await target.CheckContentsAsync(tables, stop).ConfigureAwait(false);

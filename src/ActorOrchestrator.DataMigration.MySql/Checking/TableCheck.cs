@@ -30,10 +30,11 @@ internal sealed partial class TableCheck(CheckedServer server, SubtaskConfig con
             "SELECT table_schema, table_name, engine FROM information_schema.tables "
             + "WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED') ORDER BY 1, 2", stop).ConfigureAwait(false);
         TableName[] names = [.. all.Select(row => new TableName(row[0], row[1]))];
+        var source = new RoutedTables(config, [.. names]);
         var tables = new List<MovedTable>();
         foreach ((TableName name, string[] row) in names.Zip(all))
         {
-            if (_router.Route(name) is { } target && await ReadAsync(name, stop).ConfigureAwait(false) is { } schema)
+            if (source.TargetOf(name) is { } target && await ReadAsync(name, stop).ConfigureAwait(false) is { } schema)
             {
                 tables.Add(new MovedTable(config.Source, name, target, schema)
                 {
@@ -43,7 +44,8 @@ internal sealed partial class TableCheck(CheckedServer server, SubtaskConfig con
             }
         }
 
-        CheckVisibility([.. names.Where(name => _router.Route(name) is not null)]);
+        report.Sources[config.Source] = source;
+        CheckVisibility([.. source.Moved]);
         CheckLock(tables);
         CheckGhosts([.. names]);
         return tables;
@@ -154,16 +156,36 @@ internal sealed partial class TableCheck(CheckedServer server, SubtaskConfig con
     private void CheckLock(List<MovedTable> tables)
     {
         DumpConsistency how = config.Settings.Consistency;
-        if (Copies && !server.IsMariaDb && how is not DumpConsistency.None
-            && !server.Grants.Has("RELOAD") && !server.Grants.Has("FLUSH_TABLES")
-            && (how is DumpConsistency.Flush || tables.Any(one => !server.Grants.Has("LOCK TABLES", one.Name.Schema))))
+        string[] unlockable =
+        [
+            .. tables.Select(table => table.Name.Schema).Distinct(StringComparer.Ordinal)
+                .Where(schema => !server.Grants.Has("LOCK TABLES", schema)),
+        ];
+        if (!Copies || server.IsMariaDb || how is DumpConsistency.None
+            || (how is DumpConsistency.Auto && unlockable is []))
+        {
+            return;
+        }
+
+        string grant = how is DumpConsistency.Flush
+            ? server.Grant("RELOAD")
+            : server.Grant("LOCK TABLES", unlockable is [var only] ? only : "");
+        if (!server.Grants.Has("RELOAD") && !server.Grants.Has("FLUSH_TABLES"))
         {
             bool canReplay = server["gtid_mode"] is "ON" && server["binlog_row_image"] is "FULL"
                 && tables.All(table => table.Schema.Key is not null);
             report.Add(
                 "AO-CHK-4810", how is DumpConsistency.Flush || (Follows && !canReplay), CheckItems.DumpPrivilege,
                 $"{server.Name}: the account may not take the short lock that gives the full copy an exact position. "
-                + $"Type: {server.Grant("RELOAD")}");
+                + $"Type: {grant}");
+        }
+        else if (!server.Grants.Has("PROCESS") && !server.Grants.Has("SELECT"))
+        {
+            report.Warn(
+                "AO-CHK-4810", CheckItems.DumpPrivilege,
+                $"{server.Name}: the full copy will lock the whole server, and the account cannot see the long "
+                + "statements of other databases, behind which that lock would make others wait. Type: "
+                + (how is DumpConsistency.Flush ? server.Grant("PROCESS") : grant));
         }
     }
 

@@ -1,4 +1,6 @@
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.MySql.Target;
+using ActorOrchestrator.DataMigration.MySql.Target.Ddl;
 using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
@@ -8,6 +10,8 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
 {
     private static readonly ImmutableArray<string> Privileges =
         ["SELECT", "INSERT", "UPDATE", "DELETE", "CREATE", "ALTER", "DROP", "INDEX"];
+
+    private ServerTraits Traits => new(server["version"], PacketBytes: 0);
 
     /// <summary>The sources whose subtasks have a checkpoint there.</summary>
     public async Task<IEnumerable<string>> StartedAsync(CancellationToken stop)
@@ -40,6 +44,41 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
                 "AO-CHK-4817", CheckItems.TargetPrivilege,
                 $"{server.Name} is read-only. Name its primary, or type: SET GLOBAL read_only = OFF;");
         }
+
+        if (!Traits.HasNamedLocks)
+        {
+            report.Error(
+                "AO-CHK-4802", CheckItems.Version,
+                $"{server.Name} runs {server["version"]}, which lacks GET_LOCK. Upgrade it to TiDB 6.1 or later.");
+        }
+    }
+
+    /// <summary>The tables that the target has already, and those that it is to get.</summary>
+    /// <param name="tables">All that are written.</param>
+    /// <param name="isNew">Whether the task has no checkpoint: then no table there is its own work.</param>
+    /// <param name="stop">Gives up.</param>
+    public async Task CheckTablesAsync(IReadOnlyList<MovedTable> tables, bool isNew, CancellationToken stop)
+    {
+        foreach (string trigger in await TargetTriggers
+            .FindAsync(tables.Select(table => table.Target), sql => server.QueryAsync(sql, stop)).ConfigureAwait(false))
+        {
+            report.Error("AO-CHK-4831", CheckItems.TargetTrigger, trigger);
+        }
+
+        List<string[]> rows = await server
+            .QueryAsync("SELECT table_schema, table_name FROM information_schema.tables", stop).ConfigureAwait(false);
+        HashSet<TableName> there = [.. rows.Select(row => new TableName(Stored(row[0]), Stored(row[1])))];
+        ILookup<bool, MovedTable> exists = tables.DistinctBy(table => table.Target)
+            .ToLookup(table => there.Contains(new TableName(Stored(table.Target.Schema), Stored(table.Target.Table))));
+
+        // TiDB has no triggers.
+        if (isNew && !Traits.IsTiDb)
+        {
+            CheckTriggersAreVisible(exists[true].Select(table => table.Target));
+        }
+
+        List<string[]> collations = await server.QueryAsync(Collations.Query, stop).ConfigureAwait(false);
+        CheckCollations(exists[false], Collations.Of(collations, Traits));
     }
 
     /// <summary>For a task that has no checkpoint.</summary>
@@ -67,6 +106,41 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
                 $"{server.Name} has a checkpoint of DM for this task, which is not read. Stop the task in DM, and "
                 + "write task-mode: incremental with the meta values from this query: SELECT id, binlog_name, "
                 + $"binlog_pos, binlog_gtid FROM {ofDm} WHERE is_global;");
+        }
+    }
+
+    private void CheckTriggersAreVisible(IEnumerable<TableName> existing)
+    {
+        foreach (string schema in existing
+            .Where(name => !server.Grants.Has("TRIGGER", Stored(name.Schema), Stored(name.Table)))
+            .Select(name => name.Schema).Distinct(StringComparer.Ordinal))
+        {
+            report.Warn(
+                "AO-CHK-4831", CheckItems.TargetTrigger,
+                $"{server.Name} has tables in {Quoted.Write(schema)} already, and may hide their triggers from the "
+                + $"account. Type: {server.Grant("TRIGGER", schema)}");
+        }
+    }
+
+    private void CheckCollations(IEnumerable<MovedTable> missing, Collations collations)
+    {
+        ILookup<string, TableName> needed = missing
+            .SelectMany(
+                table => Collations.NamedIn(TableText.Create("`t`", table.Schema)),
+                (table, name) => (table.Target, Name: name))
+            .ToLookup(use => use.Name, use => use.Target, StringComparer.Ordinal);
+        foreach (IGrouping<string, TableName> users in needed)
+        {
+            string? counterpart = collations.CounterpartOf(users.Key, out bool isAlike);
+            string who = users.Count() > 1 ? $"{users.First()} and {users.Count() - 1} more" : $"{users.First()}";
+            if (!isAlike)
+            {
+                report.Add(
+                    "AO-CHK-4832", counterpart is null, CheckItems.Tables,
+                    $"{server.Name} lacks the collation {users.Key} of {who}. "
+                    + (counterpart is null ? "" : $"It uses {counterpart}, which tells upper case from lower case. ")
+                    + "To choose another one, create the table there before the task starts.");
+            }
         }
     }
 

@@ -29,6 +29,14 @@ public interface ITarget : IAsyncDisposable
     /// <remarks>A target that cannot roll a DDL back records its intent first, so that the DDL is executed once. One
     /// that commits rows apart from the checkpoint records <see cref="Checkpoint.SafeModeUntil"/> first.</remarks>
     ValueTask CommitAsync(DownstreamBatch batch, CancellationToken cancellationToken);
+
+    /// <summary>Looks for what an operator should know about the subtask's tables, such as triggers on them. Called
+    /// after the first commit, after each one with DDLs, and once a minute while rows are written.</summary>
+    /// <param name="tables">By their names in the target. Some may not exist yet.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    /// <returns>Sentences. The status shows the first 10 until the next call.</returns>
+    ValueTask<ImmutableArray<string>> GetWarningsAsync(
+        IEnumerable<TableName> tables, CancellationToken cancellationToken) => new(ImmutableArray<string>.Empty);
 }
 
 /// <summary>

@@ -44,7 +44,7 @@ internal sealed record RunnerStatus
     /// <summary>Its rate, and the progress of its copy.</summary>
     public Throughput Figures { get => field ?? Throughput.None; init; }
 
-    /// <summary>What its source wants an operator to know.</summary>
+    /// <summary>What an operator should know, although it runs.</summary>
     public ImmutableArray<string> Warnings { get => field.IsDefault ? [] : field; init; }
 
     /// <summary>Upstream tables that are left behind until a lock resolves, with the reason.</summary>

@@ -18,6 +18,7 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     private const string Table = "CREATE TABLE a_b.";
     private const string Child = $"{Table}c (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES a_b.t1 (id)";
     private const string Wider = $"{Table}t2 (id INT PRIMARY KEY, v INT, w INT)";
+    private const string Trigger = "CREATE TRIGGER a_b.g AFTER INSERT ON";
     private const string Incremental = "task-mode: incremental";
 
     private string _from = CheckedServers.Login(servers.Source);
@@ -46,7 +47,7 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     [InlineData("SET GLOBAL binlog_format = MIXED", "ignore-checking-items: [all]", "")]
     [InlineData("SET GLOBAL max_connections = 12", "", "W4816")]
     [InlineData("CREATE DATABASE unlogged; CREATE TABLE unlogged.u (id INT PRIMARY KEY)", "", "E4808")]
-    [InlineData("DROP TABLE a_b.t1", "", "W4811")]
+    [InlineData("DROP TABLE a_b.t1", "", "W4811 W4830")]
     [InlineData($"{Table}`no``key` (v INT UNIQUE)", "", "W4811")]
     [InlineData($"{Child})", "", "W4812")]
     [InlineData($"{Child} ON DELETE CASCADE)", "", "E4812")]
@@ -67,6 +68,8 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
 
     [Theory]
     [InlineData("SET GLOBAL read_only = ON", "E4817")]
+    [InlineData($"CREATE DATABASE a_b; {Table}merged (v INT); {Trigger} a_b.merged FOR EACH ROW DO 0", "E4831")]
+    [InlineData($"CREATE DATABASE a_b; {Table}t1 (v INT); {Trigger} a_b.t1 FOR EACH ROW DO 0", "")]
     [InlineData($"CREATE DATABASE a_b; {Table}merged (id INT); INSERT a_b.merged VALUES (1)", "W4818")]
     [InlineData("CREATE DATABASE dm_meta; CREATE TABLE dm_meta.t_syncer_checkpoint SELECT 1 id", "E4819")]
     public async Task A_fault_of_the_target_is_found(string sql, string expected)
@@ -113,7 +116,7 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     {
         (string source, string target) = (_from, _to);
         (_from, _to) = (target, source);
-        await ExpectAsync("E4803 W4811");
+        await ExpectAsync("E4803 W4811 W4830");
         (_from, _sourceFields) = (source, $"server-id: {await servers.Source.ScalarAsync("SELECT @@server_id")}");
         await ExpectAsync("E4806 E4820");
 
@@ -154,7 +157,37 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
             + $"acting; GRANT mover TO acting; SET DEFAULT ROLE mover {(TestServers.IsMariaDb ? "FOR" : "TO")} acting");
         _from = CheckedServers.Login(servers.Source, "acting");
 
-        await ExpectAsync("");
+        // It would lock the whole server without seeing the other databases.
+        await ExpectAsync(TestServers.IsMariaDb ? "" : "W4810");
+    }
+
+    [Fact]
+    public async Task Triggers_can_be_accepted_and_an_account_that_cannot_see_them_is_warned()
+    {
+        await servers.Target.ExecuteAsync(
+            $"CREATE DATABASE a_b; {Table}merged (v INT); {Trigger} a_b.merged FOR EACH ROW DO 0; "
+            + $"CREATE USER blind IDENTIFIED BY '{servers.Target.Password}'; "
+            + "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, DROP, INDEX ON *.* TO blind");
+        await ExpectAsync("", "ignore-checking-items: [target_trigger]");
+        _to = CheckedServers.Login(servers.Target, "blind");
+
+        Assert.Contains(
+            await new MySqlCheck().RunAsync(ReadTask("", ""), [Source]), finding => finding.Code is "AO-CHK-4831");
+    }
+
+    [Fact]
+    public async Task An_update_names_the_tables_that_it_adds_without_their_rows()
+    {
+        await servers.Source.ExecuteAsync($"{Table}late LIKE a_b.t1");
+        TaskConfig task = ReadTask("", "");
+        SubtaskConfig earlier = TaskSplitter.Split(task, _ => Source)[0] with
+        {
+            Filter = new BlockAllowList { IgnoreTables = [new TableRule("a_b", "late")] },
+        };
+
+        CheckFinding finding = Assert.Single(await new MySqlCheck { Replaced = [earlier] }.RunAsync(task, [Source]));
+
+        Assert.Contains("earlier rows of `a_b`.`late`. ", finding.Message, StringComparison.Ordinal);
     }
 
     private async Task RunAsync(TaskConfig task)

@@ -61,10 +61,10 @@ internal sealed class TaskStart : ChangeVerb
     protected override async Task<ImmutableArray<string>> CheckAsync(
         MigrationPicture picture, Call call, Change change, CancellationToken stop) => change.Command switch
         {
-            _ when call.Arguments.GetValue(_unchecked) => [],
+            MigrationCommand.StartTask when call.Arguments.GetValue(_unchecked) => [],
             MigrationCommand.StartTask start => await ServerCheck.RunAsync(picture, start, stop),
             MigrationCommand.UpdateTask update =>
-                await ServerCheck.RunAsync(picture, new(update.Config) { Sources = update.Sources }, stop),
+                await ServerCheck.RunAsync(picture, update, !call.Arguments.GetValue(_unchecked), stop),
             var other => throw new InvalidOperationException($"Unexpected command {other.GetType().Name}."),
         };
 

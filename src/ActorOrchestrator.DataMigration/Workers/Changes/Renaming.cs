@@ -68,6 +68,8 @@ internal sealed class Renaming(Func<TableName, TableName?> route)
         {
             Tables = state.Tables.RemoveRange(moves.Select(move => move.From)).SetItems(moves.Select(move =>
                 KeyValuePair.Create(move.To, state.Tables[move.From] with { Target = route(move.To)!.Value }))),
+            Uncopied = state.Uncopied.Except(moves.Select(move => move.From))
+                .Union(moves.Where(move => state.Uncopied.Contains(move.From)).Select(move => move.To)),
         })
         {
             Ddls = changes.DrainToImmutable(),

@@ -26,6 +26,8 @@ internal static class Tracking
         return state with
         {
             Tables = mayGoBack ? tables : tables.RemoveRange(tables.Where(t => t.Value.IsDropped).Select(t => t.Key)),
+            Uncopied = state.Uncopied.Except(
+                state.Uncopied.Where(one => one == name || one with { Table = "" } == name)),
         };
     }
 

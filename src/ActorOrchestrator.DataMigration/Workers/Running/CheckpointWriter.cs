@@ -6,9 +6,12 @@ namespace ActorOrchestrator.DataMigration.Workers.Running;
 /// <remarks>Once a commit has failed, all later calls fail alike: no checkpoint can pass rows that were lost.</remarks>
 internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : IAsyncDisposable
 {
+    private static readonly TimeSpan WarningsInterval = TimeSpan.FromMinutes(1);
+
     private Task _commit = Task.CompletedTask;
     private SyncState? _durable;
     private long _number;
+    private long _warnedAt;
 
     public BatchOptions Batching { get; private set; } = new();
 
@@ -24,6 +27,9 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
     /// <summary>See <see cref="ITarget.UnmatchedRows"/>.</summary>
     public long UnmatchedRows { get; private set; }
 
+    /// <summary>See <see cref="ITarget.GetWarningsAsync"/>.</summary>
+    public ImmutableArray<string> Warnings { get; private set; } = [];
+
     /// <summary>What was written last; null for nothing.</summary>
     public async ValueTask<SyncState?> ReadAsync(CancellationToken stop)
     {
@@ -38,7 +44,7 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
     public async ValueTask WriteAsync(SyncStep step, CancellationToken stop)
     {
         await SettleAsync().ConfigureAwait(false);
-        _commit = CommitAsync(NextBatch(step.State) with { Ddls = step.Ddls }, stop);
+        _commit = CommitAsync(NextBatch(step.State) with { Ddls = step.Ddls }, step.State, isWarningDue: true, stop);
         await SettleAsync().ConfigureAwait(false);
     }
 
@@ -59,13 +65,14 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
             IsLoad = state.Unit is SyncUnit.Load,
             IsSafeMode = isSafeMode,
         };
+        bool isWarningDue = !rows.IsEmpty && setting.Time.GetElapsedTime(_warnedAt) >= WarningsInterval;
         if (Batching.ReadsAhead && !rows.IsEmpty)
         {
-            _commit = Task.Run(() => CommitAsync(batch, stop), stop);
+            _commit = Task.Run(() => CommitAsync(batch, state, isWarningDue, stop), stop);
             return;
         }
 
-        _commit = CommitAsync(batch, stop);
+        _commit = CommitAsync(batch, state, isWarningDue, stop);
         await SettleAsync().ConfigureAwait(false);
     }
 
@@ -86,8 +93,17 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
         await target.DisposeAsync().ConfigureAwait(false);
     }
 
-    private async Task CommitAsync(DownstreamBatch batch, CancellationToken stop) =>
+    private async Task CommitAsync(DownstreamBatch batch, SyncState state, bool isWarningDue, CancellationToken stop)
+    {
         await target.CommitAsync(batch, stop).ConfigureAwait(false);
+        if (isWarningDue)
+        {
+            IEnumerable<TableName> tables = state.Tables.Values.Where(table => !table.IsDropped && !state.IsDumpOnly)
+                .Select(table => table.Target).Distinct();
+            Warnings = await target.GetWarningsAsync(tables, stop).ConfigureAwait(false);
+            _warnedAt = setting.Time.GetTimestamp();
+        }
+    }
 
     private DownstreamBatch NextBatch(SyncState state)
     {

@@ -11,6 +11,8 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
     private readonly RateWindow _bytes = new();
     private ImmutableSortedDictionary<TableName, SyncTable> _shown =
         ImmutableSortedDictionary<TableName, SyncTable>.Empty;
+    private ImmutableSortedSet<TableName> _uncopied = [];
+    private ImmutableArray<string> _uncopiedWarning = [];
     private SyncUnit _unit;
     private long _measuredAt;
     private long _currentAt;
@@ -35,7 +37,7 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
         };
     }
 
-    public void Show(SyncState state, SourceProgress progress, EventPump pump, string? neededFrom, long unmatched)
+    public void Show(SyncState state, SourceProgress progress, EventPump pump, CheckpointWriter writer, long unmatched)
     {
         bool keepsBytes = progress.BytesKnown is 0 && state.Unit is SyncUnit.Finished;
         (long done, long known) =
@@ -50,13 +52,18 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
         _currentAt = isCaughtUp ? setting.Time.GetUtcNow().ToUnixTimeMilliseconds()
             : isParked && _currentAt > 0 ? _currentAt
             : Math.Max(_currentAt, state.LastEventAt);
-        ImmutableArray<string> warnings = [.. progress.Warnings.Take(Limits.SourceWarnings)];
+        ImmutableArray<string> warnings =
+        [
+            .. UncopiedWarning(state),
+            .. writer.Warnings.Take(Limits.SourceWarnings),
+            .. progress.Warnings.Take(Limits.SourceWarnings),
+        ];
         RunnerStatus next = _status with
         {
             Unit = state.Unit is SyncUnit.Dump || state.IsDumpOnly ? "dump"
                 : state.Unit is SyncUnit.Load ? "load" : "sync",
             Position = $"{state.Cursor}",
-            NeededFrom = neededFrom,
+            NeededFrom = writer.NeededFrom,
             Events = state.Events,
             Rows = state.Rows,
             BytesDone = done,
@@ -89,6 +96,17 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
         }
 
         _status = next;
+    }
+
+    private ImmutableArray<string> UncopiedWarning(SyncState state)
+    {
+        if (!ReferenceEquals(_uncopied, state.Uncopied))
+        {
+            _uncopied = state.Uncopied;
+            _uncopiedWarning = AddedTables.Warning(_uncopied) is { } text ? [text] : [];
+        }
+
+        return _uncopiedWarning;
     }
 
     private void ClearRates()

@@ -101,8 +101,7 @@ internal sealed class SubtaskRunner(
         {
             _pump ??= await ConnectAsync(stop).ConfigureAwait(false);
             StepOutcome outcome = await call(_pump).ConfigureAwait(false);
-            _board.Show(
-                State, _source!.GetProgress(), _pump, _writer!.NeededFrom, _unmatchedBefore + _writer.UnmatchedRows);
+            _board.Show(State, _source!.GetProgress(), _pump, _writer!, _unmatchedBefore + _writer!.UnmatchedRows);
             isDone = true;
             return outcome;
         }

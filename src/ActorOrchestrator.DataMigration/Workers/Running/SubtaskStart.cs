@@ -39,7 +39,8 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
     {
         SyncStep step = stored is null || stored.Life < _config.Life || (stored.IsDumpOnly && !IsDumpOnly)
             ? await BeginAsync(stop).ConfigureAwait(false)
-            : await ResumeAsync(stored, stop).ConfigureAwait(false);
+            : await NoteAddedAsync(stored, await ResumeAsync(stored, stop).ConfigureAwait(false), stop)
+                .ConfigureAwait(false);
         bool isEarly = CreatesLate && step.State.Unit is SyncUnit.Dump;
         step = new SyncStep(step.State with { IsDumpOnly = IsDumpOnly })
         {
@@ -69,10 +70,49 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
         return step with { State = step.State with { CopyEpoch = setting.Epoch } };
     }
 
-    private SyncStep First(SyncUnit unit, LogPosition place, IReadOnlyDictionary<TableName, TableDefinition> tables) =>
-        core.WithDatabases(
+    private SyncStep First(SyncUnit unit, LogPosition place, IReadOnlyDictionary<TableName, TableDefinition> tables)
+    {
+        SyncStep step = core.WithDatabases(
             core.Begin(unit, place, tables.Select(table => KeyValuePair.Create(table.Key, table.Value.Schema))),
             source.Databases);
+        return step with { State = step.State with { Selection = AddedTables.SelectionOf(_config) } };
+    }
+
+    /// <summary>Notes the tables that the rules of today move without their earlier rows.</summary>
+    private async ValueTask<SyncStep> NoteAddedAsync(SyncState stored, SyncStep resumed, CancellationToken stop)
+    {
+        SyncState state = resumed.State;
+        string selection = AddedTables.SelectionOf(_config);
+        bool isCopying = state.Unit is SyncUnit.Dump or SyncUnit.Load;
+        bool isUntouched = isCopying && state.Cursor == LogPosition.Start;
+
+        // The copy of a server has the tables of its time; that of an event log has all.
+        LogPosition? place = null;
+        if (state.Unit is SyncUnit.Sync)
+        {
+            place = stored.Cursor;
+        }
+        else if (isCopying && _config.Mode is TaskMode.All)
+        {
+            place = Copy?.Position;
+        }
+
+        IEnumerable<TableName> upstream = [];
+        if (setting.IsEventLog && (isUntouched || state.Selection is null))
+        {
+            // It misses nothing, or an upgrade would have the whole log read again.
+            state = state with { Selection = selection };
+        }
+        else if (place is { } at && !selection.Is(state.Selection ?? ""))
+        {
+            upstream = (await source.GetTablesAsync(at, stop).ConfigureAwait(false)).Keys;
+            state = state with { Selection = selection };
+        }
+
+        // A route that changes before the first row is loaded leaves none behind.
+        SyncState before = isUntouched ? state : stored;
+        return resumed with { State = state with { Uncopied = AddedTables.Find(before, state, upstream, core.Moves) } };
+    }
 
     private async ValueTask<SyncStep> ResumeAsync(SyncState stored, CancellationToken stop)
     {

@@ -75,7 +75,9 @@ internal sealed class MissingValues
             if (_text is null)
             {
                 row[_at] = ColumnValue.WithoutRow(_column, time);
-                return null;
+                return time is 0 && _column.Default is { IsExpression: true, Text: DefaultValue.Now }
+                    ? $"{Quoted.Write(_column.Name)} defaults to CURRENT_TIMESTAMP, but the event has no time (\"ts\")."
+                    : null;
             }
 
             string problem = _problem;

@@ -125,7 +125,7 @@ internal sealed partial class SyncCore
             case DdlKind.AlterTable:
                 return Alter(state, after, ddl, name, origin);
             case DdlKind.DropTable when after.Tables.GetValueOrDefault(name) is not { IsDropped: false }:
-                return new SyncStep(after);
+                return new SyncStep(after with { Uncopied = after.Uncopied.Remove(name) });
             case DdlKind.DropTable or DdlKind.DropSchema:
                 return new(Tracking.Drop(after, name, ddl.End)) { Ddls = Changes([part], target, ddl, IsSharded) };
             case DdlKind.TruncateTable:

@@ -9,6 +9,7 @@ namespace ActorOrchestrator.DataMigration.Workers.Sync;
 internal static class SyncNotes
 {
     private const string Whole = "state";
+    private const string Uncopied = "uncopied";
     private const string Table = "table/";
 
     /// <returns>Null if there are none.</returns>
@@ -22,6 +23,9 @@ internal static class SyncNotes
         return JsonSerializer.Deserialize(whole, SyncJson.Default.SyncState)! with
         {
             Memory = DdlMemory.Read(notes),
+            Uncopied = notes.TryGetValue(Uncopied, out string? names)
+                ? [.. JsonSerializer.Deserialize(names, SyncJson.Default.TableNameArray)!]
+                : ImmutableSortedSet<TableName>.Empty,
             Tables = notes.Where(note => note.Key.StartsWith(Table, StringComparison.Ordinal))
                 .ToImmutableSortedDictionary(
                 note => TableName.Parse(note.Key[Table.Length..]),
@@ -50,6 +54,12 @@ internal static class SyncNotes
                 .Select(name => KeyValuePair.Create($"{Table}{name}", (string?)null)) ?? []);
         }
 
+        if (!ReferenceEquals(stored?.Uncopied ?? ImmutableSortedSet<TableName>.Empty, now.Uncopied))
+        {
+            string names = JsonSerializer.Serialize([.. now.Uncopied], SyncJson.Default.TableNameArray);
+            notes.Add(new(Uncopied, now.Uncopied.IsEmpty ? null : names));
+        }
+
         notes.AddRange(now.Memory.ChangesSince(stored?.Memory ?? DdlMemory.Empty));
         return notes.DrainToImmutable();
     }
@@ -64,6 +74,7 @@ internal static class SyncNotes
 [JsonSerializable(typeof(SyncState))]
 [JsonSerializable(typeof(SyncTable))]
 [JsonSerializable(typeof(GhostRun))]
+[JsonSerializable(typeof(TableName[]))]
 internal sealed partial class SyncJson : JsonSerializerContext;
 
 /// <summary>A schema in JSON is its CREATE TABLE statement.</summary>

@@ -38,6 +38,14 @@ internal sealed record SyncState(
     /// <summary>Forced schemas that it has taken, by their revisions.</summary>
     public ImmutableArray<long> Forced { get => field.IsDefault ? [] : field; init; }
 
+    /// <summary>A digest of the rules that have chosen <see cref="Tables"/>; null in notes of earlier versions.
+    /// </summary>
+    public string? Selection { get; init; }
+
+    /// <summary>Upstream tables that are moved without their earlier rows. They have a note of their own.</summary>
+    [JsonIgnore]
+    public ImmutableSortedSet<TableName> Uncopied { get => field ?? ImmutableSortedSet<TableName>.Empty; init; }
+
     /// <summary>Which life of the task this is.</summary>
     public long Life { get; init; }
 

@@ -36,6 +36,42 @@ public sealed class CorrectedTaskTests
     }
 
     [Fact]
+    public async Task A_table_that_is_admitted_later_is_named_by_every_runner_until_it_is_excluded_again()
+    {
+        var rig = new RunnerRig();
+        var without = new BlockAllowList { IgnoreTables = [new TableRule("*", "other")] };
+        rig.Config = rig.Config with { Filter = without };
+        rig.Log(Insert("shard_1.other", 1, "x"), Insert("shard_1.t_1", 1, "x"));
+        Assert.Empty(await WarningsAsync(rig, epoch: 1));
+
+        rig.Config = rig.Config with { Filter = new BlockAllowList() };
+        string warning = Assert.Single(await WarningsAsync(rig, epoch: 2));
+        rig.Log(Insert("shard_1.other", 2, "y"));
+
+        Assert.Contains("earlier rows of `shard_1`.`other`. ", warning, StringComparison.Ordinal);
+        Assert.Equal(warning, Assert.Single(await WarningsAsync(rig, epoch: 3)));
+        Assert.Equal(warning, Assert.Single(await WarningsAsync(rig, epoch: 4)));
+        rig.Config = rig.Config with { Filter = without };
+        Assert.Empty(await WarningsAsync(rig, epoch: 5));
+    }
+
+    [Fact]
+    public async Task A_table_with_another_route_is_named_until_it_is_dropped()
+    {
+        var rig = new RunnerRig();
+        rig.Log(Insert("shard_1.other", 1, "x"));
+        await WorkAsync(rig.Runner());
+
+        rig.Config = rig.Config with { Routes = [.. Merge, new RouteRule("shard_1", "other", "db", "elsewhere")] };
+
+        Assert.Contains("`other`", Assert.Single(await WarningsAsync(rig, epoch: 2)), StringComparison.Ordinal);
+        rig.Log(Ddl("DROP TABLE other"));
+        Assert.Empty(await WarningsAsync(rig, epoch: 3));
+        rig.Log(Ddl("CREATE TABLE other (id INT PRIMARY KEY)"));
+        Assert.Empty(await WarningsAsync(rig, epoch: 4));
+    }
+
+    [Fact]
     public async Task A_shard_that_waits_for_a_lock_of_the_wrong_target_comes_to_its_DDL_again()
     {
         var rig = new RunnerRig(ShardMode.Pessimistic);
@@ -162,5 +198,12 @@ public sealed class CorrectedTaskTests
 
         Assert.Equal(isUpdatable, why is null);
         Assert.DoesNotContain("--remove-meta", why ?? "", StringComparison.Ordinal);
+    }
+
+    private static async Task<ImmutableArray<string>> WarningsAsync(RunnerRig rig, long epoch)
+    {
+        await using SubtaskRunner runner = rig.Runner(epoch);
+        Assert.IsType<StepOutcome.Idle>(await WorkAsync(runner));
+        return runner.Status.Warnings;
     }
 }

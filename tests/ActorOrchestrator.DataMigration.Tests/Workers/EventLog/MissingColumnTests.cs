@@ -43,7 +43,22 @@ public sealed class MissingColumnTests
         Assert.EndsWith($",{(behind is "" ? before : behind)}", rows[^1], StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_line_without_a_time_does_not_get_1970_for_the_current_time()
+    {
+        var rig = new RunnerRig();
+        rig.Schema("shard_1.n", "(id INT PRIMARY KEY, at DATETIME DEFAULT CURRENT_TIMESTAMP)");
+        rig.Log("{'table':'shard_1.n','row':{'id':1,'at':'2024-01-02'}}", "{'table':'shard_1.n','row':{'id':2}}");
+
+        var failed = Assert.IsType<StepOutcome.Failed>(await WorkAsync(rig.Runner()));
+
+        Assert.Equal("AO-WRK-4216", failed.Code);
+        Assert.Contains("no time (\"ts\")", failed.Message, StringComparison.Ordinal);
+        Assert.Equal(["1,2024-01-02 00:00:00"], await rig.RowsAsync("shard_1.n"));
+    }
+
     [Theory]
+    [InlineData("DATETIME DEFAULT CURRENT_TIMESTAMP")]
     [InlineData("VARCHAR(40) DEFAULT (UUID())")]
     [InlineData("VARCHAR(40) AS (CONCAT(id, a))")]
     [InlineData("DOUBLE AS (a / 3)")]

@@ -11,6 +11,8 @@ internal sealed class RecordingTarget : ITarget
 
     public Func<DownstreamBatch, Task> BeforeCommit { get; set; } = _ => Task.CompletedTask;
 
+    public ImmutableArray<string> Warnings { get; set; } = [];
+
     public IEnumerable<string> Ids => Batches.SelectMany(batch => batch.Rows).Select(row => row.Values[0]);
 
     public IEnumerable<string> Ddls => Batches.SelectMany(batch => batch.Ddls).Select(ddl => ddl.Sql);
@@ -24,6 +26,9 @@ internal sealed class RecordingTarget : ITarget
         Batches.Add(batch);
         Checkpoint = Checkpoint.After(batch);
     }
+
+    public ValueTask<ImmutableArray<string>> GetWarningsAsync(
+        IEnumerable<TableName> tables, CancellationToken cancellationToken) => new(Warnings);
 
     public ValueTask DisposeAsync() => default;
 }

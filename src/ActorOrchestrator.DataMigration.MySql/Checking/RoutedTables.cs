@@ -1,0 +1,42 @@
+using ActorOrchestrator.DataMigration.Configuration;
+
+namespace ActorOrchestrator.DataMigration.MySql.Checking;
+
+/// <summary>The tables of a source, and where its subtask sends them. Pure.</summary>
+/// <param name="config">The subtask.</param>
+/// <param name="all">All that the account can see.</param>
+internal sealed class RoutedTables(SubtaskConfig config, ImmutableArray<TableName> all)
+{
+    private readonly TableRouter _router = TableRouter.Of(config);
+
+    public SubtaskConfig Config => config;
+
+    public ImmutableArray<TableName> All => all;
+
+    public IEnumerable<TableName> Moved => all.Where(name => TargetOf(name) is not null);
+
+    /// <returns>Null if it is not moved. A source that is a target itself has checkpoints, which never are.</returns>
+    /// <exception cref="RouteException">It would go to two places.</exception>
+    public TableName? TargetOf(TableName table) =>
+        config.To.Server is not null && table.Schema.Equals(config.MetaSchema, StringComparison.OrdinalIgnoreCase)
+            ? null
+            : _router.Route(table);
+
+    /// <summary>The tables that an earlier form of the subtask has left out, or has sent elsewhere.</summary>
+    public IEnumerable<TableName> AddedSince(SubtaskConfig earlier)
+    {
+        var before = new RoutedTables(earlier, all);
+        return Moved.Where(name =>
+        {
+            try
+            {
+                return before.TargetOf(name) != TargetOf(name);
+            }
+            catch (RouteException)
+            {
+                // Its routes contradicted each other, which has stopped the subtask before the table's first event.
+                return false;
+            }
+        });
+    }
+}

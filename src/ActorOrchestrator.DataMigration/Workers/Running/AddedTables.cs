@@ -1,0 +1,65 @@
+using System.Security.Cryptography;
+using System.Text;
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Workers.Sync;
+
+namespace ActorOrchestrator.DataMigration.Workers.Running;
+
+/// <summary>Finds the tables that a changed task moves without their earlier rows. Pure.</summary>
+/// <remarks>A checkpoint has a digest of the rules that chose its tables. A runner whose rules have another one asks
+/// its source once for the tables at the checkpoint: those that the checkpoint lacks were left out until now. They are
+/// stored with it, so every later runner warns of them, whichever command has changed the rules.</remarks>
+internal static class AddedTables
+{
+    private const int MaxNamed = 10;
+
+    /// <summary>A digest of the rules that say which tables are moved.</summary>
+    public static string SelectionOf(SubtaskConfig config)
+    {
+        (BlockAllowList list, SubtaskSettings settings) = (config.Filter, config.Settings);
+        IEnumerable<string>[] parts =
+        [
+            [$"{config.Matching}"], list.DoDbs, list.IgnoreDbs, Texts(list.DoTables), Texts(list.IgnoreTables),
+            settings.OnlineDdl ? settings.ShadowTableRules.Concat(settings.TrashTableRules) : [],
+        ];
+        string text = string.Join('\n', parts.Select(part => string.Join(',', part.Select(Quoted.Write))));
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)).AsSpan(0, 8));
+
+        static IEnumerable<string> Texts(ImmutableArray<TableRule> rules) =>
+            rules.SelectMany(rule => new[] { rule.DbName, rule.TblName });
+    }
+
+    /// <param name="stored">The state of the checkpoint.</param>
+    /// <param name="resumed">The same under the rules of today.</param>
+    /// <param name="upstream">The source's tables at the checkpoint; none if the selection is the same.</param>
+    /// <param name="moves">Whether the rules of today move a table.</param>
+    /// <returns>The set of <paramref name="resumed"/> itself if nothing has changed.</returns>
+    public static ImmutableSortedSet<TableName> Find(
+        SyncState stored, SyncState resumed, IEnumerable<TableName> upstream, Func<TableName, bool> moves)
+    {
+        IEnumerable<TableName> admitted = upstream.Where(
+            name => moves(name) && !stored.Tables.ContainsKey(KnownTables.Find(stored.Tables, name)));
+
+        // The rows that a table has sent stay at the target that it had.
+        IEnumerable<TableName> rerouted =
+            from table in resumed.Tables
+            where !table.Value.IsDropped && stored.Tables.TryGetValue(table.Key, out SyncTable? old)
+                && old.Target != table.Value.Target
+            select table.Key;
+        return resumed.Uncopied.Except(resumed.Uncopied.Where(name => !moves(name))).Union(admitted).Union(rerouted);
+    }
+
+    /// <returns>Null if there are none.</returns>
+    public static string? Warning(IReadOnlyCollection<TableName> tables)
+    {
+        if (tables.Count is 0)
+        {
+            return null;
+        }
+
+        string more = tables.Count > MaxNamed ? $" and {tables.Count - MaxNamed} more" : "";
+        return $"The target is incomplete: it lacks the earlier rows of {string.Join(", ", tables.Take(MaxNamed))}"
+            + $"{more}. Tables that a task is given later, or that get another route, are not copied; only their "
+            + "changes are moved. To copy them, give them a task of their own, or start this one with --remove-meta.";
+    }
+}
