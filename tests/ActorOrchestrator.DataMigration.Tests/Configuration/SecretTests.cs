@@ -39,7 +39,6 @@ public sealed class SecretTests : IDisposable
     [InlineData("password: !!str 0123", "0123")]
     [InlineData("password: null", null)]
     [InlineData("password: ~, password-env: PW", "from the shell")]
-    [InlineData("user: &same 'u', password: *same", "u")]
     [InlineData($"password: {OfDmctl}", "a password of two blocks")]
     public void A_password_comes_from_where_the_file_says(string field, string? password) =>
         Assert.Equal(password, Read(field, Key).Value!.From.Server!.Password?.Reveal());
@@ -95,6 +94,12 @@ public sealed class SecretTests : IDisposable
     public void A_password_that_is_left_empty_is_none(string typed) => Assert.Null(
         SourceFile.Read($"source-id: s\nfrom:\n  host: db\n  password: {typed}\n  user: u\n", "s.yaml")
             .Value!.From.Server!.Password);
+
+    [Fact]
+    public void A_password_can_be_an_alias() => Assert.Equal(
+        "u",
+        SourceFile.Read("source-id: s\nfrom:\n  host: db\n  user: &same u\n  password: *same\n", "s.yaml")
+            .Value!.From.Server!.Password!.Reveal());
 
     [Fact]
     public void A_password_of_dmctl_with_another_key_is_kept_and_explained()
