@@ -1,13 +1,12 @@
+using System.Text.RegularExpressions;
+
 namespace ActorOrchestrator.ChangeCapture.Files;
 
 /// <summary>Tells which headers of a web hook may be stored as they are written. Receivers give their credentials any
-/// name, so a header counts as a secret unless it is known to be harmless. Pure.</summary>
-internal static class HookHeaders
+/// name, so the value counts too. A label stays accepted under any other name, as files have always had them. Pure.
+/// </summary>
+internal static partial class HookHeaders
 {
-    /// <summary>A word or a number this short is a label, not a generated credential.</summary>
-    private const int MaxLabelLetters = 10;
-    private const int MaxLabelDigits = 4;
-
     private static readonly ImmutableArray<string> SecretParts =
         ["auth", "key", "token", "secret", "pass", "pwd", "sig", "cred", "session", "cookie", "jwt", "bearer", "hmac"];
 
@@ -18,6 +17,11 @@ internal static class HookHeaders
         "connection", "type", "format", "version", "source", "sender", "tenant", "team", "env", "environment", "stage",
         "region", "cluster", "app", "application", "service", "feed", "topic", "event", "name", "priority");
 
+    /// <summary>Eight letters and digits mixed, or more of either than a word or a date has.</summary>
+    [GeneratedRegex(
+        "(?=[A-Za-z0-9]{8})[A-Za-z]*[0-9]+[A-Za-z]|[A-Za-z0-9]{16}|[0-9]{9}", RegexOptions.ExplicitCapture, 10_000)]
+    private static partial Regex Generated { get; }
+
     public static bool IsHarmless(string name, string value)
     {
         if (SecretParts.Any(part => name.Contains(part, StringComparison.OrdinalIgnoreCase)))
@@ -25,8 +29,6 @@ internal static class HookHeaders
             return false;
         }
 
-        return HarmlessEndings.Contains(name.Split('-', '_')[^1])
-            || (value.Length <= MaxLabelLetters && value.All(char.IsAsciiLetterLower))
-            || (value.Length <= MaxLabelDigits && value.All(char.IsAsciiDigit));
+        return HarmlessEndings.Contains(name.Split('-', '_')[^1]) || !Generated.IsMatch(value);
     }
 }

@@ -25,8 +25,7 @@ internal static partial class SourceTables
     public static async Task<ImmutableDictionary<QualifiedName, SourceTable>> ReadAsync(
         SqlSession session, Func<QualifiedName, bool> reads, QualifiedName? only, CancellationToken stop)
     {
-        Dictionary<QualifiedName, SourceTable> tables =
-            (await session.TablesAsync(reads, stop, only).ConfigureAwait(false))
+        var tables = (await session.TablesAsync(reads, stop, only).ConfigureAwait(false))
             .ToDictionary(table => table.Name, table => new SourceTable(table.IsVersioned));
         foreach (string schema in tables.Keys.Select(name => name.Schema).Distinct(StringComparer.Ordinal).ToArray())
         {

@@ -65,8 +65,10 @@ public sealed class FeedSecretTests : IDisposable
     [InlineData("X-Shop: 4f9c2e7a1b", false)]
     [InlineData("X-Shop: '${env:A}'", true)]
     [InlineData("X-Shop: berlin", true)]
+    [InlineData("X-Sent-By: Billing Backend-2", true)]
+    [InlineData("X-Since: 2024-06-01", true)]
     [InlineData("User-Agent: Shop/1.2", true)]
-    public void A_header_is_a_secret_unless_it_is_known_to_be_harmless(string header, bool isAccepted) =>
+    public void A_header_is_a_secret_by_its_name_or_by_a_value_that_looks_generated(string header, bool isAccepted) =>
         Assert.Equal(isAccepted, Record.Exception(() => FeedDefinition.Parse(Feed("", header))) is null);
 
     [Fact]
