@@ -24,6 +24,10 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
     public static readonly Need MySql =
         FromConda("NeedsMySql", "MySQL 8.4", "mysql", "mysqld", "mysql-server=8.4", "mysql-client=8.4");
 
+    /// <summary>The first has another default collation and implicit TIMESTAMPs, the second other table maps.</summary>
+    public static readonly ImmutableArray<Need> MySqlReleases =
+        [MySqlRelease("5.7", "mysql"), MySqlRelease("8.0.20", "mysql-server"), MySqlRelease("9", "mysql-server")];
+
     public static readonly Need KubeApiServer = FromConda(
         "NeedsKubeApiServer", "kube-apiserver 1.34", "kubernetes", "kube-apiserver", "kubernetes-server=1.34");
 
@@ -41,18 +45,21 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
 
     public static readonly Need Node = new("NeedsNode", "Node.js 20.19 or later", ["nodejs", "npm"], HasNode);
 
-    /// <summary>Those of this platform. The test of kube-apiserver is compiled only where conda-forge has it.
-    /// </summary>
+    /// <summary>Those of this platform. The tests of kube-apiserver and of MySQL's releases are compiled only where
+    /// conda-forge has them.</summary>
     public static readonly ImmutableArray<Need> All =
     [
         Etcd, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni,
         .. OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture is Architecture.X64
-            ? [KubeApiServer]
+            ? [KubeApiServer, .. MySqlReleases]
             : Array.Empty<Need>(),
     ];
 
     /// <summary>How conda-forge installs it, if Debian lacks it.</summary>
     public CondaPackages? Conda { get; init; }
+
+    /// <summary>Whether only slow tests use it, whichever project asks for it.</summary>
+    public bool IsSlow { get; init; }
 
     /// <summary>The variable that names the program, if it is set. Installing a package would not help then.</summary>
     public string? ChosenBy { get; init; }
@@ -67,6 +74,12 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
         new(property, name, [], () => Exists(Path.Combine(Cache, folder, "bin", program)))
         {
             Conda = new(Path.Combine(Cache, folder), program, packages),
+        };
+
+    private static Need MySqlRelease(string release, string package) =>
+        FromConda("NeedsMySqlReleases", $"MySQL {release}", $"mysql-{release}", "mysqld", $"{package}={release}") with
+        {
+            IsSlow = true,
         };
 
     private static bool HasPostgreSql() => Exists("initdb") || (Directory.Exists("/usr/lib/postgresql")

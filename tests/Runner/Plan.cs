@@ -24,7 +24,8 @@ internal sealed record Plan(ImmutableArray<Job> Jobs, ImmutableArray<string> Not
 
             string[] missing = selection.IsUnit
                 ? []
-                : [.. project.Needs.Where(need => !need.IsInstalled()).Select(need => need.Name)];
+                : [.. project.Needs.Where(need => (selection.IsSlow || !need.IsSlow) && !need.IsInstalled())
+                    .Select(need => need.Name)];
             if (missing is [])
             {
                 plan = plan with { Jobs = plan.Jobs.Add(new Job(project, selection.ExpressionFor(project))) };

@@ -33,9 +33,10 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
         _ => !project.IsSlow || Filter is not null,
     };
 
-    /// <summary>What is installed for a project before a run. That of a slow project waits for <c>--slow</c>, also if
-    /// a filter might find a test in it.</summary>
-    public IEnumerable<Need> NeedsOf(TestProject project) => IsUnit || (project.IsSlow && !IsSlow) ? [] : project.Needs;
+    /// <summary>What is installed for a project before a run. That of slow tests waits for <c>--slow</c>, also if a
+    /// filter might find one of them.</summary>
+    public IEnumerable<Need> NeedsOf(TestProject project) =>
+        IsUnit || (project.IsSlow && !IsSlow) ? [] : project.Needs.Where(need => IsSlow || !need.IsSlow);
 
     /// <summary>The expression that selects in a project; null selects all.</summary>
     /// <remarks>The expressions for no option and for <c>--slow</c> are each other's negation, so no test is in

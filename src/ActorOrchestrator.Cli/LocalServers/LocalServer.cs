@@ -60,6 +60,14 @@ internal sealed class LocalServer : IAsyncDisposable
             kind is ServerKind.MariaDb
                 ? "MariaDB is not installed: type sudo apt-get install mariadb-server."
                 : "MySQL is not installed: install micromamba, then type ./build.sh install.");
+        return await StartAsync(program, time, flags, cancellation);
+    }
+
+    /// <summary>The same for a certain release.</summary>
+    /// <exception cref="InvalidOperationException">It does not start.</exception>
+    public static async Task<LocalServer> StartAsync(
+        ServerProgram program, TimeProvider time, string[] flags, CancellationToken cancellation = default)
+    {
         var server = new LocalServer(program, time, flags);
         try
         {
@@ -80,9 +88,10 @@ internal sealed class LocalServer : IAsyncDisposable
         await StopAsync(cancellation);
         string port = Port.ToString(CultureInfo.InvariantCulture);
         string[] gtids = Kind is ServerKind.MySql ? ["--gtid-mode=ON", "--enforce-gtid-consistency=ON"] : [];
+        string[] zone = _program.SystemZone is { } name ? ["env", $"TZ={name}"] : [];
         _process = new GuardedProcess(Folder,
         [
-            _program.Executable, .. _program.Flags, $"--datadir={DataFolder}", $"--tmpdir={Folder}",
+            .. zone, _program.Executable, .. _program.Flags, $"--datadir={DataFolder}", $"--tmpdir={Folder}",
             $"--socket={SocketPath}", $"--pid-file={Folder}/pid", $"--init-file={Folder}/init.sql",
             $"--bind-address={Host}", $"--port={port}", $"--server-id={port}", "--log-bin=binlog",
             "--binlog-format=ROW", .. gtids, .. _flags, .. flags ?? [],

@@ -12,10 +12,16 @@ internal enum ServerKind
 }
 
 /// <summary>A database server that is installed on this machine.</summary>
-internal sealed record ServerProgram(ServerKind Kind, string Executable)
+/// <param name="Kind">Which.</param>
+/// <param name="Executable">Its path.</param>
+/// <param name="Release">Of a MySQL other than 8.4, such as <c>5.7</c>; else null.</param>
+internal sealed record ServerProgram(ServerKind Kind, string Executable, string? Release = null)
 {
     private static readonly string Cache = Path.Combine(
         Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache", "actororchestrator");
+
+    /// <summary>The <c>TZ</c> that it runs with; null for that of this process.</summary>
+    public string? SystemZone { get; init; }
 
     /// <summary>Small and quick: commits survive a kill of the process, but not a power cut.</summary>
     public ImmutableArray<string> Flags =>
@@ -24,17 +30,25 @@ internal sealed record ServerProgram(ServerKind Kind, string Executable)
         "--innodb-flush-log-at-trx-commit=2", "--innodb-flush-method=nosync", "--innodb-doublewrite=0",
         "--sync-binlog=0", "--performance-schema=OFF", "--max-allowed-packet=64M", "--character-set-server=utf8mb4",
         .. Environment.IsPrivilegedProcess ? ["--user=root"] : Array.Empty<string>(),
-        .. Kind is ServerKind.MariaDb
-            ? ["--innodb-log-file-size=32M", "--debug-no-sync", "--key-buffer-size=1M"]
-            : new[] { "--innodb-redo-log-capacity=32M", "--mysqlx=OFF", "--innodb-log-writer-threads=OFF" },
+        .. OwnFlags,
     ];
 
+    private string[] OwnFlags => (Kind, Release) switch
+    {
+        (ServerKind.MariaDb, _) => ["--innodb-log-file-size=32M", "--debug-no-sync", "--key-buffer-size=1M"],
+        (_, "5.7") => ["--innodb-log-file-size=8M"],
+        (_, "8.0.20") => ["--innodb-log-file-size=8M", "--mysqlx=OFF"],
+        _ => ["--innodb-redo-log-capacity=32M", "--mysqlx=OFF", "--innodb-log-writer-threads=OFF"],
+    };
+
     /// <summary>The installed program, or null. Servers are started by <c>sh</c>, so Windows has none.</summary>
-    public static ServerProgram? Find(ServerKind kind)
+    public static ServerProgram? Find(ServerKind kind, string? release = null)
     {
         // Not mysqld of the PATH: that is often MariaDB under its former name.
-        string? path = kind is ServerKind.MariaDb ? OnPath("mariadbd") : Path.Combine(Cache, "mysql", "bin", "mysqld");
-        return File.Exists(path) && !OperatingSystem.IsWindows() ? new ServerProgram(kind, path) : null;
+        string? path = kind is ServerKind.MariaDb
+            ? OnPath("mariadbd")
+            : Path.Combine(Cache, release is null ? "mysql" : $"mysql-{release}", "bin", "mysqld");
+        return File.Exists(path) && !OperatingSystem.IsWindows() ? new ServerProgram(kind, path, release) : null;
     }
 
     /// <summary>Fills a data folder from a template, which is initialized once for each version.</summary>

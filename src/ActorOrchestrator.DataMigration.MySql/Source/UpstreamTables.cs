@@ -55,11 +55,19 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         ImmutableArray<UpstreamTable> tables, CancellationToken stop)
     {
         Dictionary<TableName, TableDefinition> definitions = [];
+
+        // Before 8.0 a definition does not name this collation, and the target's may be another one.
+        const string Utf8 = "SELECT DEFAULT_COLLATE_NAME FROM information_schema.CHARACTER_SETS "
+            + "WHERE CHARACTER_SET_NAME = 'utf8mb4'";
+        var session = new DdlSession
+        {
+            Utf8Collation = (await connection.RunAsync(Utf8, stop).ConfigureAwait(false))[0][0],
+        };
         foreach (UpstreamTable table in tables)
         {
             List<string[]> shown = await connection.RunAsync($"SHOW CREATE TABLE {table.Name}", stop)
                 .ConfigureAwait(false);
-            definitions[table.Name] = Parse(table.Name, shown[0][1]);
+            definitions[table.Name] = Parse(table.Name, shown[0][1], session);
         }
 
         if (tables.IsEmpty)
@@ -111,7 +119,7 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         return rows.Select(row => new TableName(row[0], ""));
     }
 
-    private TableDefinition Parse(TableName table, string sql)
+    private TableDefinition Parse(TableName table, string sql, DdlSession session)
     {
         bool hasCascade = new LoggedStatement(sql, table.Schema).HasCascade;
         CanBeFollowed &= !hasCascade || scope.Config.Settings.AllowCascades;
@@ -122,7 +130,7 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
 
         try
         {
-            var definition = TableDefinition.Parse(sql);
+            var definition = TableDefinition.Parse(sql, session);
             foreach (ColumnSchema column in definition.Schema.Columns.Where(ColumnCodec.MayHideElements))
             {
                 scope.Warn($"An element of {table}.{Quoted.Write(column.Name)} has a question mark. Servers also show "

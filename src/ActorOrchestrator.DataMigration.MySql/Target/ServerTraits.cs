@@ -24,6 +24,8 @@ internal sealed record ServerTraits(string VersionText, long PacketBytes)
     /// <summary>Whether it knows <c>VALUES (…) AS n</c>. Such a server warns about VALUES(column).</summary>
     public bool HasRowAlias => !IsMariaDb && !IsTiDb && IsAtLeast(new Version(8, 0, 19));
 
+    public bool LacksVectors => !IsTiDb && !IsAtLeast(IsMariaDb ? new Version(11, 7) : new Version(9, 0));
+
     /// <summary>Leaves room for characters of three bytes that are written as hexadecimal digits.</summary>
     public int StatementCharacters => (int)Math.Min(TargetLimits.StatementCharacters, PacketBytes / 8);
 

@@ -49,7 +49,7 @@ internal static class TargetCatalogue
             "AO-TGT-4710",
             "A row has a duplicate key on the target.",
             "Shards use the same keys, the table had rows before, or its collation treats two keys as equal.",
-            "Change the key or delete the row on the target, or set safe-mode: true to replace such rows."),
+            "Change the key or its collation on the target, or delete the row there if it is an old copy."),
         new(
             "AO-TGT-4711",
             "A row does not fit its table on the target.",

@@ -26,12 +26,19 @@ public sealed class TableDefinition
 
     /// <summary>Reads a CREATE TABLE statement in MySQL's syntax.</summary>
     /// <exception cref="RunnerException">AO-DDL-5203, 5204 or 5205: it is unsupported or malformed.</exception>
-    public static TableDefinition Parse(string createTable)
+    public static TableDefinition Parse(string createTable) => Parse(createTable, new DdlSession());
+
+    /// <summary>Its CREATE TABLE statement.</summary>
+    /// <param name="table">The table's name, without quotes.</param>
+    public string ToSql(string table) => TableText.Create(Quoted.Write(table), Schema);
+
+    /// <summary>The same as a certain server means it.</summary>
+    internal static TableDefinition Parse(string createTable, DdlSession session)
     {
         try
         {
             // With a session it is a server's, of which less is let through than of a file's.
-            return new WrittenDdl(createTable, "", new DdlSession(), Charset.Default.Word).Read() is [CreateTable one]
+            return new WrittenDdl(createTable, "", session, Charset.Default.Word).Read() is [CreateTable one]
                 ? new TableDefinition(one.Schema)
                 : throw new DdlException("AO-DDL-5204", $"\"{createTable}\" is not a CREATE TABLE statement.");
         }
@@ -40,8 +47,4 @@ public sealed class TableDefinition
             throw new RunnerException(wrong.Code, wrong.Reason, cause: wrong);
         }
     }
-
-    /// <summary>Its CREATE TABLE statement.</summary>
-    /// <param name="table">The table's name, without quotes.</param>
-    public string ToSql(string table) => TableText.Create(Quoted.Write(table), Schema);
 }

@@ -28,10 +28,14 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
                 + TableText.Of(dialect.Of(database.Charset))).TrimEnd(),
             (CreateTable create, null) => TableText.Create($"{step.Target}", dialect.Of(create.Schema)),
             (_, null) => throw new DdlException("AO-DDL-5205", "there is no such table."),
-            (CreateTable or AlterTable, { } table) => Alter(new TableDraft(TableSchema.Parse(table), dialect), parts),
+            (CreateTable or AlterTable, { } table) => Alter(Draft(table, parts), parts),
             _ => step.Sql[0],
         };
     }
+
+    /// <summary>What a table that exists is to become.</summary>
+    /// <exception cref="DdlException">The step does not fit the table.</exception>
+    public TableDraft Draft(string shown) => Draft(shown, Parts());
 
     /// <summary>Whether an expression uses one of some functions. A column may have the name of one.</summary>
     private static bool Calls(string expression, ImmutableArray<string> functions, TableSchema table)
@@ -65,8 +69,9 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
         }
     }
 
-    private string? Alter(TableDraft draft, DdlStatement[] parts)
+    private TableDraft Draft(string shown, IEnumerable<DdlStatement> parts)
     {
+        var draft = new TableDraft(TableSchema.Parse(shown), dialect);
         foreach (DdlStatement part in parts)
         {
             if (part is CreateTable create)
@@ -79,6 +84,11 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
             }
         }
 
+        return draft;
+    }
+
+    private string? Alter(TableDraft draft, DdlStatement[] parts)
+    {
         // As it was added, and as later parts have left it: the first may have a default that the server lacks.
         IEnumerable<ColumnSchema> added = parts.OfType<AddColumn>().Select(add => add.Definition.Column)
             .Concat(draft.After.Columns)

@@ -54,12 +54,13 @@ internal sealed record DdlStep(
     /// <param name="shown">SHOW CREATE TABLE of the target; null if it does not exist, and for a database.</param>
     /// <param name="isMariaDb">Whether the target is MariaDB.</param>
     /// <param name="hasRows">Whether the table has any.</param>
+    /// <param name="lacksVectors">See <see cref="ServerDialect.LacksVectors"/>.</param>
     /// <exception cref="RunnerException">AO-WRK-4234 or AO-DDL-5154: it cannot be done to this table.</exception>
-    public string? Plan(string? shown, bool isMariaDb, bool hasRows)
+    public string? Plan(string? shown, bool isMariaDb, bool hasRows, bool lacksVectors = false)
     {
         try
         {
-            return new DdlPlan(this, new ServerDialect(isMariaDb), hasRows).For(shown);
+            return new DdlPlan(this, new ServerDialect(isMariaDb, lacksVectors), hasRows).For(shown);
         }
         catch (DdlException wrong)
         {
@@ -74,6 +75,13 @@ internal sealed record DdlStep(
             };
         }
     }
+
+    /// <summary>What the target cannot repeat for rows of another season; null for nothing. Call it after
+    /// <see cref="Plan"/>, which reports a step that does not fit.</summary>
+    public ZoneConversion? Conversion(string? shown, ServerDialect dialect) =>
+        shown is not null && Kind is DdlKind.AlterTable && Origin?.Statements.Any(ZoneConversion.HasSeasons) is true
+            ? ZoneConversion.Of(this, new DdlPlan(this, dialect, hasRows: false).Draft(shown))
+            : null;
 
     private static DdlStatement First(string sql) => new WrittenDdl(sql).Read()[0];
 }

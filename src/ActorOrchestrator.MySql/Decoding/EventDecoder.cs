@@ -78,6 +78,10 @@ internal sealed class EventDecoder(ServerFacts server, BinlogOptions options, Bi
         Transactions.At(header, Position);
         switch (header.Type)
         {
+            case EventType.Format:
+                _rows.Format = LogFormat.Read(body, server.Info.Flavor);
+                Transactions.Pass(Position);
+                break;
             case EventType.TableMap:
                 Transactions.RequireOpen();
                 _rows.Map(body);
@@ -88,7 +92,7 @@ internal sealed class EventDecoder(ServerFacts server, BinlogOptions options, Bi
                 Transactions.Emit(_rows.Rows(header.Type, body));
                 break;
             case EventType.Query or EventType.CompressedQuery or EventType.ExecuteLoad:
-                Transactions.Query(QueryDecoder.Read(header.Type, body, server, options.EventBytesMax));
+                Transactions.Query(QueryDecoder.Read(header.Type, body, server, _rows.Format, options.EventBytesMax));
                 break;
             case EventType.Gtid or EventType.TaggedGtid or EventType.AnonymousGtid or EventType.MariaDbGtid:
                 Transactions.Begin(TransactionStart.Read(header, body));

@@ -5,7 +5,7 @@ using ActorOrchestrator.MySql.Wire;
 namespace ActorOrchestrator.MySql.Decoding;
 
 /// <summary>Adds to columns what <c>binlog_row_metadata</c> logs. A field lists only the columns it is about.</summary>
-internal sealed class OptionalMetadata(TableColumn[] columns, ServerFacts server)
+internal sealed class OptionalMetadata(TableColumn[] columns, ServerFacts server, LogFormat format)
 {
     private enum Field
     {
@@ -45,7 +45,7 @@ internal sealed class OptionalMetadata(TableColumn[] columns, ServerFacts server
     private bool IsAbout(Field field, BinlogType type) => field switch
     {
         Field.Signs => type is (>= BinlogType.TinyInt and <= BinlogType.Double) or BinlogType.BigInt
-            or BinlogType.MediumInt or BinlogType.Decimal or BinlogType.Year,
+            or BinlogType.MediumInt or BinlogType.Decimal || (type is BinlogType.Year && format.HasSignOfYear),
         Field.DefaultCollation or Field.Collations => type is BinlogType.Char or BinlogType.VarChar or BinlogType.Blob
             or BinlogType.CompressedBlob or BinlogType.CompressedVarChar or BinlogType.Vector
             || (type == BinlogType.Geometry && server.Info.Flavor == ServerFlavor.MariaDb),

@@ -9,6 +9,7 @@ namespace ActorOrchestrator.MySql.Decoding;
 /// <summary>Reads a statement and the status variables of its session.</summary>
 internal static class QueryDecoder
 {
+    private const long MariaDbExplicitDefaults = 1 << 24;
     private const long NoForeignKeyChecks = 1 << 26;
     private const int AlterStarts = 2;
     private const int AlterCommits = 4;
@@ -46,13 +47,16 @@ internal static class QueryDecoder
         Invoker = 11,
         UpdatedSchemas = 12,
         Microseconds = 13,
+        ExplicitDefaults = 16,
+        Xid = 17,
+        Utf8Collation = 18,
         MariaDbMicroseconds = 128,
         MariaDbXid = 129,
         AlterPhase = 130,
         DefaultCollations = 131,
     }
 
-    public static QueryEvent Read(EventType type, ByteReader body, ServerFacts server, int bytesMax)
+    public static QueryEvent Read(EventType type, ByteReader body, ServerFacts server, LogFormat format, int bytesMax)
     {
         body.Take(8);
         (int schemaBytes, int error, long statusBytes) = (body.Byte(), (int)body.Little(2), body.Little(2));
@@ -66,10 +70,10 @@ internal static class QueryDecoder
             return Begin;
         }
 
-        var query = new QueryEvent(schema, "") { SqlBytes = sql, ErrorCode = error };
+        QueryEvent query = new(schema, "") { SqlBytes = sql, ErrorCode = error, Utf8Collation = format.Utf8Collation };
         while (!status.IsEmpty)
         {
-            query = ReadStatus(query, ref status);
+            query = ReadStatus(query, ref status, format);
         }
 
         CharacterSet? set = server.Collations.GetValueOrDefault(query.ClientCollation ?? 0);
@@ -88,13 +92,23 @@ internal static class QueryDecoder
         return query with { ChangesRows = Statements.ChangesRows(query) };
     }
 
-    private static QueryEvent ReadStatus(QueryEvent query, ref ByteReader status)
+    private static QueryEvent ReadStatus(QueryEvent query, ref ByteReader status, LogFormat format)
     {
         var code = (Status)status.Byte();
         switch (code)
         {
             case Status.Flags:
-                return query with { ForeignKeyChecks = (status.Little(4) & NoForeignKeyChecks) == 0 };
+                long flags = status.Little(4);
+                return query with
+                {
+                    ForeignKeyChecks = (flags & NoForeignKeyChecks) == 0,
+                    ExplicitDefaultsForTimestamp =
+                        format.HasTimestampFlag ? (flags & MariaDbExplicitDefaults) != 0 : null,
+                };
+            case Status.ExplicitDefaults:
+                return query with { ExplicitDefaultsForTimestamp = status.Byte() != 0 };
+            case Status.Utf8Collation:
+                return query with { Utf8Collation = (int)status.Little(2) };
             case Status.SqlMode:
                 return query with { SqlMode = (ulong)status.Little(8) };
             case Status.Collations:
@@ -129,7 +143,7 @@ internal static class QueryDecoder
                 {
                     Status.Locale or Status.SchemaCollation => status.Take(2),
                     Status.AutoIncrement or Status.BytesWritten => status.Take(4),
-                    Status.UpdatedTables or Status.MariaDbXid => status.Take(8),
+                    Status.UpdatedTables or Status.Xid or Status.MariaDbXid => status.Take(8),
                     Status.Catalog => status.Prefixed(1),
                     Status.DefaultCollations => status.Take(4 * status.Byte()),
                     _ => status.Rest(),

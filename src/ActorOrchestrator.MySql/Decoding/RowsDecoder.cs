@@ -14,6 +14,22 @@ internal sealed class RowsDecoder(ServerFacts server, int bytesMax)
     private readonly Dictionary<long, (ReadOnlyMemory<byte> Bytes, TableMap Table)> _tables = [];
     private long _tableBytes;
 
+    /// <summary>Of the file that is being read. The same bytes may be another map in a file of another release.
+    /// </summary>
+    public LogFormat Format
+    {
+        get;
+        set
+        {
+            if (field != value)
+            {
+                Forget();
+            }
+
+            field = value;
+        }
+    } = new(server.Info.Flavor, server.Info.Version);
+
     public void Map(ByteReader body)
     {
         long id = body.Little(6);
@@ -23,7 +39,7 @@ internal sealed class RowsDecoder(ServerFacts server, int bytesMax)
         {
             _tableBytes += bytes.Length - known.Bytes.Length;
             _tables[id] = _tableBytes <= Limits.TableMapBytesMax
-                ? (bytes, TableMapDecoder.Read(new(bytes), server))
+                ? (bytes, TableMapDecoder.Read(new(bytes), server, Format))
                 : throw BinlogException.TooLarge("A statement's list of tables", _tableBytes, Limits.TableMapBytesMax);
         }
     }
@@ -54,12 +70,17 @@ internal sealed class RowsDecoder(ServerFacts server, int bytesMax)
             bytesMax);
         if ((flags & EndsStatement) != 0 && _tableBytes > Limits.TableMapBytesKept)
         {
-            _tables.Clear();
-            _tableBytes = 0;
+            Forget();
         }
 
         return columns == 0 && images.Data.IsEmpty ? null
             : table?.Columns.Length == columns ? new(table, change, images, (flags & NoForeignKeyChecks) == 0)
             : throw BinlogException.Corrupt("rows do not fit any table map");
+    }
+
+    private void Forget()
+    {
+        _tables.Clear();
+        _tableBytes = 0;
     }
 }

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.MySql.Decoding;
 /// <summary>Reads the part of a table map that every server writes: names, types and sizes.</summary>
 internal static class TableMapDecoder
 {
-    public static TableMap Read(ByteReader body, ServerFacts server)
+    public static TableMap Read(ByteReader body, ServerFacts server, LogFormat format)
     {
         string schema = body.ZeroText(body.Byte());
         string name = body.ZeroText(body.Byte());
@@ -27,7 +27,7 @@ internal static class TableMapDecoder
                 new() { Type = type, Length = length, Scale = scale, IsNullable = Little.Bit(nullable, index) };
         }
 
-        var metadata = new OptionalMetadata(columns, server);
+        var metadata = new OptionalMetadata(columns, server, format);
         metadata.Read(isKnown ? body : default);
         return new()
         {
@@ -37,6 +37,7 @@ internal static class TableMapDecoder
             PrimaryKey = [.. metadata.Key.Select(part => part.Column)],
             PrimaryKeyPrefixes = [.. metadata.Key.Select(part => part.Prefix)],
             Flavor = server.Info.Flavor,
+            ShowsWholeDoubles = format.ShowsWholeDoubles,
             HasUnknownType = !isKnown,
         };
     }

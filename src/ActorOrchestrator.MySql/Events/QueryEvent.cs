@@ -49,6 +49,13 @@ public sealed record QueryEvent(string Schema, string Sql) : BinlogEvent
     /// <summary><c>foreign_key_checks</c>.</summary>
     public bool? ForeignKeyChecks { get; init; }
 
+    /// <summary><c>explicit_defaults_for_timestamp</c>. MySQL logs it only if the statement names a TIMESTAMP.
+    /// </summary>
+    public bool? ExplicitDefaultsForTimestamp { get; init; }
+
+    /// <summary>The id of the collation that <c>utf8mb4</c> has where the statement names none.</summary>
+    public int? Utf8Collation { get; init; }
+
     internal int Microseconds { get; init; }
 
     /// <summary>MariaDB's <c>binlog_alter_two_phase</c> also logs the start and the rollback of an ALTER.</summary>

@@ -14,7 +14,7 @@ internal static class JsonPatch
             step.Operation == JsonOperation.Remove ? null : JsonText.Of(step.Value))),
     ];
 
-    public static string Apply(ReadOnlyMemory<byte> document, ReadOnlyMemory<byte> changes)
+    public static string Apply(ReadOnlyMemory<byte> document, ReadOnlyMemory<byte> changes, List<int>? opaque = null)
     {
         var root = new Node(default, BinaryJson.Document(document));
         foreach (Step step in Steps(changes))
@@ -29,7 +29,7 @@ internal static class JsonPatch
             legs[..^1].Aggregate(root, (node, leg) => node.Child(leg)).Change(legs[^1], step);
         }
 
-        var text = new JsonText((long)document.Length + changes.Length);
+        var text = new JsonText((long)document.Length + changes.Length, opaque);
         root.Write(text, 0);
         return text.ToString();
     }

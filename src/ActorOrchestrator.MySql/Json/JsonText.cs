@@ -6,14 +6,18 @@ using ActorOrchestrator.MySql.Wire;
 namespace ActorOrchestrator.MySql.Json;
 
 /// <summary>Prints binary JSON as MySQL's SELECT does.</summary>
-internal sealed class JsonText(long sourceBytes)
+/// <param name="sourceBytes">The size of what is printed.</param>
+/// <param name="opaque">Gets the places of dates, times and bytes among the values that are printed as strings.</param>
+/// <param name="showsWholeDoubles">Whether the DOUBLE 1.0 is printed as 1, as MySQL 5.7 does.</param>
+internal sealed class JsonText(long sourceBytes, List<int>? opaque = null, bool showsWholeDoubles = false)
 {
     private readonly StringBuilder _text = new();
     private readonly long _charsMax = Math.Min((sourceBytes + 16) * Limits.JsonGrowthMax, 1_000_000_000);
+    private int _strings;
 
-    public static string Of(BinaryJson value)
+    public static string Of(BinaryJson value, List<int>? opaque = null, bool showsWholeDoubles = false)
     {
-        var text = new JsonText(value.Data.Length);
+        var text = new JsonText(value.Data.Length, opaque, showsWholeDoubles);
         text.Write(value, 0);
         return text.ToString();
     }
@@ -73,7 +77,7 @@ internal sealed class JsonText(long sourceBytes)
             JsonType.Int64 => Number(reader.Little(8)),
             JsonType.UInt64 => _text.Append((ulong)reader.Little(8)),
             JsonType.Double => Real(NumberText.Real(BitConverter.Int64BitsToDouble(reader.Little(8)))),
-            JsonType.String => Quote(CharacterSet.Utf8.Decode(Sized(ref reader).Span)),
+            JsonType.String => StringValue(CharacterSet.Utf8.Decode(Sized(ref reader).Span)),
             JsonType.Opaque => Opaque((BinlogType)reader.Byte(), new(Sized(ref reader))),
             _ => throw BinlogException.Corrupt($"the JSON type {value.Type} is unknown"),
         };
@@ -81,7 +85,8 @@ internal sealed class JsonText(long sourceBytes)
 
     private StringBuilder Number(long number) => _text.Append(CultureInfo.InvariantCulture, $"{number}");
 
-    private StringBuilder Real(string text) => _text.Append(text).Append(text.ContainsAny('.', 'e') ? "" : ".0");
+    private StringBuilder Real(string text) =>
+        _text.Append(text).Append(showsWholeDoubles || text.ContainsAny('.', 'e') ? "" : ".0");
 
     private StringBuilder Opaque(BinlogType type, ByteReader reader)
     {
@@ -92,7 +97,8 @@ internal sealed class JsonText(long sourceBytes)
             return _text.Append(NumberText.Decimal(digits.Span, precision, scale));
         }
 
-        return Quote(type switch
+        opaque?.Add(_strings);
+        return StringValue(type switch
         {
             BinlogType.Date => PackedTime.Format(reader.Little(8), ValueKind.Date, 0),
             BinlogType.OldTime => PackedTime.Format(reader.Little(8), ValueKind.Time, 6),
@@ -101,6 +107,12 @@ internal sealed class JsonText(long sourceBytes)
             _ => $"base64:type{(int)type}:" + Convert
                 .ToBase64String(reader.Rest().Span, Base64FormattingOptions.InsertLineBreaks).ReplaceLineEndings("\n"),
         });
+    }
+
+    private StringBuilder StringValue(string text)
+    {
+        _strings++;
+        return Quote(text);
     }
 
     private StringBuilder Quote(string text)

@@ -7,6 +7,9 @@ namespace ActorOrchestrator.MySql.Rows;
 /// <remarks>A getter that does not fit <see cref="Kind"/> throws <see cref="InvalidCastException"/>.</remarks>
 public readonly struct BinlogValue
 {
+    /// <summary>The scale of a document whose server shows the DOUBLE 1.0 as 1.</summary>
+    internal const int WholeDoubles = -1;
+
     private readonly ReadOnlyMemory<byte> _bytes;
     private readonly object? _detail;
     private readonly long _number;
@@ -27,6 +30,9 @@ public readonly struct BinlogValue
 
     internal DateTime? CalendarDate =>
         Kind is ValueKind.Date or ValueKind.DateTime or ValueKind.Timestamp ? PackedTime.ToDate(_number, Kind) : null;
+
+    /// <summary>Of a <see cref="ValueKind.Text"/>.</summary>
+    internal CharacterSet? CharacterSet => _detail as CharacterSet;
 
     private bool IsNatural =>
         Kind is ValueKind.Unsigned or ValueKind.Year or ValueKind.Bit or ValueKind.Enum or ValueKind.Set;
@@ -80,9 +86,7 @@ public readonly struct BinlogValue
         ValueKind.Bytes => Convert.ToHexString(_bytes.Span),
         ValueKind.Date or ValueKind.Time or ValueKind.DateTime or ValueKind.Timestamp =>
             PackedTime.Format(_number, Kind, _scale),
-        ValueKind.Json => _detail is ReadOnlyMemory<byte> changes
-            ? JsonPatch.Apply(_bytes, changes)
-            : JsonText.Of(BinaryJson.Document(_bytes)),
+        ValueKind.Json => GetDocument(opaque: null),
         _ => IsNatural ? ((ulong)_number).ToString(CultureInfo.InvariantCulture) : throw NotA("text"),
     };
 
@@ -94,6 +98,12 @@ public readonly struct BinlogValue
         ValueKind.JsonChanges => "(partial)",
         _ => GetString(),
     };
+
+    /// <summary>The text of a <see cref="ValueKind.Json"/>.</summary>
+    /// <param name="opaque">See <see cref="JsonText"/>.</param>
+    internal string GetDocument(List<int>? opaque) => _detail is ReadOnlyMemory<byte> changes
+        ? JsonPatch.Apply(_bytes, changes, opaque)
+        : JsonText.Of(BinaryJson.Document(_bytes), opaque, showsWholeDoubles: _scale is WholeDoubles);
 
     /// <summary>Whether another value of the same column is stored alike.</summary>
     internal bool IsSameAs(in BinlogValue other) => Kind == other.Kind && _number == other._number

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
 
@@ -6,6 +7,9 @@ namespace ActorOrchestrator.MySql.Rows;
 /// <summary>A character set of the servers. There is one instance for each.</summary>
 public sealed class CharacterSet
 {
+    /// <summary>The code page with JIS X 0212. It leaves out the first byte, and the highest bit of the last.</summary>
+    private static readonly Lazy<Encoding> Supplementary = new(() => Strict(20932));
+
     private static readonly ImmutableDictionary<string, CharacterSet> Known = new CharacterSet[]
     {
         new("binary", 0), new("utf8mb4", 65001), new("utf8mb3", 65001), new("ascii", 20127),
@@ -34,6 +38,7 @@ public sealed class CharacterSet
     }.ToImmutableDictionary(set => set.Name, StringComparer.OrdinalIgnoreCase);
 
     private readonly Lazy<Encoding>? _encoding;
+    private readonly Lazy<FrozenDictionary<int, char>> _rare;
     private readonly string _ours;
     private readonly string _servers;
 
@@ -42,6 +47,8 @@ public sealed class CharacterSet
     {
         (Name, _ours, _servers) = (name, ours, servers);
         _encoding = codePage == 0 ? null : new(() => Strict(codePage));
+        IsUnicode = name is ['u', 't', 'f', ..] or "ucs2";
+        _rare = new(() => RareCodes.Of(name));
     }
 
     /// <summary>Bytes that are not text: BINARY, VARBINARY and BLOB.</summary>
@@ -53,8 +60,10 @@ public sealed class CharacterSet
     /// <summary>Its name in MySQL and MariaDB.</summary>
     public string Name { get; }
 
-    /// <summary>Whether the client has a table to decode it.</summary>
-    public bool IsSupported => _encoding is not null;
+    /// <summary>Whether it can be decoded: all but <see cref="Binary"/>.</summary>
+    public bool IsSupported => this != Binary;
+
+    private bool IsUnicode { get; }
 
     /// <summary>Finds a character set by its name or the name of a collation; null if it is unknown.</summary>
     public static CharacterSet? FromName(string? name) => name?.Split('_')[0] is { } stem
@@ -72,31 +81,44 @@ public sealed class CharacterSet
     /// <summary>Like <see cref="Decode"/>, but returns false instead of throwing.</summary>
     public bool TryDecode(ReadOnlySpan<byte> bytes, [NotNullWhen(true)] out string? text)
     {
-        try
-        {
-            text = _encoding?.Value.GetString(bytes);
-        }
-        catch (DecoderFallbackException)
-        {
-            text = Name is "cp932" ? WithDuplicates(bytes) : null;
-        }
-
-        text = IsMisread(bytes, text) ? null : text;
-        if (text is not null && text.AsSpan().ContainsAny(_ours))
-        {
-            text = string.Concat(text.Select(one => _ours.IndexOf(one) is >= 0 and int at ? _servers[at] : one));
-        }
-
+        text = ByCodePage(bytes) ?? (IsUnicode || !IsSupported || Name is "gb18030" ? null : OneByOne(bytes));
         return text is not null;
     }
 
     /// <summary>Returns the name.</summary>
     public override string ToString() => Name;
 
-    // The code pages give other characters than the servers for the extensions of Big5 and the last rows of EUC-JP.
-    private bool IsMisread(ReadOnlySpan<byte> bytes, string? text)
+    /// <summary>Whether a server that gets a decoded text surely stores the bytes that it came from.</summary>
+    /// <remarks>Some sets have two codes for a character, such as the backslash. And the code pages give controls and
+    /// private characters for codes that the servers store, but cannot convert.</remarks>
+    internal bool IsReversible(string text) => Name switch
     {
-        for (int at = 0; Name is "ujis" or "eucjpms" && at < bytes.Length; at += bytes[at] < 0x80 ? 1 : 2)
+        _ when IsUnicode => true,
+        "latin1" or "gb18030" => true,
+        "sjis" or "cp932" or "ujis" or "eucjpms" or "big5" or "gb2312" or "euckr" or "tis620" or "cp1256" =>
+            Ascii.IsValid(text) && !text.AsSpan().ContainsAny('\\', '~'),
+        "armscii8" => false,
+        _ => !text.AsSpan().ContainsAnyInRange('\u0080', '\u009f')
+            && !text.AsSpan().ContainsAnyInRange('\ue000', '\uf8ff') && !(Name is "gbk" && text.Contains('\u20ac')),
+    };
+
+    private string? ByCodePage(ReadOnlySpan<byte> bytes)
+    {
+        if (_encoding is null || HasRareRows(bytes) || Read(_encoding.Value, bytes) is not { } text
+            || (Name is "big5" && text.AsSpan().ContainsAnyInRange('\ue000', '\uf8ff')))
+        {
+            return null;
+        }
+
+        return text.AsSpan().ContainsAny(_ours)
+            ? string.Concat(text.Select(one => _ours.IndexOf(one) is >= 0 and int at ? _servers[at] : one))
+            : text;
+    }
+
+    // The code page gives other characters than the servers for three bytes, and for the last rows of EUC-JP.
+    private bool HasRareRows(ReadOnlySpan<byte> bytes)
+    {
+        for (int at = 0; Name is "ujis" or "eucjpms" && at < bytes.Length; at += LengthOf(bytes[at]))
         {
             if (bytes[at] is 0x8f or >= 0xf5)
             {
@@ -104,18 +126,16 @@ public sealed class CharacterSet
             }
         }
 
-        return Name is "big5" && text.AsSpan().ContainsAnyInRange('\ue000', '\uf8ff');
+        return false;
     }
 
-    // Some characters have two codes. Only the lenient decoder knows the second, and it gives a dot for wrong ones.
-    private static string? WithDuplicates(ReadOnlySpan<byte> bytes)
+    private string? OneByOne(ReadOnlySpan<byte> bytes)
     {
-        Encoding? lenient = CodePagesEncodingProvider.Instance.GetEncoding(932);
-        var text = new StringBuilder();
+        var text = new StringBuilder(bytes.Length);
         for (int length; !bytes.IsEmpty; bytes = bytes[length..])
         {
-            length = bytes is [(> 0x80 and < 0xa0) or >= 0xe0, _, ..] ? 2 : 1;
-            if (lenient?.GetString(bytes[..length]) is not [char one] || (one == '\u30fb') != bytes is [0x81, 0x45, ..])
+            length = LengthOf(bytes[0]);
+            if (length > bytes.Length || Character(bytes[..length]) is not { } one)
             {
                 return null;
             }
@@ -124,6 +144,46 @@ public sealed class CharacterSet
         }
 
         return text.ToString();
+    }
+
+    private char? Character(ReadOnlySpan<byte> bytes)
+    {
+        int code = 0;
+        foreach (byte part in bytes)
+        {
+            code = (code << 8) | part;
+        }
+
+        if (_rare.Value.TryGetValue(code, out char rare))
+        {
+            return rare;
+        }
+
+        string? text = bytes is [0x8f, > 0xa0 and var row, > 0xa0 and var cell]
+            ? Read(Supplementary.Value, [row, (byte)(cell & 0x7f)])
+            : ByCodePage(bytes);
+        return text is [var one] ? one : null;
+    }
+
+    private int LengthOf(byte first) => Name switch
+    {
+        _ when first <= 0x80 => 1,
+        "ujis" or "eucjpms" => first is 0x8f ? 3 : 2,
+        "sjis" or "cp932" => first is >= 0xa0 and < 0xe0 ? 1 : 2,
+        "big5" or "gbk" or "gb2312" or "euckr" => 2,
+        _ => 1,
+    };
+
+    private static string? Read(Encoding encoding, ReadOnlySpan<byte> bytes)
+    {
+        try
+        {
+            return encoding.GetString(bytes);
+        }
+        catch (DecoderFallbackException)
+        {
+            return null;
+        }
     }
 
     private static Encoding Strict(int codePage) =>

@@ -107,7 +107,9 @@ public sealed class RowReader
             Text(reader.Prefixed(column.Length > 255 ? 2 : 1), column, index),
         BinlogType.Blob or BinlogType.CompressedBlob => Text(reader.Prefixed(column.Length), column, index),
         BinlogType.Geometry or BinlogType.Vector => new(ValueKind.Bytes, bytes: reader.Prefixed(column.Length)),
-        BinlogType.Json => new(ValueKind.Json, bytes: reader.Prefixed(column.Length)),
+        BinlogType.Json => new(
+            ValueKind.Json, scale: _table.ShowsWholeDoubles ? BinlogValue.WholeDoubles : 0,
+            bytes: reader.Prefixed(column.Length)),
         BinlogType.OldTime or BinlogType.OldDateTime or BinlogType.OldTimestamp =>
             TimeColumns.ReadOld(ref reader, column.Type, OldDigits(index)),
         BinlogType.Date or BinlogType.Time or BinlogType.DateTime or BinlogType.Timestamp =>

@@ -20,6 +20,8 @@ public sealed class TableMap
 
     internal ServerFlavor Flavor { get; init; }
 
+    internal bool ShowsWholeDoubles { get; init; }
+
     internal bool HasUnknownType { get; init; }
 
     /// <summary>Returns <c>schema.name</c>, for people.</summary>

@@ -25,10 +25,11 @@ internal sealed record ColumnType(string Name)
     public ImmutableArray<string> Elements { get; init; } = [];
 
     /// <summary>Whether it has a charset.</summary>
-    public bool IsText =>
-        Name is "CHAR" or "VARCHAR" or "ENUM" or "SET" || Name.EndsWith("TEXT", StringComparison.Ordinal);
+    public bool IsText => new ColumnForm(Family).IsText;
 
-    public bool IsInteger => Name is "TINYINT" or "SMALLINT" or "MEDIUMINT" or "INT" or "BIGINT";
+    public ColumnFamily Family => ColumnForm.FamilyOf(Name);
+
+    public bool IsInteger => Family is ColumnFamily.Integer;
 
     /// <summary>Whether values are numbers, which have no quotes in SQL.</summary>
     public bool IsNumber => IsInteger || Name is "DECIMAL" or "FLOAT" or "DOUBLE" or "BIT";

@@ -17,6 +17,17 @@ public sealed record DdlSession
     /// <summary><c>time_zone</c>, such as <c>+08:00</c>. Empty, the default, if the statement did not use it.</summary>
     public string TimeZone { get => field ?? ""; init; }
 
+    /// <summary>Where <see cref="TimeZone"/> is only the offset that the server's zone had at the statement: since when
+    /// it has surely had it, in seconds since 1970 UTC. 0, the default, if it never had another one.</summary>
+    public long OffsetSince { get; init; }
+
+    /// <summary>Until when it will surely have that offset; 0, the default, if no change is known.</summary>
+    public long OffsetUntil { get; init; }
+
+    /// <summary>Whether <c>explicit_defaults_for_timestamp</c> was off: a TIMESTAMP column is then NOT NULL and has a
+    /// default unless it says otherwise. The default is false.</summary>
+    public bool ImplicitTimestamps { get; init; }
+
     /// <summary>What CURRENT_TIMESTAMP was, in microseconds since 1970 UTC; 0, the default, if it is not known.
     /// </summary>
     public long UnixMicroseconds { get; init; }

@@ -20,6 +20,9 @@ internal readonly record struct DefaultValue(string Text, bool IsExpression = fa
     /// <summary>As it was written; null if it was not. Not compared.</summary>
     public string? Written { get; init; }
 
+    /// <summary>Where <see cref="Written"/> is in its statement. Not compared.</summary>
+    public Range Place { get; init; }
+
     /// <summary>The value as a server stores it in a column of a type, so that equal ones are equal: 1.5 is 2 in an
     /// INT, and '2024-01-01' has a time in a DATETIME. What does not fit stays as it is.</summary>
     public DefaultValue For(ColumnType type)
@@ -46,6 +49,7 @@ internal readonly record struct DefaultValue(string Text, bool IsExpression = fa
         })
         {
             Written = Written,
+            Place = Place,
         };
     }
 

@@ -74,6 +74,76 @@ public sealed class SourceValuesContract(SourceServers servers)
         await subtask.AssertEqualAsync("SELECT id, i, v, s, `a``b`, CONCAT(at), z FROM t ORDER BY id");
     }
 
+    [Theory]
+    [InlineData("PRIMARY KEY (id)")]
+    [InlineData("KEY (id)")]
+    public async Task Bytes_that_unicode_would_change_stay_as_they_are(string key)
+    {
+        const string Rare = "x'433A5C61815F', x'ED40FA5C8790', x'AAA1CAFD', x'8FB0A1A1C05CF5A1', x'A2CCA451', x'81', "
+            + "x'5B'";
+        await using Subtask subtask = await Subtask.OnAsync(servers, $"""
+            CREATE TABLE t (id VARCHAR(9) CHARSET cp932 COLLATE cp932_bin, a VARCHAR(9) CHARSET sjis,
+                b CHAR(9) CHARSET cp932, c TEXT CHARSET gbk, d VARCHAR(9) CHARSET ujis, e VARCHAR(9) CHARSET big5,
+                f VARCHAR(9) CHARSET cp1250, g CHAR(9) CHARSET swe7, {key});
+            INSERT INTO t VALUES (x'ED40', {Rare}), (x'FA5C', {Rare})
+            """);
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync($"INSERT INTO t VALUES ('a', {Rare}); DELETE FROM t WHERE id = x'FA5C';"
+            + "UPDATE t SET c = REPEAT(c, 3000) WHERE id = 'a'");
+
+        await subtask.AssertEqualAsync(
+            "SELECT HEX(id), HEX(a), HEX(b), HEX(c), HEX(d), HEX(e), HEX(f), HEX(g) FROM t ORDER BY 1");
+    }
+
+    [Fact]
+    public async Task A_target_column_in_unicode_gets_the_characters_of_a_text_that_travels_as_bytes()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (v VARCHAR(9) CHARSET sjis)");
+        await subtask.CatchUpAsync();
+        await subtask.Target.ExecuteAsync($"ALTER TABLE {subtask.Name}.t CONVERT TO CHARACTER SET utf8mb4");
+
+        await subtask.WriteAsync("INSERT INTO t VALUES ('東京'), ('大阪'); DELETE FROM t WHERE v = '東京'");
+
+        await subtask.AssertEqualAsync();
+    }
+
+    [Fact]
+    public async Task A_filter_reads_a_text_that_travels_as_bytes()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (v CHAR(9) CHARSET sjis KEY)");
+        subtask.Config = subtask.Config with { ExpressionFilters = [new(subtask.Name, "t", "v = '東京'")] };
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync("INSERT INTO t VALUES ('東京'), ('大阪')");
+
+        await subtask.CatchUpAsync();
+        Assert.Equal("大阪", await subtask.ShowAsync(subtask.Target, "SELECT v FROM t"));
+    }
+
+    [Fact]
+    public async Task Documents_keep_their_digits_and_their_dates()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Documents.Create);
+
+        await Documents.MoveAsync(subtask);
+    }
+
+    [Fact]
+    public async Task A_collision_names_the_collations_and_does_not_advise_safe_mode()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers, "CREATE TABLE t (id INT PRIMARY KEY, login VARCHAR(9) UNIQUE) COLLATE utf8mb4_bin");
+        await subtask.CatchUpAsync();
+        await subtask.Target.ExecuteAsync(
+            $"ALTER TABLE {subtask.Name}.t CONVERT TO CHARACTER SET utf8mb4 COLLATE utf8mb4_unicode_ci");
+
+        await subtask.WriteAsync("INSERT INTO t VALUES (1, 'weiß'), (2, 'weiss')");
+
+        string message = (await subtask.FailsAsync("AO-TGT-4710", "utf8mb4_unicode_ci there, and utf8mb4_bin")).Message;
+        Assert.DoesNotContain("safe", message, StringComparison.OrdinalIgnoreCase);
+    }
+
     [Fact]
     public async Task An_element_that_the_definition_hides_is_never_moved_as_a_question_mark()
     {
@@ -87,9 +157,11 @@ public sealed class SourceValuesContract(SourceServers servers)
     [InlineData("ADD w BIGINT", "have 3 columns, but the task knows 2")]
     [InlineData("DROP v", "have 1 columns, but the task knows 2")]
     [InlineData("MODIFY v FLOAT", "expects `v` INT")]
+    [InlineData("MODIFY v INT UNSIGNED", "expects `v` INT")]
     public async Task Rows_with_other_columns_stop_the_task(string change, string words)
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (id INT PRIMARY KEY, v INT)");
+        await subtask.SetGlobalAsync("binlog_row_metadata", "MINIMAL");
         await subtask.CatchUpAsync();
 
         await subtask.WriteAsync(

@@ -24,12 +24,24 @@ public sealed class TargetTextTests
     [InlineData("text", "\"\\u0027\\\\\"", "'''\\\\'")]
     [InlineData("text", "{\"$b64\":\"/w==\"}", null)]
     [InlineData("blob", "{\"$b64\":\"');--\"}", null)]
+    [InlineData("text", """{"$hex":"5C","charset":"sjis"}""", "_sjis x'5C'")]
+    [InlineData("text", """{"$hex":"5C');--","charset":"sjis"}""", """'{"$hex":"5C'');--","charset":"sjis"}'""")]
+    [InlineData("json", "\"[1.5, 12345678901234567890]\"", "'[1.5, 12345678901234567890]'")]
+    [InlineData("json", "\"[1.50, 1e-7, \\\"'\\\"]\"", "CAST(JSON_ARRAY(1.50,0.0000001e0,'''') AS JSON)")]
+    [InlineData("json", "\"[1.00000000000000000001e99]\"", null)]
+    [InlineData("json", """{"$json":"\"')\"","opaque":[0]}""", "CAST(CAST(''')' AS DATE) AS JSON)")]
     public void A_value_is_one_literal_or_is_refused(string type, string json, string? literal)
     {
         var sql = new StringBuilder();
 
         Assert.Equal(literal, SqlLiteral.TryAppend(sql, new TargetColumn("v", type), json) ? sql.ToString() : null);
     }
+
+    [Theory]
+    [InlineData("\"[19.90]\"", true)]
+    [InlineData("\"[0.12345678901234567890123]\"", false)]
+    public void A_server_without_decimals_in_documents_gets_only_what_a_double_holds(string json, bool fits) =>
+        Assert.Equal(fits, SqlLiteral.TryAppend(new(), new TargetColumn("v", "json") { KeepsDecimals = false }, json));
 
     [Fact]
     public void Only_collations_are_translated_not_names_and_texts()

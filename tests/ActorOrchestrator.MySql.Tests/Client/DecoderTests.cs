@@ -1,4 +1,5 @@
 using System.IO.Hashing;
+using System.Text;
 using ActorOrchestrator.MySql.Connecting;
 using ActorOrchestrator.MySql.Decoding;
 using ActorOrchestrator.MySql.Events;
@@ -94,8 +95,75 @@ public sealed class DecoderTests
     [InlineData("utf8", "61FF")]
     [InlineData("cp932", "87908540")]
     [InlineData("ascii_bin", "80")]
+    [InlineData("ujis", "8FB0")]
+    [InlineData("ujis", "8FA1A1")]
     public void Bytes_that_are_not_text_are_never_replaced(string set, string hex) =>
         Fails(BinlogErrorKind.InvalidText, () => CharacterSet.FromName(set)!.Decode(Bytes(hex)));
+
+    [Theory]
+    [InlineData("ujis", "61 8FB0A1 A4A2 8FA2B7 F5A1", "a丂あ~\ue000")]
+    [InlineData("eucjpms", "8FF3F3 ADA1", "ⅰ①")]
+    [InlineData("cp932", "ED40 FA5C 8790", "纊纊≒")]
+    [InlineData("swe7", "5B7B", "Ää")]
+    public void Rare_codes_are_read_among_common_ones(string set, string hex, string text) =>
+        Assert.Equal(text, CharacterSet.FromName(set)!.Decode(Bytes(hex)));
+
+    [Theory]
+    [InlineData("8.0.21", "40")]
+    [InlineData("8.0.22-commercial", "A0")]
+    public void The_release_that_wrote_a_file_says_whether_a_year_has_a_sign(string release, string signs) =>
+        Assert.Contains(
+            "2020,-5,4000000000", DecodeMySql([Format(release), .. YearRow(signs)]).Story(), StringComparison.Ordinal);
+
+    [Fact]
+    public void The_same_table_map_is_read_again_after_an_upgrade()
+    {
+        List<BinlogEvent> log = DecodeMySql([Format("8.0.20"), .. YearRow("40"), Format("8.4.2"), .. YearRow("40")]);
+
+        Assert.Equal([false, true], log.OfType<RowsEvent>().Select(rows => rows.Table.Columns[1].IsUnsigned));
+    }
+
+    [Fact]
+    public void A_file_that_names_no_release_is_refused() =>
+        Fails(BinlogErrorKind.Corrupt, () => DecodeMySql(Format("new")));
+
+    [Theory]
+    [InlineData("5.7.20-log", "", null, 45)]
+    [InlineData("5.7.20-log", "1000", false, 45)]
+    [InlineData("8.4.2", "0000000001 1001 110900000000000000 12FF00 1300", true, 255)]
+    [InlineData("8.4.2", "110900000000000000 122D00", null, 45)]
+    public void Mysql_logs_how_timestamps_and_utf8mb4_are_meant(
+        string release, string status, bool? isExplicit, int collation)
+    {
+        QueryEvent query = DecodeMySql(Format(release), Statement(status)).OfType<QueryEvent>().Single();
+
+        Assert.Equal((isExplicit, collation), (query.ExplicitDefaultsForTimestamp, query.Utf8Collation));
+    }
+
+    [Theory]
+    [InlineData("10.11.19-MariaDB", "0000000001", true)]
+    [InlineData("10.11.19-MariaDB", "0000000000", false)]
+    [InlineData("10.6.9-MariaDB", "0000000000", false)]
+    [InlineData("10.6.8-MariaDB", "0000000000", null)]
+    public void Mariadb_has_a_flag_for_timestamps_in_newer_releases(string release, string status, bool? isExplicit) =>
+        Assert.Equal(
+            isExplicit,
+            Decode(Format(release), Begin, Statement(status)).OfType<QueryEvent>().Single()
+                .ExplicitDefaultsForTimestamp);
+
+    [Fact]
+    public void A_date_in_a_document_is_told_from_a_string_in_the_log_and_in_a_select()
+    {
+        const string Text = """["2024-01-02", "2024-01-02"]""";
+        const string Nested = """{"a.b": "10:00:00.000000", "a": {"c": "x", "b": "10:00:00.000000"}}""";
+        byte[] stored = Bytes("02 0200 1F00 0C0A00 0F1500 0A323032342D30312D3032 0A08 000000000044B219");
+        List<int> opaque = [];
+
+        Assert.Equal(Text, JsonText.Of(BinaryJson.Document(stored), opaque));
+        Assert.Equal([1], opaque);
+        Assert.Equal([1], OpaqueValues.Find(Text, """["$[0]", null, null]"""));
+        Assert.Equal([2], OpaqueValues.Find(Nested, """[null, "$.\"a.b\"", null]"""));
+    }
 
     [Fact]
     public void Json_that_contains_itself_is_refused() =>
@@ -154,10 +222,26 @@ public sealed class DecoderTests
 
     private static List<BinlogEvent> Decode(params string[] events) => Decode(events.Select(hex => Frame(Bytes(hex))));
 
-    private static List<BinlogEvent> Decode(IEnumerable<byte[]> frames)
+    private static string Format(string release) =>
+        $"0F 0400 {Convert.ToHexString(Encoding.ASCII.GetBytes(release.PadRight(50, '\0')))} 00000000 13 01";
+
+    private static string Statement(string status, string sql = "44524F50") =>
+        $"02 0000000000000000 01 0000 {Bytes(status).Length:X2}00 {status} 6400 {sql}";
+
+    /// <summary>A transaction of MySQL that adds 2020, -5 and 4000000000 to (YEAR, INT, INT UNSIGNED).</summary>
+    private static string[] YearRow(string signs) =>
+    [
+        Statement("", "424547494E"), $"13 010000000000 0000 016400 017400 03 0D0303 00 00 0101{signs}",
+        "17 010000000000 0100 03 07 00 78 FBFFFFFF 00286BEE", Commit,
+    ];
+
+    private static List<BinlogEvent> DecodeMySql(params string[] events) =>
+        Decode(events.Select(hex => Frame(Bytes(hex))), ServerFlavor.MySql);
+
+    private static List<BinlogEvent> Decode(IEnumerable<byte[]> frames, ServerFlavor flavor = ServerFlavor.MariaDb)
     {
         Dictionary<int, CharacterSet?> collations = new() { [45] = CharacterSet.Utf8 };
-        var server = new ServerFacts(new(ServerFlavor.MariaDb, new(10, 11), 1, true), "", true, collations);
+        var server = new ServerFacts(new(flavor, new(10, 11), 1, true), "", true, collations);
         using var decoder = new EventDecoder(server, new() { EventBytesMax = 1024 }, new(new("b.1", 4), null));
         List<BinlogEvent> events = [];
         foreach (byte[] frame in frames)

@@ -160,38 +160,41 @@ public sealed class ValuesContract(BinlogServer fixture) : BinlogRig(fixture)
     }
 
     [Fact]
-    public async Task A_character_decodes_as_the_server_converts_it_or_not_at_all()
+    public async Task Each_character_decodes_as_the_server_converts_it_and_is_reversible_only_if_the_server_agrees()
     {
         await RunAsync($"""
             SET sql_log_bin = 0; CREATE TABLE a (b VARBINARY(4)); INSERT a SELECT CHAR(n) FROM {Numbers} x;
             INSERT a SELECT CHAR(x.n, y.n) FROM {Numbers} x, {Numbers} y WHERE x.n > 128 AND y.n > 63;
-            INSERT a SELECT CONCAT(X'8F', b) FROM a WHERE b BETWEEN X'A2A1' AND X'B1FE';
+            INSERT a SELECT CONCAT(X'8F', b) FROM a WHERE b >= X'A1A1' AND LENGTH(b) = 2 AND RIGHT(b, 1) >= X'A1';
             INSERT a SELECT CHAR(129, x.n, y.n, 55) FROM {Numbers} x, {Numbers} y WHERE x.n BETWEEN 48 AND 57
             """);
         List<string> wrong = [];
 
-        foreach (string?[] known in await Server.QueryAsync("SHOW CHARACTER SET WHERE Charset NOT RLIKE '^u[tc]'"))
+        foreach (string?[] known in await Server.QueryAsync("SHOW CHARSET WHERE Charset NOT RLIKE '^(u[tc]|bin)'"))
         {
             CharacterSet set = CharacterSet.FromName(known[0])!;
-            IReadOnlyList<string?[]> rows = !set.IsSupported ? [] : await Server.QueryAsync($"""
-                SELECT b, CONVERT(CONVERT(b USING {set}) USING utf8mb4) c FROM d.a WHERE LENGTH(b) <= {known[3]}
-                HAVING CHAR_LENGTH(c) = 1 AND HEX(c) NOT IN ('3F', 'EFBFBD')
+            IReadOnlyList<string?[]> rows = await Server.QueryAsync($"""
+                SELECT b, c, HEX(CONVERT(c USING {set})) FROM (
+                    SELECT b, CONVERT(CONVERT(b USING {set}) USING utf8mb4) c FROM d.a WHERE LENGTH(b) <= {known[3]}
+                    AND CHAR_LENGTH(CONVERT(b USING {set})) = 1 AND HEX(CONVERT(b USING {set})) = HEX(b)) x
                 """);
-            Assert.Equal(set.IsSupported, rows.Count > 100);
-            foreach (string?[] row in rows)
+            Assert.True(rows.Count > 100);
+            foreach ((string code, string? converted, string? back) in rows.Select(row => (row[0]!, row[1], row[2])))
             {
-                bool isRare = (set.Name, row[0]![..2]) is ("big5", "A2" or "C6" or "C7")
-                    or ("ujis" or "eucjpms", "8F" or "AD" or ['F', _]);
-                if (set.TryDecode(Convert.FromHexString(row[0]!), out string? text)
-                    ? !string.Equals(text, row[1], StringComparison.Ordinal)
-                    : !isRare)
+                set.TryDecode(Convert.FromHexString(code), out string? text);
+                bool isConverted = code is "3F" || converted is not (null or "" or "?" or "\ufffd");
+                if (isConverted && !string.Equals(text, converted, StringComparison.Ordinal))
                 {
-                    wrong.Add($"{set} {row[0]}: {(int?)text?[0]:x4}, not {(int)row[1]![0]:x4}");
+                    wrong.Add($"{set} {code}: {(int?)text?[0]:x4}, not {(int)converted![0]:x4}");
+                }
+                else if (text is not null && set.IsReversible(text) && !code.Equals(back, StringComparison.Ordinal))
+                {
+                    wrong.Add($"{set} {code} comes back as {back}");
                 }
             }
         }
 
-        Assert.True(wrong.Count == 0, string.Join('\n', wrong));
+        Assert.True(wrong.Count == 0, string.Join('\n', wrong.Take(100)));
     }
 
     private async Task<ColumnHint[]> HintsAsync() =>

@@ -76,6 +76,19 @@ public sealed class SetupTests
     }
 
     [Fact]
+    public void What_only_the_slow_tests_of_a_project_need_neither_is_installed_for_the_others_nor_stops_them()
+    {
+        var release = new Need("NeedsOld", "Old", [], () => false) { IsSlow = true };
+        var project = new TestProject("A.Tests", [release]);
+        Plan PlanOf(Selection selection) => Plan.Of([project], selection, _ => new HashSet<string> { "Slow" });
+
+        Assert.Empty(new Selection().NeedsOf(project));
+        Assert.Empty(PlanOf(new Selection()).NotRun);
+        Assert.Equal([release], new Selection(IsSlow: true).NeedsOf(project));
+        Assert.Single(PlanOf(new Selection(IsSlow: true)).NotRun);
+    }
+
+    [Fact]
     public void What_Debian_lacks_is_installed_from_conda_forge_and_nothing_else_with_it()
     {
         var need = new Need("NeedsC", "C", [], () => _isInstalled) { Conda = new("c-folder", "cd", ["c-server=1"]) };

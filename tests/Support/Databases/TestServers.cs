@@ -19,4 +19,15 @@ internal static class TestServers
 
     public static Task<LocalServer> StartAsync(params string[] flags) =>
         LocalServer.StartAsync(Kind, TimeProvider.System, flags);
+
+    /// <summary>Starts one whose zone SYSTEM is that of New York, with summer time.</summary>
+    public static Task<LocalServer> StartInNewYorkAsync(params string[] flags) => LocalServer.StartAsync(
+        Find(Kind, release: null) with { SystemZone = "EST5EDT,M3.2.0,M11.1.0" }, TimeProvider.System, flags);
+
+    /// <summary>Starts a MySQL of <c>NeedsMySqlReleases</c>: <c>5.7</c>, <c>8.0.20</c> or <c>9</c>.</summary>
+    public static Task<LocalServer> StartReleaseAsync(string release, params string[] flags) =>
+        LocalServer.StartAsync(Find(ServerKind.MySql, release), TimeProvider.System, flags);
+
+    private static ServerProgram Find(ServerKind kind, string? release) => ServerProgram.Find(kind, release)
+        ?? throw new InvalidOperationException($"{kind} {release} is not installed: type ./build.sh install.");
 }

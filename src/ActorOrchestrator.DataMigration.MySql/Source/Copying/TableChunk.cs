@@ -7,7 +7,7 @@ using MySqlConnector;
 namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
 
 /// <summary>The rows of a table that one SELECT reads.</summary>
-internal sealed class TableChunk(UpstreamTable table, ColumnCodec[] columns, string condition)
+internal sealed class TableChunk(UpstreamTable table, TableSchema schema, string condition)
 {
     public UpstreamTable Table => table;
 
@@ -22,13 +22,11 @@ internal sealed class TableChunk(UpstreamTable table, ColumnCodec[] columns, str
     public static async Task<IEnumerable<TableChunk>> SplitAsync(
         MySqlConnection control, UpstreamTable table, TableSchema schema, CancellationToken stop)
     {
-        ColumnCodec[] columns = [.. schema.Columns.Select(column => new ColumnCodec(column))];
         string? first = schema.Index(IndexSchema.Primary)?.Columns[0].Name;
         int count = (int)Math.Min(1 + (table.Rows / SourceLimits.ChunkRows), SourceLimits.ChunksMax);
-        if (count is 1 || !table.HasSnapshots || first is null
-            || !columns.Any(column => column.IsInteger && column.Name.Equals(first, StringComparison.Ordinal)))
+        if (count is 1 || !table.HasSnapshots || first is null || schema.Column(first) is not { Type.IsInteger: true })
         {
-            return [new TableChunk(table, columns, "")];
+            return [new TableChunk(table, schema, "")];
         }
 
         string key = Quoted.Write(first);
@@ -38,7 +36,7 @@ internal sealed class TableChunk(UpstreamTable table, ColumnCodec[] columns, str
         string Bound(int at) => (ends[0] + ((ends[1] - ends[0]) * at / count)).ToString(CultureInfo.InvariantCulture);
         return Enumerable.Range(0, count).Select(at => new TableChunk(
             table,
-            columns,
+            schema,
             at is 0 ? $" WHERE {key} < {Bound(1)}"
             : $" WHERE {key} >= {Bound(at)}{(at + 1 < count ? $" AND {key} < {Bound(at + 1)}" : "")}"));
     }
@@ -46,7 +44,8 @@ internal sealed class TableChunk(UpstreamTable table, ColumnCodec[] columns, str
     public async Task CopyAsync(
         SourceScope scope, MySqlConnection connection, BlockWriter writer, CancellationToken stop)
     {
-        string list = string.Join(", ", columns.Select(column => column.Expression));
+        ColumnCodec[] columns = [.. schema.Columns.Select(column => new ColumnCodec(scope, table.Name, column))];
+        string list = ColumnCodec.SelectList(columns, ServerFacts.FlavorOf(connection));
         using var command = new MySqlCommand($"SELECT {list} FROM {table.Name}{condition}", connection);
         using MySqlDataReader rows = await command.ExecuteReaderAsync(stop).ConfigureAwait(false);
         using CancellationTokenRegistration once = stop.Register(command.Cancel);
@@ -55,7 +54,7 @@ internal sealed class TableChunk(UpstreamTable table, ColumnCodec[] columns, str
             while (await rows.ReadAsync(CancellationToken.None).ConfigureAwait(false))
             {
                 stop.ThrowIfCancellationRequested();
-                CopyRow(scope, rows, writer);
+                CopyRow(scope, columns, rows, writer);
             }
         }
         catch (Exception failure) when (failure is RunnerException or OperationCanceledException)
@@ -69,7 +68,7 @@ internal sealed class TableChunk(UpstreamTable table, ColumnCodec[] columns, str
         Written = writer.EndChunk();
     }
 
-    private void CopyRow(SourceScope scope, MySqlDataReader row, BlockWriter writer)
+    private void CopyRow(SourceScope scope, ColumnCodec[] columns, MySqlDataReader row, BlockWriter writer)
     {
         int at = 0;
         try

@@ -18,7 +18,7 @@ internal sealed class RowDecoder
     public RowDecoder(SourceScope scope, TableDefinition definition, TableMap map)
     {
         (_scope, _table, Definition, Map) = (scope, new TableName(map.Schema, map.Name), definition, map);
-        _columns = [.. definition.Schema.Columns.Select(column => new ColumnCodec(column))];
+        _columns = [.. definition.Schema.Columns.Select(column => new ColumnCodec(scope, _table, column))];
         (_present, _texts) = (new char[_columns.Length], new string[_columns.Length]);
         Hints =
         [

@@ -64,6 +64,7 @@ internal sealed class RowDecoders(SourceScope scope, bool isMariaDb)
 
     private static bool Fits(ColumnSchema column, TableColumn logged) =>
         logged.Name?.ToLowerInvariant().Equals(column.Name, StringComparison.Ordinal) is not false
+        && (!column.Type.IsInteger || logged.IsUnsigned is null || logged.IsUnsigned == column.Type.IsUnsigned)
         && column.Type.Name is var name && logged.Type switch
         {
             BinlogType.OldTimestamp => name is "TIMESTAMP",

@@ -1,4 +1,3 @@
-using System.Globalization;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Events;
@@ -9,7 +8,9 @@ namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
 internal sealed class StatementGate(SourceScope scope)
 {
     private readonly OnlineTables _online = new(scope.Config.Settings);
+    private readonly SourceZone _zone = new(scope);
     private List<string[]>? _collations;
+    private bool? _hasExplicitDefaults;
 
     /// <returns>Null for a statement that is never moved.</returns>
     public async Task<LogEvent?> PassAsync(QueryEvent query, LogPosition begin, LogPosition end, CancellationToken stop)
@@ -27,15 +28,29 @@ internal sealed class StatementGate(SourceScope scope)
                 + "is not moved. Use binlog_format = ROW in all sessions.");
         }
 
-        if (statement.Kind is not null && statement.Tables.Any(Matters) && !scope.Tracker.IsReplaced(end))
+        bool isRead = statement.Kind is not null && statement.Tables.Any(Matters) && !scope.Tracker.IsReplaced(end);
+        if (isRead)
         {
             Check(query, statement, end);
         }
 
-        return new LogEvent.Ddl(begin, end, query.Timestamp.ToUnixTimeMilliseconds(), query.Sql)
+        var written = new WrittenDdl(
+            query.Sql, query.Schema, await SessionAsync(query, stop).ConfigureAwait(false), Charset.Default.Word);
+        if (query is { TimeZone: not null, ChangesRows: false })
+        {
+            written = await _zone.ResolveAsync(written, isRead ? LocalTimesOf(written, statement, end) : null, stop)
+                .ConfigureAwait(false);
+        }
+        else if (isRead && StandsForOtherRows(statement)
+            && LocalTimesOf(written, statement, end) is { NeedsZone: true })
+        {
+            written = await _zone.AssumeDefaultAsync(written, stop).ConfigureAwait(false);
+        }
+
+        return new LogEvent.Ddl(begin, end, query.Timestamp.ToUnixTimeMilliseconds(), written.Sql)
         {
             Schema = query.Schema,
-            Session = await SessionAsync(query, stop).ConfigureAwait(false),
+            Session = written.Session,
         };
     }
 
@@ -76,6 +91,39 @@ internal sealed class StatementGate(SourceScope scope)
         }
     }
 
+    /// <summary>The log names no zone for an empty table. But a tool fills its ghost table later, and a merged table
+    /// has the rows of other shards.</summary>
+    private bool StandsForOtherRows(LoggedStatement statement) => statement.Kind is DdlKind.AlterTable
+        && (scope.Config.ShardMode is not ShardMode.None || _online.RealOf(statement.Tables[0]) is not null);
+
+    /// <returns>Null if the statement cannot be read, which the subtask reports.</returns>
+    private LocalTimes? LocalTimesOf(WrittenDdl written, LoggedStatement statement, LogPosition end)
+    {
+        try
+        {
+            // A ghost table begins like the real one.
+            TableName table = (_online.IsOn ? _online.RealOf(statement.Tables[0]) : null) ?? statement.Tables[0];
+            return LocalTimes.Of(written, statement.Kind is DdlKind.AlterTable ? Tracked(table, end) : null);
+        }
+        catch (DdlException)
+        {
+            return null;
+        }
+    }
+
+    private TableSchema? Tracked(TableName table, LogPosition end)
+    {
+        try
+        {
+            return scope.Tracker.Find(table, end)?.Schema;
+        }
+        catch (RunnerException untracked) when (untracked.Unknown is not null)
+        {
+            // If the statement is not filtered out, the subtask asks for the table and reads the statement again.
+            return null;
+        }
+    }
+
     private async Task<DdlSession> SessionAsync(QueryEvent query, CancellationToken stop)
     {
         // Only this view of MariaDB has the ids of its newer collations.
@@ -83,24 +131,21 @@ internal sealed class StatementGate(SourceScope scope)
             + "information_schema.COLLATIONS /*M!101001 UNION SELECT ID, FULL_COLLATION_NAME, CHARACTER_SET_NAME, "
             + "IS_DEFAULT FROM information_schema.COLLATION_CHARACTER_SET_APPLICABILITY */";
         _collations ??= await scope.AskAsync(Collations, stop).ConfigureAwait(false);
+        string? NameOf(int? id) => _collations.Find(row => Queries.Number(row[0]) == id)?[1];
+
+        // Older releases do not log the setting. They are the ones in which a session cannot change it.
+        const string Defaults = "SELECT @@GLOBAL.explicit_defaults_for_timestamp + 0";
+        bool isExplicit = query.ExplicitDefaultsForTimestamp
+            ?? (_hasExplicitDefaults ??= (await scope.AskAsync(Defaults, stop).ConfigureAwait(false))[0][0] is "1");
         return new DdlSession
         {
             SqlMode = query.SqlMode ?? 0,
-            ServerCollation = _collations.Find(row => Queries.Number(row[0]) == query.ServerCollation)?[1] ?? "",
-            Utf8Collation = _collations.Find(row => row is [_, _, "utf8mb4", "Yes"])?[1] ?? "",
-            TimeZone = query is { TimeZone: "SYSTEM", ChangesRows: false }
-                ? await SystemZoneAsync(query.Timestamp, stop).ConfigureAwait(false)
-                : query.TimeZone ?? "",
+            ServerCollation = NameOf(query.ServerCollation) ?? "",
+            Utf8Collation = NameOf(query.Utf8Collation)
+                ?? _collations.Find(row => row is [_, _, "utf8mb4", "Yes"])?[1] ?? "",
+            ImplicitTimestamps = !isExplicit,
+            TimeZone = query.TimeZone ?? "",
             UnixMicroseconds = (query.Timestamp - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
         };
-    }
-
-    private async Task<string> SystemZoneAsync(DateTimeOffset time, CancellationToken stop)
-    {
-        string utc = Queries.Literal(time.UtcDateTime.ToString("s", CultureInfo.InvariantCulture));
-        string sql = $"SELECT TIMESTAMPDIFF(MINUTE, {utc}, CONVERT_TZ({utc}, '+00:00', 'SYSTEM'))";
-        long minutes = Queries.Number((await scope.AskAsync(sql, stop).ConfigureAwait(false))[0][0]);
-        return string.Create(
-            CultureInfo.InvariantCulture, $@"{(minutes < 0 ? '-' : '+')}{TimeSpan.FromMinutes(minutes):hh\:mm}");
     }
 }

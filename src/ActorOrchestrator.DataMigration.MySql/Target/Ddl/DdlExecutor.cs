@@ -139,9 +139,20 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
 
         bool hasRows = table is not null
             && await session.NumberAsync($"SELECT 1 FROM {step.Target} LIMIT 1", stop).ConfigureAwait(false) is 1;
-        string? sql = step.Plan(table, session.Server.IsMariaDb, hasRows);
+        var dialect = new ServerDialect(session.Server.IsMariaDb, session.Server.LacksVectors);
+        string? sql = step.Plan(table, dialect.IsMariaDb, hasRows, dialect.LacksVectors);
         if (sql is not null)
         {
+            if (step.Conversion(table, dialect) is { } conversion)
+            {
+                using MySqlCommand scan = session.Command(conversion.Query);
+                scan.CommandTimeout = 0;
+                if (await scan.ExecuteScalarAsync(stop).ConfigureAwait(false) is not null)
+                {
+                    throw conversion.Refusal;
+                }
+            }
+
             _collations ??=
                 Collations.Of(await session.QueryAsync(Collations.Query, stop).ConfigureAwait(false), session.Server);
             sql = _collations.Translate(sql, out string? missing);

@@ -78,12 +78,13 @@ internal sealed class ConflictKeys(TargetTable table, int seed)
         && (cell.Old < 0 || IsComparable(cell.Column, row.Key[cell.Old]))
         && (cell.New < 0 || IsComparable(cell.Column, row.Values[cell.New]));
 
-    private static bool IsComparable(TargetColumn column, string json) => column.Kind switch
+    private static bool IsComparable(TargetColumn column, string json) => column.Form switch
     {
-        ValueKind.Text => column.HasPlainCollation && !json.AsSpan().ContainsAnyExceptInRange(' ', '~')
+        { IsText: true } => column.HasPlainCollation && !json.AsSpan().ContainsAnyExceptInRange(' ', '~')
             && !json.AsSpan().ContainsAny('\\', '{'),
-        ValueKind.Whole or ValueKind.Decimal or ValueKind.Time or ValueKind.Bytes or ValueKind.PaddedBytes => true,
-        _ => false,
+        { IsTemporal: true } or { IsCoded: true } => true,
+        { Family: var family } =>
+            family is ColumnFamily.Integer or ColumnFamily.Decimal or ColumnFamily.Bytes or ColumnFamily.PaddedBytes,
     };
 
     private bool Touches(int key, RowShape shape, RowChange row)
@@ -124,7 +125,7 @@ internal sealed class ConflictKeys(TargetTable table, int seed)
             }
 
             // Shards may have the same number or time with more or fewer zeros at its end.
-            bool hasFraction = cell.Column.Kind is ValueKind.Decimal or ValueKind.Time;
+            bool hasFraction = cell.Column.Form is { Family: ColumnFamily.Decimal } or { IsTemporal: true };
             foreach (char letter in hasFraction ? json.AsSpan().TrimEnd("\"0.: ") : json)
             {
                 hash = char.IsAsciiLetterOrDigit(letter) ? unchecked((hash ^ (letter | ' ')) * Prime) : hash;

@@ -19,19 +19,21 @@ internal static class RowErrors
         + $"Alter the table on the target, {Resume}",
         cause: cause);
 
-    public static RunnerException Refused(RowChange row, MySqlException failure) =>
+    /// <summary>Safe mode is no advice for a collision: if the rows are two, it would drop one without a word.
+    /// </summary>
+    public static RunnerException Refused(RowChange row, TargetTable table, MySqlException failure) =>
         ServerErrors.Classify(failure) is not Trouble.Duplicate ? Misfit(row, failure.Message, failure) : new(
             "AO-TGT-4710",
-            $"{Subject(row)} collides with a row in {row.Kind.Target}: {ServerErrors.Quote(failure.Message)}. To keep "
-            + "both, change that key on the target. To replace the old row, delete it, or set safe-mode: true with "
-            + $"ao task update <file>; {Resume}",
+            $"{Subject(row)} collides with a row in {row.Kind.Target}: {ServerErrors.Quote(failure.Message)}. "
+            + $"{OtherCollations(row.Kind, table)}To keep both, change that key on the target. If the target's row is "
+            + $"only an old copy of this one, delete it there, {Resume}",
             cause: failure);
 
     public static RunnerException Missing(RowChange row) => new(
         "AO-WRK-4237",
         $"{Subject(row)} is to be {(row.Kind.Names.IsEmpty ? "deleted" : "changed")}, but it is not in "
-        + $"{row.Kind.Target}. Restore the row on the target, or set safe-mode: true "
-        + $"with ao task update <file>; {Resume}");
+        + $"{row.Kind.Target}. Restore the row on the target, {Resume} Safe mode would pass the change, but from then "
+        + "on any row that collides with another one replaces it.");
 
     public static RunnerException Ambiguous(RowChange row) => new(
         "AO-TGT-4714",
@@ -49,6 +51,14 @@ internal static class RowErrors
         "AO-TGT-4713",
         $"{table} on the target is not transactional, so a crash would lose or repeat rows. Type ALTER TABLE {table} "
         + $"ENGINE=InnoDB there, {Resume}");
+
+    /// <summary>Names the columns of keys that the target may compare otherwise than the source.</summary>
+    private static string OtherCollations(RowKind kind, TargetTable table) => string.Concat(
+        from column in table.Columns
+        where column.Collation is not "" && table.Keys.Any(key => key.Parts.Any(part => part.Column == column))
+        let upstream = kind.Definition?.Schema.Column(column.Name.ToLowerInvariant())?.Type.Charset.Exact
+        where upstream is not null && !upstream.Is(Charset.Collated(column.Collation).Word)
+        select $"{column.Sql} has the collation {column.Collation} there, and {upstream} upstream. ");
 
     private static string Subject(RowChange row) => $"The row of {row.Kind.Origin.Table} at {row.Position}";
 }

@@ -37,7 +37,7 @@ internal sealed class RowSender(TargetSession session, bool isSafe)
     }
 
     /// <summary>Waits for each row's answer and reads its warnings, so that an error names its row.</summary>
-    public async Task<long> TraceAsync(IEnumerable<ShapedRow> rows, CancellationToken stop)
+    public async Task<long> TraceAsync(IReadOnlyList<ShapedRow> rows, CancellationToken stop)
     {
         long unmatched = 0;
         foreach (RowStatement statement in _statements.Of(BatchPlanner.OneByOne(rows)))
@@ -57,7 +57,8 @@ internal sealed class RowSender(TargetSession session, bool isSafe)
             }
             catch (MySqlException failure) when (ServerErrors.IsRefusal(failure))
             {
-                throw RowErrors.Refused(statement.Row, failure);
+                RowShape shape = rows.First(one => ReferenceEquals(one.Row, statement.Row)).Shape;
+                throw RowErrors.Refused(statement.Row, shape.Table, failure);
             }
         }
 

@@ -133,20 +133,26 @@ internal sealed class RowSql(bool hasRowAlias)
         foreach ((TargetColumn column, int old, _) in shape.Compared)
         {
             string json = row.Key[old];
-            (string before, string after) = column.Kind switch
+            EncodedText? own = EncodedText.Read(json) is { } text && text.IsOf(column.Collation) ? text : null;
+            (string before, string after) = column.Form.Family switch
             {
                 _ when json is JsonText.Null => ($"{column.Sql}<=>", ""),
-                ValueKind.Json => ($"CAST({column.Sql} AS BINARY)=CAST(CAST(", " AS JSON) AS BINARY)"),
-                ValueKind.Opaque => ($"CAST({column.Sql} AS BINARY)=", ""),
+                ColumnFamily.Json => ($"CAST({column.Sql} AS BINARY)=CAST(CAST(", " AS JSON) AS BINARY)"),
+                ColumnFamily.Point or ColumnFamily.Geometry or ColumnFamily.Other =>
+                    ($"CAST({column.Sql} AS BINARY)=", ""),
+                _ when own is { MayBeInvalid: true } => ($"CAST({column.Sql} AS BINARY)=", ""),
                 _ => ($"{column.Sql}=", ""),
             };
             _sql.Append(before);
             Value(column, json, row).Append(after).Append(" AND ");
-            if (shape.Key is null && column.Kind is ValueKind.Text && json is not JsonText.Null)
+            if (shape.Key is null && column.Form.IsText && json is not JsonText.Null)
             {
-                // Without a key 'a' and 'A ' are two rows, whatever the collation says.
-                _sql.Append("CAST(CONVERT(").Append(column.Sql).Append(" USING utf8mb4) AS BINARY)=_binary");
-                Value(column, json, row).Append(" AND ");
+                // Without a key 'a' and 'A ' are two rows, whatever the collation says. So are two codes of one letter.
+                (string open, string close) = own is not null
+                    ? ("CAST(", " AS BINARY)")
+                    : ("CAST(CONVERT(", " USING utf8mb4) AS BINARY)");
+                _sql.Append(open).Append(column.Sql).Append(close).Append('=').Append(open);
+                Value(column, json, row).Append(close).Append(" AND ");
             }
         }
 

@@ -21,17 +21,26 @@ internal static class SqlLiteral
         }
 
         ReadOnlySpan<char> bare = json is ['"', .., '"'] ? json.AsSpan(1, json.Length - 2) : json;
-        return column.Kind switch
+        return column.Form switch
         {
-            ValueKind.Whole => TryNumber(sql, bare, 0),
-            ValueKind.Decimal => TryNumber(sql, bare, column.Size),
-            ValueKind.Float or ValueKind.Double => TryReal(sql, column, bare),
-            ValueKind.Time => Decimals(bare) <= Math.Max(0, column.Size) && TryText(sql, json, bare),
-            ValueKind.Text or ValueKind.Json => TryText(sql, json, bare),
-            ValueKind.Parsed when !ValueFit.IsBytes(json) => TryText(sql, json, bare),
-            ValueKind.Bytes when !ValueFit.IsBytes(json) => TryText(sql.Append("_binary"), json, bare),
-            _ => TryBytes(sql, column, json),
+            { Family: ColumnFamily.Integer or ColumnFamily.Bit or ColumnFamily.Year } => TryNumber(sql, bare, 0),
+            { Family: ColumnFamily.Decimal } => TryNumber(sql, bare, column.Form.Size),
+            { IsReal: true } => TryReal(sql, column.Form, bare),
+            { IsTemporal: true } => Decimals(bare) <= Math.Max(0, column.Form.Size) && TryText(sql, json, bare),
+            { IsText: true } when EncodedText.Read(json) is { } encoded =>
+                Append(sql, encoded.ToSql(column.Collation)),
+            { IsText: true } => TryText(sql, json, bare),
+            { Family: ColumnFamily.Json } => Append(sql, JsonLiteral.Of(json, column.KeepsDecimals)),
+            { Family: ColumnFamily.Address } when !ValueFit.IsBytes(json) => TryText(sql, json, bare),
+            { Family: ColumnFamily.Bytes } when !ValueFit.IsBytes(json) => TryText(sql.Append("_binary"), json, bare),
+            _ => TryBytes(sql, column.Form, json),
         };
+    }
+
+    private static bool Append(StringBuilder sql, string? literal)
+    {
+        sql.Append(literal);
+        return literal is not null;
     }
 
     private static int Decimals(ReadOnlySpan<char> number) =>
@@ -48,7 +57,7 @@ internal static class SqlLiteral
         return fits;
     }
 
-    private static bool TryReal(StringBuilder sql, TargetColumn column, ReadOnlySpan<char> text)
+    private static bool TryReal(StringBuilder sql, ColumnForm column, ReadOnlySpan<char> text)
     {
         CultureInfo culture = CultureInfo.InvariantCulture;
         if (!double.TryParse(text, NumberStyles.Float, culture, out double number) || !double.IsFinite(number)
@@ -62,7 +71,7 @@ internal static class SqlLiteral
             return TryNumber(sql, text, column.Size);
         }
 
-        if (column.Kind is ValueKind.Float)
+        if (column.Family is ColumnFamily.Float)
         {
             // Servers compare a FLOAT as the DOUBLE that it widens to: 1.1 finds no row.
             float single = float.Parse(text, NumberStyles.Float, culture);
@@ -87,19 +96,17 @@ internal static class SqlLiteral
             return true;
         }
 
-        string? text = ValueFit.Text(json);
-        sql.Append(text is null ? "" : Quoted.Text(text));
-        return text is not null;
+        return Append(sql, ValueFit.Text(json) is { } text ? Quoted.Text(text) : null);
     }
 
-    private static bool TryBytes(StringBuilder sql, TargetColumn column, string json)
+    private static bool TryBytes(StringBuilder sql, ColumnForm column, string json)
     {
         if (ValueFit.Bytes(json) is not { } bytes)
         {
             return false;
         }
 
-        if (column.Kind is ValueKind.PaddedBytes && bytes.Length < column.Size)
+        if (column.Family is ColumnFamily.PaddedBytes && bytes.Length < column.Size)
         {
             Array.Resize(ref bytes, column.Size);
         }

@@ -56,14 +56,14 @@ internal sealed class TableCache(TimeProvider time)
     private static async Task<TargetTable> DescribeAsync(TargetSession session, TableName name, CancellationToken stop)
     {
         List<string[]> shown = await session.QueryAsync($"SHOW FULL COLUMNS FROM {name}", stop).ConfigureAwait(false);
-        ImmutableArray<TargetColumn> columns = [.. shown.Select(Column)];
+        ImmutableArray<TargetColumn> columns = [.. shown.Select(row => Column(row, session.Server))];
         List<string[]> parts = await session.QueryAsync($"SHOW INDEX FROM {name}", stop).ConfigureAwait(false);
         IEnumerable<UniqueKey> keys = parts.Where(part => part[1] is "0")
             .GroupBy(part => part[2], StringComparer.Ordinal).Select(index => Key(index, columns, session.Server));
         return new TargetTable(name, columns, [.. keys.OrderBy(key => (!key.IsIdentity, key.Name is not "PRIMARY"))]);
     }
 
-    private static TargetColumn Column(string[] shown)
+    private static TargetColumn Column(string[] shown, ServerTraits server)
     {
         (bool isNullable, string value, string[] extra) = (shown[3] is "YES", shown[5], shown[6].Split(' ', ','));
         bool isGenerated = extra.Contains("GENERATED", StringComparer.Ordinal);
@@ -72,6 +72,7 @@ internal sealed class TableCache(TimeProvider time)
             IsNullable = isNullable,
             IsGenerated = isGenerated,
             IsRequired = !isNullable && !isGenerated && value is "",
+            KeepsDecimals = !server.IsTiDb,
         };
     }
 

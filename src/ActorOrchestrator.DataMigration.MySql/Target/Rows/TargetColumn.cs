@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace ActorOrchestrator.DataMigration.MySql.Target.Rows;
 
 /// <summary>A column as the target server describes it.</summary>
@@ -17,11 +15,7 @@ internal sealed record TargetColumn(string Name, string Type, string Collation =
 
     public string Sql { get; } = Quoted.Write(Name);
 
-    public ValueKind Kind { get; } = KindOf(Type.Split('(', ' ')[0]);
-
-    /// <summary>The last number in the type: digits behind the point, or the length of a BINARY; -1 for none.</summary>
-    public int Size { get; } = Type.Split('(', ')') is [_, var size, ..]
-        && int.TryParse(size.Split(',')[^1], CultureInfo.InvariantCulture, out int last) ? last : -1;
+    public ColumnForm Form { get; } = ColumnForm.Parse(Type);
 
     /// <summary>Whether '' is the error value of an ENUM, which strict mode refuses to store.</summary>
     public bool HasErrorValue { get; } = Type.StartsWith("enum(", StringComparison.Ordinal)
@@ -37,38 +31,6 @@ internal sealed record TargetColumn(string Name, string Type, string Collation =
     /// <summary>Whether an INSERT has to name it.</summary>
     public bool IsRequired { get; init; }
 
-    private static ValueKind KindOf(string type) => type switch
-    {
-        "tinyint" or "smallint" or "mediumint" or "int" or "bigint" or "bit" or "year" => ValueKind.Whole,
-        "decimal" => ValueKind.Decimal,
-        "float" => ValueKind.Float,
-        "double" => ValueKind.Double,
-        "date" or "datetime" or "timestamp" or "time" => ValueKind.Time,
-        "char" or "varchar" or "tinytext" or "text" or "mediumtext" or "longtext" or "enum" or "set" => ValueKind.Text,
-        "json" => ValueKind.Json,
-        "binary" => ValueKind.PaddedBytes,
-        "varbinary" or "tinyblob" or "blob" or "mediumblob" or "longblob" => ValueKind.Bytes,
-        "uuid" or "inet4" or "inet6" => ValueKind.Parsed,
-        _ => ValueKind.Opaque,
-    };
-}
-
-/// <summary>How the values of a column are written and compared.</summary>
-internal enum ValueKind
-{
-    Whole,
-    Decimal,
-    Float,
-    Double,
-    Time,
-    Text,
-    Json,
-    Bytes,
-    PaddedBytes,
-
-    /// <summary>A text that the server stores in a form of its own: UUID, INET6.</summary>
-    Parsed,
-
-    /// <summary>Bytes that have no comparison of their own: geometries, vectors.</summary>
-    Opaque,
+    /// <summary>Whether its documents can hold a DECIMAL. TiDB's would round it.</summary>
+    public bool KeepsDecimals { get; init; } = true;
 }

@@ -3,37 +3,81 @@ namespace ActorOrchestrator.DataMigration.Workers.Changes;
 /// <summary>What ALTER statements do to a table of a source.</summary>
 /// <param name="Parts">Those that count, in order.</param>
 /// <param name="After">The table afterwards, with its columns in the source's order.</param>
-internal sealed record Alteration(ImmutableArray<DdlStatement> Parts, TableSchema After)
+/// <param name="Statements">With what only the table tells: <see cref="WrittenDdl.FirstTimestamp"/>.</param>
+internal sealed record Alteration(
+    ImmutableArray<DdlStatement> Parts, TableSchema After, ImmutableArray<WrittenDdl> Statements)
 {
     /// <exception cref="DdlException">A statement cannot be read, or does not fit.</exception>
     public static Alteration Of(IEnumerable<WrittenDdl> statements, TableSchema schema)
     {
-        var counted = ImmutableArray.CreateBuilder<DdlStatement>();
+        List<DdlStatement> counted = [];
+        List<WrittenDdl> completed = [];
         foreach (WrittenDdl written in statements)
         {
-            TableSchema before = schema;
-            HashSet<string> defined = new(StringComparer.Ordinal);
-            foreach (AlterTable part in written.Read().OfType<AlterTable>())
+            string? first = written.Session is { ImplicitTimestamps: true }
+                ? Apply(written, schema, []).Columns.FirstOrDefault(column => column.Type.Name is "TIMESTAMP")?.Name
+                : null;
+            completed.Add(written with { FirstTimestamp = first });
+            schema = Apply(completed[^1], schema, counted);
+        }
+
+        return new Alteration([.. counted.Where(part => part is not MoveColumn)], schema, [.. completed]);
+    }
+
+    /// <summary><see cref="After"/> with its new TIMESTAMP defaults in UTC, as all values are: a row that lacks such a
+    /// column gets its default from here.</summary>
+    public TableSchema InUtc()
+    {
+        if (Statements is not [{ Session.TimeZone: ['+' or '-', ..] and not "+00:00" and var offset }])
+        {
+            return After;
+        }
+
+        IEnumerable<string?> defined = Parts.Select(part => part switch
+        {
+            AddColumn add => add.Column,
+            ModifyColumn change => change.Definition.Column.Name,
+            SetDefault set => set.Column,
+            _ => null,
+        });
+        TableSchema schema = After;
+        foreach (ColumnSchema column in After.Columns.IntersectBy(defined, one => one.Name, StringComparer.Ordinal))
+        {
+            if (column is { Type.Name: "TIMESTAMP", Default: { IsExpression: false } local }
+                && !LocalTimes.HasOffset(local.Written ?? "")
+                && ValueFit.Fit(column.Type, JsonText.Of(local.Text + offset)) is { } utc)
             {
-                if (written.Session is not null && part.IsConditional && IsIdle(part, before))
-                {
-                    // Other shards may need it, and wait for this one to name it too.
-                    if (part.Try(schema).Effect is DdlEffect.AlreadyApplied)
-                    {
-                        counted.Add(part);
-                    }
-                }
-                else if (part is not MoveColumn move || defined.Contains(move.Column))
-                {
-                    _ = part is AddColumn add && schema.Column(add.Column) is null && defined.Add(add.Column);
-                    _ = part is ModifyColumn change && defined.Add(change.Definition.Column.Name);
-                    schema = part.Apply(schema)!;
-                    counted.Add(part);
-                }
+                schema = schema.Replace(column, column with { Default = new DefaultValue(JsonText.Read(utc)) });
             }
         }
 
-        return new Alteration([.. counted.Where(part => part is not MoveColumn)], schema);
+        return schema;
+    }
+
+    private static TableSchema Apply(WrittenDdl written, TableSchema before, List<DdlStatement> counted)
+    {
+        TableSchema schema = before;
+        HashSet<string> defined = new(StringComparer.Ordinal);
+        foreach (AlterTable part in written.Read().OfType<AlterTable>())
+        {
+            if (written.Session is not null && part.IsConditional && IsIdle(part, before))
+            {
+                // Other shards may need it, and wait for this one to name it too.
+                if (part.Try(schema).Effect is DdlEffect.AlreadyApplied)
+                {
+                    counted.Add(part);
+                }
+            }
+            else if (part is not MoveColumn move || defined.Contains(move.Column))
+            {
+                _ = part is AddColumn add && schema.Column(add.Column) is null && defined.Add(add.Column);
+                _ = part is ModifyColumn change && defined.Add(change.Definition.Column.Name);
+                schema = part.Apply(schema)!;
+                counted.Add(part);
+            }
+        }
+
+        return schema;
     }
 
     /// <summary>MariaDB logs the parts that IF EXISTS or IF NOT EXISTS has made it leave out.</summary>

@@ -143,6 +143,12 @@ internal sealed partial class SyncCore
             ? known
             : throw Unknown(name, ddl.End);
         Alteration change = LoggedDdl.At(ddl.End, () => Alteration.Of(origin.Statements, table.Schema));
+        origin = origin with { Statements = change.Statements };
+        if (!Flavors.IsServer(config.To.Kind) && !replaced.ContainsKey($"{ddl.End}"))
+        {
+            ZoneConversion.RefuseOutsideUtc(origin, change.Parts, table.Schema, $"{ddl.End}");
+        }
+
         ImmutableArray<DdlStatement> parts = IsMirrored
             ? change.Parts
             : LoggedDdl.At(ddl.End, () => DdlStatement.WithoutDetails(change.Parts).ToImmutableArray());
@@ -153,7 +159,8 @@ internal sealed partial class SyncCore
 
             // The event stays ahead of the cursor: what is answered decides whether the table passes it.
             ShardMode.Optimistic => new(state with { Wait = Ask(name, table, ddl.End, texts), Asked = origin }),
-            _ => new SyncStep(after with { Tables = after.Tables.SetItem(name, table with { Schema = change.After }) })
+            _ => new SyncStep(
+                after with { Tables = after.Tables.SetItem(name, table with { Schema = change.InUtc() }) })
             {
                 Ddls = Changes(parts, table.Target, ddl, origin: origin),
             },
@@ -204,8 +211,12 @@ internal sealed partial class SyncCore
         var table = new SyncTable(target, Mergeable(schema)) { IsComplete = true };
         return new(state with { Tables = state.Tables.SetItem(name, table) })
         {
-            // The text is printed again, in the default mode.
-            Ddls = [Creation(table, at, time, session is null ? null : session with { SqlMode = 0 })],
+            // The text is printed again, in the default mode and with all that was implied.
+            Ddls =
+            [
+                Creation(
+                    table, at, time, session is null ? null : session with { SqlMode = 0, ImplicitTimestamps = false }),
+            ],
         };
     }
 

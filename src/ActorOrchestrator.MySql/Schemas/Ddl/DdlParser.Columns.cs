@@ -13,7 +13,11 @@ internal sealed partial class DdlParser
         string name = _reader.Name("a column");
         bool isSerial = _reader.Take("SERIAL");
         ColumnType type = isSerial ? new ColumnType("BIGINT") { IsUnsigned = true } : TypeText.Read(_reader);
-        var bare = new ColumnSchema(name.ToLowerInvariant(), type) { Details = new ColumnDetails(name) };
+        var bare = new ColumnSchema(name.ToLowerInvariant(), type)
+        {
+            IsNullable = !IsImplicit(type),
+            Details = new ColumnDetails(name),
+        };
         ColumnDefinition definition = isSerial ? Serial(bare) : new ColumnDefinition(bare);
         while (_reader.Next.Kind is TokenKind.Word && Attribute(definition) is { } more)
         {
@@ -23,11 +27,11 @@ internal sealed partial class DdlParser
         ColumnSchema column = definition.Column;
         return definition with
         {
-            Column = column with
+            Column = WithImplicitDefault(column with
             {
                 Default = column.Default?.For(column.Type),
                 IsNullable = column.IsNullable && !column.IsAutoIncrement && !definition.IsPrimary,
-            },
+            }),
         };
     }
 

@@ -19,6 +19,7 @@ internal sealed partial class DdlParser
             return new CreateTableLike(table, like, ifMissing);
         }
 
+        _awaitsFirstTimestamp = true;
         ImmutableArray<TablePart> parts =
             _reader.Is("(") ? _reader.Enclosed(Part) : throw NotSupported("CREATE TABLE with");
         Charset charset = Options() is var named && named.Name is not "" ? named : named.In(Inherited());

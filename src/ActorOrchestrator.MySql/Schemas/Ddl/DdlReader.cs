@@ -19,6 +19,9 @@ internal sealed class DdlReader(string sql, TextModes modes = TextModes.None)
     /// <summary>Where it is, for <see cref="Since"/>.</summary>
     public int Mark => _at;
 
+    /// <summary>Where in the statement the tokens are that were read since a mark; there must be one.</summary>
+    public Range PlaceSince(int mark) => (_tokens[mark].At - 1).._tokens[_at - 1].End;
+
     /// <summary>What was read since a mark, without comments, as a server in its default mode reads it.</summary>
     public string Since(int mark)
     {

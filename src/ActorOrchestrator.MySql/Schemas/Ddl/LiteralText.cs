@@ -12,7 +12,9 @@ internal static class LiteralText
     public static DefaultValue? Read(DdlReader reader)
     {
         int mark = reader.Mark;
-        return Value(reader) is { } value ? value with { Written = reader.Since(mark) } : null;
+        return Value(reader) is { } value
+            ? value with { Written = reader.Since(mark), Place = reader.PlaceSince(mark) }
+            : null;
     }
 
     private static DefaultValue? Value(DdlReader reader)

@@ -8,6 +8,9 @@ internal readonly record struct Token(TokenKind Kind, string Text, int At)
 {
     /// <summary>Whether it follows the token before it without a blank or a comment.</summary>
     public bool IsAttached { get; init; }
+
+    /// <summary>The number of its last character, a closing quote included.</summary>
+    public int End { get; init; }
 }
 
 /// <summary>The bits of <c>sql_mode</c> that change what a text means.</summary>

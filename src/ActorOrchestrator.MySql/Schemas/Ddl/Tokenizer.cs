@@ -33,7 +33,7 @@ internal sealed class Tokenizer(string sql, TextModes modes = TextModes.None)
             char first when IsOfWord(first) => (TokenKind.Word, While(IsOfWord)),
             _ => (TokenKind.Symbol, Symbol()),
         };
-        return new Token(kind, text, start + 1) { IsAttached = start == before };
+        return new Token(kind, text, start + 1) { IsAttached = start == before, End = _at };
     }
 
     private static bool IsOfWord(char character) =>

@@ -7,6 +7,10 @@ namespace ActorOrchestrator.MySql.Schemas.Ddl;
 /// <param name="Inherited">The collation or charset of the table's database; null if it is not known.</param>
 internal sealed record WrittenDdl(string Sql, string Schema = "", DdlSession? Session = null, string? Inherited = null)
 {
+    /// <summary>For an ALTER TABLE under <see cref="DdlSession.ImplicitTimestamps"/>: the first TIMESTAMP column of the
+    /// table after it, which the text does not tell. Null for none.</summary>
+    public string? FirstTimestamp { get; init; }
+
     /// <summary>Its parts, also those that only a server needs: <see cref="DetailChange"/>.</summary>
     /// <exception cref="DdlException">AO-DDL-5203, 5204 or 5205.</exception>
     public ImmutableArray<DdlStatement> Read() => new DdlParser(this).Statement();

@@ -4,7 +4,8 @@ namespace ActorOrchestrator.MySql.Schemas.Servers;
 
 /// <summary>Puts what only MySQL or only MariaDB has into the terms of the other.</summary>
 /// <param name="IsMariaDb">Which one is to execute it.</param>
-internal readonly record struct ServerDialect(bool IsMariaDb)
+/// <param name="LacksVectors">Whether it is older than VECTOR. A BLOB holds the same bytes.</param>
+internal readonly record struct ServerDialect(bool IsMariaDb, bool LacksVectors = false)
 {
     /// <returns>Null for what the server has nothing like, and no row depends on.</returns>
     public DdlStatement? Of(DdlStatement statement) => statement switch
@@ -36,9 +37,13 @@ internal readonly record struct ServerDialect(bool IsMariaDb)
 
     public ColumnSchema Of(ColumnSchema column) => column with
     {
-        Type = !IsMariaDb && column.Type.Name is "UUID" or "INET4" or "INET6"
-            ? new ColumnType("VARCHAR") { Length = column.Type.Length, Charset = Charset.Named("ascii") }
-            : column.Type with { Charset = Of(column.Type.Charset) },
+        Type = column.Type switch
+        {
+            { Family: ColumnFamily.Address } when !IsMariaDb =>
+                new ColumnType("VARCHAR") { Length = column.Type.Length, Charset = Charset.Named("ascii") },
+            { Name: "VECTOR" } when LacksVectors => new ColumnType("BLOB"),
+            _ => column.Type with { Charset = Of(column.Type.Charset) },
+        },
         IsNullable = column.IsNullable || (IsMariaDb && column.Generated is not null),
         Details = IsMariaDb ? column.Details with { Srid = null } : column.Details,
         Default = column.Default switch
@@ -54,7 +59,8 @@ internal readonly record struct ServerDialect(bool IsMariaDb)
     /// <summary>TEXT, BLOB, JSON and geometries, whose default is an expression in MySQL.</summary>
     private static bool IsLong(ColumnType type) => ColumnType.DefaultLength(type.Name) >= 255;
 
-    private IndexSchema? Of(IndexSchema index) => IsMariaDb && index.Columns.Any(part => part.Expression is not null)
+    private IndexSchema? Of(IndexSchema index) => (LacksVectors && index.Kind is "VECTOR")
+        || (IsMariaDb && index.Columns.Any(part => part.Expression is not null))
         ? null
         : index with
         {

@@ -48,7 +48,13 @@ internal static class ValueFit
     {
         if (!IsBytes(json))
         {
-            return json is ['"', ..] ? JsonText.Read(json) : json;
+            return json switch
+            {
+                ['"', ..] => JsonText.Read(json),
+                ['{', ..] when EncodedText.Read(json) is { } encoded => encoded.Text,
+                ['{', ..] when TypedDocument.Read(json) is { } document => document.Text,
+                _ => json,
+            };
         }
 
         byte[]? bytes = Bytes(json);
@@ -60,7 +66,7 @@ internal static class ValueFit
     {
         if (!IsBytes(json))
         {
-            return Encoding.UTF8.GetBytes(Text(json)!);
+            return Text(json) is { } text ? Encoding.UTF8.GetBytes(text) : null;
         }
 
         using var value = JsonDocument.Parse(json);

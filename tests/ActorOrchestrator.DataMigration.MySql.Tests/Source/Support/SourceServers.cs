@@ -8,8 +8,8 @@ public sealed class SourceServers : IAsyncLifetime
     internal LocalServer Target { get; private set; } = null!;
 
     public Task InitializeAsync() => Task.WhenAll(
-        Task.Run(async () => Upstream = await TestServers.StartAsync("--default-time-zone=+05:30")),
-        Task.Run(async () => Target = await TestServers.StartAsync("--default-time-zone=-03:00")));
+        Task.Run(async () => Upstream = await TestServers.StartInNewYorkAsync("--default-time-zone=+05:30")),
+        Task.Run(async () => Target = await TestServers.StartInNewYorkAsync("--default-time-zone=-03:00")));
 
     public async Task DisposeAsync()
     {

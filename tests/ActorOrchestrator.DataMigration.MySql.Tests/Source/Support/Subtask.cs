@@ -109,7 +109,8 @@ internal sealed class Subtask : IAsyncDisposable
     public async Task<BinlogMeta> LogEndAsync()
     {
         bool isMariaDb = Upstream.Kind is ServerKind.MariaDb;
-        string?[] end = (await Upstream.QueryAsync(isMariaDb ? "SHOW MASTER STATUS" : "SHOW BINARY LOG STATUS"))[0];
+        bool isOld = isMariaDb || await Upstream.ScalarAsync("SELECT VERSION()") is ['5', ..] or ['8', '.', '0', ..];
+        string?[] end = (await Upstream.QueryAsync(isOld ? "SHOW MASTER STATUS" : "SHOW BINARY LOG STATUS"))[0];
         string? gtids = isMariaDb ? await Upstream.ScalarAsync("SELECT @@gtid_binlog_pos") : end[4];
         return new BinlogMeta(end[0]!, long.Parse(end[1]!, CultureInfo.InvariantCulture), gtids!);
     }

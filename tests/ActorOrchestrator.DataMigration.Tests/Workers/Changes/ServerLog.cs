@@ -30,6 +30,9 @@ internal sealed class ServerLog
 
     public SubtaskConfig Config { get; set; }
 
+    public DdlSession Session { get; set; } =
+        new() { ServerCollation = "greek_bin", Utf8Collation = "utf8mb4_0900_ai_ci" };
+
     public ImmutableSortedDictionary<string, string> Notes { get; set; } =
         ImmutableSortedDictionary<string, string>.Empty;
 
@@ -67,7 +70,7 @@ internal sealed class ServerLog
             SyncStep step = Core.Next(state, new LogEvent.Ddl(At(at), At(at + 1), 0, _log[(int)at])
             {
                 Schema = "up",
-                Session = new DdlSession { ServerCollation = "greek_bin", Utf8Collation = "utf8mb4_0900_ai_ci" },
+                Session = Session,
             });
             Store(step);
             if (step.State.Wait is { } wait)

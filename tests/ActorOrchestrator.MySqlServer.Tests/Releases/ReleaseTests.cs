@@ -1,0 +1,84 @@
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Tests.Support;
+using ActorOrchestrator.DataMigration.MySql.Tests.Source;
+
+namespace ActorOrchestrator.MySqlServer.Tests.Releases;
+
+/// <summary>
+/// Goal: tasks and feeds are right on the other releases of MySQL that people run.
+/// Method: one server of each release, with its defaults, is the source; the target is 8.4.
+/// </summary>
+[Trait(Tier.Name, Tier.Slow)]
+public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<ReleaseServers>
+{
+    private const string Changes = """
+        CREATE TABLE n (id INT PRIMARY KEY, built YEAR, balance INT, views INT UNSIGNED, v VARCHAR(9)) CHARSET utf8mb4;
+        INSERT INTO n VALUES (1, 2020, -5, 4000000000, 'a');
+        ALTER TABLE n ADD w VARCHAR(9) CHARSET utf8mb4 DEFAULT 'w' AFTER id, ADD KEY k (w), MODIFY balance BIGINT;
+        ALTER TABLE n CHANGE v name TEXT, RENAME INDEX k TO i, ALTER views SET DEFAULT 1, COMMENT 'all kinds';
+        ALTER TABLE n DROP w; CREATE INDEX b ON n (built); DROP INDEX b ON n;
+        CREATE TABLE gone LIKE n; INSERT INTO gone SELECT * FROM n; TRUNCATE gone; DROP TABLE gone;
+        RENAME TABLE n TO m; ALTER TABLE m PARTITION BY HASH (id) PARTITIONS 2;
+        INSERT INTO m VALUES (2, 1999, -6, 4000000001, 'ü')
+        """;
+
+    private const string Collations = "SELECT TABLE_NAME, COLUMN_NAME, COLLATION_NAME FROM information_schema.COLUMNS "
+        + "WHERE TABLE_SCHEMA = DATABASE() ORDER BY 1, ORDINAL_POSITION";
+
+    [Theory]
+    [InlineData("5.7")]
+    [InlineData("8.0.20")]
+    [InlineData("9")]
+    public async Task All_types_and_kinds_of_ddl_arrive_also_after_a_restart(string release)
+    {
+        LocalServer source = servers[release];
+        await using Subtask task = await Subtask.OnAsync(source, servers.Target, $"""
+            {CommonTypes.Create}; {Documents.Create}; {Timestamps.Create};
+            CREATE TABLE logins (v VARCHAR(9), w CHAR(1) CHARSET utf8mb4) CHARSET latin1
+            """);
+        await CommonTypes.MoveAsync(task);
+        await Documents.MoveAsync(task);
+        await Timestamps.MoveAsync(task, release is "5.7" ? "" : ", explicit_defaults_for_timestamp = OFF");
+
+        // A feed needs the names of columns in the log, which 5.7 does not have.
+        string tables = $"tables: [{task.Name}.t, {task.Name}.n, {task.Name}.m]";
+        await using Rig? feed = release is "5.7" ? null : await Rig.StartAsync(Rig.Source(source) + tables);
+        await (feed?.LiveAsync() ?? Task.CompletedTask);
+
+        await task.WriteAsync($"DELETE FROM t ORDER BY id; {Changes}");
+        await task.KillAsync();
+        await source.RestartAsync();
+        await task.WriteAsync("UPDATE m SET balance = -7 WHERE id = 2");
+
+        await task.AssertEqualAsync("SELECT * FROM m ORDER BY id");
+        await task.AssertEqualAsync(Collations);
+        if (feed is not null)
+        {
+            await feed.UntilAsync(_ => feed.Consumer.Story.Contains("Update m 2,1999,-7,4000000001,ü"));
+            Assert.Contains("Insert n 1,2020,-5,4000000000,a", feed.Consumer.Story);
+            Assert.Equal(ValuesOf(feed, ChangeKind.Snapshot), ValuesOf(feed, ChangeKind.Delete));
+            Assert.NotEmpty(ValuesOf(feed, ChangeKind.Delete));
+        }
+    }
+
+    [Fact]
+    public async Task A_vector_keeps_its_bytes_in_a_target_that_lacks_the_type()
+    {
+        const string Vector = "STRING_TO_VECTOR('[1.5, -2]')";
+        await using Subtask task = await Subtask.OnAsync(
+            servers["9"], servers.Target, $"CREATE TABLE t (id INT, v VECTOR(2)); INSERT INTO t VALUES (1, {Vector})");
+        await task.CatchUpAsync();
+
+        await task.WriteAsync($"ALTER TABLE t ADD w VECTOR(3); UPDATE t SET w = {Vector}");
+
+        await task.AssertEqualAsync("SELECT HEX(v), HEX(w) FROM t");
+    }
+
+    private static object?[] ValuesOf(Rig feed, ChangeKind kind) =>
+    [
+        .. from change in feed.Consumer.Changes
+           where change.Kind == kind && change.Table.Name is "t"
+           from at in Enumerable.Range(0, change.Table.Columns.Length)
+           select change.Row![at],
+    ];
+}
