@@ -82,7 +82,7 @@ internal sealed partial class TableCheck(CheckedServer server, SubtaskConfig con
     {
         foreach (GroupCollection key in ForeignKey.Matches(sql).Select(match => match.Groups))
         {
-            bool loses = Follows && !config.Settings.AllowCascades
+            bool loses = Follows && !config.Settings.AllowCascades && !server.Profile.LogsCascades
                 && key["actions"].Value.Split(' ').Any(word => word is "CASCADE" or "SET");
             report.Add("AO-CHK-4812", loses, loses ? CheckItems.Cascades : CheckItems.Tables, loses
                 ? $"{server.Name}: {name} has a foreign key with{key["actions"]}, whose changes the binlog lacks. "

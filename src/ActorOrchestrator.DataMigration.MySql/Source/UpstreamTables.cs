@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Servers;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source;
@@ -17,7 +18,7 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
     /// <summary>Whether the task may follow the log of all tables that were described.</summary>
     public bool CanBeFollowed { get; private set; } = true;
 
-    /// <summary>InnoDB changes the rows of child tables without logging them.</summary>
+    /// <summary>Before MySQL 9.6, InnoDB changes the rows of child tables without logging them.</summary>
     /// <exception cref="RunnerException">AO-SRC-4617.</exception>
     public static void CheckCascade(SourceScope scope, TableName table)
     {
@@ -55,6 +56,7 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         ImmutableArray<UpstreamTable> tables, CancellationToken stop)
     {
         Dictionary<TableName, TableDefinition> definitions = [];
+        ServerProfile server = await ServerProfile.ReadAsync(connection.RunAsync, stop).ConfigureAwait(false);
 
         // Before 8.0 a definition does not name this collation, and the target's may be another one.
         const string Utf8 = "SELECT DEFAULT_COLLATE_NAME FROM information_schema.CHARACTER_SETS "
@@ -67,7 +69,7 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         {
             List<string[]> shown = await connection.RunAsync($"SHOW CREATE TABLE {table.Name}", stop)
                 .ConfigureAwait(false);
-            definitions[table.Name] = Parse(table.Name, shown[0][1], session);
+            definitions[table.Name] = Parse(table.Name, shown[0][1], session, server);
         }
 
         if (tables.IsEmpty)
@@ -119,9 +121,9 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         return rows.Select(row => new TableName(row[0], ""));
     }
 
-    private TableDefinition Parse(TableName table, string sql, DdlSession session)
+    private TableDefinition Parse(TableName table, string sql, DdlSession session, ServerProfile server)
     {
-        bool hasCascade = new LoggedStatement(sql, table.Schema).HasCascade;
+        bool hasCascade = !server.LogsCascades && new LoggedStatement(sql, table.Schema).HasCascade;
         CanBeFollowed &= !hasCascade || scope.Config.Settings.AllowCascades;
         if (scope.FollowsLog && hasCascade)
         {

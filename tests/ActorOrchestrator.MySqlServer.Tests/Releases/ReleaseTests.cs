@@ -74,6 +74,21 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
         await task.AssertEqualAsync("SELECT HEX(v), HEX(w) FROM t");
     }
 
+    [Fact]
+    public async Task Cascades_are_moved_from_a_release_that_logs_them()
+    {
+        const string Child = "(id INT PRIMARY KEY, p INT, FOREIGN KEY (p) REFERENCES p (id) ON DELETE";
+        await using Subtask task = await Subtask.OnAsync(servers["9"], servers.Target, $"""
+            CREATE TABLE p (id INT PRIMARY KEY); CREATE TABLE a {Child} CASCADE);
+            INSERT INTO p VALUES (1), (2); INSERT INTO a VALUES (1, 1), (2, 2)
+            """);
+        await task.CatchUpAsync();
+
+        await task.WriteAsync($"CREATE TABLE b {Child} SET NULL); INSERT INTO b VALUES (3, 1); DELETE FROM p LIMIT 1");
+
+        await task.AssertEqualAsync("SELECT * FROM a UNION ALL SELECT * FROM b ORDER BY id");
+    }
+
     private static object?[] ValuesOf(Rig feed, ChangeKind kind) =>
     [
         .. from change in feed.Consumer.Changes

@@ -177,7 +177,7 @@ internal sealed class CopyJob(SourceScope scope, CopyFolder folder) : IAsyncDisp
         await connection.RunAsync("SET SESSION character_set_results = binary", stop).ConfigureAwait(false);
         while (chunks.TryDequeue(out TableChunk? chunk))
         {
-            await chunk.CopyAsync(scope, connection, writer, stop).ConfigureAwait(false);
+            await chunk.CopyAsync(scope, facts.Flavor, connection, writer, stop).ConfigureAwait(false);
             chunk.ReadBefore = _place is null
                 ? default
                 : (await facts.LogStatusAsync(connection.RunAsync, stop).ConfigureAwait(false)).End;

@@ -42,10 +42,10 @@ internal sealed class TableChunk(UpstreamTable table, TableSchema schema, string
     }
 
     public async Task CopyAsync(
-        SourceScope scope, MySqlConnection connection, BlockWriter writer, CancellationToken stop)
+        SourceScope scope, ServerFlavor flavor, MySqlConnection connection, BlockWriter writer, CancellationToken stop)
     {
         ColumnCodec[] columns = [.. schema.Columns.Select(column => new ColumnCodec(scope, table.Name, column))];
-        string list = ColumnCodec.SelectList(columns, ServerFacts.FlavorOf(connection));
+        string list = ColumnCodec.SelectList(columns, flavor);
         using var command = new MySqlCommand($"SELECT {list} FROM {table.Name}{condition}", connection);
         using MySqlDataReader rows = await command.ExecuteReaderAsync(stop).ConfigureAwait(false);
         using CancellationTokenRegistration once = stop.Register(command.Cancel);

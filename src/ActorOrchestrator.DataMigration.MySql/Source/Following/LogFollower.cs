@@ -31,7 +31,7 @@ internal sealed class LogFollower : IAsyncDisposable
         (_scope, _given, _safeTransactions) = (scope, start, Queries.Number(scope.Tracker.CopyNote));
         _cursor = new LogCursor(scope, start, server.Id);
         _decoders = new RowDecoders(scope, server.IsMariaDb);
-        _statements = new StatementGate(scope);
+        _statements = new StatementGate(scope, server);
         _log = new SettledLog(new SubtaskLogScope(scope, server.Id), watch.Source, from);
     }
 

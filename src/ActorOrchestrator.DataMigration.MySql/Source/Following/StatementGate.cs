@@ -1,11 +1,12 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Servers;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
 
 /// <summary>Passes statements on with the session that they ran in, and stops at those that hide changes.</summary>
-internal sealed class StatementGate(SourceScope scope)
+internal sealed class StatementGate(SourceScope scope, ServerProfile server)
 {
     private readonly OnlineTables _online = new(scope.Config.Settings);
     private readonly SourceZone _zone = new(scope);
@@ -73,7 +74,7 @@ internal sealed class StatementGate(SourceScope scope)
 
     private void Check(QueryEvent query, LoggedStatement statement, LogPosition end)
     {
-        if (statement.HasCascade)
+        if (statement.HasCascade && !server.LogsCascades)
         {
             UpstreamTables.CheckCascade(scope, statement.Tables[0]);
         }
