@@ -31,7 +31,7 @@ internal sealed partial record LocalTimes(ImmutableArray<(Range Place, string Te
             parts.Any(part => FillsRows(part, table)));
     }
 
-    private static IEnumerable<ColumnSchema> Defined(DdlStatement part, TableSchema? table) => part switch
+    private static ImmutableArray<ColumnSchema> Defined(DdlStatement part, TableSchema? table) => part switch
     {
         CreateTable create => create.Schema.Columns,
         AddColumn add => [add.Definition.Column],
