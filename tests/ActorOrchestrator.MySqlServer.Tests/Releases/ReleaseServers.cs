@@ -8,6 +8,11 @@ public sealed class ReleaseServers : IAsyncLifetime
 {
     private readonly ConcurrentDictionary<string, LocalServer> _servers = new(StringComparer.Ordinal);
 
+    internal static ImmutableArray<string> Names { get; } = ["5.7", "8.0.20", "9"];
+
+    /// <summary>The long test of each release, once it has begun.</summary>
+    internal Dictionary<string, Task>? Runs { get; set; }
+
     internal LocalServer Target => _servers["target"];
 
     internal LocalServer this[string release] => _servers[release];

@@ -31,34 +31,11 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
     [InlineData("9")]
     public async Task All_types_and_kinds_of_ddl_arrive_also_after_a_restart(string release)
     {
-        LocalServer source = servers[release];
-        await using Subtask task = await Subtask.OnAsync(source, servers.Target, $"""
-            {CommonTypes.Create}; {Documents.Create}; {Timestamps.Create};
-            CREATE TABLE logins (v VARCHAR(9), w CHAR(1) CHARSET utf8mb4) CHARSET latin1
-            """);
-        await CommonTypes.MoveAsync(task);
-        await Documents.MoveAsync(task);
-        await Timestamps.MoveAsync(task, release is "5.7" ? "" : ", explicit_defaults_for_timestamp = OFF");
+        // A restart is mostly waiting, so the first of these tests runs all releases side by side.
+        servers.Runs ??= ReleaseServers.Names.ToDictionary(name => name, MoveAllAsync, StringComparer.Ordinal);
+        await Task.WhenAny(Task.WhenAll(servers.Runs.Values));
 
-        // A feed needs the names of columns in the log, which 5.7 does not have.
-        string tables = $"tables: [{task.Name}.t, {task.Name}.n, {task.Name}.m]";
-        await using Rig? feed = release is "5.7" ? null : await Rig.StartAsync(Rig.Source(source) + tables);
-        await (feed?.LiveAsync() ?? Task.CompletedTask);
-
-        await task.WriteAsync($"DELETE FROM t ORDER BY id; {Changes}");
-        await task.KillAsync();
-        await source.RestartAsync();
-        await task.WriteAsync("UPDATE m SET balance = -7 WHERE id = 2");
-
-        await task.AssertEqualAsync("SELECT * FROM m ORDER BY id");
-        await task.AssertEqualAsync(Collations);
-        if (feed is not null)
-        {
-            await feed.UntilAsync(_ => feed.Consumer.Story.Contains("Update m 2,1999,-7,4000000001,ü"));
-            Assert.Contains("Insert n 1,2020,-5,4000000000,a", feed.Consumer.Story);
-            Assert.Equal(ValuesOf(feed, ChangeKind.Snapshot), ValuesOf(feed, ChangeKind.Delete));
-            Assert.NotEmpty(ValuesOf(feed, ChangeKind.Delete));
-        }
+        await servers.Runs[release];
     }
 
     [Fact]
@@ -96,4 +73,36 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
            from at in Enumerable.Range(0, change.Table.Columns.Length)
            select change.Row![at],
     ];
+
+    private async Task MoveAllAsync(string release)
+    {
+        LocalServer source = servers[release];
+        await using Subtask task = await Subtask.OnAsync(source, servers.Target, $"""
+            {CommonTypes.Create}; {Documents.Create}; {Timestamps.Create};
+            CREATE TABLE logins (v VARCHAR(9), w CHAR(1) CHARSET utf8mb4) CHARSET latin1
+            """);
+        await CommonTypes.MoveAsync(task);
+        await Documents.MoveAsync(task);
+        await Timestamps.MoveAsync(task, release is "5.7" ? "" : ", explicit_defaults_for_timestamp = OFF");
+
+        // A feed needs the names of columns in the log, which 5.7 does not have.
+        string tables = $"tables: [{task.Name}.t, {task.Name}.n, {task.Name}.m]";
+        await using Rig? feed = release is "5.7" ? null : await Rig.StartAsync(Rig.Source(source) + tables);
+        await (feed?.LiveAsync() ?? Task.CompletedTask);
+
+        await task.WriteAsync($"DELETE FROM t ORDER BY id; {Changes}");
+        await task.KillAsync();
+        await source.RestartAsync();
+        await task.WriteAsync("UPDATE m SET balance = -7 WHERE id = 2");
+
+        await task.AssertEqualAsync("SELECT * FROM m ORDER BY id");
+        await task.AssertEqualAsync(Collations);
+        if (feed is not null)
+        {
+            await feed.UntilAsync(_ => feed.Consumer.Story.Contains("Update m 2,1999,-7,4000000001,ü"));
+            Assert.Contains("Insert n 1,2020,-5,4000000000,a", feed.Consumer.Story);
+            Assert.Equal(ValuesOf(feed, ChangeKind.Snapshot), ValuesOf(feed, ChangeKind.Delete));
+            Assert.NotEmpty(ValuesOf(feed, ChangeKind.Delete));
+        }
+    }
 }
