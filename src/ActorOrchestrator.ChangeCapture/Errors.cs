@@ -59,7 +59,7 @@ internal static class Errors
         new(
             "AO-CAP-8110",
             "A setting of the source or of a table puts changes at risk.",
-            "A foreign key cascades, the log is kept too briefly, the connection has no TLS, or a variable has changed.",
+            "A foreign key cascades, the log is kept too briefly, TLS is off, or a variable has changed.",
             "Do what the note says. It goes when the cause has gone."),
         new(
             "AO-CAP-8111",

@@ -38,7 +38,7 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
         new("NeedsPatroni", "Patroni", ["patroni", "python3-etcd"], () => Exists("patroni"));
 
     public static readonly Need Chromium =
-        new("NeedsChromium", "Chromium", ["chromium"], () => Exists(Variable("AO_CHROMIUM") ?? "chromium"))
+        new("NeedsChromium", "Chromium", ["chromium", "fonts-liberation"], HasChromium)
         {
             ChosenBy = IfSet("AO_CHROMIUM"),
         };
@@ -81,6 +81,8 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
         {
             IsSlow = true,
         };
+
+    private static bool HasChromium() => Exists(Variable("AO_CHROMIUM") ?? "chromium");
 
     private static bool HasPostgreSql() => Exists("initdb") || (Directory.Exists("/usr/lib/postgresql")
         && Directory.GetDirectories("/usr/lib/postgresql").Any(version => Exists($"{version}/bin/initdb")));

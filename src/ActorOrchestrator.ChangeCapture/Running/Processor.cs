@@ -189,7 +189,8 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
 
     private void Report(StatusBoard board, SourceReport report)
     {
-        foreach (Finding warning in report.Warnings.Where(one => !board.Status.Notes.Contains($"{one}")))
+        foreach (Finding warning in
+            report.Warnings.ExceptBy(board.Status.Notes, one => $"{one}", StringComparer.Ordinal))
         {
             scope.Log.FeedWarns(warning.Code, order.Name, warning.Reason);
         }

@@ -120,12 +120,12 @@ internal sealed class CheckedServer
     {
         // A subtask opens 16 for rows at most, and two more.
         const int Wanted = 18;
-        if (!Profile.IsAtLeast(new Version(8, 4), new Version(10, 11)))
+        if (!Profile.IsAtLeast(new Version(5, 7), new Version(10, 11)))
         {
             report.Add(
                 "AO-CHK-4802", !Profile.IsAtLeast(new Version(5, 6), new Version(10, 1)), CheckItems.Version,
-                $"{Name} runs {this["version"]}; the tested versions are MySQL 8.4 and MariaDB 10.11. Upgrade it, or "
-                + "try the task on a copy first.");
+                $"{Name} runs {this["version"]}; the tested versions are MySQL 5.7 to 9 and MariaDB 10.11. Upgrade "
+                + "it, or try the task on a copy first.");
         }
 
         if (SourceCheck.IsPlainText(login.Host, login.Security is not null))

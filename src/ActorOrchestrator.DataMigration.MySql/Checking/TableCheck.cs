@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Values.Expressions;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
@@ -9,7 +10,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Checking;
 /// <param name="config">Its subtask.</param>
 /// <param name="isNew">Whether that has no checkpoint.</param>
 /// <param name="report">Takes the findings.</param>
-internal sealed partial class TableCheck(CheckedServer server, SubtaskConfig config, bool isNew, CheckReport report)
+internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, bool isNew, CheckReport report)
 {
     private readonly TableRouter _router = TableRouter.Of(config);
     private readonly SortedSet<string> _unreadable = new(StringComparer.Ordinal);
@@ -17,11 +18,6 @@ internal sealed partial class TableCheck(CheckedServer server, SubtaskConfig con
     private bool Copies => isNew && config.Mode is not TaskMode.Incremental;
 
     private bool Follows => config.Mode is TaskMode.All or TaskMode.Incremental;
-
-    [GeneratedRegex(
-        @"^  CONSTRAINT (?<name>`([^`]|``)+`) FOREIGN KEY .*\)(?<actions>[A-Z ]*),?$",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture, 10_000)]
-    private static partial Regex ForeignKey { get; }
 
     /// <exception cref="RouteException">A table would go to two places.</exception>
     public async Task<List<MovedTable>> RunAsync(CancellationToken stop)
@@ -80,10 +76,11 @@ internal sealed partial class TableCheck(CheckedServer server, SubtaskConfig con
 
     private void CheckForeignKeys(TableName name, string sql)
     {
-        foreach (GroupCollection key in ForeignKey.Matches(sql).Select(match => match.Groups))
+        foreach (Match found in SourceTables.ForeignKey.Matches(sql))
         {
+            GroupCollection key = found.Groups;
             bool loses = Follows && !config.Settings.AllowCascades && !server.Profile.LogsCascades
-                && key["actions"].Value.Split(' ').Any(word => word is "CASCADE" or "SET");
+                && SourceTables.Cascades(found);
             report.Add("AO-CHK-4812", loses, loses ? CheckItems.Cascades : CheckItems.Tables, loses
                 ? $"{server.Name}: {name} has a foreign key with{key["actions"]}, whose changes the binlog lacks. "
                     + $"Type: ALTER TABLE {name} DROP FOREIGN KEY {key["name"]}; or accept the loss with "

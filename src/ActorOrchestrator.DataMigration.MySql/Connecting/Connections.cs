@@ -5,6 +5,7 @@ using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Connecting;
+using ActorOrchestrator.MySql.Servers;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Connecting;
@@ -139,7 +140,7 @@ internal static class Connections
 
     private static string SessionOf(DatabaseServer server, string version)
     {
-        bool isTiDb = version.Contains("TiDB", StringComparison.Ordinal);
+        bool isTiDb = ServerProfile.OfVersion(version).IsTiDb;
         IEnumerable<string> own =
             from variable in server.Session
             where !SessionVariables.IsReserved(variable.Key) && (isTiDb || !SessionVariables.IsTiDbs(variable.Key))

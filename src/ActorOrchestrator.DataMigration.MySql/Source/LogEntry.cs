@@ -17,7 +17,8 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
     public static async Task<LogPosition> FirstAtAsync(
         SourceScope scope, BinlogCheckpoint place, long serverId, CancellationToken stop)
     {
-        using SqlSession session = await SqlSession.OpenAsync(scope.LogOptions(isScan: true), stop).ConfigureAwait(false);
+        using SqlSession session =
+            await SqlSession.OpenAsync(scope.LogOptions(isScan: true), stop).ConfigureAwait(false);
         if (session.Server.Id != serverId)
         {
             throw AnotherServer(scope);

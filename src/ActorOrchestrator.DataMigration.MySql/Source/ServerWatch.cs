@@ -29,7 +29,8 @@ internal sealed class ServerWatch : IAsyncDisposable
             if (watch.Source.Findings.FirstOrDefault(one => one.Problem is SourceProblem.NoLog
                 or SourceProblem.StatementFormat or SourceProblem.NoGtids or SourceProblem.NoServerId) is { } wrong)
             {
-                string other = wrong.Problem is SourceProblem.NoGtids ? " Or write enable-gtid: false in its file." : "";
+                string other =
+                    wrong.Problem is SourceProblem.NoGtids ? " Or write enable-gtid: false in its file." : "";
                 throw new RunnerException("AO-SRC-4603", $"{watch.Tell(wrong)}{other} Then {scope.Resume}");
             }
 

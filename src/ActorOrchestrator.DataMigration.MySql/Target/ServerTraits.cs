@@ -1,3 +1,5 @@
+using ActorOrchestrator.MySql.Servers;
+
 namespace ActorOrchestrator.DataMigration.MySql.Target;
 
 /// <summary>What differs between target servers.</summary>
@@ -13,18 +15,18 @@ internal sealed record ServerTraits(string VersionText, long PacketBytes)
     public const string StrictMode =
         "'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES,NO_ENGINE_SUBSTITUTION'";
 
-    public bool IsMariaDb => VersionText.Contains("MariaDB", StringComparison.Ordinal);
+    public bool IsMariaDb => Profile.IsMariaDb;
 
-    public bool IsTiDb => VersionText.Contains("TiDB", StringComparison.Ordinal);
+    public bool IsTiDb => Profile.IsTiDb;
 
     /// <summary>Whether it has GET_LOCK, which TiDB has from 6.1 on. Its text is <c>8.0.11-TiDB-v7.5.0</c>.</summary>
     public bool HasNamedLocks => VersionText.Split('-') is not [_, "TiDB", ['v', .. var own], ..]
         || !Version.TryParse(own, out Version? version) || version >= new Version(6, 1);
 
     /// <summary>Whether it knows <c>VALUES (…) AS n</c>. Such a server warns about VALUES(column).</summary>
-    public bool HasRowAlias => !IsMariaDb && !IsTiDb && IsAtLeast(new Version(8, 0, 19));
+    public bool HasRowAlias => !IsMariaDb && !IsTiDb && Profile.Version >= new Version(8, 0, 19);
 
-    public bool LacksVectors => !IsTiDb && !IsAtLeast(IsMariaDb ? new Version(11, 7) : new Version(9, 0));
+    public bool LacksVectors => !IsTiDb && !Profile.IsAtLeast(new Version(9, 0), new Version(11, 7));
 
     /// <summary>Leaves room for characters of three bytes that are written as hexadecimal digits.</summary>
     public int StatementCharacters => (int)Math.Min(TargetLimits.StatementCharacters, PacketBytes / 8);
@@ -36,13 +38,12 @@ internal sealed record ServerTraits(string VersionText, long PacketBytes)
         + $"foreign_key_checks=0,wait_timeout={TargetLimits.IdleSeconds},{LockWaits(TargetLimits.LockSeconds)}"
         + (IsTiDb ? ",tidb_txn_mode='pessimistic',allow_auto_random_explicit_insert=1"
             : ",sql_notes=1,completion_type=0")
-        + (!IsTiDb && IsAtLeast(IsMariaDb ? new Version(10, 10) : new Version(8, 0))
+        + (!IsTiDb && Profile.IsAtLeast(new Version(8, 0), new Version(10, 10))
             ? ",explicit_defaults_for_timestamp=1"
             : "")
         + ";SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
-    public static string LockWaits(int seconds) => $"innodb_lock_wait_timeout={seconds},lock_wait_timeout={seconds}";
+    private ServerProfile Profile { get; } = ServerProfile.OfVersion(VersionText);
 
-    private bool IsAtLeast(Version least) =>
-        Version.TryParse(VersionText.Split('-')[0], out Version? version) && version >= least;
+    public static string LockWaits(int seconds) => $"innodb_lock_wait_timeout={seconds},lock_wait_timeout={seconds}";
 }

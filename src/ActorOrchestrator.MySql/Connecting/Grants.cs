@@ -27,12 +27,17 @@ internal sealed partial class Grants(IEnumerable<string> lines)
     }
 
     /// <summary>The regular expression for a pattern of LIKE.</summary>
-    public static string LikeAsRegex(string pattern) => "^" + PatternLetter.Replace(pattern, letter => letter.Value switch
+    public static string LikeAsRegex(string pattern)
     {
-        "%" => ".*",
-        "_" => ".",
-        var other => Regex.Escape(other[^1..]),
-    }) + "$";
+        return $"^{PatternLetter.Replace(pattern, letter => Translate(letter.Value))}$";
+
+        static string Translate(string letter) => letter switch
+        {
+            "%" => ".*",
+            "_" => ".",
+            _ => Regex.Escape(letter[^1..]),
+        };
+    }
 
     /// <param name="privilege">Such as <c>LOCK TABLES</c>.</param>
     /// <param name="schema">Empty for the whole server.</param>

@@ -81,6 +81,9 @@ internal sealed class ServerProfile
     public static async Task<ServerProfile> ReadAsync(SqlQuery query, CancellationToken stop) =>
         new(await query(Variables, stop).ConfigureAwait(false));
 
+    /// <summary>Flavor and release alone.</summary>
+    public static ServerProfile OfVersion(string version) => new([["version", version]]);
+
     /// <summary>A text that means the same in every mode, whatever it holds.</summary>
     public static string Literal(string text) => $"_utf8mb4 X'{Convert.ToHexString(Encoding.UTF8.GetBytes(text))}'";
 

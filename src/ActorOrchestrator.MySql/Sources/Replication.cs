@@ -74,14 +74,15 @@ internal sealed record Replication(
     /// <param name="logged">The end of its log.</param>
     public static Replication Guess(ServerProfile server, IEnumerable<string[]> status, GtidSet logged)
     {
-        string Get(string name) => status.FirstOrDefault(row => row[0].Equals(name, StringComparison.Ordinal))?[1] ?? "";
+        string Get(string name) =>
+            status.FirstOrDefault(row => row[0].Equals(name, StringComparison.Ordinal))?[1] ?? "";
 
         var applied = GtidSet.Parse(ServerFlavor.MariaDb, server["gtid_slave_pos"]);
         bool isRunning = Get("Slave_running") is "ON";
         bool isStarted = isRunning || Get("Slaves_running") is not ("0" or "");
         bool hasTakenOver = server["read_only"] is "OFF"
             && ((MariaDbGtidSet)logged).Lasts.Any(last => last.ServerId == server.Id
-                && (server.LogsReplicated is false || !applied.Contains(last)));
+                && (!server.LogsReplicated || !applied.Contains(last)));
         if (!isStarted && (applied.IsEmpty || hasTakenOver))
         {
             return None;

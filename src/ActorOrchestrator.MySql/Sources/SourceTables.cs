@@ -31,8 +31,8 @@ internal static partial class SourceTables
         {
             // MariaDB shows the actions of a key in information_schema only to accounts that may write.
             List<string[]> children = await session.TextsAsync(
-                "SELECT DISTINCT TABLE_NAME FROM information_schema.KEY_COLUMN_USAGE WHERE REFERENCED_TABLE_NAME IS NOT "
-                + $"NULL AND {SqlSession.About(new QualifiedName(schema, only?.Table ?? ""))}", stop)
+                "SELECT DISTINCT TABLE_NAME FROM information_schema.KEY_COLUMN_USAGE WHERE REFERENCED_TABLE_NAME "
+                + $"IS NOT NULL AND {SqlSession.About(new QualifiedName(schema, only?.Table ?? ""))}", stop)
                 .ConfigureAwait(false);
             foreach (QualifiedName child in children.Select(row => new QualifiedName(schema, row[0])))
             {

@@ -29,14 +29,7 @@ public sealed class ServerContract
             feed => feed.Notes is [var note] && note.StartsWith("AO-CAP-8103", StringComparison.Ordinal));
         await server.ExecuteAsync("INSERT d.t VALUES (2)");
         await server.RestartAsync([FeedServer.Full, "--binlog-format=ROW"]);
-        await RealTime.UntilAsync(
-            async () =>
-            {
-                await server.ExecuteAsync(
-                    $"PURGE BINARY LOGS TO '{(await server.QueryAsync("SHOW BINARY LOGS"))[^1][0]}'");
-                return (await server.QueryAsync("SHOW BINARY LOGS")).Count is 1;
-            },
-            () => "The log was not purged.");
+        await server.PurgeAsync();
         await rig.Feeds.ResumeAsync(Rig.Feed);
         Assert.Equal("AO-CAP-8102", (await rig.UntilAsync(feed => feed.State is FeedState.Failed)).Code);
 
@@ -55,24 +48,16 @@ public sealed class FailoverContract
     {
         await using LocalServer first = await TestServers.StartAsync(FeedServer.Full);
         await using LocalServer second = await TestServers.StartAsync(FeedServer.Full, "--log-slave-updates");
-        (string side, string own, string how) = TestServers.IsMariaDb
-            ? ("MASTER", "MASTER", "MASTER_USE_GTID = slave_pos")
-            : ("SOURCE", "REPLICATION SOURCE", "SOURCE_AUTO_POSITION = 1, GET_SOURCE_PUBLIC_KEY = 1");
         await first.ExecuteAsync(
             "FLUSH BINARY LOGS; FLUSH BINARY LOGS; CREATE DATABASE d; CREATE TABLE d.t (id INT PRIMARY KEY)");
-        await second.ExecuteAsync($"CHANGE {own} TO {side}_HOST = '{first.Host}', {side}_PORT = {first.Port}, "
-            + $"{side}_USER = 'root', {side}_PASSWORD = '{first.Password}', {how}; START REPLICA");
+        await second.ReplicateAsync(first);
         await using Rig rig = await Rig.StartAsync($"{Rig.Source(first, second)}tables: [d.t]");
         await rig.LiveAsync();
         await first.ExecuteAsync("INSERT d.t VALUES (1)");
         await rig.StoryAsync(1);
         await rig.PauseAsync();
         await first.ExecuteAsync("INSERT d.t VALUES (2)");
-        await RealTime.UntilAsync(
-            async () => await second.ScalarAsync(
-                "SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'd'") is "1"
-                && await second.ScalarAsync("SELECT COUNT(*) FROM d.t") is "2",
-            () => "The replica does not follow.");
+        await second.CatchUpAsync(first);
 
         await first.KillAsync();
         await second.ExecuteAsync("STOP REPLICA; INSERT d.t VALUES (3)");

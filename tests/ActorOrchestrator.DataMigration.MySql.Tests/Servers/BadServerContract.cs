@@ -32,7 +32,7 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
     }
 
     [Theory]
-    [InlineData("--skip-log-slave-updates", "DO 0", "does not log what it replicates", "E4803 AO-SRC-4603 Failed AO-CAP-8101")]
+    [InlineData("--skip-log-slave-updates", "DO 0", "does not log what", "E4803 AO-SRC-4603 Failed AO-CAP-8101")]
     [InlineData("--replicate-wild-ignore-table=db%.t", "DO 0", "filters leave out", "E4808 warning Failed AO-CAP-8101")]
     [InlineData(FeedServer.Full, "STOP REPLICA", "replication stands", "W4803 warning Warning AO-CAP-8109")]
     public async Task A_bad_replica_is_found_by_both(string flag, string sql, string words, string expected)
@@ -47,7 +47,7 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
         await readers.FailOverAsync(replica);
 
         Assert.Equal(expected, await AskAllAsync(readers, words));
-        Assert.NotEqual(true, readers.Subtask.Status.Figures.IsCaughtUp & sql is "STOP REPLICA");
+        Assert.False(sql is "STOP REPLICA" && readers.Subtask.Status.Figures.IsCaughtUp is true);
     }
 
     [Fact]
@@ -61,7 +61,8 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
         Assert.Equal("warning", await readers.TaskSaysAsync("binlog-ignore-db"));
         await readers.Feed.UntilAsync(feed => feed is { State: FeedState.Warning, Code: "AO-CAP-8112" });
         await server.RestartAsync();
-        Assert.Contains("binlog-ignore-db", Assert.Single((await readers.Feed.LiveAsync()).Notes), StringComparison.Ordinal);
+        string note = Assert.Single((await readers.Feed.LiveAsync()).Notes);
+        Assert.Contains("binlog-ignore-db", note, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -78,10 +79,12 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
         await readers.PauseAsync();
         await readers.Feed.Feeds.ResumeAsync(Rig.Feed);
 
-        Assert.Equal(("warning", "Normal AO-CAP-8110"), (await readers.TaskSaysAsync("`c`"), await readers.FeedSaysAsync("`c`")));
+        Assert.Equal("warning", await readers.TaskSaysAsync("`c`"));
+        Assert.Equal("Normal AO-CAP-8110", await readers.FeedSaysAsync("`c`"));
         await readers.Subtask.WriteAsync("DROP TABLE c; INSERT t VALUES (1, 1)");
         await readers.AssertEqualAsync();
-        await readers.Feed.UntilAsync(feed => !feed.Notes.Any(note => note.Contains("CASCADE", StringComparison.Ordinal)));
+        await readers.Feed.UntilAsync(
+            feed => !feed.Notes.Any(note => note.Contains("CASCADE", StringComparison.Ordinal)));
         Assert.Empty(readers.Subtask.Status.Warnings);
     }
 
@@ -145,7 +148,8 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
             block-allow-list: { b: { do-dbs: [{{readers.Subtask.Name}}] } }
             """));
         CheckFinding found = Assert.Single(
-            await new MySqlCheck().RunAsync(task, [source]), one => one.Message.Contains(words, StringComparison.Ordinal));
+            await new MySqlCheck().RunAsync(task, [source]),
+            one => one.Message.Contains(words, StringComparison.Ordinal));
         await readers.ApplyAsync(Rig.Source(readers.Subtask.Upstream));
         return $"{(found.IsError ? 'E' : 'W')}{found.Code[^4..]} {await readers.TaskSaysAsync(words)} "
             + await readers.FeedSaysAsync(words);

@@ -97,7 +97,7 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
 
         await first.StopAsync();
         await readers.FailOverAsync(second);
-        await readers.Feed.UntilAsync(feed => feed.Host == Address(second) && feed.Code is "AO-CAP-8109");
+        await readers.Feed.UntilAsync(feed => IsOn(feed, second) && feed.Code is "AO-CAP-8109");
         await second.ExecuteAsync("CREATE USER another");
         Assert.Equal("warning", await readers.TaskSaysAsync("errant transactions"));
         Assert.Equal("Warning AO-CAP-8112", await readers.FeedSaysAsync("errant transactions"));
@@ -105,7 +105,7 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
         await first.RestartAsync();
         await readers.FailOverAsync(first);
 
-        await readers.Feed.UntilAsync(feed => feed.Host == Address(first) && feed.State is FeedState.Normal);
+        await readers.Feed.UntilAsync(feed => IsOn(feed, first) && feed.State is FeedState.Normal);
         await readers.InsertAsync(2, 3);
         await readers.Feed.Feeds.SnapshotAsync(Rig.Feed, [$"{readers.Subtask.Name}.t"]);
         await readers.AssertEqualAsync();
@@ -141,7 +141,8 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
                 switch (random.Next(4))
                 {
                     case 0:
-                        await readers.Subtask.WriteAsync("RENAME TABLE t TO u; UPDATE u SET v = v + 1; RENAME TABLE u TO t");
+                        await readers.Subtask.WriteAsync(
+                            "RENAME TABLE t TO u; UPDATE u SET v = v + 1; RENAME TABLE u TO t");
                         break;
                     case 1:
                         await primary.KillAsync();
@@ -194,7 +195,8 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
                 int count = random.Next(1, 8);
                 await readers.InsertAsync(next, count);
                 await readers.Subtask.WriteAsync(
-                    $"UPDATE t SET v = v + 1 WHERE id % 3 = {random.Next(3)}; DELETE FROM t WHERE id = {random.Next(1, next)}");
+                    $"UPDATE t SET v = v + 1 WHERE id % 3 = {random.Next(3)};"
+                    + $"DELETE FROM t WHERE id = {random.Next(1, next)}");
                 next += count;
             }
         });
@@ -202,6 +204,9 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
     private static Task<LocalServer> StartAsync() => TestServers.StartAsync(FeedServer.Full, "--log-slave-updates");
 
     private static string Address(LocalServer server) => $"{server.Host}:{server.Port}";
+
+    private static bool IsOn(FeedView feed, LocalServer server) =>
+        Address(server).Equals(feed.Host, StringComparison.Ordinal);
 
     private static async Task FailOverAsync(Readers readers, LocalServer from, LocalServer to)
     {

@@ -43,11 +43,12 @@ public sealed class SourceFailoverContract(SourceServers servers)
         await subtask.RunUntilAsync(_ => subtask.Status.Rows > 101_000);
         await subtask.PauseAsync();
         Assert.Equal("1", await subtask.ShowAsync(servers.Target, "SELECT COUNT(*) BETWEEN 2 AND 104999 FROM t"));
-        BinlogMeta end = await subtask.LogEndAsync();
 
         subtask.FailOver(replica);
         await subtask.RunUntilAsync(outcome => outcome is StepOutcome.Failed { Code: "AO-SRC-4612", IsPassing: true });
-        await ReplicateAsync(replica, end.BinlogGtid);
+        await replica.ReplicateAsync(servers.Upstream);
+        await replica.CatchUpAsync(servers.Upstream);
+        await replica.PromoteAsync();
         await subtask.WriteAsync("DELETE FROM t WHERE id = 7");
 
         await subtask.AssertEqualAsync("SELECT COUNT(*), SUM(CRC32(id)) FROM t");
@@ -75,15 +76,25 @@ public sealed class SourceFailoverContract(SourceServers servers)
             (await Assert.ThrowsAsync<RunnerException>(() => bare.RowsAsync(SourcePart.Log, position, 1))).Message);
     }
 
-    private Task ReplicateAsync(LocalServer replica, string gtids)
+    [Fact]
+    public async Task A_position_of_version_0_2_gains_a_proof_and_one_by_file_notices_another_log()
     {
-        LocalServer from = servers.Upstream;
-        string login = $"X_HOST = '{from.Host}', X_PORT = {from.Port}, X_USER = 'root', X_PASSWORD = '{from.Password}'"
-            .Replace("X_", TestServers.IsMariaDb ? "MASTER_" : "SOURCE_", StringComparison.Ordinal);
-        return replica.ExecuteAsync(TestServers.IsMariaDb
-            ? $"CHANGE MASTER TO {login}, MASTER_USE_GTID = slave_pos; START SLAVE;"
-                + $"DO MASTER_GTID_WAIT('{gtids}', 120); STOP SLAVE"
-            : $"CHANGE REPLICATION SOURCE TO {login}, SOURCE_AUTO_POSITION = 1, GET_SOURCE_PUBLIC_KEY = 1;"
-                + $"START REPLICA; DO WAIT_FOR_EXECUTED_GTID_SET('{gtids}', 120); STOP REPLICA");
+        await servers.Upstream.ExecuteAsync(Reset);
+        await using Subtask subtask = await Subtask.OnAsync(servers, Table);
+        await using var bare = new BareSource(subtask);
+        LogPosition start = (await bare.CopyAsync()).Position;
+        await subtask.WriteAsync("INSERT t VALUES (1); INSERT t VALUES (2)");
+        string server = start.Note.Split('-')[0][1..];
+
+        LogPosition byGtid = (await bare.RowsAsync(SourcePart.Log, start with { Note = $"g{server}" }, 1))[0].End;
+        LogPosition byFile = (await bare.RowsAsync(SourcePart.Log, start with { Note = $"f{server}" }, 2))[1].End;
+
+        Assert.Matches(@"^g\d+-\w{8}-t", byGtid.Note);
+        Assert.Matches(@"^f\d+-\w{8}-o", byFile.Note);
+        await bare.Source.DisposeAsync();
+        await subtask.WriteAsync($"DO SLEEP(1); {Reset}; INSERT t SELECT n + 10 FROM {Subtask.Numbers(3)}");
+        RunnerException refused =
+            await Assert.ThrowsAsync<RunnerException>(() => bare.RowsAsync(SourcePart.Log, byFile, 1));
+        Assert.Matches("AO-SRC-4611 .*log file 1 is not the one", refused.Message);
     }
 }

@@ -5,13 +5,14 @@ internal static class Replicas
 {
     public static Task ReplicateAsync(this LocalServer replica, LocalServer from)
     {
-        string login = $"X_HOST = '{from.Host}', X_PORT = {from.Port}, X_USER = 'root', X_PASSWORD = '{from.Password}', "
-            + "X_CONNECT_RETRY = 1";
+        string side = replica.Kind is ServerKind.MariaDb ? "MASTER" : "SOURCE";
+        string login = $"{side}_HOST = '{from.Host}', {side}_PORT = {from.Port}, {side}_USER = 'root', "
+            + $"{side}_PASSWORD = '{from.Password}', {side}_CONNECT_RETRY = 1";
         return replica.ExecuteAsync(replica.Kind is ServerKind.MariaDb
-            ? "SET GLOBAL gtid_slave_pos = @@gtid_current_pos; CHANGE MASTER TO "
-                + $"{login.Replace("X_", "MASTER_", StringComparison.Ordinal)}, MASTER_USE_GTID = slave_pos; START REPLICA"
-            : $"CHANGE REPLICATION SOURCE TO {login.Replace("X_", "SOURCE_", StringComparison.Ordinal)}, "
-                + "SOURCE_AUTO_POSITION = 1, GET_SOURCE_PUBLIC_KEY = 1; START REPLICA");
+            ? $"SET GLOBAL gtid_slave_pos = @@gtid_current_pos; CHANGE MASTER TO {login}, "
+                + "MASTER_USE_GTID = slave_pos; START REPLICA"
+            : $"CHANGE REPLICATION SOURCE TO {login}, SOURCE_AUTO_POSITION = 1, GET_SOURCE_PUBLIC_KEY = 1; "
+                + "START REPLICA");
     }
 
     public static async Task CatchUpAsync(this LocalServer replica, LocalServer with)
@@ -22,7 +23,8 @@ internal static class Replicas
             $"SELECT {(isMariaDb ? "MASTER_GTID_WAIT" : "WAIT_FOR_EXECUTED_GTID_SET")}('{gtids}', 120)"));
     }
 
-    public static Task PromoteAsync(this LocalServer replica) => replica.ExecuteAsync("STOP REPLICA; RESET REPLICA ALL");
+    public static Task PromoteAsync(this LocalServer replica) =>
+        replica.ExecuteAsync("STOP REPLICA; RESET REPLICA ALL");
 
     /// <summary>Deletes all files of the log but a new one.</summary>
     public static async Task PurgeAsync(this LocalServer server)

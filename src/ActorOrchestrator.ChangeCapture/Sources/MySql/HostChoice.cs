@@ -71,7 +71,7 @@ internal sealed class HostChoice(ImmutableArray<BinlogOptions> hosts, SourceNeed
                 }
                 finally
                 {
-                    await (source?.DisposeAsync() ?? default).ConfigureAwait(false);
+                    await CloseAsync(source).ConfigureAwait(false);
                 }
             }
 
@@ -80,7 +80,7 @@ internal sealed class HostChoice(ImmutableArray<BinlogOptions> hosts, SourceNeed
         }
         finally
         {
-            await (standing?.Source.DisposeAsync() ?? default).ConfigureAwait(false);
+            await CloseAsync(standing?.Source).ConfigureAwait(false);
         }
     }
 
@@ -115,6 +115,14 @@ internal sealed class HostChoice(ImmutableArray<BinlogOptions> hosts, SourceNeed
         return new HostSurvey();
     }
 
+    private static async Task CloseAsync(SourceMonitor? source)
+    {
+        if (source is not null)
+        {
+            await source.DisposeAsync().ConfigureAwait(false);
+        }
+    }
+
     /// <summary>A host that has lost the history needs a person, whether or not the others come back.</summary>
     private static FeedException Explain(List<FeedException> failures, bool mayCatchUp) =>
         !mayCatchUp && failures.Find(one => one.Code is LostCode) is { } lost
@@ -133,8 +141,9 @@ internal sealed class HostChoice(ImmutableArray<BinlogOptions> hosts, SourceNeed
             is [_, ..] wrong)
         {
             bool hasGap = isOwn && cursor.Position is not null && source.Find(SourceProblem.ReplicaDoesNotLog) is { };
-            Finding refusal = ServerCheck.At(source, "AO-CAP-8101", string.Join(' ', wrong.Select(one => one.Text))
-                + (hasGap ? " Its log lacks what it has replicated so far: to stay on it, resume with --snapshot." : ""));
+            string gap = hasGap ? " Its log lacks what it has replicated: to stay on it, resume with --snapshot." : "";
+            Finding refusal =
+                ServerCheck.At(source, "AO-CAP-8101", string.Join(' ', wrong.Select(one => one.Text)) + gap);
             throw new FeedException(refusal.Code, refusal.Reason);
         }
 
@@ -154,7 +163,8 @@ internal sealed class HostChoice(ImmutableArray<BinlogOptions> hosts, SourceNeed
                 + $"lost in a failover: {SourceAdvice.OtherHistory}",
                 isFinal: false),
             Resumption.Lost lost => throw new FeedException(
-                LostCode, $"{at} does not have the history that the feed has sent; {lost.Why}. {SourceAdvice.OtherHistory}"),
+                LostCode,
+                $"{at} does not have the history that the feed has sent; {lost.Why}. {SourceAdvice.OtherHistory}"),
             var continues => (Resumption.Continues)continues,
         };
     }

@@ -81,7 +81,8 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
     {
         try
         {
-            await _watch.PollAsync(Proved(_window.Cursor), _log.IsIdle && !_log.ExpectsMore, stop).ConfigureAwait(false);
+            bool isIdle = _log.IsIdle && !_log.ExpectsMore;
+            await _watch.PollAsync(Proved(_window.Cursor), isIdle, stop).ConfigureAwait(false);
             if (_watch.WantsAnotherHost && !_isInTransaction)
             {
                 return null;

@@ -15,7 +15,7 @@ internal static class ServerCheck
         Gtids = true,
         Schemas =
         [
-            .. spec.Filter.Rules.Where(rule => !rule.IsNot && rule.Schema.Glob is null).Select(rule => rule.Schema.Text),
+            .. from rule in spec.Filter.Rules where !rule.IsNot && rule.Schema.Glob is null select rule.Schema.Text,
         ],
     };
 

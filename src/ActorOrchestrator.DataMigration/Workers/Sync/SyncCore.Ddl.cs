@@ -144,7 +144,7 @@ internal sealed partial class SyncCore
             : throw Unknown(name, ddl.End);
         Alteration change = LoggedDdl.At(ddl.End, () => Alteration.Of(origin.Statements, table.Schema));
         origin = origin with { Statements = change.Statements };
-        if (!Flavors.IsServer(config.To.Kind) && !replaced.ContainsKey($"{ddl.End}"))
+        if (!Flavors.IsServer(config.To.Kind) && replaced.At(ddl.End) is null)
         {
             ZoneConversion.RefuseOutsideUtc(origin, change.Parts, table.Schema, $"{ddl.End}");
         }

@@ -69,10 +69,15 @@ internal sealed class Readers : IAsyncDisposable
         await RealTime.UntilAsync(
             async () =>
             {
-                (StepOutcome outcome, bool isIdle) = await StepAsync();
-                task = outcome is StepOutcome.Failed { IsPassing: false } failed ? $"{failed.Code} {failed.Message}" : null;
-                return task is not null
-                    || (isIdle && expected.Equals(await Subtask.ShowAsync(Subtask.Target, Select), StringComparison.Ordinal));
+                StepOutcome outcome = await StepAsync();
+                if (outcome is StepOutcome.Failed { IsPassing: false } failed)
+                {
+                    task = $"{failed.Code} {failed.Message}";
+                    return true;
+                }
+
+                return outcome is StepOutcome.Idle
+                    && expected.Equals(await Subtask.ShowAsync(Subtask.Target, Select), StringComparison.Ordinal);
             },
             () => $"The task has other rows than {expected}: {Subtask.Status}");
         string[] rows = [.. expected.Split(' ').Order(StringComparer.Ordinal)];
@@ -89,7 +94,7 @@ internal sealed class Readers : IAsyncDisposable
         await RealTime.UntilAsync(
             async () =>
             {
-                said = (await StepAsync()).Outcome is StepOutcome.Failed failed
+                said = await StepAsync() is StepOutcome.Failed failed
                     ? (failed.Code, failed.Message)
                     : ("warning", string.Join(' ', [Subtask.Status.Hindrance, .. Subtask.Status.Warnings]));
                 return said.Text.Contains(words, StringComparison.Ordinal);
@@ -114,7 +119,7 @@ internal sealed class Readers : IAsyncDisposable
     }
 
     /// <summary>Runs the task until it has nothing to do, or has failed.</summary>
-    private async Task<(StepOutcome Outcome, bool IsIdle)> StepAsync()
+    private async Task<StepOutcome> StepAsync()
     {
         StepOutcome last = new StepOutcome.Advanced(0);
         await Subtask.RunUntilAsync(outcome => (last = outcome) is StepOutcome.Failed
@@ -124,7 +129,7 @@ internal sealed class Readers : IAsyncDisposable
             await Subtask.KillAsync();
         }
 
-        return (last, last is StepOutcome.Idle);
+        return last;
     }
 }
 
