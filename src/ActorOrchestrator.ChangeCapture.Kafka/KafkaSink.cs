@@ -1,5 +1,6 @@
 using System.Text;
 using ActorOrchestrator.ChangeCapture.Messages;
+using ActorOrchestrator.ChangeCapture.Sources;
 using Confluent.Kafka;
 using Message = ActorOrchestrator.ChangeCapture.Messages.Message;
 
@@ -94,7 +95,7 @@ internal sealed class KafkaSink(SinkContext context) : ICheckedSink
             if (!receipts.TrySend(producer, message) && !(_cutsToKey && !change.Table.Key.IsEmpty
                 && receipts.TrySend(producer, Marked(_messages.MessageOf(KeyOnly(change), now)))))
             {
-                throw TooLarge(message);
+                throw TooLarge(message, SourceAdvice.Skip(context.Feed, change.Origin));
             }
 
             if (change.Kind is ChangeKind.Delete && _messages.HasTombstones && message.Key is not null)
@@ -108,11 +109,11 @@ internal sealed class KafkaSink(SinkContext context) : ICheckedSink
         static Message Marked(Message message) => message with { Headers = message.Headers.Add(("too-large", "true")) };
     }
 
-    private static SinkException TooLarge(Message message) => new(
+    private static SinkException TooLarge(Message message, string skip) => new(
         $"The message for {message.Topic} with the key "
         + $"{string.Concat(Encoding.UTF8.GetString(message.Key ?? []).EnumerateRunes().Take(KeyCharsShown))} has "
         + $"{message.Value?.Length} bytes. Raise sink.message.max.bytes and the topic's max.message.bytes, or write "
-        + "sink.too-large: key-only.",
+        + $"sink.too-large: key-only.{skip}",
         isFinal: true)
     { IsTooLarge = true };
 

@@ -44,7 +44,7 @@ internal static class Errors
             "AO-CAP-8107",
             "A value cannot be read exactly.",
             "Its type or character set is not supported, or the log is damaged.",
-            "Change the column or leave the table out, and type `ao feed resume NAME`; with `--snapshot` to skip."),
+            "Drop the column in the file's column rules, or type `ao feed resume NAME --skip GTID`."),
         new(
             "AO-CAP-8108",
             "The log does not say which rows have changed.",
@@ -72,6 +72,41 @@ internal static class Errors
             "The server filters its log or its replication, or two hosts differ in errant transactions.",
             "Remove the filter. If tables of the feed were affected, type `ao feed snapshot NAME TABLE`."),
         new(
+            "AO-CAP-8120",
+            "A protected column would be sent in clear.",
+            "Its table or the column was renamed or copied, so its rule to mask, hash or drop it no longer matches.",
+            "Add the column rule that the message names, apply the file, and type `ao feed resume NAME`."),
+        new(
+            "AO-CAP-8121",
+            "Rows have left a table without deletes.",
+            "The table or a partition was truncated, dropped, exchanged or renamed. The log has no rows for that.",
+            "Remove the rows at the consumer. With `truncate: true`, it is told when a whole table is emptied."),
+        new(
+            "AO-CAP-8122",
+            "Rows have come into a table without inserts.",
+            "A table was renamed into the feed, or a partition or tablespace brought rows, under `snapshot: none`.",
+            "Type `ao feed snapshot NAME TABLE`."),
+        new(
+            "AO-CAP-8123",
+            "A session logs statements instead of rows.",
+            "They name other tables, but a trigger, a view or a function may have changed those of the feed.",
+            "Set binlog_format = 'ROW', reconnect the applications, and type `ao feed snapshot NAME TABLE`."),
+        new(
+            "AO-CAP-8124",
+            "A transaction was skipped.",
+            "The feed was resumed with `--skip`.",
+            "Type `ao feed snapshot NAME TABLE` for its tables. Rows that it deleted stay at the consumer."),
+        new(
+            "AO-CAP-8125",
+            "A rule of a feed matches no table.",
+            "It is misspelled, the table does not exist yet, or the account cannot see it.",
+            "Correct the rule, unless the table is still to come."),
+        new(
+            "AO-CAP-8126",
+            "Older notes of a feed are not shown.",
+            "A status keeps 10 notes; new ones replace old ones.",
+            "Read them in the capture's log."),
+        new(
             "AO-CAP-8201",
             "The sink has permanently rejected a message.",
             "A retry would get the same response.",
@@ -97,6 +132,11 @@ internal static class Errors
             "A column rule names an unknown column or removes a key, an outbox lacks columns, or the table is "
                 + "system-versioned.",
             "Correct the file or the table, as the message says."),
+        new(
+            "AO-CAP-8206",
+            "A row cannot be written as a message.",
+            "It has a value that JSON lacks, or its message does not fit into memory or 2 GiB.",
+            "Drop the column in the file's column rules, or type `ao feed resume NAME --skip GTID`."),
         new(
             "AO-CAP-8301",
             "There is no such feed.",

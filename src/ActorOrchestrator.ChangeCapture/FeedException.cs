@@ -36,5 +36,9 @@ internal sealed record Finding(string Code, string Reason)
     /// <summary>Whether time may heal it.</summary>
     public bool IsPassing { get; init; }
 
+    /// <summary>Whether it is a column rule that matches nothing: a slip in a new feed, but no harm in one that has
+    /// followed the table or column to its end.</summary>
+    public bool IsUnmatchedRule { get; init; }
+
     public override string ToString() => $"{Code}  {Reason}";
 }

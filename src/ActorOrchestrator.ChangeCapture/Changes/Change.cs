@@ -45,6 +45,12 @@ public enum ChangeKind
 
     /// <summary>A statement has changed the table itself. Only with <c>ddl: true</c>.</summary>
     Ddl,
+
+    /// <summary>
+    /// All rows of the table are gone: it was truncated, dropped or renamed. Remove the rows whose
+    /// <see cref="Change.Ts"/> is smaller. It has no row, and its table no columns. Only with <c>truncate: true</c>.
+    /// </summary>
+    Truncate,
 }
 
 /// <summary>The transaction of a change; for a row of a snapshot, the log position that it corresponds to.</summary>

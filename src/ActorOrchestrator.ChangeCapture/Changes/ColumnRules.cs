@@ -35,11 +35,40 @@ internal sealed class ColumnRules
     /// <inheritdoc cref="Apply(Change)"/>
     public ChangeTable Apply(ChangeTable table) => _shapes[table]?.Table ?? table;
 
+    /// <summary>Whether the column is sent as it is, although no rule lists it under <c>clear</c>.</summary>
+    public bool Exposes(QualifiedName table, string column)
+    {
+        ColumnRule[] rules = RulesOf(table);
+        return TreatmentOf(column, rules) is Treatment.Keep
+            && !rules.Any(rule => rule.Clear.Contains(column, StringComparer.OrdinalIgnoreCase));
+    }
+
+    /// <summary>What a source has to read of each column. A value that is not sent cannot stop the feed.</summary>
+    public ImmutableArray<ColumnNeed> NeedsOf(ChangeTable table)
+    {
+        ColumnRule[] rules = RulesOf(table.Id);
+        return
+        [
+            .. table.Columns.Select((column, at) => TreatmentOf(column.Name, rules) switch
+            {
+                _ when table.Key.Contains(at) => ColumnNeed.Value,
+                Treatment.Drop => ColumnNeed.Nothing,
+                Treatment.Mask when column.Kind is ColumnKind.Text => ColumnNeed.Presence,
+                _ => ColumnNeed.Value,
+            }),
+        ];
+    }
+
+    /// <summary>The key of a row of the source for an error, which is stored and logged: without protected values.
+    /// </summary>
+    public string KeyText(ChangeRow row) =>
+        ValueJson.KeyText(row, column => TreatmentOf(column, RulesOf(row.Table.Id)) is Treatment.Keep);
+
     /// <summary>Where rules differ, the strictest one holds.</summary>
     private static Treatment TreatmentOf(string column, ColumnRule[] rules)
     {
         bool In(ImmutableArray<string> names) => names.Contains(column, StringComparer.OrdinalIgnoreCase);
-        return rules.Max(rule =>
+        return rules is [] ? Treatment.Keep : rules.Max(rule =>
             In(rule.Drop) ? Treatment.Drop
             : In(rule.Mask) ? Treatment.Mask
             : In(rule.Hash) ? Treatment.Hash
@@ -47,9 +76,11 @@ internal sealed class ColumnRules
             : Treatment.Drop);
     }
 
+    private ColumnRule[] RulesOf(QualifiedName table) => [.. _rules.Where(rule => rule.Table.Matches(table))];
+
     private Shape? ShapeOf(ChangeTable table)
     {
-        if (_rules.Where(rule => rule.Table.Matches(table.Id)).ToArray() is not [_, ..] rules)
+        if (RulesOf(table.Id) is not [_, ..] rules)
         {
             return null;
         }
@@ -95,4 +126,14 @@ internal sealed class ColumnRules
     }
 
     private sealed record Shape(ChangeTable Table, int[] Kept, Treatment[] Treatments);
+}
+
+/// <summary>How much of a column the rules leave to be sent.</summary>
+internal enum ColumnNeed
+{
+    Value,
+
+    /// <summary>Only whether it is NULL.</summary>
+    Presence,
+    Nothing,
 }

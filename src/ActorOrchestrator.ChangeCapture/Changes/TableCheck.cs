@@ -18,6 +18,22 @@ internal static class TableCheck
         ];
     }
 
+    /// <summary>A misspelled rule leaves a table behind, and a misspelled exclusion sends one.</summary>
+    /// <param name="spec">The feed.</param>
+    /// <param name="all">The tables of the source, also those that the feed leaves out.</param>
+    public static IEnumerable<Finding> Unmatched(FeedSpec spec, ImmutableArray<QualifiedName> all)
+    {
+        QualifiedName[] tables = [.. all.Where(table => !TableFilter.IsSystem(table.Schema))];
+        IEnumerable<string> idle = spec.Filter.Rules.Where(rule => !tables.Any(rule.Matches)).Select(rule =>
+            $"The rule {rule} of tables matches no table that the account can see"
+            + (rule.IsNot ? ", so it leaves nothing out." : "."));
+
+        // Once the feed has a table, such a column rule is an error.
+        IEnumerable<string> early = tables.Any(spec.Filter.Passes) ? []
+            : spec.Columns.Select(rule => $"The column rule for {rule.Table} matches no table of the feed.");
+        return idle.Concat(early).Select(reason => new Finding("AO-CAP-8125", reason) { IsWarning = true });
+    }
+
     public static Finding WithoutKey(QualifiedName table) =>
         new("AO-CAP-8204", $"{table.Schema}.{table.Table} has no primary key: its changes are sent, but not its rows.")
         {
@@ -39,15 +55,16 @@ internal static class TableCheck
     }
 
     /// <summary>A misspelled name would let the real column through.</summary>
-    private static IEnumerable<Finding> Misspelled(ColumnRule rule, ImmutableArray<ChangeTable> tables)
+    public static IEnumerable<Finding> Misspelled(ColumnRule rule, ImmutableArray<ChangeTable> tables)
     {
         ChangeTable[] ruled = [.. tables.Where(table => rule.Table.Matches(table.Id))];
         string name = $"{rule.Table.Schema.Text}.{rule.Table.Table.Text}";
         return ruled is []
-            ? [new Finding("AO-CAP-8205",
-                $"No table of the feed matches the column rule for {name}. Correct the rule.")]
-            : from column in (string[])[.. rule.Keep, .. rule.Drop, .. rule.Mask, .. rule.Hash]
+            ? [Unmatched($"No table of the feed matches the column rule for {name}. Correct the rule.")]
+            : from column in (string[])[.. rule.Keep, .. rule.Drop, .. rule.Mask, .. rule.Hash, .. rule.Clear]
               where ruled.All(table => table.IndexOf(column) < 0)
-              select new Finding("AO-CAP-8205", $"{name} has no column {column}. Correct the column rule.");
+              select Unmatched($"{name} has no column {column}. Correct the column rule.");
+
+        static Finding Unmatched(string reason) => new("AO-CAP-8205", reason) { IsUnmatchedRule = true };
     }
 }

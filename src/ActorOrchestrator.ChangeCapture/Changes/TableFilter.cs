@@ -12,10 +12,22 @@ internal sealed class TableFilter
 
     public ImmutableArray<TableRule> Rules { get; }
 
+    public static bool IsSystem(string schema) => NameRules.SystemSchemas.Contains(schema);
+
+    public static bool IsShadow(QualifiedName name) => NameRules.IsOfOnlineDdl(name.Table);
+
+    /// <summary>The tables that a shadow table may be about to replace. Underscores are added until its name is free.
+    /// </summary>
+    public static IEnumerable<QualifiedName> OriginalsOf(QualifiedName shadow) =>
+        shadow.Table is [.. var stem, '_', _, _, _] && shadow.Table[stem.Length..] is "_gho" or "_new"
+            ? Enumerable.Range(1, stem.Length - stem.TrimStart('_').Length)
+                .Select(start => shadow with { Table = stem[start..] })
+            : [];
+
     /// <param name="name">Without a table, it asks whether a table of the schema could pass.</param>
     public bool Passes(QualifiedName name)
     {
-        if (NameRules.SystemSchemas.Contains(name.Schema))
+        if (IsSystem(name.Schema))
         {
             return false;
         }
@@ -25,15 +37,18 @@ internal sealed class TableFilter
             return Rules.Any(rule => !rule.IsNot && rule.Schema.Matches(name.Schema));
         }
 
-        bool isShadow = NameRules.IsOfOnlineDdl(name.Table);
         return Rules.LastOrDefault(rule => rule.Matches(name)) is { IsNot: false } last
-            && (!isShadow || last.Table.Text is ['_', ..]);
+            && (!IsShadow(name) || last.Table.Text is ['_', ..]);
     }
 }
 
 /// <summary>One rule of a filter.</summary>
 internal sealed record TableRule(bool IsNot, NamePart Schema, NamePart Table)
 {
+    public bool IsOneTable => Schema.Glob is null && Table.Glob is null;
+
+    public static TableRule Of(QualifiedName name) => new(false, new(name.Schema, null), new(name.Table, null));
+
     /// <exception cref="FormatException">It is invalid.</exception>
     public static TableRule Parse(string text)
     {
@@ -47,6 +62,9 @@ internal sealed record TableRule(bool IsNot, NamePart Schema, NamePart Table)
     }
 
     public bool Matches(QualifiedName name) => Schema.Matches(name.Schema) && Table.Matches(name.Table);
+
+    /// <summary>What <see cref="Parse"/> reads.</summary>
+    public override string ToString() => $"{(IsNot ? "!" : "")}{Schema}.{Table}";
 }
 
 /// <summary>A name, or a pattern of names.</summary>
@@ -70,4 +88,7 @@ internal sealed record NamePart(string Text, NameGlob? Glob)
     }
 
     public bool Matches(string name) => Glob?.Matches(name) ?? Text.Equals(name, StringComparison.OrdinalIgnoreCase);
+
+    public override string ToString() =>
+        Glob is not null || Text.All(one => char.IsLetterOrDigit(one) || one is '_') ? Text : Quoted.Write(Text);
 }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Commands;
 using ActorOrchestrator.ChangeCapture.Hosting;
 using ActorOrchestrator.ChangeCapture.Keys;
@@ -64,7 +65,7 @@ public sealed class FeedClient
     /// <param name="start">Where to resume; null resumes at the checkpoint.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     public Task ResumeAsync(string name, FeedStart? start = null, CancellationToken cancellationToken = default) =>
-        ChangeAsync(name, null, (old, done) => FeedEdits.Resume(old, done, start), cancellationToken);
+        ChangeAsync(name, null, (old, status) => FeedEdits.Resume(old, status, start), cancellationToken);
 
     /// <summary>Sends the rows of tables again, while changes continue.</summary>
     /// <param name="name">The feed.</param>
@@ -73,7 +74,8 @@ public sealed class FeedClient
     public Task SnapshotAsync(string name, IEnumerable<string> tables, CancellationToken cancellationToken = default)
     {
         ImmutableArray<string> rules = [.. tables];
-        return ChangeAsync(name, null, (old, done) => FeedEdits.Snapshot(old, done, rules), cancellationToken);
+        return ChangeAsync(
+            name, null, (old, status) => FeedEdits.Snapshot(old, status.RequestDone, rules), cancellationToken);
     }
 
     /// <summary>Removes a feed with its checkpoint. Messages already sent are kept.</summary>
@@ -90,6 +92,18 @@ public sealed class FeedClient
             ? StoredJson.Read<FeedRecord>(stored.Value.Span).Value?.Spec
             : null;
 
+    /// <summary>Whether the feed has already started with this file, or has asked for another column rule. It then
+    /// follows its columns through the log, and may need rules for names that the source no longer has.</summary>
+    internal async Task<bool> FollowsRulesAsync(FeedDefinition feed, CancellationToken stop)
+    {
+        KeyValue? stored = await _etcd.Kv.GetAsync($"{_keys.Statuses.At(feed.Name).Key}", cancellationToken: stop)
+            .ConfigureAwait(false);
+        return stored is not null
+            && StoredJson.Read<StatusRecord>(stored.Value.Span).Value is { Checkpoint.Position: not null } status
+            && await SpecAsync(feed.Name, stop).ConfigureAwait(false) is { } spec
+            && (status.Code is ColumnGuard.Code || JsonElement.DeepEquals(spec, JsonElement.Parse(feed.Json)));
+    }
+
     private static FeedException Missing(string name) => new("AO-CAP-8301", $"There is no feed {name}.");
 
     private string KeyOf(string name) => string.IsNullOrEmpty(name) ? throw Missing("without a name")
@@ -97,10 +111,10 @@ public sealed class FeedClient
 
     /// <param name="name">The feed.</param>
     /// <param name="fresh">What is written if there is none; null refuses that.</param>
-    /// <param name="change">Gets the feed and the number of its last request that is done; null writes nothing.</param>
+    /// <param name="change">Gets the feed and its status; null writes nothing.</param>
     /// <param name="stop">Gives up.</param>
     private async Task<bool> ChangeAsync(
-        string name, FeedRecord? fresh, Func<FeedRecord, long, FeedRecord?> change, CancellationToken stop)
+        string name, FeedRecord? fresh, Func<FeedRecord, StatusRecord, FeedRecord?> change, CancellationToken stop)
     {
         string key = KeyOf(name);
         KeyRange feeds = _keys.Work.Below("feed/").Range;
@@ -142,6 +156,20 @@ public sealed class FeedStart
     internal string? Position { get; }
 
     internal bool HasSnapshot { get; }
+
+    internal string? Skipped { get; private init; }
+
+    /// <summary>
+    /// At the checkpoint, but one transaction of MySQL or MariaDB is not sent, and the feed keeps a note of it. What
+    /// was already sent of a large one stays at the consumer.
+    /// </summary>
+    /// <param name="gtid">The transaction, as the feed's error names it, such as <c>0-1-5</c>. It is refused if the
+    /// feed has passed it.</param>
+    public static FeedStart Skipping(string gtid)
+    {
+        ArgumentNullException.ThrowIfNull(gtid);
+        return new(null, false) { Skipped = gtid };
+    }
 
     /// <summary>After these transactions.</summary>
     /// <param name="position">A GTID set, a revision of etcd, or a <see cref="FeedView.Position"/>.</param>

@@ -17,13 +17,14 @@ internal static class FeedEdits
         feeds < Limits.Feeds ? fresh : throw Refused(
             $"A cluster has at most {Limits.Feeds} feeds. Use another cluster.");
 
-    public static FeedRecord? Change(KeyValue feed, KeyValue? status, Func<FeedRecord, long, FeedRecord?> change)
+    public static FeedRecord? Change(
+        KeyValue feed, KeyValue? status, Func<FeedRecord, StatusRecord, FeedRecord?> change)
     {
         Stored<FeedRecord> stored = StoredJson.Read<FeedRecord>(feed.Value.Span);
         FeedRecord old = stored.Value
             ?? throw new FeedException("AO-CAP-8304", $"{feed.Key.ToStringUtf8()} cannot be read. {stored.Fault}");
         StatusRecord? last = status is null ? null : StoredJson.Read<StatusRecord>(status.Value.Span).Value;
-        return change(old, old.Id.Equals(last?.Feed, StringComparison.Ordinal) ? last.RequestDone : 0);
+        return change(old, old.Id.Equals(last?.Feed, StringComparison.Ordinal) ? last : new StatusRecord());
     }
 
     public static FeedRecord? Apply(FeedRecord old, FeedRecord fresh) =>
@@ -32,14 +33,22 @@ internal static class FeedEdits
         : throw Refused(
             "The feed's position would be meaningless with another source type or prefix. Remove the feed first.");
 
-    public static FeedRecord Resume(FeedRecord old, long done, FeedStart? start) => start is null
-        ? old with { Paused = false }
-        : Ask(old with { Paused = false }, done, new FeedRequest
+    public static FeedRecord Resume(FeedRecord old, StatusRecord status, FeedStart? start)
+    {
+        FeedRecord resumed = old with { Paused = false };
+        return start switch
         {
-            Restart = true,
-            From = start.Position is { } typed ? PositionOf(typed.Trim(), old) : null,
-            Snapshot = start.HasSnapshot ? SnapshotPlan.Everything : [],
-        });
+            null => resumed,
+            { Skipped: { } gtid } =>
+                Ask(resumed, status.RequestDone, new FeedRequest { Skip = GtidOf(gtid.Trim(), old, status) }),
+            _ => Ask(resumed, status.RequestDone, new FeedRequest
+            {
+                Restart = true,
+                From = start.Position is { } typed ? PositionOf(typed.Trim(), old) : null,
+                Snapshot = start.HasSnapshot ? SnapshotPlan.Everything : [],
+            }),
+        };
+    }
 
     public static FeedRecord Snapshot(FeedRecord old, long done, ImmutableArray<string> tables)
     {
@@ -75,6 +84,26 @@ internal static class FeedEdits
             }
             : throw Refused($"{Limits.Requests} requests are waiting for the feed. Resume it, or start a capture.");
     }
+
+    /// <returns>The GTID as the log spells it.</returns>
+    private static string GtidOf(string typed, FeedRecord feed, StatusRecord status)
+    {
+        if (feed.TypeOf("source") is "etcd" || status.Checkpoint.Position is not { } position
+            || BinlogCheckpoint.Parse(position).Gtids is not { } passed)
+        {
+            throw Refused("Only a feed that has read from MySQL or MariaDB can skip a transaction.");
+        }
+
+        if (!GtidSet.TryParse(passed.Flavor, typed, out GtidSet? set) || !IsOneTransaction(set))
+        {
+            throw Refused($"'{typed}' is not the GTID of one transaction of this source. The feed's error names it.");
+        }
+
+        return passed.Contains(set) ? throw Refused($"The feed has already passed {set}.") : $"{set}";
+    }
+
+    private static bool IsOneTransaction(GtidSet set) => set.RangeCount is 1
+        && (set.Flavor is ServerFlavor.MariaDb || !$"{set}".Split(':')[^1].Contains('-', StringComparison.Ordinal));
 
     private static string PositionOf(string typed, FeedRecord feed)
     {

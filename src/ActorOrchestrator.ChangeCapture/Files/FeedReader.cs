@@ -39,6 +39,12 @@ internal static class FeedReader
         bool sendsDdl = source is not EtcdSpec && fields.Flag("ddl");
         MessageFormat format = Enum.Parse<MessageFormat>(
             fields.Choice("format", "debezium", "row", "outbox"), ignoreCase: true);
+        bool sendsTruncates = source is not EtcdSpec && fields.Flag("truncate");
+        if (sendsTruncates && format is not MessageFormat.Debezium)
+        {
+            fields.Wrong("truncate", "Only the format debezium has a message for it.");
+        }
+
         SinkSpec? sink = SinkReader.Read(fields.Require("sink", "{ type: file, folder: out }").Child("sink"), format);
         if (fields.Has("format") && sink is { Type: not (SinkSpec.File or SinkSpec.Http or SinkSpec.Kafka) })
         {
@@ -57,6 +63,7 @@ internal static class FeedReader
                 HashKey = hashKey,
                 HasSnapshot = hasSnapshot,
                 SendsDdl = sendsDdl,
+                SendsTruncates = sendsTruncates,
                 Format = format,
                 Sink = sink,
             };
@@ -85,14 +92,15 @@ internal static class FeedReader
         TableRule? table = fields.Require("table", "shop.customers").Word("table") is not "" and var text
             ? Parse(fields, "table", text)
             : null;
-        ImmutableArray<string>[] lists = [.. ((string[])["keep", "drop", "mask", "hash"]).Select(fields.Words)];
+        ImmutableArray<string>[] lists =
+            [.. ((string[])["keep", "drop", "mask", "hash", "clear"]).Select(fields.Words)];
         fields.End();
         if (table is { IsNot: true } || (lists.All(list => list.IsEmpty) && fields.Others is []))
         {
             fields.Wrong("table", "A rule needs tables without !, and columns to keep, drop, mask or hash.");
         }
 
-        return table is null ? null : new ColumnRule(table, lists[0], lists[1], lists[2], lists[3]);
+        return table is null ? null : new ColumnRule(table, lists[0], lists[1], lists[2], lists[3], lists[4]);
     }
 
     private static TableRule? Parse(Fields fields, string name, string text)

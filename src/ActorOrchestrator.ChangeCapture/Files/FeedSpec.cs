@@ -23,6 +23,8 @@ internal sealed class FeedSpec
 
     public bool SendsDdl { get; init; }
 
+    public bool SendsTruncates { get; init; }
+
     public MessageFormat Format { get; init; }
 
     public required SinkSpec Sink { get; init; }
@@ -37,7 +39,7 @@ internal enum MessageFormat
 
 internal sealed record ColumnRule(
     TableRule Table, ImmutableArray<string> Keep, ImmutableArray<string> Drop, ImmutableArray<string> Mask,
-    ImmutableArray<string> Hash);
+    ImmutableArray<string> Hash, ImmutableArray<string> Clear);
 
 internal abstract class SourceSpec;
 

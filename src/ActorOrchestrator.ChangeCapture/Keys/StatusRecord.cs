@@ -49,6 +49,9 @@ internal sealed record StatusRecord : StoredRecord
 
     /// <summary>What did not stop the feed, but should be known.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
+
+    /// <summary>How many notes have made room for newer ones.</summary>
+    public long NotesDropped { get; init; }
 }
 
 /// <summary>A place between two transactions, together with how far the snapshots are there.</summary>
@@ -67,6 +70,12 @@ internal sealed record Cursor
 
     /// <summary>The first one is under way.</summary>
     public ImmutableArray<SnapshotJob> Snapshots { get; init; } = [];
+
+    /// <summary>The GTIDs of later transactions that are not sent.</summary>
+    public ImmutableArray<string> Skips { get; init; } = [];
+
+    /// <summary>Null for a feed that never had column rules.</summary>
+    public Lineage? Lineage { get; init; }
 }
 
 /// <summary>Sends the tables of a filter in the order of their names, so one name says which are done.</summary>

@@ -38,6 +38,9 @@ internal sealed record FeedRequest
 
     /// <summary>Rules for the tables whose rows are sent.</summary>
     public ImmutableArray<string> Snapshot { get; init; } = [];
+
+    /// <summary>The GTID of a transaction that is not sent.</summary>
+    public string? Skip { get; init; }
 }
 
 /// <summary>Who runs a feed.</summary>

@@ -15,6 +15,7 @@ internal static class DebeziumJson
         ChangeKind.Update => "u",
         ChangeKind.Delete => "d",
         ChangeKind.Snapshot => "r",
+        ChangeKind.Truncate => "t",
         _ => "ddl",
     };
 

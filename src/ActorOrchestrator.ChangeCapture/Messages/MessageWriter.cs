@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Sources;
 
 namespace ActorOrchestrator.ChangeCapture.Messages;
 
@@ -21,7 +22,7 @@ internal sealed class MessageWriter : IDisposable
     public MessageWriter(FeedSpec spec)
     {
         _spec = spec;
-        _topics = new(table => Topic($"{spec.Name}.{table}"));
+        _topics = new(table => TopicOf(spec, table.Id));
     }
 
     /// <summary>Whether a delete is followed by a message without a value, which compaction needs.</summary>
@@ -31,37 +32,118 @@ internal sealed class MessageWriter : IDisposable
     public bool Sends(Change change) =>
         _spec.Format is not MessageFormat.Outbox || change.Kind is not (ChangeKind.Update or ChangeKind.Delete);
 
-    /// <exception cref="FeedException">AO-CAP-8205: the table is not an outbox.</exception>
-    public Message MessageOf(Change change, DateTimeOffset now)
+    /// <summary>Kafka's topic for the rows of a table.</summary>
+    public static string TopicOf(FeedSpec spec, QualifiedName table) => spec.Format is MessageFormat.Outbox
+        ? "outbox.event.{aggregatetype}"
+        : Topic($"{spec.Name}.{table.Schema}.{table.Table}");
+
+    /// <exception cref="FeedException">AO-CAP-8205: the table is not an outbox. AO-CAP-8206.</exception>
+    public Message MessageOf(Change change, DateTimeOffset now) =>
+        Guarded(change, now, static (writer, change, now) => writer.MakeMessage(change, now));
+
+    /// <returns>Null for a table without a primary key.</returns>
+    public byte[]? KeyOf(Change change) =>
+        Guarded(change, default, static (writer, change, _) => writer.MakeKey(change));
+
+    /// <summary>One line of JSON, for a sink that has neither topics nor headers. Valid until the next call.</summary>
+    public ReadOnlySpan<byte> EntryOf(Change change, DateTimeOffset now) =>
+        Guarded(change, now, static (writer, change, now) => writer.MakeEntry(change, now));
+
+    public void Dispose() => _json.Dispose();
+
+    /// <summary>Only what Kafka allows in a name.</summary>
+    private static string Topic(string name) => string.Concat(
+        name.Take(TopicChars).Select(one => char.IsAsciiLetterOrDigit(one) || one is '.' or '-' ? one : '_'));
+
+    /// <summary>JSON is written again, on one line; other text becomes a string, and bytes base64.</summary>
+    private static void WritePayload(Utf8JsonWriter json, byte[]? payload)
     {
+        if (payload is null)
+        {
+            json.WriteNullValue();
+        }
+        else if (!System.Text.Unicode.Utf8.IsValid(payload))
+        {
+            ValueJson.WriteBase64(json, payload);
+        }
+        else if (OnOneLine(payload) is { } line)
+        {
+            json.WriteRawValue(line, skipInputValidation: true);
+        }
+        else
+        {
+            ValueJson.WriteText(json, Encoding.UTF8.GetString(payload));
+        }
+    }
+
+    private static byte[]? OnOneLine(byte[] payload)
+    {
+        try
+        {
+            using var document = JsonDocument.Parse(payload);
+            return ValueJson.Bytes(document.WriteTo);
+        }
+        catch (Exception notJson) when (notJson is JsonException or InvalidOperationException or ArgumentException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>The same change would fail in the same way at each try, so it is no failure of the sink. A buffer that
+    /// would pass 2 GiB throws <see cref="OutOfMemoryException"/>.</summary>
+    private T Guarded<T>(Change change, DateTimeOffset now, Func<MessageWriter, Change, DateTimeOffset, T> make)
+        where T : allows ref struct
+    {
+        try
+        {
+            return make(this, change, now);
+        }
+        catch (Exception wrong) when (wrong is ArgumentException or InvalidOperationException or OutOfMemoryException)
+        {
+            string row = change.Row is null ? "A statement" : $"The row {ValueJson.KeyText(change.Row, _ => true)}";
+            throw new FeedException(
+                "AO-CAP-8206",
+                $"{row} of {change.Table} cannot be written as JSON: {wrong.Message} Drop the column in the file's "
+                + $"column rules.{SourceAdvice.Skip(_spec.Name, change.Origin)}",
+                cause: wrong);
+        }
+    }
+
+    private Message MakeMessage(Change change, DateTimeOffset now)
+    {
+        if (change.Kind is ChangeKind.Truncate)
+        {
+            return new Message(_topics[change.Table], null, Envelope(change, now), []);
+        }
+
         if (change.Row is not { } row)
         {
-            return new Message(_spec.Name, KeyOf(change), Envelope(change, now), []);
+            return new Message(_spec.Name, MakeKey(change), Envelope(change, now), []);
         }
 
         if (_spec.Format is MessageFormat.Debezium)
         {
-            return new Message(_topics[change.Table], KeyOf(change), Envelope(change, now), []);
+            return new Message(_topics[change.Table], MakeKey(change), Envelope(change, now), []);
         }
 
         (string, string) ts = ("ts", change.Ts.ToString(CultureInfo.InvariantCulture));
         if (_spec.Format is MessageFormat.Row)
         {
             byte[]? value = change.After is null ? null : Bytes(row, ValueJson.WriteRow);
-            return new Message(_topics[change.Table], KeyOf(change), value, [("op", DebeziumJson.OpOf(change)), ts]);
+            return new(_topics[change.Table], MakeKey(change), value, [("op", DebeziumJson.OpOf(change)), ts]);
         }
 
         OutboxColumns at = _outboxes[change.Table];
         return new Message(
             Topic($"outbox.event.{OutboxColumns.TextAt(row, at.AggregateType)}"),
-            KeyOf(change),
+            MakeKey(change),
             OutboxColumns.BytesAt(row, at.Payload),
             [("id", OutboxColumns.TextAt(row, at.Id)), ("type", OutboxColumns.TextAt(row, at.Type)), ts]);
     }
 
-    /// <returns>Null for a table without a primary key.</returns>
-    public byte[]? KeyOf(Change change) => change.Row switch
+    private byte[]? MakeKey(Change change) => change.Row switch
     {
+        null when change.Kind is ChangeKind.Truncate => null,
         null => Bytes(change.Table.Schema, static (json, schema) =>
         {
             json.WriteStartObject();
@@ -73,8 +155,7 @@ internal sealed class MessageWriter : IDisposable
         var row => change.Table.Key.IsEmpty ? null : Bytes(row, ValueJson.WriteKey),
     };
 
-    /// <summary>One line of JSON, for a sink that has neither topics nor headers. Valid until the next call.</summary>
-    public ReadOnlySpan<byte> EntryOf(Change change, DateTimeOffset now)
+    private ReadOnlySpan<byte> MakeEntry(Change change, DateTimeOffset now)
     {
         if (_spec.Format is MessageFormat.Debezium)
         {
@@ -82,7 +163,7 @@ internal sealed class MessageWriter : IDisposable
             return End();
         }
 
-        Message message = MessageOf(change, now);
+        Message message = MakeMessage(change, now);
         bool isEvent = _spec.Format is MessageFormat.Outbox && change.Row is not null;
         Utf8JsonWriter json = Begin();
         json.WriteStartObject();
@@ -110,46 +191,6 @@ internal sealed class MessageWriter : IDisposable
         json.WriteEndObject();
         json.WriteEndObject();
         return End();
-    }
-
-    public void Dispose() => _json.Dispose();
-
-    /// <summary>Only what Kafka allows in a name.</summary>
-    private static string Topic(string name) => string.Concat(
-        name.Take(TopicChars).Select(one => char.IsAsciiLetterOrDigit(one) || one is '.' or '-' ? one : '_'));
-
-    /// <summary>JSON is written again, on one line; other text becomes a string, and bytes base64.</summary>
-    private static void WritePayload(Utf8JsonWriter json, byte[]? payload)
-    {
-        if (payload is null)
-        {
-            json.WriteNullValue();
-        }
-        else if (!System.Text.Unicode.Utf8.IsValid(payload))
-        {
-            json.WriteBase64StringValue(payload);
-        }
-        else if (OnOneLine(payload) is { } line)
-        {
-            json.WriteRawValue(line, skipInputValidation: true);
-        }
-        else
-        {
-            json.WriteStringValue(payload);
-        }
-    }
-
-    private static byte[]? OnOneLine(byte[] payload)
-    {
-        try
-        {
-            using var document = JsonDocument.Parse(payload);
-            return ValueJson.Bytes(document.WriteTo);
-        }
-        catch (Exception notJson) when (notJson is JsonException or InvalidOperationException or ArgumentException)
-        {
-            return null;
-        }
     }
 
     private byte[] Envelope(Change change, DateTimeOffset now)

@@ -12,6 +12,10 @@ internal static class ValueJson
 {
     private const int SridBytes = 4;
     private const int PointBytes = 25;
+    private const int KeyCharsShown = 100;
+
+    /// <summary>The writer refuses a value of more than about 125 MB in one piece.</summary>
+    private const int SegmentLength = 1 << 20;
 
     private static readonly ImmutableArray<string> TimestampForms =
     [
@@ -53,6 +57,53 @@ internal static class ValueJson
         json.WriteEndObject();
     }
 
+    /// <summary>The key of a row for an error, such as <c>(id = 7)</c>.</summary>
+    /// <param name="row">The row.</param>
+    /// <param name="isShown">Whether the value of a column may be told.</param>
+    public static string KeyText(ChangeRow row, Func<string, bool> isShown)
+    {
+        string Part(int at) => $"{row.Table.Columns[at].Name} = " + row[at] switch
+        {
+            var value when value is null || !isShown(row.Table.Columns[at].Name) => "?",
+            byte[] bytes => $"0x{Convert.ToHexString(bytes.AsSpan(0, Math.Min(bytes.Length, KeyCharsShown)))}",
+            var value => string.Concat(
+                Convert.ToString(value, CultureInfo.InvariantCulture)!.EnumerateRunes().Take(KeyCharsShown)),
+        };
+        return row.Table.Key.IsEmpty ? "(no key)" : $"({string.Join(", ", row.Table.Key.Select(Part))})";
+    }
+
+    public static void WriteText(Utf8JsonWriter json, ReadOnlySpan<char> text)
+    {
+        if (text.Length <= SegmentLength)
+        {
+            json.WriteStringValue(text);
+            return;
+        }
+
+        for (; text.Length > SegmentLength; text = text[SegmentLength..])
+        {
+            json.WriteStringValueSegment(text[..SegmentLength], isFinalSegment: false);
+        }
+
+        json.WriteStringValueSegment(text, isFinalSegment: true);
+    }
+
+    public static void WriteBase64(Utf8JsonWriter json, ReadOnlySpan<byte> bytes)
+    {
+        if (bytes.Length <= SegmentLength)
+        {
+            json.WriteBase64StringValue(bytes);
+            return;
+        }
+
+        for (; bytes.Length > SegmentLength; bytes = bytes[SegmentLength..])
+        {
+            json.WriteBase64StringSegment(bytes[..SegmentLength], isFinalSegment: false);
+        }
+
+        json.WriteBase64StringSegment(bytes, isFinalSegment: true);
+    }
+
     /// <summary>Bytes as they are, a text in UTF-8, and anything else as its JSON.</summary>
     public static byte[] Plain(object value, ChangeColumn column) =>
         value as byte[] ?? (value is string text
@@ -81,7 +132,7 @@ internal static class ValueJson
                 json.WriteNumberValue(number);
                 break;
             case string text:
-                json.WriteStringValue(text);
+                WriteText(json, text);
                 break;
             case ulong bits when column.Kind is ColumnKind.Bits:
                 WriteBits(json, bits, column.Digits);
@@ -99,7 +150,7 @@ internal static class ValueJson
                 WriteGeometry(json, stored, column.Kind is ColumnKind.Point);
                 break;
             case byte[] bytes:
-                json.WriteBase64StringValue(bytes);
+                WriteBase64(json, bytes);
                 break;
             case DateTimeOffset moment:
                 json.WriteStringValue(moment.ToString(TimestampForms[column.Digits], CultureInfo.InvariantCulture));
@@ -133,16 +184,31 @@ internal static class ValueJson
         json.WriteBase64StringValue(bytes[..((count + 7) / 8)]);
     }
 
+    /// <summary>An empty point has NaN, which JSON lacks. The WKB beside it is exact.</summary>
+    private static void WriteCoordinate(Utf8JsonWriter json, ReadOnlySpan<byte> name, ReadOnlySpan<byte> stored)
+    {
+        double value = BinaryPrimitives.ReadDoubleLittleEndian(stored);
+        if (double.IsFinite(value))
+        {
+            json.WriteNumber(name, value);
+        }
+        else
+        {
+            json.WriteNull(name);
+        }
+    }
+
     private static void WriteGeometry(Utf8JsonWriter json, ReadOnlySpan<byte> stored, bool isPoint)
     {
         json.WriteStartObject();
         if (isPoint && stored.Length is PointBytes)
         {
-            json.WriteNumber("x"u8, BinaryPrimitives.ReadDoubleLittleEndian(stored[^16..]));
-            json.WriteNumber("y"u8, BinaryPrimitives.ReadDoubleLittleEndian(stored[^8..]));
+            WriteCoordinate(json, "x"u8, stored[^16..]);
+            WriteCoordinate(json, "y"u8, stored[^8..]);
         }
 
-        json.WriteBase64String("wkb"u8, stored[SridBytes..]);
+        json.WritePropertyName("wkb"u8);
+        WriteBase64(json, stored[SridBytes..]);
         if (BinaryPrimitives.ReadUInt32LittleEndian(stored) is > 0 and var srid)
         {
             json.WriteNumber("srid"u8, srid);

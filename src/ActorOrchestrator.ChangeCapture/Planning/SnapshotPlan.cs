@@ -6,15 +6,15 @@ namespace ActorOrchestrator.ChangeCapture.Planning;
 /// <summary>Walks through the tables of one snapshot. Pure.</summary>
 internal sealed class SnapshotPlan
 {
+    /// <summary>Rules of one job that gathers single tables.</summary>
+    private const int MaxQueuedTables = 64;
+
     private readonly QualifiedName[] _tables;
 
     /// <param name="job">Any state of it.</param>
     /// <param name="captured">The tables of the feed.</param>
-    public SnapshotPlan(SnapshotJob job, IEnumerable<QualifiedName> captured)
-    {
-        (TableFilter wanted, TableFilter sent) = (new(job.Tables), new(job.Except));
-        _tables = [.. captured.Where(table => wanted.Passes(table) && !sent.Passes(table)).Order(ByName)];
-    }
+    public SnapshotPlan(SnapshotJob job, IEnumerable<QualifiedName> captured) =>
+        _tables = [.. captured.Where(Takes(job)).Order(ByName)];
 
     /// <summary>Rules that take every table of a feed, also one whose name looks like a shadow table's.</summary>
     public static ImmutableArray<string> Everything { get; } = ["*.*", "*._*"];
@@ -23,6 +23,30 @@ internal sealed class SnapshotPlan
         string.CompareOrdinal(one.Schema, other.Schema) is not 0 and var order
             ? order
             : string.CompareOrdinal(one.Table, other.Table));
+
+    /// <summary>At the limit, one snapshot of everything replaces those that wait. The first job stays as it is, since
+    /// it may be under way.</summary>
+    public static Cursor Queue(Cursor cursor, SnapshotJob job) => cursor with
+    {
+        Snapshots = cursor.Snapshots.Length < Limits.Requests
+            ? cursor.Snapshots.Add(job)
+            : [cursor.Snapshots[0], new SnapshotJob { Tables = Everything }],
+    };
+
+    /// <summary>Makes sure that a table is read from its start, after this place in the log. The first job does not
+    /// count: it may have passed the table, or listed its tables before this one had the name.</summary>
+    public static Cursor Queue(Cursor cursor, QualifiedName table)
+    {
+        if (cursor.Snapshots.Skip(1).Any(job => Takes(job)(table)))
+        {
+            return cursor;
+        }
+
+        string rule = $"{TableRule.Of(table)}";
+        return cursor.Snapshots is [_, .., { Except: [], Tables.Length: < MaxQueuedTables } last]
+            ? cursor with { Snapshots = [.. cursor.Snapshots[..^1], last with { Tables = last.Tables.Add(rule) }] }
+            : Queue(cursor, new SnapshotJob { Tables = [rule] });
+    }
 
     /// <summary>How many rows to ask for next: as many as fill a batch, if they are like those of the last chunk.
     /// </summary>
@@ -57,5 +81,11 @@ internal sealed class SnapshotPlan
             Left = _tables.Length - Array.BinarySearch(_tables, table, ByName) - (after.IsEmpty ? 1 : 0),
         };
         return cursor with { Snapshots = cursor.Snapshots.SetItem(0, next) };
+    }
+
+    private static Func<QualifiedName, bool> Takes(SnapshotJob job)
+    {
+        (TableFilter wanted, TableFilter sent) = (new(job.Tables), new(job.Except));
+        return table => wanted.Passes(table) && !sent.Passes(table);
     }
 }

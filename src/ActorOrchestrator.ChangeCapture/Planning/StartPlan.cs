@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 
@@ -18,42 +19,57 @@ internal static class StartPlan
     public static StatusRecord Apply(StatusRecord status, FeedRecord feed, FeedSpec spec)
     {
         Cursor cursor = status.Checkpoint;
+        if (spec.Source is MySqlSpec)
+        {
+            cursor = cursor with { Lineage = new ColumnGuard(spec, cursor.Lineage).Lineage };
+        }
+
         if (spec.HasSnapshot && !spec.Tables.SequenceEqual(status.Tables, StringComparer.Ordinal))
         {
-            cursor = Add(cursor, new SnapshotJob { Tables = spec.Tables, Except = status.Tables });
+            cursor = SnapshotPlan.Queue(cursor, new SnapshotJob { Tables = spec.Tables, Except = status.Tables });
         }
 
         foreach (FeedRequest request in feed.Requests.Where(request => request.Number > status.RequestDone))
         {
-            if (request.Restart)
+            status = status with { RequestDone = request.Number };
+            if (request.Skip is { } gtid)
             {
-                // A snapshot of all tables makes those that wait needless.
-                cursor = cursor with
-                {
-                    Position = request.From,
-                    Server = 0,
-                    Proof = null,
-                    Snapshots = request.Snapshot.IsEmpty ? cursor.Snapshots : [],
-                };
+                IEnumerable<string> skips = cursor.Skips.Union([gtid], StringComparer.Ordinal);
+                cursor = cursor with { Skips = [.. skips.TakeLast(Limits.Requests)] };
+                continue;
             }
 
-            cursor = request.Snapshot.IsEmpty ? cursor : Add(cursor, new SnapshotJob { Tables = request.Snapshot });
-            status = status with
+            if (request.Restart)
             {
-                RequestDone = request.Number,
-                Notes = [],
-                BehindSince = request.Restart ? null : status.BehindSince,
-            };
+                cursor = Restart(cursor, request);
+                status = status with { BehindSince = null };
+            }
+
+            if (!request.Snapshot.IsEmpty)
+            {
+                cursor = SnapshotPlan.Queue(cursor, new SnapshotJob { Tables = request.Snapshot });
+            }
+
+            status = status with { Notes = [], NotesDropped = 0 };
         }
 
         return status with { Checkpoint = cursor, Tables = spec.Tables };
     }
 
-    /// <summary>At the limit, one snapshot of everything replaces all.</summary>
-    private static Cursor Add(Cursor cursor, SnapshotJob job) => cursor with
+    /// <summary>A snapshot of all tables makes those that wait needless. The column rules are compared with the server
+    /// again: by the check of a new position, or because of the gap.</summary>
+    private static Cursor Restart(Cursor cursor, FeedRequest request) => cursor with
     {
-        Snapshots = cursor.Snapshots.Length < Limits.Requests
-            ? cursor.Snapshots.Add(job)
-            : [new SnapshotJob { Tables = SnapshotPlan.Everything }],
+        Position = request.From,
+        Server = 0,
+        Proof = null,
+        Snapshots = request.Snapshot.IsEmpty ? cursor.Snapshots : [],
+        Skips = [],
+        Lineage = cursor.Lineage is not { } lineage ? null : lineage with
+        {
+            Marks = lineage.Marks.RemoveAll(mark => mark.Kind is MarkKind.Expected),
+            FormerUntil = null,
+            HasGap = request.From is not null,
+        },
     };
 }

@@ -30,10 +30,7 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
 
     public void Change(Func<StatusRecord, StatusRecord> change) => With(() => _status = change(_status));
 
-    public void Note(Finding note) => Change(status =>
-        status.Notes.Length < Limits.Notes && !status.Notes.Contains($"{note}", StringComparer.Ordinal)
-            ? status with { Notes = status.Notes.Add($"{note}") }
-            : status);
+    public void Note(Finding note) => Change(status => NoteList.Add(status, note));
 
     /// <summary>Its warnings, of which there are few, take no room from other notes.</summary>
     public void Report(SourceReport report) => Change(status => status with

@@ -49,15 +49,20 @@ internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink
 
                 write ??= _changes.Count > 0 ? Send(ending.Token, cut.Token) : null;
                 read ??= IsFull ? null : pieces.MoveNextAsync().AsTask();
-                if (read is { IsCompleted: true })
+                if (read is not { IsCompleted: true })
+                {
+                    await Task.WhenAny(read ?? stopped, write ?? stopped, stopped).ConfigureAwait(false);
+                }
+                else if (write is not null && read.Exception?.InnerException is FeedException { IsFinal: true })
+                {
+                    // What came before is delivered first, so that the feed fails right at the cause.
+                    await Task.WhenAny(write, stopped).ConfigureAwait(false);
+                }
+                else
                 {
                     await read.ConfigureAwait(false);
                     read = null;
                     Add(pieces.Current);
-                }
-                else
-                {
-                    await Task.WhenAny(read ?? stopped, write ?? stopped, stopped).ConfigureAwait(false);
                 }
             }
         }
@@ -89,6 +94,12 @@ internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink
     private void Add(Piece piece)
     {
         board.Read(scope.Time.GetElapsedTime(0), piece.Time, piece.Hindrance);
+        foreach (Finding note in piece.Notes)
+        {
+            board.Note(note);
+            scope.Log.FeedWarns(note.Code, feed.Feed, note.Reason);
+        }
+
         foreach (Change change in piece.Changes)
         {
             _changes.Add(_rules.Apply(change));
@@ -102,9 +113,18 @@ internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink
 
     private Task Send(CancellationToken ending, CancellationToken cut)
     {
-        (Change[] batch, Cursor? after) = ([.. _changes], _after);
+        // A truncate is a batch of its own, since a sink may send the rows of one batch side by side.
+        int truncate = _changes.FindIndex(change => change.Kind is ChangeKind.Truncate);
+        Change[] batch = [.. _changes.Take(truncate < 0 ? _changes.Count : Math.Max(truncate, 1))];
         board.Writing(scope.Time.GetElapsedTime(0), _oldest.GetValueOrDefault());
-        _changes.Clear();
+        _changes.RemoveRange(0, batch.Length);
+        if (_changes.Count > 0)
+        {
+            _bytes = _changes.Sum(change => change.SizeBytes);
+            return WriteAsync(batch, null, ending, cut);
+        }
+
+        Cursor? after = _after;
         (_bytes, _after, _oldest) = (0, null, null);
         return WriteAsync(batch, after, ending, cut);
     }

@@ -23,6 +23,11 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
         [.. (await Task.WhenAll(CheckSourceAsync(stop), CheckSinkAsync(stop)).ConfigureAwait(false))
             .SelectMany(all => all)];
 
+    /// <summary>Which tables go where, and the rules of <c>tables</c> that match nothing.</summary>
+    /// <exception cref="FeedException">The source cannot be read.</exception>
+    public async Task<TableRoutes> RoutesAsync(CancellationToken stop) =>
+        TableRoutes.Of(spec, await _source.TablesAsync(stop).ConfigureAwait(false));
+
     /// <summary>The messages from now on, as lines of JSON; an empty line first, once nothing can be missed.</summary>
     /// <exception cref="FeedException">The source cannot be read.</exception>
     public async IAsyncEnumerable<string> TailAsync([EnumeratorCancellation] CancellationToken stop)
@@ -40,7 +45,7 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
         }
     }
 
-    private async Task<ImmutableArray<Finding>> CheckSourceAsync(CancellationToken stop)
+    public async Task<ImmutableArray<Finding>> CheckSourceAsync(CancellationToken stop)
     {
         try
         {

@@ -18,8 +18,7 @@ internal sealed class FileSink : ICheckedSink
     private readonly string _folder;
     private readonly DiskFlush _flush;
     private readonly MessageWriter _messages;
-    private readonly TableCache<ChangeTable, string> _stems =
-        new(table => $"{Escape(table.Schema)}.{Escape(table.Name)}");
+    private readonly TableCache<ChangeTable, string> _stems = new(table => StemOf(table.Id));
     private readonly Dictionary<string, string> _files = new(StringComparer.Ordinal);
 
     // The files of a batch that is not on the disk, each with its length before that batch.
@@ -33,6 +32,9 @@ internal sealed class FileSink : ICheckedSink
         (_context, _folder, _messages) = (context, context.Options["folder"], new MessageWriter(context.Spec));
         _flush = flush ?? DiskFlush.Default;
     }
+
+    /// <summary>What the names of a table's files begin with.</summary>
+    public static string StemOf(QualifiedName table) => $"{Escape(table.Schema)}.{Escape(table.Table)}";
 
     public ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel) =>
         new(Task.Run(() => Guarded(() => Write(batch.ToArray())), cancel));

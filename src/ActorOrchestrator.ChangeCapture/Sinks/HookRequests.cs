@@ -21,7 +21,7 @@ internal static class HookRequests
             if (messages.Sends(change))
             {
                 long lane = lanes.Length is 1 ? 0 : XxHash32.HashToUInt32(messages.KeyOf(change)) % lanes.Length;
-                lanes[lane].Add(messages.EntryOf(change, now), change.Table);
+                lanes[lane].Add(messages.EntryOf(change, now), change);
             }
         }
 
@@ -41,10 +41,10 @@ internal static class HookRequests
     {
         private readonly Queue<HookRequest> _requests = new();
         private readonly ArrayBufferWriter<byte> _body = new();
-        private ChangeTable? _first;
+        private Change? _first;
         private int _changes;
 
-        public void Add(ReadOnlySpan<byte> entry, ChangeTable table)
+        public void Add(ReadOnlySpan<byte> entry, Change change)
         {
             if (_changes == hook.ChangesMax || _body.WrittenCount + entry.Length + "[]".Length > hook.BytesMax)
             {
@@ -53,7 +53,7 @@ internal static class HookRequests
 
             _body.Write(_changes++ is 0 ? "["u8 : ","u8);
             _body.Write(entry);
-            _first ??= table;
+            _first ??= change;
         }
 
         public Queue<HookRequest> End()
@@ -73,4 +73,4 @@ internal static class HookRequests
 }
 
 /// <summary>One POST. It keeps its id when it is repeated.</summary>
-internal sealed record HookRequest(string Id, byte[] Body, int Changes, ChangeTable First);
+internal sealed record HookRequest(string Id, byte[] Body, int Changes, Change First);

@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Net.Sockets;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Messages;
+using ActorOrchestrator.ChangeCapture.Sources;
 
 namespace ActorOrchestrator.ChangeCapture.Sinks;
 
@@ -123,11 +124,12 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : ICheckedSin
         int status = (int)answer.StatusCode;
         RetryConditionHeaderValue? after = answer.Headers.RetryAfter;
         string size = status is not 413 ? ""
-            : $" It had {request.Body.Length} bytes in {request.Changes} changes, the first of {request.First}. Raise "
-                + "the receiver's limit, or lower sink.max-bytes.";
+            : $" It had {request.Body.Length} bytes in {request.Changes} changes, the first of {request.First.Table}. "
+                + "Raise the receiver's limit, or lower sink.max-bytes.";
+        bool isFinal = status is not (408 or 425 or 429 or >= 500);
+        string skip = isFinal && request.Changes is 1 ? SourceAdvice.Skip(context.Feed, request.First.Origin) : "";
         return new SinkException(
-            $"{Name} answers {status}{(text is "" ? "" : $": {text.TrimEnd('.')}")}.{size}",
-            isFinal: status is not (408 or 425 or 429 or >= 500))
+            $"{Name} answers {status}{(text is "" ? "" : $": {text.TrimEnd('.')}")}.{size}{skip}", isFinal)
         {
             IsTooLarge = status is 413,
             RetryAfter = after?.Delta ?? after?.Date - context.Time.GetUtcNow() ?? TimeSpan.Zero,

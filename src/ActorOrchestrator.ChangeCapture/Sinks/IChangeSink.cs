@@ -14,7 +14,7 @@ namespace ActorOrchestrator.ChangeCapture;
 /// </para>
 /// <para>
 /// <b>Failure.</b> After an exception, the same batch is retried indefinitely, with a backoff of 1 second to 1 minute.
-/// Only a final <see cref="SinkException"/> fails the feed. Nothing is ever skipped.
+/// Only a final <see cref="SinkException"/> fails the feed. Nothing is skipped unless an operator asks for it.
 /// </para>
 /// </remarks>
 public interface IChangeSink : IAsyncDisposable

@@ -12,6 +12,9 @@ internal interface IChangeSource
     /// <summary>Finds all that is wrong with the source for this feed, and changes nothing.</summary>
     Task<ImmutableArray<Finding>> CheckAsync(CancellationToken stop);
 
+    /// <summary>All tables that it can see, also those that the feed leaves out.</summary>
+    Task<ImmutableArray<QualifiedName>> TablesAsync(CancellationToken stop);
+
     /// <summary>Gives a cursor without a position that of the present end of the log.</summary>
     Task<Cursor> BeginAsync(Cursor cursor, CancellationToken stop);
 
@@ -28,6 +31,9 @@ internal sealed record Piece(IReadOnlyList<Change> Changes, Cursor? After, DateT
 {
     /// <summary>What the source is waiting for.</summary>
     public Finding? Hindrance { get; init; }
+
+    /// <summary>What the changes do not tell; stored no later than <see cref="After"/>.</summary>
+    public ImmutableArray<Finding> Notes { get; init; } = [];
 }
 
 /// <summary>The server that a feed reads.</summary>

@@ -8,4 +8,13 @@ internal static class SourceAdvice
 
     public const string OtherHistory = "The consumer may have rows that the source has lost: empty its tables, and "
         + "resume the feed with --snapshot.";
+
+    /// <returns>A sentence after a blank; nothing for a row of a snapshot or of etcd, which has no GTID.</returns>
+    public static string Skip(string feed, ChangeOrigin origin) => origin.Gtid is { } gtid
+        ? $" To go on without this transaction, type `ao feed resume {feed} --skip {gtid}`."
+        : "";
+
+    public static Finding Skipped(string feed, string gtid) => new(
+        "AO-CAP-8124",
+        $"The transaction {gtid} was skipped on request. `ao feed snapshot {feed} TABLE` sends the rows it wrote.");
 }

@@ -17,7 +17,7 @@ internal static class FeedRoutes
     }
 
     private static async Task<NodeAnswer> CommandAsync(
-        [AsParameters] ClusterCall call, string feed, Word<FeedOrder> order, bool? dryRun)
+        [AsParameters] ClusterCall call, string feed, Word<FeedOrder> order, bool? dryRun, string? skip)
     {
         string name = ClusterCall.Find((await call.LookAsync()).Feeds.Fresh, one => one.Feed, feed, "changefeed").Feed;
         Subject subject = await call.SubjectAsync();
@@ -27,6 +27,9 @@ internal static class FeedRoutes
             FeedOrder.Pause => (
                 "stops after its current write. Resume it before the source deletes its log.",
                 () => client.PauseAsync(name, call.Aborted())),
+            FeedOrder.Resume when skip is not null => (
+                $"continues at its checkpoint, and never sends the transaction {skip}.",
+                () => client.ResumeAsync(name, FeedStart.Skipping(skip), call.Aborted())),
             FeedOrder.Resume => ("continues at its checkpoint.", () => client.ResumeAsync(name, null, call.Aborted())),
             _ => (
                 "is removed with its checkpoint. Messages already sent are kept.",

@@ -101,9 +101,12 @@ internal sealed class OptionalMetadata(TableColumn[] columns, ServerFacts server
     {
         int count = value.PackedUpTo(Limits.ElementsMax);
         List<string> elements = [];
+
+        // Members in the character set binary have the bytes that the client sent.
+        CharacterSet set = column.CharacterSet is { } own && own != CharacterSet.Binary ? own : CharacterSet.Utf8;
         for (int index = 0; index < count; index++)
         {
-            if ((column.CharacterSet ?? CharacterSet.Utf8).TryDecode(value.PackedBytes().Span, out string? text))
+            if (set.TryDecode(value.PackedBytes().Span, out string? text))
             {
                 elements.Add(text);
             }

@@ -15,7 +15,7 @@ internal sealed class ServerProfile
         + "'log_bin', 'binlog_format', 'binlog_row_image', 'binlog_row_metadata', 'binlog_checksum', 'gtid_mode', "
         + "'gtid_domain_id', 'gtid_slave_pos', 'log_slave_updates', 'log_replica_updates', 'secure_timestamp', "
         + "'binlog_expire_logs_seconds', 'expire_logs_days', 'innodb_native_foreign_keys', "
-        + "'rpl_semi_sync_master_enabled', 'rpl_semi_sync_source_enabled')";
+        + "'rpl_semi_sync_master_enabled', 'rpl_semi_sync_source_enabled', 'lower_case_table_names')";
 
     private readonly Dictionary<string, string> _variables = new(StringComparer.OrdinalIgnoreCase);
 

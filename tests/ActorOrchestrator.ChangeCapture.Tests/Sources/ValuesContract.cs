@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using ActorOrchestrator.ChangeCapture.Messages;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
@@ -32,7 +33,8 @@ public sealed class ValuesContract(FeedServer fixture) : IClassFixture<FeedServe
         ("JSON", "'{\"a\": [1, null]}'", "\"{\\\"a\\\": [1, null]}\""), ("INT INVISIBLE", "7", "7"),
         ("POINT", "POINT(1, 2)", """{"x":1,"y":2,"wkb":"AQEAAAAAAAAAAADwPwAAAAAAAABA","srid":null}"""),
         ("GEOMETRY", "ST_GeomFromText('POINT(1 2)', 3857)", """{"wkb":"AQEAAAAAAAAAAADwPwAAAAAAAABA","srid":3857}"""),
-        ("INT", "NULL", "null"),
+        ("INT", "NULL", "null"), ("ENUM('a', 'b') CHARSET binary", "'b'", "\"b\""),
+        ("CHAR(5) CHARSET utf32", "'a  '", "\"a\""), ("CHAR(5) CHARSET cp1250", "X'8120'", "\"\\u0081\""),
     ];
 
     [Fact]
@@ -78,12 +80,73 @@ public sealed class ValuesContract(FeedServer fixture) : IClassFixture<FeedServe
                 $"; CREATE TABLE k.`t``{at}` (k {key.Type} NOT NULL, n INT NOT NULL, UNIQUE (k, n));"
                 + $"INSERT k.`t``{at}` SELECT {key.Value}, n FROM k.n")));
 
+        // The index has these rows in another order than their values, and in several partitions.
+        await fixture.Server.ExecuteAsync("""
+            CREATE TABLE k.u (k VARCHAR(20), n INT, PRIMARY KEY (k(2), n DESC)) PARTITION BY HASH (n) PARTITIONS 3
+            SELECT CONCAT(n % 2, '-', n * 37 % 101) AS k, n FROM k.n
+            """);
+
         await using Rig rig = await Rig.StartAsync($"{Rig.Source(fixture.Server)}tables: ['K.*', '!k.n']");
 
         await rig.LiveAsync();
         Assert.Equal(
-            keys.Select((_, at) => $"t`{at} 200 200").Order(StringComparer.Ordinal),
+            keys.Select((_, at) => $"t`{at} 200 200").Append("u 200 200").Order(StringComparer.Ordinal),
             rig.Consumer.Changes.GroupBy(one => one.Table.Name, one => one.After!["n"])
                 .Select(table => $"{table.Key} {table.Count()} {table.Distinct().Count()}"));
     }
+
+    [Fact]
+    public async Task A_snapshot_reads_no_row_more_than_twice_whatever_the_index()
+    {
+        const int Rows = 9_000;
+        (string Type, string Value, string Key)[] keys =
+        [
+            ("ENUM('z', 'a', 'm')", "n % 3 + 1", "k, n"), ("ENUM('z', 'a', 'm')", "n % 3 + 1", "k DESC, n"),
+            ("SET('a', 'b', 'c', 'd')", "n % 13", "k, n"), ("INT", "n % 3", "k, n DESC"),
+            ($"SET({string.Join(',', "abcdefghijklmnopqrst".Select(one => $"'{one}'"))})", "n % 7 * 99999", "k, n"),
+            ("VARCHAR(300)", "CONCAT(n * 7919 % 9001, 'x')", "k(9)"),
+            ("TEXT", "CONCAT(n DIV 3, '....', -n)", "k(4), n"),
+        ];
+        await fixture.Server.ExecuteAsync(
+            "CREATE DATABASE o; CREATE TABLE o.n (n INT PRIMARY KEY); INSERT o.n VALUES "
+            + string.Join(',', Enumerable.Range(0, Rows).Select(n => $"({n})")) + string.Concat(keys.Select((key, at) =>
+                $"; CREATE TABLE o.t{at} (k {key.Type}, n INT, PRIMARY KEY ({key.Key}));"
+                + $"INSERT o.t{at} SELECT {key.Value}, n FROM o.n")));
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(fixture.Server)}tables: [o.t*]\nsnapshot: none");
+        await rig.LiveAsync();
+
+        foreach ((int at, (string type, _, string key)) in keys.Index())
+        {
+            long before = await ReadAsync();
+            await rig.Feeds.SnapshotAsync(Rig.Feed, [$"o.t{at}"]);
+            await rig.UntilAsync(_ => rig.Consumer.Changes.Length >= (at + 1) * Rows);
+            bool isTwice = key.Contains('(', StringComparison.Ordinal) || type.Length > 50;
+            double reads = (await ReadAsync() - before) / (double)Rows;
+            Assert.True(reads < (isTwice ? 2.2 : 1.2), $"{type} ({key}): each row was read {reads} times.");
+        }
+
+        Assert.Equal(
+            keys.Length * Rows, rig.Consumer.Changes.DistinctBy(one => (one.Table.Name, one.After![1])).Count());
+
+        async Task<long> ReadAsync() => (await fixture.Server.QueryAsync(
+            "SHOW GLOBAL STATUS WHERE Variable_name RLIKE '^Handler_read_(next|prev|rnd)$'"))
+            .Sum(row => long.Parse(row[1]!, CultureInfo.InvariantCulture));
+    }
+
+#if MYSQL
+    [Fact]
+    public async Task A_generated_key_that_the_server_hides_is_used()
+    {
+        await fixture.Server.ExecuteAsync("""
+            SET GLOBAL show_gipk_in_create_table_and_information_schema = OFF;
+            SET sql_generate_invisible_primary_key = ON;
+            CREATE DATABASE h; CREATE TABLE h.t (a INT); INSERT h.t VALUES (7)
+            """);
+
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(fixture.Server)}tables: [h.t]");
+
+        await rig.LiveAsync();
+        Assert.Equal(["Snapshot t 1,7"], rig.Consumer.Story);
+    }
+#endif
 }

@@ -21,7 +21,8 @@ internal sealed class Consumer : IChangeSink
     }
 
     /// <summary>Such as <c>Insert t 1,a</c>.</summary>
-    public string[] Story => [.. Changes.Select(one => $"{one.Kind} {one.Table.Name} {one.Sql ?? Text(one.Row!)}")];
+    public string[] Story =>
+        [.. Changes.Select(one => $"{one.Kind} {one.Table.Name} {(one.Row is { } row ? Text(row) : one.Sql)}")];
 
     public static string Text(ChangeRow row) => string.Join(',', row.Table.Columns.Select((_, at) => row[at]));
 

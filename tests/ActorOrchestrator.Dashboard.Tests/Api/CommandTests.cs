@@ -85,6 +85,10 @@ public sealed class CommandTests(SeededCluster cluster) : IClassFixture<SeededCl
         await App.PostAsync("changefeeds/audit/remove?dryRun=true");
         await App.PostAsync("changefeeds/audit/pause");
         await App.UntilAsync("changefeeds", all => all.Rows("state"), "stopped, pending");
+        Assert.EndsWith(
+            "AO-CAP-8302",
+            await App.TryAsync(HttpMethod.Post, "changefeeds/audit/resume?skip=0-1-5"),
+            StringComparison.Ordinal);
         await App.PostAsync("changefeeds/audit/resume");
         await App.UntilAsync("changefeeds", all => all.Rows("state"), "normal, pending");
         await App.PostAsync("changefeeds/search/remove");

@@ -31,6 +31,9 @@ internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChange
         return [.. TableCheck.Of(context.Spec, [_table])];
     }
 
+    public Task<ImmutableArray<QualifiedName>> TablesAsync(CancellationToken stop) =>
+        Task.FromResult<ImmutableArray<QualifiedName>>([_table.Id]);
+
     public async Task<Cursor> BeginAsync(Cursor cursor, CancellationToken stop) =>
         At(cursor, (await RangeAsync(_range.Key, 1, stop).ConfigureAwait(false)).Header.Revision);
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
@@ -7,8 +8,15 @@ using ActorOrchestrator.MySql.Positions;
 namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 
 /// <summary>Reads the next rows of a snapshot, without locking any (decision 0017).</summary>
-internal sealed class ChunkReader(SourceContext context, SqlSession server)
+internal sealed class ChunkReader(SourceContext context, SqlSession first) : IDisposable
 {
+    /// <summary>Values of a SET that a query lists; servers give up the index for much longer lists.</summary>
+    private const int MaxSetValues = 8_192;
+
+    private readonly ColumnRules _rules = new(context.Spec);
+    private SqlSession _server = first;
+    private bool _isClosed;
+    private (QualifiedName Table, SnapshotKey Key)? _listed;
     private SnapshotPlan? _plan;
     private int _rows = Limits.FirstChunkRows;
 
@@ -21,13 +29,18 @@ internal sealed class ChunkReader(SourceContext context, SqlSession server)
     /// <returns>Null if it has to be tried again later.</returns>
     public async Task<Chunk?> ReadAsync(Cursor cursor, BinlogCheckpoint received, CancellationToken stop)
     {
+        if (_isClosed)
+        {
+            await ReopenAsync(stop).ConfigureAwait(false);
+        }
+
         SnapshotJob job = cursor.Snapshots[0];
         _plan ??= new SnapshotPlan(
-            job, (await server.TablesAsync(context.Spec.Filter.Passes, stop).ConfigureAwait(false))
+            job, (await _server.TablesAsync(context.Spec.Filter.Passes, stop).ConfigureAwait(false))
                 .Select(one => one.Name));
         if (_plan.Next(job) is not var (table, after))
         {
-            _plan = null;
+            (_plan, _listed) = (null, null);
             return new Chunk(default, [], null, at => at with { Snapshots = at.Snapshots.RemoveAt(0) });
         }
 
@@ -41,8 +54,26 @@ internal sealed class ChunkReader(SourceContext context, SqlSession server)
         catch (BinlogException busy) when (SqlSession.IsLocked(busy))
         {
             Hindrance = new Finding("AO-CAP-8109", $"The snapshot waits for a lock on {table}. Changes continue.");
-            await server.QueryAsync("ROLLBACK", stop).ConfigureAwait(false);
+            await _server.QueryAsync("ROLLBACK", stop).ConfigureAwait(false);
             return null;
+        }
+    }
+
+    /// <summary>Closes the connection until a statement in the log calls for another snapshot.</summary>
+    public void Dispose()
+    {
+        _server.Dispose();
+        _isClosed = true;
+    }
+
+    private async Task ReopenAsync(CancellationToken stop)
+    {
+        long id = _server.Server.Id;
+        _server = await SqlSession.OpenAsync(_server.Options, stop).ConfigureAwait(false);
+        _isClosed = false;
+        if (_server.Server.Id != id)
+        {
+            throw new BinlogException(BinlogErrorKind.ServerChanged, "Another server answers at this address now.");
         }
     }
 
@@ -52,7 +83,7 @@ internal sealed class ChunkReader(SourceContext context, SqlSession server)
     {
         for (int attempt = 0; attempt < Limits.ViewAttempts; attempt++)
         {
-            BinlogCheckpoint visible = await server.VisibleAsync(stop).ConfigureAwait(false);
+            BinlogCheckpoint visible = await _server.VisibleAsync(stop).ConfigureAwait(false);
             if (visible.Gtids?.Contains(received.Gtids!) ?? !(visible.Position < received.Position))
             {
                 return true;
@@ -76,27 +107,94 @@ internal sealed class ChunkReader(SourceContext context, SqlSession server)
         }
         else if (shape is not null)
         {
-            (long bytes, int selected) = (0, 0);
-            var order = new ReadOnlyMemory<byte>?[shape.Table.Key.Length];
-            await server.ScanAsync(shape.Select(after, _rows), Take, stop).ConfigureAwait(false);
-            last = selected < _rows && selected == rows.Count ? [] : shape.KeyOf(order);
-            _rows = last.IsEmpty ? Limits.FirstChunkRows : SnapshotPlan.NextRows(_rows, rows.Count, bytes);
+            last = await ScanAsync(shape, after, rows, stop).ConfigureAwait(false);
+        }
+
+        await _server.QueryAsync("COMMIT", stop).ConfigureAwait(false);
+        GtidSet high = await _server.LoggedAsync(stop).ConfigureAwait(false);
+        return new Chunk(table, rows, high, at => plan.Advance(at, table, last, rows.Count));
+    }
+
+    /// <returns>The place after the rows; empty at the end of the table.</returns>
+    private async Task<ImmutableArray<string>> ScanAsync(
+        TableShape shape, ImmutableArray<string> after, List<ChangeRow> rows, CancellationToken stop)
+    {
+        SnapshotKey key = await KeyAsync(shape, after, stop).ConfigureAwait(false);
+        ImmutableArray<ColumnNeed> needs = _rules.NeedsOf(shape.Table);
+        var order = new ReadOnlyMemory<byte>?[key.Parts.Length];
+        long bytes = 0;
+
+        // To sort, the server would read the whole rest of the table, so the chunk gets an end instead. Any end is
+        // right, since the next chunk begins there; one from the index is about a chunk away. Only if the rows up to it
+        // are too many after all does their order matter.
+        ImmutableArray<string> last = [];
+        if (key.NeedsSort)
+        {
+            await _server.ScanAsync(shape.SelectBound(key, after, _rows), row => last = key.PlaceOf(row), stop)
+                .ConfigureAwait(false);
+        }
+
+        string where = key.Where(after, last);
+        if (!(key.NeedsSort && await TakesAllAsync(where, slack: 2).ConfigureAwait(false))
+            && !await TakesAllAsync($"{where} ORDER BY {key.OrderBy}", slack: 1).ConfigureAwait(false))
+        {
+            last = key.PlaceOf(order);
+        }
+
+        _rows = last.IsEmpty ? Limits.FirstChunkRows : SnapshotPlan.NextRows(_rows, rows.Count, bytes);
+        return last;
+
+        async Task<bool> TakesAllAsync(string clauses, int slack)
+        {
+            int selected = 0;
+            rows.Clear();
+            bytes = 0;
+            await _server.ScanAsync(shape.Select(clauses, slack * _rows, needs), Take, stop).ConfigureAwait(false);
+            return selected < slack * _rows && selected == rows.Count;
 
             void Take(ReadOnlyMemory<byte>?[] row)
             {
                 selected++;
-                if (bytes < Limits.BatchBytes)
+                if (bytes < slack * Limits.BatchBytes)
                 {
-                    rows.Add(shape.RowOf(row));
+                    rows.Add(shape.RowOf(row, _rules));
                     bytes += rows[^1].SizeBytes;
                     row.AsSpan(^order.Length).CopyTo(order);
                 }
             }
         }
+    }
 
-        await server.QueryAsync("COMMIT", stop).ConfigureAwait(false);
-        GtidSet high = await server.LoggedAsync(stop).ConfigureAwait(false);
-        return new Chunk(table, rows, high, at => plan.Advance(at, table, last, rows.Count));
+    /// <summary>The values of a large SET are listed once for each table. A row that gets another one later comes with
+    /// the log.</summary>
+    private async Task<SnapshotKey> KeyAsync(TableShape shape, ImmutableArray<string> after, CancellationToken stop)
+    {
+        SnapshotKey key = shape.Key.Continuing(after);
+        if (!key.Has(after) || !key.Parts.Any(part => part.Column.IsLargeSet))
+        {
+            _listed = null;
+            return key;
+        }
+
+        if (_listed is var (table, known) && table == shape.Table.Id && known.Has(after))
+        {
+            return known;
+        }
+
+        foreach ((int at, KeyPart part) in key.Parts.Index().Where(part => part.Item.Column.IsLargeSet))
+        {
+            string select = shape.SelectNumbers(part.Column, MaxSetValues + 1);
+            List<string?[]> found = await _server.QueryAsync(select, stop).ConfigureAwait(false);
+            if (found.Count <= MaxSetValues)
+            {
+                ImmutableArray<ulong> numbers =
+                    [.. found.Select(row => ulong.Parse(row[0]!, CultureInfo.InvariantCulture)).Order()];
+                key = key with { Parts = key.Parts.SetItem(at, part with { Numbers = numbers }) };
+            }
+        }
+
+        _listed = (shape.Table.Id, key);
+        return key;
     }
 
     /// <summary>Keeps the table's definition as it is until the commit.</summary>
@@ -105,9 +203,9 @@ internal sealed class ChunkReader(SourceContext context, SqlSession server)
     {
         try
         {
-            await server.QueryAsync("START TRANSACTION READ ONLY", stop).ConfigureAwait(false);
-            await server.QueryAsync($"SELECT 1 FROM {table} LIMIT 0", stop).ConfigureAwait(false);
-            return await TableShape.ReadAsync(server, table, stop).ConfigureAwait(false);
+            await _server.QueryAsync("START TRANSACTION READ ONLY", stop).ConfigureAwait(false);
+            await _server.QueryAsync($"SELECT 1 FROM {table} LIMIT 0", stop).ConfigureAwait(false);
+            return await TableShape.ReadAsync(_server, table, stop).ConfigureAwait(false);
         }
         catch (BinlogException gone) when (SqlSession.IsNoSuchTable(gone))
         {
@@ -119,7 +217,7 @@ internal sealed class ChunkReader(SourceContext context, SqlSession server)
 /// <summary>Rows that wait until the log has come as far as they are. Those that it changes until then are left to
 /// it.</summary>
 /// <param name="table">Whose rows they are.</param>
-/// <param name="rows">In the order of their keys.</param>
+/// <param name="rows">Those of one range of keys.</param>
 /// <param name="high">All transactions that they can contain; null for none.</param>
 /// <param name="advance">Moves a cursor past them.</param>
 internal sealed class Chunk(QualifiedName table, List<ChangeRow> rows, GtidSet? high, Func<Cursor, Cursor> advance)
@@ -127,6 +225,9 @@ internal sealed class Chunk(QualifiedName table, List<ChangeRow> rows, GtidSet? 
     private HashSet<ChangeRow>? _unchanged;
 
     public QualifiedName Table => table;
+
+    /// <summary>Of its rows; null if it has none.</summary>
+    public ChangeTable? Columns => rows.FirstOrDefault()?.Table;
 
     public bool IsReached(GtidSet read) => high is null || read.Contains(high);
 

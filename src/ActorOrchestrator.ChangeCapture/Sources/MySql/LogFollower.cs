@@ -31,7 +31,10 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
     {
         (_context, _server, _from) = (context, server, host.From!);
         ServerProfile profile = host.Source.Server;
-        _window = new LogWindow(context.Spec, cursor, _from.Start, profile.IsMariaDb ? "mariadb" : "mysql", profile.Id);
+        _window = new LogWindow(context.Spec, cursor, _from.Start, profile.IsMariaDb ? "mariadb" : "mysql", profile.Id)
+        {
+            LowersNames = profile["lower_case_table_names"] is "1",
+        };
         _chunks = new ChunkReader(context, server);
         _log = new SettledLog(this, host.Source, _from);
         _watch = new HostWatch(context, host.Source, choice);
@@ -51,6 +54,7 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
     public static async Task<LogFollower> OpenAsync(
         SourceContext context, ChosenHost host, HostChoice choice, Cursor cursor, CancellationToken stop)
     {
+        cursor = await RuleReview.RunAsync(host.Source.Session, context.Spec, cursor, stop).ConfigureAwait(false);
         SqlSession server = await SqlSession.OpenAsync(host.Source.Session.Options, stop).ConfigureAwait(false);
         var follower = new LogFollower(context, host, server, choice, cursor);
         try
@@ -121,7 +125,7 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        _server.Dispose();
+        _chunks.Dispose();
         await _watch.DisposeAsync().ConfigureAwait(false);
         await _log.DisposeAsync().ConfigureAwait(false);
     }
@@ -149,7 +153,7 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
             }
             else if (_window.Cursor.Snapshots.IsEmpty)
             {
-                _server.Dispose();
+                _chunks.Dispose();
             }
 
             if (_window.Chunk is not null && _window.TakeChunk(Time.GetUtcNow()) is { } chunk)

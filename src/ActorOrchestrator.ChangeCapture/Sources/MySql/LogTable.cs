@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Rows;
@@ -9,12 +10,14 @@ namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 internal sealed partial class LogTable
 {
     private readonly TableMap _map;
+    private readonly ColumnRules _rules;
     private readonly int[] _shown;
+    private readonly ImmutableArray<ColumnNeed> _needs;
 
     /// <exception cref="FeedException">AO-CAP-8105: the log has no names.</exception>
-    public LogTable(TableMap map)
+    public LogTable(TableMap map, ColumnRules rules)
     {
-        _map = map;
+        (_map, _rules) = (map, rules);
         string[] names = [.. map.Columns.Select(column => column.Name ?? throw Lacks("names", "binlog_row_metadata"))];
         _shown = [.. Enumerable.Range(0, names.Length).Where(at => !Hidden.IsMatch(names[at]))];
         Table = new ChangeTable(
@@ -22,6 +25,7 @@ internal sealed partial class LogTable
             map.Name,
             [.. _shown.Select(at => ColumnOf(names[at], map.Columns[at]))],
             [.. map.PrimaryKey.Select(at => _shown.IndexOf(at)).Where(at => at >= 0)]);
+        _needs = rules.NeedsOf(Table);
     }
 
     public ChangeTable Table { get; }
@@ -40,24 +44,32 @@ internal sealed partial class LogTable
         }
 
         object?[] values = new object?[_shown.Length];
-        int at = 0;
-        try
+        (int At, Exception Why)? unreadable = null;
+        for (int at = 0; at < values.Length; at++)
         {
-            for (; at < values.Length; at++)
+            ref readonly BinlogValue value = ref image[_shown[at]];
+            try
             {
-                values[at] = ValueOf(image[_shown[at]], _map.Columns[_shown[at]], Table.Columns[at].Kind);
+                values[at] = _needs[at] switch
+                {
+                    ColumnNeed.Nothing => null,
+                    ColumnNeed.Presence when value.Kind is not (ValueKind.Null or ValueKind.Absent) => "",
+                    _ => ValueOf(value, _map.Columns[_shown[at]], Table.Columns[at].Kind),
+                };
+            }
+            catch (Exception wrong) when (wrong is BinlogException or FormatException)
+            {
+                // The rest is read for the key.
+                unreadable ??= (at, wrong);
             }
         }
-        catch (Exception wrong) when (wrong is BinlogException or FormatException)
-        {
-            throw new FeedException(
-                "AO-CAP-8107",
-                $"{Table}.{Table.Columns[at].Name} ({_map.Columns[_shown[at]].Type}) cannot be read at {position}: "
-                + wrong.Message,
-                cause: wrong);
-        }
 
-        return new ChangeRow(Table, values);
+        var row = new ChangeRow(Table, values);
+        return unreadable is not var (column, why) ? row : throw new FeedException(
+            "AO-CAP-8107",
+            $"{Table}.{Table.Columns[column].Name} ({_map.Columns[_shown[column]].Type}) cannot be read at {position}, "
+            + $"in the row {_rules.KeyText(row)}. {why.Message} Drop the column in the file's column rules.",
+            cause: why);
     }
 
     private static ChangeColumn ColumnOf(string name, TableColumn column) => column.Type switch
@@ -80,7 +92,7 @@ internal sealed partial class LogTable
 
     private static string Element(TableColumn column, int index) => index < column.Elements.Length
         ? column.Elements[index]
-        : throw new FormatException("The log lacks the name of this ENUM or SET value. Convert the column to utf8mb4.");
+        : throw new FormatException("The members of this ENUM or SET are not valid text.");
 
     private static string Elements(TableColumn column, ulong bits) => string.Join(
         ',', Enumerable.Range(0, 64).Where(bit => (bits >> bit & 1) is 1).Select(bit => Element(column, bit)));
@@ -90,7 +102,8 @@ internal sealed partial class LogTable
         ValueKind.Null => null,
         ValueKind.Signed or ValueKind.Year => value.GetInt64(),
         ValueKind.Unsigned => SqlValues.Integer(value.GetUInt64()),
-        ValueKind.Text or ValueKind.Decimal or ValueKind.Json => value.GetString(),
+        ValueKind.Text => SqlValues.Text(value.GetBytes().Span, column.CharacterSet!),
+        ValueKind.Decimal or ValueKind.Json => value.GetString(),
         ValueKind.Bytes when kind is ColumnKind.Text => throw new FormatException("Its character set is unknown."),
         ValueKind.Bytes => value.GetBytes().ToArray(),
         ValueKind.Bit => value.GetUInt64(),

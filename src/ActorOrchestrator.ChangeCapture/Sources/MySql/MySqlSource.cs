@@ -69,6 +69,26 @@ internal sealed class MySqlSource : IChangeSource
         return [.. found.Distinct(), .. silent.Select(one => one.Finding with { IsWarning = true })];
     }
 
+    /// <summary>From the first host that answers, even if it is not set up for a feed yet.</summary>
+    public async Task<ImmutableArray<QualifiedName>> TablesAsync(CancellationToken stop)
+    {
+        List<FeedException> silent = [];
+        foreach (BinlogOptions host in _hosts)
+        {
+            try
+            {
+                using SqlSession server = await SqlSession.OpenAsync(host, stop).ConfigureAwait(false);
+                return [.. (await server.TablesAsync(_ => true, stop).ConfigureAwait(false)).Select(one => one.Name)];
+            }
+            catch (BinlogException failure)
+            {
+                silent.Add(SourceFailures.Of(failure, host));
+            }
+        }
+
+        throw SourceFailures.OfAll(silent);
+    }
+
     public async Task<Cursor> BeginAsync(Cursor cursor, CancellationToken stop)
     {
         SourceMonitor source = (await _choice.ChooseAsync(cursor, stop).ConfigureAwait(false)).Source;

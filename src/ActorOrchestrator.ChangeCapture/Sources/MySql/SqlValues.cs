@@ -1,5 +1,7 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text;
+using ActorOrchestrator.MySql.Rows;
 
 namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 
@@ -19,13 +21,26 @@ internal static class SqlValues
             _ => (object)DateTime.SpecifyKind(known, DateTimeKind.Unspecified),
         };
 
+    /// <exception cref="FormatException">No text has these bytes.</exception>
+    public static string Text(ReadOnlySpan<byte> bytes, CharacterSet set)
+    {
+        if (set.TryDecode(bytes, out string? text))
+        {
+            return text;
+        }
+
+        return (set.Name is "utf8mb3" or "utf8mb4" ? WithSurrogates(bytes) : null) ?? throw new FormatException(
+            set.IsSupported ? $"Its bytes are not valid {set}." : $"The character set {set} is not supported.");
+    }
+
     /// <summary>Reads what SELECT has sent for <see cref="ShapeColumn.Expression"/>.</summary>
     /// <exception cref="FormatException">It is something else.</exception>
-    public static object? Parse(ReadOnlySpan<byte> text, ColumnKind kind, bool isNullable) => kind switch
+    public static object? Parse(ReadOnlySpan<byte> text, ShapeColumn column) => column.Column.Kind switch
     {
         ColumnKind.Integer when text is [(byte)'-', ..] => long.Parse(text, CultureInfo.InvariantCulture),
         ColumnKind.Integer => Integer(ulong.Parse(text, CultureInfo.InvariantCulture)),
-        ColumnKind.Text or ColumnKind.Decimal => Encoding.UTF8.GetString(text),
+        ColumnKind.Text => Text(text, column.CharacterSet),
+        ColumnKind.Decimal => Encoding.UTF8.GetString(text),
         ColumnKind.Bits => ulong.Parse(text, CultureInfo.InvariantCulture),
         ColumnKind.Float => (float)double.Parse(text, CultureInfo.InvariantCulture),
         ColumnKind.Double => double.Parse(text, CultureInfo.InvariantCulture),
@@ -34,10 +49,38 @@ internal static class SqlValues
             DateTime.TryParseExact(
                 Encoding.ASCII.GetString(text), MomentForms, CultureInfo.InvariantCulture, DateTimeStyles.None,
                 out DateTime moment) ? moment : null,
-            kind,
-            isNullable),
+            column.Column.Kind,
+            column.IsNullable),
         _ => text.ToArray(),
     };
+
+    /// <summary>MariaDB stores an emoji as the two halves of UTF-16 if a client sends it so (CESU-8).</summary>
+    /// <returns>Null if anything else is wrong, such as one half alone.</returns>
+    private static string? WithSurrogates(ReadOnlySpan<byte> bytes)
+    {
+        var text = new StringBuilder(bytes.Length);
+        for (int length; !bytes.IsEmpty; bytes = bytes[length..])
+        {
+            if (bytes is [0xed, >= 0xa0 and < 0xb0, >= 0x80 and < 0xc0, ..]
+                && bytes[3..] is [0xed, >= 0xb0 and < 0xc0, >= 0x80 and < 0xc0, ..])
+            {
+                text.Append(Half(bytes)).Append(Half(bytes[3..]));
+                length = 6;
+            }
+            else if (Rune.DecodeFromUtf8(bytes, out Rune rune, out length) is OperationStatus.Done)
+            {
+                text.Append(rune.ToString());
+            }
+            else
+            {
+                return null;
+            }
+        }
+
+        return text.ToString();
+
+        static char Half(ReadOnlySpan<byte> three) => (char)(0xd000 | ((three[1] & 0x3f) << 6) | (three[2] & 0x3f));
+    }
 
     private static TimeSpan Time(string text)
     {

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.Cli.Output;
 
 namespace ActorOrchestrator.Cli.Commands.Feed;
@@ -9,6 +10,8 @@ namespace ActorOrchestrator.Cli.Commands.Feed;
 /// <summary><c>ao feed apply</c>.</summary>
 internal sealed class FeedApply : FeedVerb
 {
+    private static readonly TimeSpan RoutesTimeout = TimeSpan.FromSeconds(5);
+
     private readonly Argument<string[]> _files =
         new("FILE") { Description = "The feeds.", Arity = ArgumentArity.OneOrMore };
 
@@ -27,6 +30,10 @@ internal sealed class FeedApply : FeedVerb
         {
             JsonElement? old = await client.SpecAsync(feed.Name, stop);
             plans.Add((feed, old is null, [.. Difference(feed.Name, old, JsonElement.Parse(feed.Json))]));
+            if (plans[^1].Changes is not [])
+            {
+                await ShowRoutesAsync(call, keys, feed, stop);
+            }
         }
 
         var preview = new Report(
@@ -46,6 +53,39 @@ internal sealed class FeedApply : FeedVerb
         }
 
         return call.Print(new Report(["feed", "result"], [.. results]) { Note = "`ao feed list` shows their status." });
+    }
+
+    /// <summary>The source and its secrets need only be within reach of the captures, so this refuses nothing.
+    /// </summary>
+    private static async Task ShowRoutesAsync(Call call, FeedKeys keys, FeedDefinition feed, CancellationToken stop)
+    {
+        using var timeout = new CancellationTokenSource(RoutesTimeout, call.Shell.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, timeout.Token);
+        try
+        {
+            await ProbeAsync(call, keys, feed, async probe =>
+            {
+                TableRoutes routes = await probe.RoutesAsync(either.Token);
+                Tell(routes.Lines.Concat(routes.Warnings.Select(warning => $"Warning: {warning}")));
+                Tell((await probe.CheckSourceAsync(either.Token)).Where(one => one.IsUnmatchedRule)
+                    .Select(warning => $"Warning: {warning}"));
+                return routes;
+            });
+        }
+        catch (Exception failure) when (failure is FeedException or OperationCanceledException
+            && !stop.IsCancellationRequested)
+        {
+            string why = (failure as FeedException)?.Finding.Reason ?? "The source has not answered in time.";
+            Tell([$"The rules of {feed.Name} were not compared with its source. {why}"]);
+        }
+
+        void Tell(IEnumerable<string> lines)
+        {
+            foreach (string line in lines)
+            {
+                call.Shell.Error.WriteLine(Escapes.Controls(line));
+            }
+        }
     }
 
     private static IEnumerable<Row> Difference(string feed, JsonElement? old, JsonElement wanted)

@@ -58,6 +58,8 @@ internal sealed class FeedResume : FeedCommand
     private readonly Option<bool> _snapshot = Flag("--snapshot",
         "Skips the changes up to now, and sends all rows again.");
     private readonly Option<string?> _from = Value<string?>("--from", "Continues after this position.", "GTIDS");
+    private readonly Option<string?> _skip =
+        Value<string?>("--skip", "Continues at the checkpoint, but leaves out this transaction.", "GTID");
 
     public FeedResume()
         : base("resume", "Continues a feed that is paused or has failed.", "ao feed resume shop")
@@ -65,11 +67,16 @@ internal sealed class FeedResume : FeedCommand
         Add(_now);
         Add(_snapshot);
         Add(_from);
+        Add(_skip);
     }
 
     /// <inheritdoc/>
-    protected override string? LossOf(ParseResult arguments) => StartOf(arguments) is null ? null
-        : "The feed gives up this position. Rows that were deleted in a gap stay at the consumer.";
+    protected override string? LossOf(ParseResult arguments) => StartOf(arguments) switch
+    {
+        null => null,
+        { Skipped: { } gtid } => $"The changes of the transaction {gtid} will never be sent.",
+        _ => "The feed gives up this position. Rows that were deleted in a gap stay at the consumer.",
+    };
 
     /// <inheritdoc/>
     protected override async Task<string> ChangeAsync(
@@ -80,13 +87,15 @@ internal sealed class FeedResume : FeedCommand
     }
 
     private FeedStart? StartOf(ParseResult arguments) =>
-        (arguments.GetValue(_now), arguments.GetValue(_snapshot), arguments.GetValue(_from)) switch
+        (arguments.GetValue(_now), arguments.GetValue(_snapshot), arguments.GetValue(_from), arguments.GetValue(_skip))
+        switch
         {
-            (false, false, null) => null,
-            (true, false, null) => FeedStart.Now,
-            (false, true, null) => FeedStart.Snapshot,
-            (false, false, { } position) => FeedStart.After(position),
-            _ => throw CliException.Usage("AO-CLI-9003", "Choose one of --from-now, --snapshot and --from."),
+            (false, false, null, null) => null,
+            (true, false, null, null) => FeedStart.Now,
+            (false, true, null, null) => FeedStart.Snapshot,
+            (false, false, { } position, null) => FeedStart.After(position),
+            (false, false, null, { } gtid) => FeedStart.Skipping(gtid),
+            _ => throw CliException.Usage("AO-CLI-9003", "Choose one of --from-now, --snapshot, --from and --skip."),
         };
 }
 

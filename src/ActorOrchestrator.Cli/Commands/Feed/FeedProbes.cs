@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.Cli.Output;
 
 namespace ActorOrchestrator.Cli.Commands.Feed;
@@ -11,7 +12,8 @@ internal sealed class FeedCheck : FeedVerb
     private readonly Argument<string> _file = Required<string>("FILE", "The feed.");
 
     public FeedCheck()
-        : base("check", "Connects to a feed's source and sink, and lists all problems.", "ao feed check shop.yaml") =>
+        : base("check", "Connects to a feed's source and sink, and lists what will move and all problems.",
+            "ao feed check shop.yaml") =>
         Add(_file);
 
     /// <inheritdoc/>
@@ -19,11 +21,17 @@ internal sealed class FeedCheck : FeedVerb
     {
         FeedDefinition feed = Load(call, call.Arguments.GetRequiredValue(_file))[0];
         ImmutableArray<Finding> found = await ProbeAsync(call, keys, feed, probe => probe.CheckAsync(stop));
+        ILookup<bool, Finding> byPassing = found.ToLookup(one => one.IsWarning);
+        if (byPassing[false].Any(error => !error.IsUnmatchedRule))
+        {
+            Require(call, feed, byPassing);
+        }
+
+        TableRoutes routes = await ProbeAsync(call, keys, feed, probe => probe.RoutesAsync(stop));
+        found = found.AddRange(routes.Warnings);
         Require(call, feed, found.ToLookup(one => one.IsWarning));
-        return call.Print(
-            Report.One(
-                ("feed", feed.Name), ("warnings", found.Length)) with
-            { Sentence = $"The feed {feed.Name} can run." });
+        Report report = Report.One(("feed", feed.Name), ("warnings", found.Length), ("tables", routes.Count));
+        return call.Print(report.With("routes", routes.Lines) with { Sentence = $"The feed {feed.Name} can run." });
     }
 }
 

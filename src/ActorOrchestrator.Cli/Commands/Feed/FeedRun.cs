@@ -64,18 +64,22 @@ internal sealed class FeedRun : FeedVerb
     private async Task<int> RunAsync(
         Call call, FeedKeys keys, ImmutableArray<FeedDefinition> feeds, CancellationToken stop)
     {
-        // An end that is away is no reason not to start: the feed waits for it.
-        foreach (FeedDefinition feed in feeds)
-        {
-            ImmutableArray<Finding> found = await ProbeAsync(call, keys, feed, probe => probe.CheckAsync(stop));
-            Require(call, feed, found.ToLookup(one => one.IsWarning || one.IsPassing));
-        }
-
         await using (IEtcdClient etcd = call.Connect())
         {
+            var client = new FeedClient(etcd, keys.Cluster, call.Shell.Time);
+
+            // An end that is away is no reason not to start: the feed waits for it.
             foreach (FeedDefinition feed in feeds)
             {
-                await new FeedClient(etcd, keys.Cluster, call.Shell.Time).ApplyAsync(feed, stop);
+                ImmutableArray<Finding> found = await ProbeAsync(call, keys, feed, probe => probe.CheckAsync(stop));
+                bool follows = found.Any(one => one.IsUnmatchedRule) && await client.FollowsRulesAsync(feed, stop);
+                bool Passes(Finding one) => one.IsWarning || one.IsPassing || (follows && one.IsUnmatchedRule);
+                Require(call, feed, found.ToLookup(Passes));
+            }
+
+            foreach (FeedDefinition feed in feeds)
+            {
+                await client.ApplyAsync(feed, stop);
             }
         }
 

@@ -26,6 +26,7 @@ internal static class Parameters
         "reason" => "A reason, which is written to the log.",
         "revision" => "The revision to read at; the newest by default.",
         "since" => "Only entries after this time.",
+        "skip" => "With resume: the GTID of a transaction that the changefeed leaves out.",
         "source" => "The id of a source. When a pessimistic lock is unlocked, the one that executes the DDLs.",
         "subject" => "Only entries about this subject, such as source:s1.",
         "table" => "Optimistic locks: the waiting table, such as `db`.`t`.",

@@ -1,0 +1,269 @@
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Keys;
+using static ActorOrchestrator.ChangeCapture.Changes.TableStep;
+
+namespace ActorOrchestrator.ChangeCapture.Changes;
+
+/// <summary>Follows protected columns through renames and copies, and refuses a table that would send one in clear.
+/// Pure; for one thread at a time.</summary>
+/// <remarks>
+/// <para>Rules match by name, and statements change names. The invariant: at each place in the log, a column with
+/// values that were masked, hashed or dropped is either named by a rule of the file or has a mark. Marks are kept for
+/// tables outside the feed too, since those can be renamed into it, and end as soon as the file covers them.</para>
+/// <para>The marks are part of the cursor, so they survive a restart and are never ahead of the log. A chunk of a
+/// snapshot is sent only when the log has reached it, so it meets the marks of every rename that it has seen.</para>
+/// <para>A rename alone stops nothing: the first row that would leave does.</para>
+/// </remarks>
+internal sealed class ColumnGuard
+{
+    public const string Code = "AO-CAP-8120";
+
+    /// <summary>They are written with each status.</summary>
+    public const int MaxMarks = 1_000;
+
+    private const string Then = "Then apply the file and resume the feed; nothing is lost.";
+
+    private static readonly StringComparer AnyCase = StringComparer.OrdinalIgnoreCase;
+
+    private readonly ColumnRules _rules;
+    private readonly ImmutableArray<ColumnMark> _named;
+    private readonly TableCache<string, TableRule> _tables = new(TableRule.Parse);
+    private TableCache<ChangeTable, bool> _admitted;
+
+    /// <param name="spec">The file as it is now.</param>
+    /// <param name="stored">Of the cursor; it may be of an earlier file.</param>
+    public ColumnGuard(FeedSpec spec, Lineage? stored)
+    {
+        (_rules, _named, _admitted) = (new ColumnRules(spec), [.. spec.Columns.SelectMany(MarksOf)], new(Check));
+        Lineage = stored;
+        if (stored is null && _named.IsEmpty)
+        {
+            return;
+        }
+
+        stored ??= new Lineage();
+        ColumnMark[] removed = [.. stored.Rules.ExceptBy(_named.Select(IdOf), IdOf, AnyCase)];
+        ColumnMark[] edited = [.. removed, .. _named.ExceptBy(stored.Rules.Select(IdOf), IdOf, AnyCase)];
+        Lineage = stored with
+        {
+            Rules = _named,
+            FormerUntil = removed is [] ? stored.FormerUntil : null,
+            HasGap = stored.HasGap && edited is [],
+        };
+
+        // Whoever edits the rule of a table has looked at its columns.
+        Keep(
+        [
+            .. Marks.Where(mark =>
+                mark.Kind is not MarkKind.Expected || !edited.Any(rule => IsOn(rule, NameOf(mark)))),
+            .. removed.Select(rule => rule with { Kind = MarkKind.Former }),
+        ]);
+    }
+
+    /// <summary>What to store; null for a feed that never had column rules.</summary>
+    public Lineage? Lineage { get; private set; }
+
+    private ImmutableArray<ColumnMark> Marks => Lineage?.Marks ?? [];
+
+    /// <summary>Asked before each row of a table.</summary>
+    /// <exception cref="FeedException">AO-CAP-8120.</exception>
+    public void Admit(ChangeTable table)
+    {
+        if (Lineage is not null)
+        {
+            _ = _admitted[table];
+        }
+    }
+
+    /// <exception cref="FeedException">AO-CAP-8120: there are too many marks.</exception>
+    public void Follow(TableStep step)
+    {
+        if (Lineage is null)
+        {
+            return;
+        }
+
+        Keep(step switch
+        {
+            Created created => [.. Marks, .. OfShadow(created)],
+            Copied copied => [.. Marks, .. Carried(copied.From, copied.Table)],
+            Selected selected => [.. Marks, .. OfCopy(selected)],
+            Renamed renamed => AfterRename(renamed.Table, renamed.To),
+            ColumnsChanged changed => AfterChange(changed),
+            Dropped dropped => [.. Marks.Where(mark => !EndsWith(mark, dropped.Table))],
+            _ => Marks,
+        });
+        _admitted = new(Check);
+        if (Marks.Length > MaxMarks)
+        {
+            throw new FeedException(
+                Code,
+                $"More than {MaxMarks} copies of protected columns have no rule, such as those in "
+                + $"{Marks[^1].Table}. Write column rules whose table patterns cover the copies. {Then}");
+        }
+    }
+
+    /// <summary>The log has come to where the file was changed.</summary>
+    public void EndFormer()
+    {
+        Keep([.. Marks.Where(mark => mark.Kind is not MarkKind.Former)]);
+        Lineage = Lineage! with { FormerUntil = null };
+    }
+
+    private static IEnumerable<ColumnMark> MarksOf(ColumnRule rule)
+    {
+        var all = new ColumnMark(MarkKind.Protected, $"{rule.Table}", "", $"{rule.Table}");
+        IEnumerable<ColumnMark> named =
+            rule.Drop.Concat(rule.Mask).Concat(rule.Hash).Select(column => all with { Column = column });
+        return rule.Keep.IsEmpty ? named : named.Append(all with { Kept = rule.Keep });
+    }
+
+    private static string IdOf(ColumnMark mark) =>
+        string.Join('\0', [$"{mark.Kind}", mark.Table, mark.Column, .. mark.Kept]);
+
+    private static bool Protects(ColumnMark mark, string column) => mark.Kind is MarkKind.Protected or MarkKind.Former
+        && (mark.Column is "" ? !mark.Kept.Contains(column, AnyCase) : AnyCase.Equals(mark.Column, column));
+
+    private static ColumnMark Moved(ColumnMark mark, QualifiedName to) => mark with
+    {
+        Kind = mark.Kind is MarkKind.Former ? MarkKind.Protected : mark.Kind,
+        Table = $"{TableRule.Of(to)}",
+    };
+
+    private QualifiedName NameOf(ColumnMark mark) =>
+        new(_tables[mark.Table].Schema.Text, _tables[mark.Table].Table.Text);
+
+    private bool IsOn(ColumnMark mark, QualifiedName table) => _tables[mark.Table].Matches(table);
+
+    private IEnumerable<ColumnMark> On(QualifiedName table) => _named.Concat(Marks).Where(mark => IsOn(mark, table));
+
+    /// <summary>Only a rule for one table promises that the table has its columns.</summary>
+    private IEnumerable<ColumnMark> Promised(QualifiedName table) =>
+        _named.Where(rule => rule.Column is not "" && _tables[rule.Table].IsOneTable && IsOn(rule, table));
+
+    /// <summary>A server may have both <c>t</c> and <c>T</c>, so only the same spelling ends a protection.</summary>
+    private bool EndsWith(ColumnMark mark, QualifiedName gone)
+    {
+        QualifiedName name = NameOf(mark);
+        StringComparer names = mark.Kind is MarkKind.Expected ? AnyCase : StringComparer.Ordinal;
+        return _tables[mark.Table].IsOneTable && names.Equals(name.Schema, gone.Schema)
+            && (gone.Table is "" || names.Equals(name.Table, gone.Table));
+    }
+
+    private IEnumerable<ColumnMark> Carried(QualifiedName from, QualifiedName to) =>
+        On(from).Where(mark => mark.Kind is not MarkKind.Expected).Select(mark => Moved(mark, to));
+
+    /// <summary>pt-online-schema-change spells its copy out instead of using LIKE.</summary>
+    private IEnumerable<ColumnMark> OfShadow(Created shadow) => TableFilter.OriginalsOf(shadow.Table)
+        .SelectMany(original => Carried(original, shadow.Table))
+        .Where(mark => mark.Kind is MarkKind.Gone || mark.Column is "" || shadow.Names.Contains(mark.Column));
+
+    /// <summary>The source of the copy is unknown, so each protected name counts.</summary>
+    private IEnumerable<ColumnMark> OfCopy(Selected copy) => _named.Concat(Marks)
+        .Where(mark => mark.Kind is MarkKind.Protected or MarkKind.Former)
+        .Where(mark => mark.Column is "" || (copy.Names?.Contains(mark.Column) ?? true))
+        .Select(mark => Moved(mark, copy.Table));
+
+    private ImmutableArray<ColumnMark> AfterRename(QualifiedName from, QualifiedName to)
+    {
+        ColumnMark[] carried = [.. Carried(from, to)];
+        bool IsGone(ColumnMark expected) =>
+            carried.Any(mark => mark.Kind is MarkKind.Gone && AnyCase.Equals(mark.Column, expected.Column));
+
+        // A table of unknown descent takes the place of one with a rule: it may have the values under any name.
+        IEnumerable<ColumnMark> unexplained = Promised(from).Any() ? [] : Promised(to)
+            .Where(rule => !carried.Any(mark => AnyCase.Equals(mark.Column, rule.Column)))
+            .Select(rule => rule with { Kind = MarkKind.Expected });
+        return
+        [
+            .. Marks.Where(mark =>
+                mark.Kind is MarkKind.Expected ? !(IsOn(mark, to) && IsGone(mark)) : !EndsWith(mark, from)),
+            .. carried,
+            .. unexplained,
+        ];
+    }
+
+    private ImmutableArray<ColumnMark> AfterChange(ColumnsChanged step)
+    {
+        List<ColumnMark> marks = [.. Marks];
+        List<ColumnMark> added = [];
+        foreach ((string old, string? name) in step.Columns.Where(column => !AnyCase.Equals(column.Old, column.New)))
+        {
+            marks.RemoveAll(mark => EndsWith(mark, step.Table) && AnyCase.Equals(mark.Column, old));
+            if (On(step.Table).FirstOrDefault(mark => Protects(mark, old)) is { } source)
+            {
+                var gone = new ColumnMark(MarkKind.Gone, $"{TableRule.Of(step.Table)}", old, source.Rule);
+                added.AddRange(name is null ? [gone] : [gone, gone with { Kind = MarkKind.Protected, Column = name }]);
+            }
+        }
+
+        return [.. marks, .. added];
+    }
+
+    private void Keep(ImmutableArray<ColumnMark> marks) =>
+        Lineage = Lineage! with { Marks = [.. marks.Where(IsNeeded).DistinctBy(IdOf, StringComparer.Ordinal)] };
+
+    private bool IsNeeded(ColumnMark mark) => mark.Kind switch
+    {
+        MarkKind.Expected => true,
+        MarkKind.Gone => _named.Any(rule => _tables[rule.Table].IsOneTable && AnyCase.Equals(rule.Column, mark.Column)),
+        _ when !_tables[mark.Table].IsOneTable => true,
+        _ when mark.Column is not "" => _rules.Exposes(NameOf(mark), mark.Column),
+        _ => !_named.Any(rule => rule.Column is "" && IsOn(rule, NameOf(mark))
+            && !rule.Kept.Any(column => Protects(mark, column) && _rules.Exposes(NameOf(mark), column))),
+    };
+
+    private bool Check(ChangeTable table)
+    {
+        ColumnMark[] marks = [.. Marks.Where(mark => IsOn(mark, table.Id))];
+        string[] exposed =
+        [
+            .. table.Columns.Select(column => column.Name)
+                .Where(column => marks.Any(mark => Protects(mark, column)) && _rules.Exposes(table.Id, column)),
+        ];
+        if (exposed is [var first, ..])
+        {
+            throw Exposed(table, exposed, marks.First(mark => Protects(mark, first)));
+        }
+
+        if (marks.FirstOrDefault(mark => mark.Kind is MarkKind.Expected && table.IndexOf(mark.Column) < 0) is { } lost)
+        {
+            throw new FeedException(
+                Code,
+                $"{table} lacks the protected column {lost.Column}, and the log does not show what became of it. If "
+                + $"it has a new name, write that into the column rule for {lost.Rule}; if it is gone, take it out of "
+                + $"the rule. {Then}");
+        }
+
+        // From now on the column cannot vanish unseen, as by a statement that is not logged.
+        ColumnMark[] present = [.. Promised(table.Id).Where(rule => table.IndexOf(rule.Column) >= 0)];
+        if (present is not [])
+        {
+            Keep(
+            [
+                .. Marks.Where(mark =>
+                    !(mark.Kind is MarkKind.Gone && IsOn(mark, table.Id) && table.IndexOf(mark.Column) >= 0)),
+                .. present.Select(rule => rule with { Kind = MarkKind.Expected }),
+            ]);
+        }
+
+        return true;
+    }
+
+    private static FeedException Exposed(ChangeTable table, string[] columns, ColumnMark why)
+    {
+        static string Yaml(string name) => name.All(one => char.IsLetterOrDigit(one) || one is '_' or '.')
+            ? name
+            : $"'{name.Replace("'", "''", StringComparison.Ordinal)}'";
+
+        string list = string.Join(", ", columns.Select(Yaml));
+        string cause = why.Kind is MarkKind.Former
+            ? $"the rule for {why.Rule} has left the file, but the log still has rows from before"
+            : $"a rename or a copy has taken it out of the column rule for {why.Rule}";
+        return new FeedException(
+            Code,
+            $"{table} would send {list} in clear: {cause}. Add to columns: "
+            + $"{{ table: {Yaml($"{TableRule.Of(table.Id)}")}, mask: [{list}] }}, or the same with hash or drop, or "
+            + $"with clear if it may be sent. {Then}");
+    }
+}

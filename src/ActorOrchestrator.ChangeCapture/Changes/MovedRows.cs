@@ -1,0 +1,138 @@
+using ActorOrchestrator.ChangeCapture.Files;
+using static ActorOrchestrator.ChangeCapture.Changes.TableStep;
+
+namespace ActorOrchestrator.ChangeCapture.Changes;
+
+/// <summary>What a feed does about the rows that one statement moves without row events. Pure.</summary>
+/// <remarks>Rows that come get a snapshot, and a table that is emptied gets a message, where the file allows it. All
+/// else gets a note, so no step on a table of the feed goes unanswered.</remarks>
+internal sealed class MovedRows
+{
+    private readonly FeedSpec _spec;
+    private readonly List<(QualifiedName Table, string By)> _left = [];
+    private readonly List<(QualifiedName Table, string By)> _came = [];
+
+    public MovedRows(FeedSpec spec, ImmutableArray<TableStep> steps)
+    {
+        _spec = spec;
+        foreach (TableStep step in steps)
+        {
+            switch (step)
+            {
+                case Dropped { Table.Table: "" }:
+                    Leave(step.Table, "DROP DATABASE", isAll: false);
+                    break;
+                case Dropped:
+                    Leave(step.Table, "DROP TABLE", isAll: true);
+                    break;
+                case Emptied emptied:
+                    Leave(step.Table, emptied.By, isAll: true);
+                    break;
+                case RowsLeft left:
+                    Leave(step.Table, left.By, isAll: false);
+                    break;
+                case RowsCame came:
+                    Come(step.Table, came.By);
+                    break;
+                default:
+                    break;
+            }
+        }
+
+        Rename(steps.OfType<Renamed>());
+    }
+
+    /// <summary>The tables whose consumers are told to forget all rows.</summary>
+    public List<QualifiedName> Truncates { get; } = [];
+
+    public List<QualifiedName> Snapshots { get; } = [];
+
+    public IEnumerable<Finding> Notes =>
+    [
+        .. Grouped(_left, (tables, by) => new(
+            "AO-CAP-8121", $"Rows have left {tables} by {by}. No deletes were sent: remove them at the consumer.")),
+        .. Grouped(_came, (tables, by) => new(
+            "AO-CAP-8122",
+            $"Rows have come into {tables} by {by}, and were not sent. Type `ao feed snapshot {_spec.Name} TABLE`.")),
+    ];
+
+    private static IEnumerable<Finding> Grouped(
+        List<(QualifiedName Table, string By)> moves, Func<string, string, Finding> note) =>
+        moves.Distinct().GroupBy(move => move.By, move => move.Table, StringComparer.Ordinal).Select(same =>
+        {
+            string names = string.Join(", ", same.Take(Limits.Notes)
+                .Select(table => table.Table is "" ? table.Schema : $"{table.Schema}.{table.Table}"));
+            int more = same.Count() - Limits.Notes;
+            return note(more > 0 ? $"{names} and {more} more" : names, same.Key);
+        });
+
+    /// <summary>Only the outcome counts: a name that a table has within the statement never had its rows.</summary>
+    private void Rename(IEnumerable<Renamed> renames)
+    {
+        List<(QualifiedName From, QualifiedName To)> moves = [];
+        foreach (Renamed rename in renames)
+        {
+            int earlier = moves.FindIndex(move => move.To == rename.Table);
+            if (earlier < 0)
+            {
+                moves.Add((rename.Table, rename.To));
+            }
+            else
+            {
+                moves[earlier] = (moves[earlier].From, rename.To);
+            }
+        }
+
+        // An online schema change swaps a table with a copy that has the same rows.
+        bool IsSwapped(QualifiedName table) =>
+            moves.Exists(move => move.From == table && TableFilter.IsShadow(move.To))
+            && moves.Exists(move => move.To == table && TableFilter.IsShadow(move.From));
+        foreach ((QualifiedName from, QualifiedName to) in moves.Where(move => move.From != move.To))
+        {
+            if (!IsSwapped(from))
+            {
+                Leave(from, "RENAME", isAll: true);
+            }
+
+            if (!IsSwapped(to))
+            {
+                Come(to, "RENAME");
+            }
+        }
+    }
+
+    private void Leave(QualifiedName table, string by, bool isAll)
+    {
+        // The deletes of an outbox are not events either.
+        if (!_spec.Filter.Passes(table) || _spec.Format is MessageFormat.Outbox)
+        {
+            return;
+        }
+
+        if (isAll && _spec.SendsTruncates)
+        {
+            Truncates.Add(table);
+        }
+        else
+        {
+            _left.Add((table, by));
+        }
+    }
+
+    private void Come(QualifiedName table, string by)
+    {
+        if (!_spec.Filter.Passes(table))
+        {
+            return;
+        }
+
+        if (_spec.HasSnapshot)
+        {
+            Snapshots.Add(table);
+        }
+        else
+        {
+            _came.Add((table, by));
+        }
+    }
+}

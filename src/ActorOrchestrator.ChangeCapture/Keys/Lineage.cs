@@ -1,0 +1,43 @@
+namespace ActorOrchestrator.ChangeCapture.Keys;
+
+/// <summary>Where the values that column rules protect are, at one place in the log.</summary>
+internal sealed record Lineage
+{
+    /// <summary>What the file protected when the feed last started.</summary>
+    public ImmutableArray<ColumnMark> Rules { get; init; } = [];
+
+    /// <summary>What the log has shown beyond that.</summary>
+    public ImmutableArray<ColumnMark> Marks { get; init; } = [];
+
+    /// <summary>The GTIDs after which <see cref="MarkKind.Former"/> marks end; null until the server was asked.
+    /// </summary>
+    public string? FormerUntil { get; init; }
+
+    /// <summary>Whether the position was set by hand, so that a rename may never be read.</summary>
+    public bool HasGap { get; init; }
+}
+
+/// <summary>A fact about a column.</summary>
+/// <param name="Kind">Which fact.</param>
+/// <param name="Table">In the form of a table rule.</param>
+/// <param name="Column">Empty for all columns but <see cref="Kept"/>.</param>
+/// <param name="Rule">The table of the rule that it goes back to, for messages.</param>
+internal sealed record ColumnMark(MarkKind Kind, string Table, string Column, string Rule)
+{
+    public ImmutableArray<string> Kept { get; init; } = [];
+}
+
+internal enum MarkKind
+{
+    /// <summary>The column holds protected values.</summary>
+    Protected,
+
+    /// <summary>Its rule has left the file, but the log may still have rows from before the rename.</summary>
+    Former,
+
+    /// <summary>The table must have this column of its rule: if not, the values may be under an unknown name.</summary>
+    Expected,
+
+    /// <summary>The log has shown that the column was dropped or renamed, so it is not expected.</summary>
+    Gone,
+}

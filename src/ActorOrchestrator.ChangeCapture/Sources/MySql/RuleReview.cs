@@ -1,0 +1,57 @@
+using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Keys;
+
+namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
+
+/// <summary>Asks the server what the log cannot tell a <see cref="ColumnGuard"/>.</summary>
+/// <remarks>A rule that is taken out while its column exists was meant to end. One whose column no longer exists was
+/// probably rewritten for a rename that the feed has yet to read, and the rows before that rename still need it.
+/// </remarks>
+internal static class RuleReview
+{
+    /// <exception cref="FeedException">AO-CAP-8205: after a gap in the log, a rule matches nothing.</exception>
+    public static async Task<Cursor> RunAsync(SqlSession server, FeedSpec spec, Cursor cursor, CancellationToken stop)
+    {
+        if (cursor.Lineage is not { } lineage)
+        {
+            return cursor;
+        }
+
+        ColumnMark[] former =
+            [.. lineage.Marks.Where(mark => mark.Kind is MarkKind.Former && lineage.FormerUntil is null)];
+        if (former is [] && !lineage.HasGap)
+        {
+            return cursor;
+        }
+
+        TableRule[] rules = [.. former.Concat(lineage.Rules).Select(mark => TableRule.Parse(mark.Table))];
+        List<ChangeTable> tables = [];
+        foreach ((QualifiedName name, _) in await server.TablesAsync(
+            name => spec.Filter.Passes(name) && rules.Any(rule => rule.Matches(name)), stop).ConfigureAwait(false))
+        {
+            if (await TableShape.ReadAsync(server, name, stop).ConfigureAwait(false) is { } shape)
+            {
+                tables.Add(shape.Table);
+            }
+        }
+
+        if (lineage.HasGap && spec.Columns.SelectMany(rule => TableCheck.Misspelled(rule, [.. tables]))
+            .FirstOrDefault() is { } lost)
+        {
+            throw new FeedException(lost.Code, $"The feed may have passed over a rename. {lost.Reason}");
+        }
+
+        bool Exists(ColumnMark mark) => tables.Exists(table =>
+            TableRule.Parse(mark.Table).Matches(table.Id) && (mark.Column is "" || table.IndexOf(mark.Column) >= 0));
+        return cursor with
+        {
+            Lineage = lineage with
+            {
+                Marks = lineage.Marks.RemoveRange(former.Where(Exists)),
+                FormerUntil = lineage.FormerUntil ?? $"{await server.LoggedAsync(stop).ConfigureAwait(false)}",
+                HasGap = false,
+            },
+        };
+    }
+}

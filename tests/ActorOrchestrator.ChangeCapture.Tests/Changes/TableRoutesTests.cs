@@ -1,0 +1,31 @@
+using ActorOrchestrator.ChangeCapture.Running;
+using ActorOrchestrator.ChangeCapture.Tests.Sources;
+using ActorOrchestrator.MySql.Schemas;
+
+namespace ActorOrchestrator.ChangeCapture.Tests.Changes;
+
+/// <summary>Goal: a check says what will move, and finds slips in rules. Method: a list of tables by hand.</summary>
+public sealed class TableRoutesTests
+{
+    [Fact]
+    public void Each_rule_that_matches_nothing_is_named_and_each_table_has_its_target()
+    {
+        var routes = TableRoutes.Of(
+            WrittenLog.SpecOf("tables: [shop.*, '!shop.pays', '!shop.x', crmm.t]", "{ type: kafka, brokers: 'b:1' }"),
+            [new("shop", "pay"), new("shop", "x"), new("crm", "t")]);
+
+        Assert.Equal(["shop.pay → topic f.shop.pay"], routes.Lines.AsEnumerable());
+        Assert.Equal(["!shop.pays", "crmm.t"], routes.Warnings.Select(warning => warning.Reason.Split(' ')[2]));
+    }
+
+    [Fact]
+    public void A_long_list_is_cut_and_shows_no_token()
+    {
+        var routes = TableRoutes.Of(
+            WrittenLog.SpecOf("", "{ type: http, url: 'http://localhost:1/token' }"),
+            [.. Enumerable.Range(0, 60).Select(number => new QualifiedName("shop", $"t{number}"))]);
+
+        Assert.Equal(
+            (60, "shop.t0 → web hook localhost:1", "and 10 more"), (routes.Count, routes.Lines[0], routes.Lines[^1]));
+    }
+}

@@ -1,0 +1,123 @@
+using ActorOrchestrator.ChangeCapture.Tests.Support;
+
+namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
+
+/// <summary>Goal: renames, copies and moved rows are answered as the servers really log them. Method: a capture in a
+/// host, on a real server.</summary>
+[Trait(Tier.Name, TestServers.ContractTier)]
+public sealed class RenameContract(FeedServer fixture) : IClassFixture<FeedServer>
+{
+    private LocalServer Server => fixture.Server;
+
+    [Fact]
+    public async Task No_value_leaves_in_clear_after_a_rename_in_a_pause_or_a_copy_and_none_is_lost()
+    {
+        await Server.ExecuteAsync("CREATE DATABASE m; CREATE TABLE m.a (id INT PRIMARY KEY, phone TEXT)");
+        string File(params string[] tables) => $"{Rig.Source(Server)}tables: [m.*]\ncolumns: "
+            + $"[{string.Join(',', tables.Select(table => $"{{ table: m.{table}, mask: [phone] }}"))}]";
+        await using Rig rig = await Rig.StartAsync(File("a"));
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        await Server.ExecuteAsync("""
+            USE m; INSERT a VALUES (1, 'secret'); RENAME TABLE a TO b; INSERT b VALUES (2, 'secret');
+            CREATE TABLE c (PRIMARY KEY (id)) SELECT * FROM b WHERE id = 1
+            """);
+
+        await rig.ApplyAsync(File("b"));
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+        await FailureAsync(rig, "m.a would send phone in clear: the rule for m.a has left the file");
+        await rig.ApplyAsync(File("a", "b"));
+        await FailureAsync(rig, "m.c would send phone in clear");
+        await rig.ApplyAsync(File("b", "c"));
+        await rig.LiveAsync();
+
+        // A rule whose column exists ends at once.
+        await rig.PauseAsync();
+        await Server.ExecuteAsync("INSERT m.c VALUES (3, 'open')");
+        await rig.ApplyAsync(File("b"));
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+
+        Assert.Equal(
+            [
+                "Insert a 1,****", "Insert b 2,****", "Insert c 1,****", "Snapshot b 1,****", "Snapshot b 2,****",
+                "Insert c 3,open",
+            ],
+            await rig.StoryAsync(6));
+    }
+
+    [Fact]
+    public async Task A_position_behind_a_rename_is_refused()
+    {
+        await Server.ExecuteAsync("CREATE DATABASE g; CREATE TABLE g.a (id INT PRIMARY KEY, phone TEXT)");
+        await using Rig rig =
+            await Rig.StartAsync($"{Rig.Source(Server)}tables: [g.*]\ncolumns: [{{ table: g.a, drop: [phone] }}]");
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        await Server.ExecuteAsync("RENAME TABLE g.a TO g.b");
+        string? end =
+            await Server.ScalarAsync($"SELECT @@{(TestServers.IsMariaDb ? "gtid_binlog_pos" : "gtid_executed")}");
+
+        await rig.Feeds.ResumeAsync(Rig.Feed, FeedStart.After(end!));
+
+        await FailureAsync(rig, "The feed may have passed over a rename.");
+    }
+
+    [Fact]
+    public async Task A_truncate_is_sent_alone_and_rows_that_come_by_a_statement_get_a_snapshot()
+    {
+        await Server.ExecuteAsync("""
+            CREATE DATABASE p; CREATE DATABASE etl; USE p; CREATE TABLE etl.x (id INT PRIMARY KEY);
+            CREATE TABLE t (id INT PRIMARY KEY) PARTITION BY RANGE (id) (PARTITION p0 VALUES LESS THAN (9))
+            """);
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(Server)}tables: [p.*]\ntruncate: true");
+        List<int> batches = [];
+        rig.Consumer.Before = batch =>
+        {
+            batches.AddRange(batch.ToArray().Where(one => one.Row is null).Select(_ => batch.Length));
+            return Task.Delay(100);
+        };
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        await Server.ExecuteAsync("""
+            USE p; INSERT t VALUES (1); INSERT t VALUES (2); TRUNCATE t; INSERT t VALUES (3); INSERT etl.x VALUES (4);
+            ALTER TABLE t EXCHANGE PARTITION p0 WITH TABLE etl.x; ALTER TABLE etl.x RENAME u
+            """);
+
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+
+        Assert.Equal(
+            ["Insert t 1", "Insert t 2", "Truncate t ", "Insert t 3", "Snapshot t 4", "Snapshot u 3"],
+            await rig.StoryAsync(6));
+        Assert.Equal([1], batches);
+        Assert.Contains("p.t by EXCHANGE", Assert.Single((await rig.LiveAsync()).Notes), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task What_precedes_a_failure_is_sent_and_the_advised_skip_continues_behind_it()
+    {
+        await Server.ExecuteAsync("CREATE DATABASE s; CREATE TABLE s.t (id INT PRIMARY KEY)");
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(Server)}tables: [s.*]");
+        rig.Consumer.Before = _ => Task.Delay(100);
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        await Server.ExecuteAsync("""
+            USE s; INSERT t VALUES (1); INSERT t VALUES (2); SET binlog_format = STATEMENT; INSERT t VALUES (3);
+            SET binlog_format = ROW; INSERT t VALUES (4)
+            """);
+        await rig.Feeds.ResumeAsync(Rig.Feed);
+        string reason = await FailureAsync(rig, "The change before");
+        Assert.Equal(["1", "2"], rig.Consumer.Rows);
+
+        await rig.Feeds.ResumeAsync(Rig.Feed, FeedStart.Skipping(reason.Split("--skip ")[1].TrimEnd('`', '.')));
+
+        Assert.Equal(["Insert t 1", "Insert t 2", "Insert t 4"], await rig.StoryAsync(3));
+        await rig.UntilAsync(feed => feed.Notes.Any(note => note.StartsWith("AO-CAP-8124", StringComparison.Ordinal)));
+    }
+
+    private static async Task<string> FailureAsync(Rig rig, string start)
+    {
+        string reason = (await rig.UntilAsync(feed => feed.State is FeedState.Failed)).Reason!;
+        Assert.StartsWith(start, reason, StringComparison.Ordinal);
+        return reason;
+    }
+}
