@@ -35,7 +35,8 @@ public sealed class LogWindowTests
 
         Assert.Equal(snapshots, plain.Snapshots);
         Assert.Empty(plain.Sent);
-        Assert.Equal(left, string.Concat(plain.Status.Notes.Select(note => note.Split(["left ", ". No"], 0)[1])));
+        Assert.Equal(
+            left, string.Concat(plain.Status.Notes.Select(note => note.Split("left ")[1].Split(". No")[0])));
         Assert.Equal(truncates, string.Join(' ', asking.Sent.Select(one => one["Truncate ".Length..])));
         Assert.Equal(
             (left is not "" && truncates is "", snapshots is not "", ""),
