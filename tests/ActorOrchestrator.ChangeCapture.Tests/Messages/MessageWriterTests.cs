@@ -28,6 +28,7 @@ public sealed class MessageWriterTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public void A_text_beyond_the_limit_of_one_JSON_token_is_written()
     {
         using var json = new Utf8JsonWriter(Stream.Null, ValueJson.Options);

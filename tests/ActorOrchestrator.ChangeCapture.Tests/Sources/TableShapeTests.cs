@@ -19,6 +19,7 @@ public sealed class TableShapeTests
         SnapshotKey key = Shape(type, null, first, second).Key;
 
         Assert.Equal(where, key.Where([key.Form, "32", "37"], []));
+        Assert.Equal(where.Contains("FALSE", StringComparison.Ordinal), key.OrderBy([key.Form, "32", "37"]) is "`b`");
     }
 
     [Fact]
@@ -27,7 +28,8 @@ public sealed class TableShapeTests
         ImmutableArray<string> stored = ["`a` int, `b` int", "32", "37"];
         SnapshotKey key = Shape("int", null, "A", "D").Key;
 
-        Assert.Equal(("`a`, `b` DESC", "`a`, `b`"), (key.Continuing([]).OrderBy, key.Continuing(stored).OrderBy));
+        Assert.Equal("`a`, `b` DESC", key.Continuing([]).OrderBy([]));
+        Assert.Equal("`a`, `b`", key.Continuing(stored).OrderBy(stored));
         Assert.Equal(" WHERE ((`a` > 2) OR (`a` = 2 AND `b` > 7))", key.Continuing(stored).Where(stored, []));
         Assert.Equal("", Shape("bigint", null, "A", "A").Key.Where(stored, []));
     }

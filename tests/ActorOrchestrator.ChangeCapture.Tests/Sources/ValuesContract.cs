@@ -96,6 +96,7 @@ public sealed class ValuesContract(FeedServer fixture) : IClassFixture<FeedServe
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
     public async Task A_snapshot_reads_no_row_more_than_twice_whatever_the_index()
     {
         const int Rows = 9_000;
@@ -111,7 +112,7 @@ public sealed class ValuesContract(FeedServer fixture) : IClassFixture<FeedServe
             "CREATE DATABASE o; CREATE TABLE o.n (n INT PRIMARY KEY); INSERT o.n VALUES "
             + string.Join(',', Enumerable.Range(0, Rows).Select(n => $"({n})")) + string.Concat(keys.Select((key, at) =>
                 $"; CREATE TABLE o.t{at} (k {key.Type}, n INT, PRIMARY KEY ({key.Key}));"
-                + $"INSERT o.t{at} SELECT {key.Value}, n FROM o.n")));
+                + $"INSERT o.t{at} SELECT {key.Value}, n FROM o.n; ANALYZE TABLE o.t{at}")));
         await using Rig rig = await Rig.StartAsync($"{Rig.Source(fixture.Server)}tables: [o.t*]\nsnapshot: none");
         await rig.LiveAsync();
 

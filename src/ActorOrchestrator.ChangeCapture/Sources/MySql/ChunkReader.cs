@@ -136,7 +136,7 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first) : IDi
 
         string where = key.Where(after, last);
         if (!(key.NeedsSort && await TakesAllAsync(where, slack: 2).ConfigureAwait(false))
-            && !await TakesAllAsync($"{where} ORDER BY {key.OrderBy}", slack: 1).ConfigureAwait(false))
+            && !await TakesAllAsync($"{where} ORDER BY {key.OrderBy(after)}", slack: 1).ConfigureAwait(false))
         {
             last = key.PlaceOf(order);
         }

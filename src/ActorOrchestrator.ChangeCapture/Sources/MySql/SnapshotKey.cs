@@ -15,12 +15,11 @@ internal sealed record KeyPart(ShapeColumn Column, bool IsDescending, bool IsPre
 /// <remarks>A place in that order is <see cref="Form"/>, followed by the values of the key in hexadecimal.</remarks>
 internal sealed record SnapshotKey(string Index, ImmutableArray<KeyPart> Parts)
 {
+    private const string Never = "FALSE";
+
     /// <summary>A place means nothing once the key is another one.</summary>
     public string Form =>
         string.Join(", ", Parts.Select(part => part.Column.Definition + (part.IsDescending ? " DESC" : "")));
-
-    public string OrderBy =>
-        string.Join(", ", Parts.Select(part => part.Column.Name + (part.IsDescending ? " DESC" : "")));
 
     /// <summary>What to select for <see cref="PlaceOf"/>.</summary>
     public IEnumerable<string> Values => Parts.Select(part => part.Column.Order);
@@ -60,6 +59,16 @@ internal sealed record SnapshotKey(string Index, ImmutableArray<KeyPart> Parts)
         return bounds is [] ? "" : $" WHERE ({string.Join(") AND (", bounds)})";
     }
 
+    /// <summary>Without the first columns if they can have only one more value: MySQL would sort for such an ENUM.
+    /// </summary>
+    public string OrderBy(ImmutableArray<string> after)
+    {
+        bool IsLast(KeyPart part, int at) => at < Parts.Length - 1 && Has(after)
+            && Compare(part, Literal(after, at), isGreater: !part.IsDescending) is Never;
+        return string.Join(
+            ", ", Parts.SkipWhile(IsLast).Select(part => part.Column.Name + (part.IsDescending ? " DESC" : "")));
+    }
+
     private static string All(IEnumerable<string> conditions) => $"({string.Join(" AND ", conditions)})";
 
     /// <summary>Servers read a range of the index for this form, but not for (a, b) > (1, 2).</summary>
@@ -81,6 +90,6 @@ internal sealed record SnapshotKey(string Index, ImmutableArray<KeyPart> Parts)
         }
 
         string list = string.Join(", ", numbers.Where(number => isGreater ? number > bound : number < bound));
-        return list is "" ? "FALSE" : $"{part.Column.Name} IN ({list})";
+        return list is "" ? Never : $"{part.Column.Name} IN ({list})";
     }
 }
