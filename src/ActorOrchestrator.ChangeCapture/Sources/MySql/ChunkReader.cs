@@ -134,9 +134,16 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first) : IDi
                 .ConfigureAwait(false);
         }
 
-        string where = key.Where(after, last);
-        if (!(key.NeedsSort && await TakesAllAsync(where, slack: 2).ConfigureAwait(false))
-            && !await TakesAllAsync($"{where} ORDER BY {key.OrderBy(after)}", slack: 1).ConfigureAwait(false))
+        (string where, string orderBy) = (key.Where(after, last), $" ORDER BY {key.OrderBy(after)}");
+        if (key.Narrowed(after) is { } narrow)
+        {
+            await TakesAllAsync(narrow.Where(after, []) + orderBy, slack: 1).ConfigureAwait(false);
+        }
+
+        // The rows of a narrowed key are the next ones, but never known to be the last.
+        if (rows is not []
+            || (!(key.NeedsSort && await TakesAllAsync(where, slack: 2).ConfigureAwait(false))
+                && !await TakesAllAsync(where + orderBy, slack: 1).ConfigureAwait(false)))
         {
             last = key.PlaceOf(order);
         }

@@ -34,6 +34,25 @@ internal sealed record SnapshotKey(string Index, ImmutableArray<KeyPart> Parts)
         return ascending.Has(place) ? ascending : this;
     }
 
+    /// <summary>The same order, but only up to the next value of a leading ENUM or SET. For a list that has most rows,
+    /// MySQL scans the index from its start.</summary>
+    /// <returns>Null if that would leave nothing out.</returns>
+    public SnapshotKey? Narrowed(ImmutableArray<string> after)
+    {
+        if (Parts is not [{ Numbers: { } numbers } first, _, ..] || NeedsSort || !Has(after)
+            || !ulong.TryParse(Literal(after, 0), null, out ulong bound))
+        {
+            return null;
+        }
+
+        IEnumerable<ulong> later = first.IsDescending
+            ? numbers.Where(number => number < bound).OrderDescending()
+            : numbers.Where(number => number > bound).Order();
+        return later.Take(2).ToArray() is [var next, _]
+            ? this with { Parts = Parts.SetItem(0, first with { Numbers = [next] }) }
+            : null;
+    }
+
     public bool Has(ImmutableArray<string> place) =>
         place.Length == Parts.Length + 1 && place[0].Equals(Form, StringComparison.Ordinal);
 
