@@ -11,7 +11,7 @@ internal sealed class ShapeColumn
     /// <summary>Members of a SET whose combinations are few enough to list.</summary>
     private const int SmallSet = 8;
 
-    private readonly string _type;
+    private readonly ColumnForm _form;
 
     /// <param name="name">Without quotes.</param>
     /// <param name="type">Such as <c>datetime(3)</c>.</param>
@@ -19,27 +19,23 @@ internal sealed class ShapeColumn
     /// <param name="isNullable">Whether it may be NULL.</param>
     public ShapeColumn(string name, string type, string? collation, bool isNullable)
     {
-        (Name, IsNullable, _type) = (Quoted.Write(name), isNullable, type.Split('(', ' ')[0]);
+        (Name, IsNullable, _form) = (Quoted.Write(name), isNullable, ColumnForm.Parse(type));
         Definition = $"{Name} {type} {collation}".TrimEnd();
-        int digits =
-            type.Split('(', ')') is [_, var size, ..] && int.TryParse(size, CultureInfo.InvariantCulture, out int n)
-            ? n
-            : 0;
-        Column = _type switch
+        int digits = Math.Max(_form.Size, 0);
+        Column = _form.Family switch
         {
-            "tinyint" or "smallint" or "mediumint" or "int" or "bigint" or "year" => new(name, ColumnKind.Integer),
-            "bit" => new(name, ColumnKind.Bits, digits),
-            "float" => new(name, ColumnKind.Float),
-            "double" => new(name, ColumnKind.Double),
-            "decimal" => new(name, ColumnKind.Decimal),
-            "date" => new(name, ColumnKind.Date),
-            "time" => new(name, ColumnKind.Time, digits),
-            "datetime" => new(name, ColumnKind.DateTime, digits),
-            "timestamp" => new(name, ColumnKind.Timestamp, digits),
-            "point" => new(name, ColumnKind.Point),
-            "geometry" or "linestring" or "polygon" or "multipoint" or "multilinestring" or "multipolygon"
-                or "geometrycollection" or "geomcollection" => new(name, ColumnKind.Geometry),
-            "json" or "enum" or "set" => new(name, ColumnKind.Text),
+            ColumnFamily.Integer or ColumnFamily.Year => new(name, ColumnKind.Integer),
+            ColumnFamily.Bit => new(name, ColumnKind.Bits, digits),
+            ColumnFamily.Float => new(name, ColumnKind.Float),
+            ColumnFamily.Double => new(name, ColumnKind.Double),
+            ColumnFamily.Decimal => new(name, ColumnKind.Decimal),
+            ColumnFamily.Date => new(name, ColumnKind.Date),
+            ColumnFamily.Time => new(name, ColumnKind.Time, digits),
+            ColumnFamily.DateTime => new(name, ColumnKind.DateTime, digits),
+            ColumnFamily.Timestamp => new(name, ColumnKind.Timestamp, digits),
+            ColumnFamily.Point => new(name, ColumnKind.Point),
+            ColumnFamily.Geometry => new(name, ColumnKind.Geometry),
+            ColumnFamily.Json or ColumnFamily.Enum or ColumnFamily.Set => new(name, ColumnKind.Text),
             _ => new(name, collation is null or "binary" ? ColumnKind.Bytes : ColumnKind.Text),
         };
         Numbers = IsNumbered ? NumbersOf(type.AsSpan().Count(',') + 1) : null;
@@ -64,27 +60,19 @@ internal sealed class ShapeColumn
     /// <summary>All numbers that an ENUM or a small SET can have; otherwise null.</summary>
     public ImmutableArray<ulong>? Numbers { get; }
 
-    public bool IsLargeSet => _type is "set" && Numbers is null;
+    public bool IsLargeSet => IsSet && Numbers is null;
 
     /// <summary>Texts come as they are stored and are decoded like those of the log, since the server would put a
     /// question mark for what it cannot convert.</summary>
     public string Expression =>
-        CharacterSet.Name is "utf8mb4" or "utf8mb3" ? Converted : $"CONVERT({Name} USING binary)";
+        CharacterSet.Name is "utf8mb4" or "utf8mb3" ? _form.Select(Name) : $"CONVERT({Name} USING binary)";
 
     /// <summary>What it is sorted by: ENUM and SET by their numbers.</summary>
-    public string Order => IsNumbered ? $"CAST({Name} AS UNSIGNED)" : Converted;
+    public string Order => IsNumbered ? _form.SelectStored(Name) : _form.Select(Name);
 
-    /// <summary>FLOAT itself shows six digits, ZEROFILL pads, and the log has UUID and INET as bytes.</summary>
-    private string Converted => Column.Kind switch
-    {
-        ColumnKind.Float or ColumnKind.Double => $"{Name} + 0e0",
-        ColumnKind.Decimal => $"{Name} + 0",
-        ColumnKind.Bits => $"CAST({Name} AS UNSIGNED)",
-        ColumnKind.Bytes when _type is "uuid" or "inet4" or "inet6" => $"CAST({Name} AS BINARY)",
-        _ => Name,
-    };
+    private bool IsSet => _form.Family is ColumnFamily.Set;
 
-    private bool IsNumbered => _type is "enum" or "set";
+    private bool IsNumbered => IsSet || _form.Family is ColumnFamily.Enum;
 
     /// <summary>A value of <see cref="Order"/>. It comes back from etcd, so it is never trusted to be one.</summary>
     public string Literal(byte[] value) => Column.Kind switch
@@ -97,9 +85,9 @@ internal sealed class ShapeColumn
 
     /// <summary>0 is the invalid value of an ENUM. A comma within one of its members only adds a number that no row
     /// has.</summary>
-    private ImmutableArray<ulong>? NumbersOf(int members) => _type is "set" && members > SmallSet
+    private ImmutableArray<ulong>? NumbersOf(int members) => IsSet && members > SmallSet
         ? null
-        : [.. Enumerable.Range(0, _type is "set" ? 1 << members : members + 1).Select(number => (ulong)number)];
+        : [.. Enumerable.Range(0, IsSet ? 1 << members : members + 1).Select(number => (ulong)number)];
 
     private string Number(byte[] value) =>
         double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
