@@ -44,7 +44,8 @@ public sealed class HistoryTests
             .Select(sample => (sample.Changes, sample.FeedDelay?.TotalSeconds)));
 
         static ChangefeedInfo Feed(string name, long rate, int delay) => new(
-            name, default, null, null, null, null, null, TimeSpan.FromSeconds(delay), 0, rate, null, "", "", null, []);
+            name, default, null, null, null, null, null, TimeSpan.FromSeconds(delay), 0, rate, null, "", "", null, [],
+            null);
     }
 
     [Fact]

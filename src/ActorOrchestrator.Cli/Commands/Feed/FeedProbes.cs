@@ -30,7 +30,7 @@ internal sealed class FeedCheck : FeedVerb
         TableRoutes routes = await ProbeAsync(call, keys, feed, probe => probe.RoutesAsync(stop));
         found = found.AddRange(routes.Warnings);
         Require(call, feed, found.ToLookup(one => one.IsWarning));
-        Report report = Report.One(("feed", feed.Name), ("warnings", found.Length), ("tables", routes.Count));
+        var report = Report.One(("feed", feed.Name), ("warnings", found.Length), ("tables", routes.Count));
         return call.Print(report.With("routes", routes.Lines) with { Sentence = $"The feed {feed.Name} can run." });
     }
 }
