@@ -89,6 +89,16 @@ public sealed class TcpProxyTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public void A_cut_whose_mark_was_passed_by_a_piece_under_way_comes_before_the_next_piece()
+    {
+        (int underWay, _) = _proxy.Up.Take(100);
+        _ = _proxy.Up.CutAfter(5);
+        _proxy.Up.Count(underWay);
+
+        Assert.Equal((0, true), _proxy.Up.Take(100));
+    }
+
+    [Fact]
     public async Task Refused_connects_fail_and_open_connections_go_on()
     {
         (Socket client, Socket server) = await ConnectAsync();

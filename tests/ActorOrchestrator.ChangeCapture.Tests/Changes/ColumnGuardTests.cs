@@ -7,6 +7,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Changes;
 
 /// <summary>Goal: a protected value never leaves in clear, and a harmless statement stops nothing. Method: a written
 /// log, with a restart before each transaction.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class ColumnGuardTests
 {
     private const string Mask = "{ table: shop.users, mask: [phone] }";

@@ -5,6 +5,7 @@ using ActorOrchestrator.MySql.Schemas;
 namespace ActorOrchestrator.ChangeCapture.Tests.Changes;
 
 /// <summary>Goal: a check says what will move, and finds slips in rules. Method: a list of tables by hand.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class TableRoutesTests
 {
     [Fact]

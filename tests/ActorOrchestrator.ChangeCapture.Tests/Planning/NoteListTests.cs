@@ -4,6 +4,7 @@ using ActorOrchestrator.ChangeCapture.Planning;
 namespace ActorOrchestrator.ChangeCapture.Tests.Planning;
 
 /// <summary>Goal: the limit of notes hides nothing silently. Method: more notes than fit.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class NoteListTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using ActorOrchestrator.MySql.Schemas;
 namespace ActorOrchestrator.ChangeCapture.Tests.Planning;
 
 /// <summary>Goal: no table misses its snapshot, and the queue stays small. Method: cursors by hand.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class SnapshotPlanTests
 {
     private static readonly Cursor UnderWay =

@@ -5,6 +5,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: whatever moves rows is answered, and one transaction can be left out. Method: a written log.
 /// </summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class LogWindowTests
 {
     [Theory]

@@ -6,6 +6,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
 /// <summary>Goal: a snapshot asks for what the index serves, and reads values as the log does. Method: the answers
 /// to SHOW, written by hand.</summary>
+[Trait(Tier.Name, Tier.Unit)]
 public sealed class TableShapeTests
 {
     [Theory]

@@ -26,7 +26,8 @@ public sealed class RefusalsContract(BinlogServer fixture) : BinlogRig(fixture)
     {
         await RunAsync("SET GLOBAL binlog_format = MIXED");
 
-        await FailsAsync(BinlogErrorKind.NotRowFormat, "SET GLOBAL binlog_format = 'ROW'", ReadAsync(null));
+        string advice = $"SET {ByFlavor("GLOBAL", "PERSIST")} binlog_format = 'ROW'";
+        await FailsAsync(BinlogErrorKind.NotRowFormat, advice, ReadAsync(null));
     }
 
     [Fact]

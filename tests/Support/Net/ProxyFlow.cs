@@ -95,7 +95,8 @@ public sealed class ProxyFlow
     {
         lock (_gate)
         {
-            long left = _cutAt - _forwarded;
+            // A piece that was on its way when the cut was asked for may have passed the mark.
+            long left = Math.Max(0, _cutAt - _forwarded);
             if (bytes < left)
             {
                 return (bytes, false);
