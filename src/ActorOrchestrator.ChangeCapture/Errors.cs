@@ -107,6 +107,11 @@ internal static class Errors
             "A status keeps 10 notes; new ones replace old ones.",
             "Read them in the capture's log."),
         new(
+            "AO-CAP-8127",
+            "Rows may have changed without row events.",
+            "A table was swapped with a copy, or altered in a way that can cut values or drop rows.",
+            "If its rows are different now, type `ao feed snapshot NAME TABLE`, and remove lost rows at the consumer."),
+        new(
             "AO-CAP-8201",
             "The sink has permanently rejected a message.",
             "A retry would get the same response.",

@@ -49,6 +49,7 @@ internal sealed class ColumnGuard
             Rules = _named,
             FormerUntil = removed is [] ? stored.FormerUntil : null,
             HasGap = stored.HasGap && edited is [],
+            Seen = edited is [] ? stored.Seen : [],
         };
 
         // Whoever edits the rule of a table has looked at its columns.
@@ -94,12 +95,26 @@ internal sealed class ColumnGuard
             _ => Marks,
         });
         _admitted = new(Check);
-        if (Marks.Length > MaxMarks)
+        RefuseTooMany();
+    }
+
+    /// <summary>Takes note of the tables as the server has them now. After a gap in the log, protected values may be
+    /// in a column that was not seen before, or in any table that has a column of a protected name.</summary>
+    /// <exception cref="FeedException">AO-CAP-8120: there are too many marks.</exception>
+    public void Review(IEnumerable<ChangeTable> tables)
+    {
+        HashSet<string> seen = new(Lineage!.Seen, AnyCase);
+        foreach (ChangeTable table in tables)
         {
-            throw new FeedException(
-                Code,
-                $"More than {MaxMarks} copies of protected columns have no rule, such as those in "
-                + $"{Marks[^1].Table}. Write column rules whose table patterns cover the copies. {Then}");
+            IEnumerable<ColumnMark> suspects =
+                from column in table.Columns
+                from rule in _named
+                where AnyCase.Equals(rule.Column, column.Name)
+                    || (seen.Count > 0 && !seen.Contains(column.Name) && IsOn(rule, table.Id))
+                select Moved(rule with { Column = column.Name, Kept = [] }, table.Id);
+            Keep([.. Marks, .. Lineage.HasGap ? suspects : []]);
+            See(table);
+            RefuseTooMany();
         }
     }
 
@@ -213,6 +228,27 @@ internal sealed class ColumnGuard
             && !rule.Kept.Any(column => Protects(mark, column) && _rules.Exposes(NameOf(mark), column))),
     };
 
+    private void RefuseTooMany()
+    {
+        if (Marks.Length > MaxMarks)
+        {
+            throw new FeedException(
+                Code,
+                $"More than {MaxMarks} copies of protected columns have no rule, such as those in "
+                + $"{Marks[^1].Table}. Write column rules whose table patterns cover the copies. {Then}");
+        }
+    }
+
+    /// <summary>Beyond the limit, more columns count as unknown after a gap, which is safe.</summary>
+    private void See(ChangeTable table)
+    {
+        if (_named.Any(rule => IsOn(rule, table.Id)))
+        {
+            IEnumerable<string> names = Lineage!.Seen.Union(table.Columns.Select(column => column.Name), AnyCase);
+            Lineage = Lineage with { Seen = [.. names.Take(MaxMarks)] };
+        }
+    }
+
     private bool Check(ChangeTable table)
     {
         ColumnMark[] marks = [.. Marks.Where(mark => IsOn(mark, table.Id))];
@@ -234,6 +270,8 @@ internal sealed class ColumnGuard
                 + $"it has a new name, write that into the column rule for {lost.Rule}; if it is gone, take it out of "
                 + $"the rule. {Then}");
         }
+
+        See(table);
 
         // From now on the column cannot vanish unseen, as by a statement that is not logged.
         ColumnMark[] present = [.. Promised(table.Id).Where(rule => table.IndexOf(rule.Column) >= 0)];
@@ -259,7 +297,7 @@ internal sealed class ColumnGuard
         string list = string.Join(", ", columns.Select(Yaml));
         string cause = why.Kind is MarkKind.Former
             ? $"the rule for {why.Rule} has left the file, but the log still has rows from before"
-            : $"a rename or a copy has taken it out of the column rule for {why.Rule}";
+            : $"a rename or a copy may have taken it out of the column rule for {why.Rule}";
         return new FeedException(
             Code,
             $"{table} would send {list} in clear: {cause}. Add to columns: "

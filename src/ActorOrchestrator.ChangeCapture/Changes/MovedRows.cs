@@ -11,6 +11,7 @@ internal sealed class MovedRows
     private readonly FeedSpec _spec;
     private readonly List<(QualifiedName Table, string By)> _left = [];
     private readonly List<(QualifiedName Table, string By)> _came = [];
+    private readonly List<(QualifiedName Table, string By)> _doubted = [];
 
     public MovedRows(FeedSpec spec, ImmutableArray<TableStep> steps)
     {
@@ -34,6 +35,9 @@ internal sealed class MovedRows
                 case RowsCame came:
                     Come(step.Table, came.By);
                     break;
+                case Rewritten rewritten:
+                    Doubt(step.Table, rewritten.By);
+                    break;
                 default:
                     break;
             }
@@ -54,6 +58,10 @@ internal sealed class MovedRows
         .. Grouped(_came, (tables, by) => new(
             "AO-CAP-8122",
             $"Rows have come into {tables} by {by}, and were not sent. Type `ao feed snapshot {_spec.Name} TABLE`.")),
+        .. Grouped(_doubted, (tables, by) => new(
+            "AO-CAP-8127",
+            $"Rows of {tables} may have changed by {by}, and nothing was sent. If they have, type `ao feed snapshot "
+            + $"{_spec.Name} TABLE`, and remove lost rows at the consumer.")),
     ];
 
     private static IEnumerable<Finding> Grouped(
@@ -83,7 +91,8 @@ internal sealed class MovedRows
             }
         }
 
-        // An online schema change swaps a table with a copy that has the same rows.
+        // An online schema change swaps a table with a copy that has the same rows as a rule, so a snapshot would be
+        // waste. But a new unique key drops rows from the copy, and people reload tables under the same names.
         bool IsSwapped(QualifiedName table) =>
             moves.Exists(move => move.From == table && TableFilter.IsShadow(move.To))
             && moves.Exists(move => move.To == table && TableFilter.IsShadow(move.From));
@@ -94,7 +103,11 @@ internal sealed class MovedRows
                 Leave(from, "RENAME", isAll: true);
             }
 
-            if (!IsSwapped(to))
+            if (IsSwapped(to))
+            {
+                Doubt(to, "a swap with a copy, as in an online schema change");
+            }
+            else
             {
                 Come(to, "RENAME");
             }
@@ -116,6 +129,14 @@ internal sealed class MovedRows
         else
         {
             _left.Add((table, by));
+        }
+    }
+
+    private void Doubt(QualifiedName table, string by)
+    {
+        if (_spec.Filter.Passes(table) && _spec.Format is not MessageFormat.Outbox)
+        {
+            _doubted.Add((table, by));
         }
     }
 

@@ -30,5 +30,8 @@ internal abstract record TableStep(QualifiedName Table)
     /// <summary>Some of its rows are gone; the log does not say which.</summary>
     public sealed record RowsLeft(QualifiedName Table, string By) : TableStep(Table);
 
+    /// <summary>Its values may have been changed; the log does not say whether.</summary>
+    public sealed record Rewritten(QualifiedName Table, string By) : TableStep(Table);
+
     public sealed record RowsCame(QualifiedName Table, string By) : TableStep(Table);
 }

@@ -13,6 +13,9 @@ internal sealed record Lineage
     /// </summary>
     public string? FormerUntil { get; init; }
 
+    /// <summary>The names of the columns that the tables of the rules were seen to have.</summary>
+    public ImmutableArray<string> Seen { get; init; } = [];
+
     /// <summary>Whether the position was set by hand, so that a rename may never be read.</summary>
     public bool HasGap { get; init; }
 }

@@ -57,7 +57,7 @@ internal static class StartPlan
     }
 
     /// <summary>A snapshot of all tables makes those that wait needless. The column rules are compared with the server
-    /// again: by the check of a new position, or because of the gap.</summary>
+    /// again, because of the gap.</summary>
     private static Cursor Restart(Cursor cursor, FeedRequest request) => cursor with
     {
         Position = request.From,
@@ -69,7 +69,7 @@ internal static class StartPlan
         {
             Marks = lineage.Marks.RemoveAll(mark => mark.Kind is MarkKind.Expected),
             FormerUntil = null,
-            HasGap = request.From is not null,
+            HasGap = true,
         },
     };
 }

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.MySql.Source;
 using ActorOrchestrator.DataMigration.Values.Expressions;
 using ActorOrchestrator.MySql.Sources;
 
@@ -109,6 +110,11 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
                 "AO-CHK-4810", CheckItems.DumpPrivilege,
                 $"{server.Name}: {table.Name} uses {engine}, and has to be locked while it is copied. Type: "
                 + server.Grant("LOCK TABLES", table.Name.Schema));
+        }
+
+        foreach (string warning in ColumnWarnings.OfZones(table.Name, table.Schema))
+        {
+            report.Warn("AO-CHK-4811", CheckItems.Tables, $"{server.Name}: {warning}");
         }
 
         IEnumerable<string> unknown = table.FiltersOf(config)

@@ -86,6 +86,8 @@ internal static class Connections
             MySqlErrorCode.UnknownSystemVariable or MySqlErrorCode.WrongValueForVariable
                 or MySqlErrorCode.WrongTypeForVariable =>
                 "Correct session: in the file.",
+            _ when failure.InnerException is AuthenticationException && server.Security is { Ca: "" } =>
+                "Write ssl-ca: without it, one of the system's authorities must have signed the server's certificate.",
             _ when failure.InnerException is AuthenticationException =>
                 "Check that ssl-ca has signed the server's certificate and, with verify-host, that it names the host.",
             _ => $"Check host{(server.Security is null ? " and port" : ", port and security")} in the file, and that "

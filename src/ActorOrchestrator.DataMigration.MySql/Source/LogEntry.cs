@@ -82,6 +82,7 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
         if (from.Warning is { } errant)
         {
             scope.Warn($"{scope.Server.Address}: {errant}");
+            scope.Gaps |= LogGaps.Errant;
         }
 
         await CheckMarksAsync(from.Start, position, stop).ConfigureAwait(false);

@@ -8,17 +8,22 @@ using ActorOrchestrator.MySql.Sources;
 namespace ActorOrchestrator.DataMigration.MySql.Source;
 
 /// <summary>What a position notes besides file, offset and GTIDs. As text <c>g7-1a2b3c4d</c>: <c>g</c> or <c>f</c> and
-/// the server, then the digest of the open transaction, then those of prepared ones and the proof, each behind a
-/// hyphen. Version 0.2.0 takes the proof for the digest of a prepared transaction, and keeps it.</summary>
+/// the server, then the digest of the open transaction, then those of prepared ones, the gaps and the proof, each behind
+/// a hyphen. Version 0.2.0 takes the last two for digests of prepared transactions, and keeps them.</summary>
 /// <param name="ByGtid">Whether reading resumes by the GTID set, which may be empty.</param>
 /// <param name="ServerId">The server that file and offset belong to.</param>
 internal sealed record ResumeNote(bool ByGtid, long ServerId)
 {
+    private static readonly ImmutableDictionary<string, LogGaps> GapNames =
+        Enum.GetValues<LogGaps>().Skip(1).ToImmutableDictionary(gap => $"{gap}", StringComparer.Ordinal);
+
     /// <summary>The digest of the GTID that the position lies in; empty between transactions.</summary>
     public string Open { get; init; } = "";
 
     /// <summary>Digests of the XA transactions that were seen prepared, and not yet decided.</summary>
     public ImmutableArray<string> Prepared { get; init; } = [];
+
+    public LogGaps Gaps { get; init; }
 
     /// <summary>Null in a position of version 0.2.0.</summary>
     public LogProof? Proof { get; init; }
@@ -31,7 +36,8 @@ internal sealed record ResumeNote(bool ByGtid, long ServerId)
             ? new ResumeNote(parts[0][0] is 'g', server)
             {
                 Open = parts.ElementAtOrDefault(1) ?? "",
-                Prepared = [.. parts.Skip(2).Where(part => LogProof.Parse(part) is null)],
+                Prepared = [.. parts.Skip(2).Where(part => LogProof.Parse(part) is null && !GapNames.ContainsKey(part))],
+                Gaps = parts.Skip(2).Aggregate(LogGaps.None, (all, part) => all | GapNames.GetValueOrDefault(part)),
                 Proof = parts.Skip(2).Select(LogProof.Parse).LastOrDefault(proof => proof is not null),
             }
             : throw new RunnerException(
@@ -57,8 +63,9 @@ internal sealed record ResumeNote(bool ByGtid, long ServerId)
     public override string ToString()
     {
         string prepared = Prepared.IsEmpty ? "" : $"{string.Join('-', Prepared)}-";
+        string gaps = Gaps is LogGaps.None ? "" : $"{Gaps}-".Replace(", ", "-", StringComparison.Ordinal);
         return string.Create(
-            CultureInfo.InvariantCulture, $"{(ByGtid ? 'g' : 'f')}{ServerId}-{Open}-{prepared}{Proof?.Text}")
+            CultureInfo.InvariantCulture, $"{(ByGtid ? 'g' : 'f')}{ServerId}-{Open}-{prepared}{gaps}{Proof?.Text}")
             .TrimEnd('-');
     }
 }

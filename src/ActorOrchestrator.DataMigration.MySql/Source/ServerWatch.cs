@@ -75,6 +75,11 @@ internal sealed class ServerWatch : IAsyncDisposable
                 + $"then {_scope.Resume} This log lacks what was replicated so far; to stay on it, {_scope.StartOver}");
         }
 
+        if (Source.Findings.Any(one => one.Problem is SourceProblem.LogFilter or SourceProblem.ReplicaFilter))
+        {
+            _scope.Gaps |= LogGaps.Filtered;
+        }
+
         // Privileges are left to the server, which knows better.
         _reported = Source.Findings;
         _scope.Report(_reported

@@ -35,8 +35,9 @@ internal static class SourceFailures
                 Denied(scope, "may not read the binlog", "REPLICATION SLAVE, REPLICATION CLIENT", failure),
             BinlogException { Kind: BinlogErrorKind.LogPurged } => new RunnerException(
                 "AO-SRC-4604",
-                $"{server} no longer has the binlog that the task needs: it was purged. Raise "
-                + $"binlog_expire_logs_seconds (on RDS and Aurora: binlog retention hours), and {scope.StartOver}",
+                $"{server} no longer has the binlog that the task needs: it was purged, or a dump was loaded with "
+                + "gtid_purged. Against purges, raise binlog_expire_logs_seconds (on RDS and Aurora: binlog retention "
+                + $"hours). Then {scope.StartOver}",
                 cause: failure),
             BinlogException log => new RunnerException(log.Code, log.Detail, log.IsTransient, log),
             MySqlException sql when IsDenied(sql) =>

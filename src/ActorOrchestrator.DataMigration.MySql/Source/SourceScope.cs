@@ -29,7 +29,10 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
 
     public TimeProvider Time => context.Time;
 
-    public ImmutableArray<string> Warnings => _findings.AddRange(_warnings);
+    public ImmutableArray<string> Warnings => [.. _findings, .. GapWarnings(), .. _warnings];
+
+    /// <summary>All that were seen since the copy. Only the reader of the source adds to them.</summary>
+    public LogGaps Gaps { get; set; }
 
     /// <summary>The CREATE DATABASE statements of the last listing of tables.</summary>
     public ImmutableArray<string> Databases { get; set; } = [];
@@ -54,11 +57,8 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
 
     public bool Moves(TableName table) => !IsInternal(table.Schema) && tracker.IsMoved(table);
 
-    public void Warn(string sentence) => ImmutableInterlocked.Update(
-        ref _warnings,
-        all => all.Length >= SourceLimits.WarningsMax || all.Contains(sentence, StringComparer.Ordinal)
-            ? all
-            : all.Add(sentence));
+    public void Warn(params IEnumerable<string> sentences) => ImmutableInterlocked.Update(
+        ref _warnings, all => [.. all.Union(sentences, StringComparer.Ordinal).Take(SourceLimits.WarningsMax)]);
 
     /// <summary>Replaces the warnings of the last check of the server.</summary>
     public void Report(IEnumerable<string> findings) => _findings = [.. findings];
@@ -112,6 +112,28 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
             {
                 yield return next;
             }
+        }
+    }
+
+    private IEnumerable<string> GapWarnings()
+    {
+        if (Gaps.HasFlag(LogGaps.Filtered))
+        {
+            yield return "Since the copy, binlog-do-db, binlog-ignore-db or replicate-* has kept tables of the task out "
+                + $"of the log. If they were changed meanwhile, {StartOver}";
+        }
+
+        if (Gaps.HasFlag(LogGaps.Errant))
+        {
+            yield return "Since the copy, errant transactions were passed over in a failover. If they changed tables of "
+                + $"the task, {StartOver}";
+        }
+
+        if (Gaps.HasFlag(LogGaps.Statements))
+        {
+            yield return "Since the copy, a session upstream has logged statements instead of rows. What their triggers "
+                + "and functions write is not moved. Use binlog_format = ROW in all sessions. If they wrote to tables "
+                + $"of the task, {StartOver}";
         }
     }
 

@@ -133,12 +133,7 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         try
         {
             var definition = TableDefinition.Parse(sql, session);
-            foreach (ColumnSchema column in definition.Schema.Columns.Where(ColumnCodec.MayHideElements))
-            {
-                scope.Warn($"An element of {table}.{Quoted.Write(column.Name)} has a question mark. Servers also show "
-                    + "one in place of an emoji; if so, change the column to VARCHAR.");
-            }
-
+            scope.Warn(ColumnWarnings.OfShown(table, definition.Schema));
             return definition;
         }
         catch (RunnerException wrong)

@@ -43,7 +43,22 @@ internal sealed record ServerTraits(string VersionText, long PacketBytes)
             : "")
         + ";SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
+    private bool HasFractionMode => !IsTiDb && Profile.IsAtLeast(new Version(8, 0), new Version(10, 4));
+
     private ServerProfile Profile { get; } = ServerProfile.OfVersion(VersionText);
+
+    /// <summary>MariaDB cuts the digits that a time loses, and MySQL rounds them. Newer releases can do both.</summary>
+    /// <param name="truncates">What the source did; null if that is not known.</param>
+    public bool CanShortenTimes(bool? truncates) => truncates != !IsMariaDb || HasFractionMode;
+
+    /// <summary>The sql_mode in which a DDL treats values as it did at the source.</summary>
+    public string ModeOf(bool isLenient, bool? truncates)
+    {
+        string mode = isLenient ? LenientMode : StrictMode;
+        return truncates == !IsMariaDb && HasFractionMode
+            ? $"{mode[..^1]},{(IsMariaDb ? "TIME_ROUND_FRACTIONAL" : "TIME_TRUNCATE_FRACTIONAL")}'"
+            : mode;
+    }
 
     public static string LockWaits(int seconds) => $"innodb_lock_wait_timeout={seconds},lock_wait_timeout={seconds}";
 }

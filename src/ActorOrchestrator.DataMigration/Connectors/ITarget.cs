@@ -31,7 +31,8 @@ public interface ITarget : IAsyncDisposable
     ValueTask CommitAsync(DownstreamBatch batch, CancellationToken cancellationToken);
 
     /// <summary>Looks for what an operator should know about the subtask's tables, such as triggers on them. Called
-    /// after the first commit, after each one with DDLs, and once a minute while rows are written.</summary>
+    /// after the first commit, after each one with DDLs, and once a minute while rows are written. A server is also
+    /// asked while nothing is written.</summary>
     /// <param name="tables">By their names in the target. Some may not exist yet.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <returns>Sentences. The status shows the first 10 until the next call.</returns>

@@ -66,9 +66,9 @@ internal sealed record DdlStep(
         {
             throw new RunnerException(
                 "AO-WRK-4234",
-                $"{string.Join("; ", Sql)} at {Position} cannot be executed: {wrong.Reason} Change the downstream "
-                + "table and type ao dm task resume <task>, or replace or skip the statement: "
-                + "ao dm statement replace|skip <task> -s <source>.",
+                $"{string.Join("; ", Sql)}{(Position is "" ? "" : $" at {Position}")} cannot be executed: "
+                + $"{wrong.Reason} Change the downstream table and type ao dm task resume <task>, or replace or skip "
+                + "the statement: ao dm statement replace|skip <task> -s <source>.",
                 cause: wrong)
             {
                 Statement = Position,
@@ -76,12 +76,26 @@ internal sealed record DdlStep(
         }
     }
 
-    /// <summary>What the target cannot repeat for rows of another season; null for nothing. Call it after
-    /// <see cref="Plan"/>, which reports a step that does not fit.</summary>
-    public ZoneConversion? Conversion(string? shown, ServerDialect dialect) =>
-        shown is not null && Kind is DdlKind.AlterTable && Origin?.Statements.Any(ZoneConversion.HasSeasons) is true
-            ? ZoneConversion.Of(this, new DdlPlan(this, dialect, hasRows: false).Draft(shown))
-            : null;
+    /// <summary>What the target cannot repeat for some rows. Call it after <see cref="Plan"/>, which reports a step
+    /// that does not fit.</summary>
+    /// <param name="shown">As for <see cref="Plan"/>.</param>
+    /// <param name="dialect">Of the target.</param>
+    /// <param name="shortensAlike">Whether the target can drop digits of a time in the way of the source.</param>
+    public IEnumerable<ConversionCheck> Conversions(string? shown, ServerDialect dialect, bool shortensAlike)
+    {
+        if (shown is null || Kind is not DdlKind.AlterTable || Session is null)
+        {
+            return [];
+        }
+
+        TableDraft draft = new DdlPlan(this, dialect, hasRows: false).Draft(shown);
+        ConversionCheck?[] checks =
+        [
+            Origin!.Statements.Any(ZoneConversion.HasSeasons) ? ZoneConversion.Of(this, draft) : null,
+            .. FlavorConversion.Of(this, draft, shortensAlike),
+        ];
+        return checks.OfType<ConversionCheck>();
+    }
 
     private static DdlStatement First(string sql) => new WrittenDdl(sql).Read()[0];
 }

@@ -18,7 +18,7 @@ internal static class SchemaCatalogue
             "A binlog identifies columns by position, so the tracked table must have the same ones in order.",
             "Give a replacement with the same columns in the same order, or change the target by hand and skip it."),
         new("AO-DDL-5154", "A new or changed column would have different values in the target than in the source.",
-            "The source filled it with random values, counters or times of its own zone, and did not log them.",
+            "The source did not log them: they are random, counted, of its own zone, or converted in its own way.",
             "Add or change the column in the target by hand and type ao task resume <task>, or copy the tables again."),
         new("AO-DDL-5203", "A statement is not supported.",
             "The source's log has a DDL of a kind that is not migrated.",

@@ -6,15 +6,13 @@ namespace ActorOrchestrator.DataMigration.Schemas;
 /// <remarks>The log calls the zone of the source's machine SYSTEM, so the target runs the statement with the offset
 /// that this zone had at that moment. That is right for all rows from the time in which the zone has that offset.
 /// </remarks>
-/// <param name="Query">Finds a row at the target that may be from another time.</param>
-/// <param name="Refusal">What stops the task if there is one.</param>
-internal sealed record ZoneConversion(string Query, RunnerException Refusal)
+internal static class ZoneConversion
 {
     public static bool HasSeasons(WrittenDdl written) =>
         written.Session is { OffsetSince: > 0 } or { OffsetUntil: > 0 };
 
     /// <returns>Null if the step converts nothing.</returns>
-    public static ZoneConversion? Of(DdlStep step, TableDraft draft)
+    public static ConversionCheck? Of(DdlStep step, TableDraft draft)
     {
         DdlSession session = step.Origin!.Statements.First(HasSeasons).Session!;
         List<string> conditions = [];
@@ -47,7 +45,7 @@ internal sealed record ZoneConversion(string Query, RunnerException Refusal)
         {
             Statement = step.Position,
         };
-        return new ZoneConversion(
+        return new ConversionCheck(
             $"SELECT 1 FROM {step.Target} WHERE {string.Join(" OR ", conditions)} LIMIT 1", refusal);
     }
 

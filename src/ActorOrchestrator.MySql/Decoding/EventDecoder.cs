@@ -117,8 +117,9 @@ internal sealed class EventDecoder(ServerFacts server, BinlogOptions options, Bi
                 break;
             case EventType.Rotate:
                 long offset = body.Little(8);
+                BinlogPosition left = Position;
                 Position = new(body.RestText(), offset);
-                Transactions.Rotate(Position);
+                Transactions.Rotate(Position, header.IsArtificial && left.File is not "" ? left : null);
                 break;
             case EventType.Heartbeat or EventType.HeartbeatV2:
                 long sent = header.Type == EventType.Heartbeat ? header.End : PayloadReader.Field(ref body, 2) ?? 0;

@@ -125,13 +125,13 @@ internal sealed class TransactionTracker(BinlogCheckpoint start, bool allowsStat
         }
     }
 
-    public void Rotate(BinlogPosition position)
+    public void Rotate(BinlogPosition position, BinlogPosition? brokenOffAt)
     {
         string? before = Checkpoint.Position?.File;
         Pass(position);
         if (before is not null && !before.Equals(Checkpoint.Position?.File, StringComparison.Ordinal))
         {
-            Emit(new RotateEvent(Checkpoint));
+            Emit(new RotateEvent(Checkpoint) { BrokenOffAt = brokenOffAt });
         }
     }
 

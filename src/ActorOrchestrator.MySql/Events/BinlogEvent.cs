@@ -84,4 +84,8 @@ public sealed record HeartbeatEvent(BinlogCheckpoint Checkpoint) : BinlogEvent;
 
 /// <summary>The log continues in another file.</summary>
 /// <param name="Checkpoint">The start of that file. Store it, so that older files may be purged.</param>
-public sealed record RotateEvent(BinlogCheckpoint Checkpoint) : BinlogEvent;
+public sealed record RotateEvent(BinlogCheckpoint Checkpoint) : BinlogEvent
+{
+    /// <summary>Where the former file broke off without naming the next, as at a restart; null if it did not.</summary>
+    internal BinlogPosition? BrokenOffAt { get; init; }
+}

@@ -24,6 +24,10 @@ internal static class NameRules
     public static ImmutableHashSet<string> UnmigratedSchemas { get; } =
         SystemSchemas.Union(["metrics_schema", "inspection_schema", "dm_heartbeat"]);
 
+    /// <summary>Heartbeats and pt-table-checksum log statements on purpose, on tables of their own.</summary>
+    public static bool IsHousekeeping(string schema, string table) =>
+        SystemSchemas.Contains(schema) || schema is "percona" || table is "checksums" or "heartbeat";
+
     /// <summary>Whether a table has the name of a ghost or a trash table.</summary>
     public static bool IsOfOnlineDdl(string table) =>
         table is ['_', ..] && Endings.Any(ending => table.EndsWith(ending, StringComparison.Ordinal));

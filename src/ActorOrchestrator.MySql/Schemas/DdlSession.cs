@@ -3,6 +3,12 @@ namespace ActorOrchestrator.MySql.Schemas;
 /// <summary>The settings under which a server executed a statement. They decide what its text means.</summary>
 public sealed record DdlSession
 {
+    private const ulong MySqlTruncates = 1UL << 32;
+    private const ulong MariaDbRounds = 1UL << 34;
+
+    /// <summary>The kind of server; null, the default, if it is not known.</summary>
+    public ServerFlavor? Flavor { get; init; }
+
     /// <summary>The bits of <c>sql_mode</c>, as the binlog has them. The default is 0: no mode.</summary>
     public ulong SqlMode { get; init; }
 
@@ -31,4 +37,12 @@ public sealed record DdlSession
     /// <summary>What CURRENT_TIMESTAMP was, in microseconds since 1970 UTC; 0, the default, if it is not known.
     /// </summary>
     public long UnixMicroseconds { get; init; }
+
+    /// <summary>Whether a time loses digits by being cut, not rounded; null if that is not known.</summary>
+    internal bool? TruncatesFractions => Flavor switch
+    {
+        ServerFlavor.MySql => (SqlMode & MySqlTruncates) is not 0,
+        ServerFlavor.MariaDb => (SqlMode & MariaDbRounds) is 0,
+        _ => null,
+    };
 }

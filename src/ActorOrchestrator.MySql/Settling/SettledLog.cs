@@ -14,6 +14,7 @@ internal sealed class SettledLog(ILogScope scope, SourceMonitor source, Resumpti
 
     private readonly Outcomes _outcomes = new(scope);
     private readonly ProofTracker _proofs = new(() => source.State, scope.Wants, from.Proof);
+    private readonly DumpWatch _watch = new(source);
     private readonly Queue<BinlogEvent> _held = new();
     private readonly long _openedAt = scope.Time.GetTimestamp();
     private (BinlogCheckpoint Place, long Number) _reentry = (from.Start, 0);
@@ -71,6 +72,7 @@ internal sealed class SettledLog(ILogScope scope, SourceMonitor source, Resumpti
         }
 
         BinlogEvent? next = await ReceiveAsync(stop).ConfigureAwait(false);
+        _watch.See(next, Received ?? from.Start);
         if (next is null or HeartbeatEvent or RotateEvent)
         {
             // These carry a place, which must not overtake events that wait.
@@ -149,6 +151,13 @@ internal sealed class SettledLog(ILogScope scope, SourceMonitor source, Resumpti
         }
 
         _pending = null;
-        return await read.ConfigureAwait(false);
+        try
+        {
+            return await read.ConfigureAwait(false);
+        }
+        catch (BinlogException gone) when (_watch.Doubts(gone))
+        {
+            throw DumpWatch.Reconnect("Its log has gone while it was read.", gone);
+        }
     }
 }

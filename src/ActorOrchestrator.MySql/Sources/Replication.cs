@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Schemas;
@@ -13,7 +14,12 @@ namespace ActorOrchestrator.MySql.Sources;
 internal sealed record Replication(
     bool IsReplica, bool IsStarted, string? Standstill, ImmutableArray<ReplicationFilter> Filters)
 {
+    private const int LagSeconds = 60;
+
     public static Replication None { get; } = new(false, false, null, []);
+
+    /// <summary>Whether it runs, but lacks what its source had a minute ago, or is told to wait.</summary>
+    public bool Lags { get; init; }
 
     public bool IsRunning => IsReplica && Standstill is null;
 
@@ -47,6 +53,9 @@ internal sealed record Replication(
         static string Get(Dictionary<string, string> channel, string name) => channel.GetValueOrDefault(name)
             ?? channel.GetValueOrDefault(name.Replace("Slave_", "Replica_", StringComparison.Ordinal), "");
 
+        static long Seconds(Dictionary<string, string> channel, string name) =>
+            long.TryParse(Get(channel, name), CultureInfo.InvariantCulture, out long seconds) ? seconds : 0;
+
         static string? StandstillOf(Dictionary<string, string> channel) =>
             (Get(channel, "Slave_IO_Running"), Get(channel, "Slave_SQL_Running")) switch
             {
@@ -64,7 +73,11 @@ internal sealed record Replication(
             channels.Count > 0,
             channels.Any(one => Get(one, "Slave_SQL_Running") is "Yes" && Get(one, "Slave_IO_Running") is not "No"),
             channels.Select(StandstillOf).FirstOrDefault(why => why is not null),
-            [.. channels.Select(channel => new ReplicationFilter(name => Get(channel, name)))]);
+            [.. channels.Select(channel => new ReplicationFilter(name => Get(channel, name)))])
+        {
+            Lags = channels.Any(one => Seconds(one, "SQL_Delay") > 0
+                || Math.Max(Seconds(one, "Seconds_Behind_Master"), Seconds(one, "Seconds_Behind_Source")) >= LagSeconds),
+        };
     }
 
     /// <summary>MariaDB's REPLICATION CLIENT does not include the status of replication, so an account may have only
@@ -105,7 +118,17 @@ internal sealed class ReplicationFilter(Func<string, string> option)
     private readonly string[] _wildDo = Split(option("Replicate_Wild_Do_Table"));
     private readonly string[] _wildIgnore = Split(option("Replicate_Wild_Ignore_Table"));
 
-    public bool IsEmpty => (_doDb, _ignoreDb, _doTable, _ignoreTable, _wildDo, _wildIgnore) is ([], [], [], [], [], []);
+    /// <summary>Schemas whose changes go elsewhere. MySQL shows <c>(a,b),(c,d)</c>, and MariaDB <c>a->b,c->d</c>.
+    /// </summary>
+    private readonly string[] _rewritten =
+    [
+        .. from part in Split(option("Replicate_Rewrite_DB"))
+           where !part.EndsWith(')')
+           select part.TrimStart('(').Split("->")[0],
+    ];
+
+    public bool IsEmpty => _rewritten is []
+        && (_doDb, _ignoreDb, _doTable, _ignoreTable, _wildDo, _wildIgnore) is ([], [], [], [], [], []);
 
     /// <summary>The server's rule for <c>do-db</c> and <c>ignore-db</c>, of a replica and of a binlog alike.</summary>
     public static bool Passes(string schema, string[] only, string[] ignored) =>
@@ -117,7 +140,7 @@ internal sealed class ReplicationFilter(Func<string, string> option)
     public bool Passes(QualifiedName table)
     {
         string name = $"{table.Schema}.{table.Table}";
-        if (!Passes(table.Schema, _doDb, _ignoreDb))
+        if (!Passes(table.Schema, _doDb, _ignoreDb) || Has(_rewritten, table.Schema))
         {
             return false;
         }

@@ -101,7 +101,13 @@ internal static class SourceCheck
         else if (source.Replication.Standstill is { } why)
         {
             yield return new(SourceProblem.ReplicationStands, $"Its replication stands ({why}), so it lacks the newest "
-                + "changes. Look at SHOW REPLICA STATUS there. If it is the primary now, type: RESET REPLICA ALL;");
+                + "changes. Look at SHOW REPLICA STATUS there. If it is the primary now, type: STOP REPLICA; RESET "
+                + "REPLICA ALL;");
+        }
+        else if (source.Replication.Lags)
+        {
+            yield return new(SourceProblem.ReplicationStands, "It is a replica that is delayed, or more than a minute "
+                + "behind, so it lacks the newest changes. Look at SHOW REPLICA STATUS there, or read from its primary.");
         }
     }
 

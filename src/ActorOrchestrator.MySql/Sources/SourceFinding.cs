@@ -1,4 +1,5 @@
 using ActorOrchestrator.MySql.Connecting;
+using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Schemas;
 using ActorOrchestrator.MySql.Servers;
 
@@ -47,6 +48,9 @@ internal sealed record SourceState(ServerProfile Server, Replication Replication
 {
     /// <summary>Null if there is no log, or the account may not ask.</summary>
     public LogStatus? Log { get; init; }
+
+    /// <summary>MySQL: the transactions that it has, but not in its log. Null until the first poll.</summary>
+    public GtidSet? Purged { get; init; }
 
     public Grants Grants { get; init; } = new([]);
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorOrchestrator.MySql.Connecting;
 using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Schemas;
 using ActorOrchestrator.MySql.Schemas.Ddl;
 using ActorOrchestrator.MySql.Servers;
@@ -154,9 +155,21 @@ internal sealed class SourceMonitor : IAsyncDisposable
     private async Task<SourceState> RefreshAsync(CancellationToken stop)
     {
         ServerProfile server = await ServerProfile.ReadAsync(Session.TextsAsync, stop).ConfigureAwait(false);
+        LogStatus? log = State.Log is null ? null : await LogStatusAsync(Session, stop).ConfigureAwait(false);
+        if (log?.End < State.Log?.End)
+        {
+            // The server leaves the dump waiting at its offset.
+            throw DumpWatch.Reconnect("Its log was reset.");
+        }
+
         return State with
         {
             Server = server,
+            Log = log ?? State.Log,
+            Purged = server is { IsMariaDb: false, HasGtids: true }
+                ? GtidSet.Parse(
+                    server.Flavor, await Session.ScalarAsync("SELECT @@GLOBAL.gtid_purged", stop).ConfigureAwait(false))
+                : null,
             Replication = await Replication.ReadAsync(Session, server, stop).ConfigureAwait(false),
             RetentionHours = State.RetentionHours is null
                 ? null

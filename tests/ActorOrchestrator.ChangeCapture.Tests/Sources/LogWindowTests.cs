@@ -27,6 +27,7 @@ public sealed class LogWindowTests
     [InlineData("ALTER TABLE t CONVERT TABLE u TO PARTITION p VALUES IN (1)", "shop.t", "shop.u by DROP TABLE", "u")]
     [InlineData("ALTER TABLE t DISCARD TABLESPACE", "", "shop.t by DISCARD TABLESPACE", "t")]
     [InlineData("ALTER TABLE t IMPORT PARTITION p TABLESPACE", "shop.t", "", "")]
+    [InlineData("ALTER TABLE t COMMENT 'x' ENGINE=blackhole", "", "shop.t by ENGINE=BLACKHOLE", "t")]
     [InlineData("ALTER IGNORE TABLE t ADD UNIQUE (a)", "", "shop.t by ALTER IGNORE TABLE", "")]
     public void Rows_that_move_get_a_snapshot_and_a_note_or_the_message_that_the_file_asks_for(
         string sql, string snapshots, string left, string truncates)
@@ -45,8 +46,22 @@ public sealed class LogWindowTests
     }
 
     [Theory]
-    [InlineData("RENAME TABLE t TO _t_del, _t_gho TO t; DROP TABLE _t_del, _t_ghc")]
-    [InlineData("RENAME TABLE `shop`.`t` TO `shop`.`_t_old`, `shop`.`_t_new` TO `shop`.`t`")]
+    [InlineData("RENAME TABLE t TO _t_del, _t_gho TO t; DROP TABLE _t_del, _t_ghc", true)]
+    [InlineData("RENAME TABLE `shop`.`t` TO `shop`.`_t_old`, `shop`.`_t_new` TO `shop`.`t`", true)]
+    [InlineData("ALTER IGNORE TABLE t ADD CHECK (v > 1)", true)]
+    [InlineData("ALTER TABLE t REORGANIZE PARTITION a, b INTO (PARTITION a VALUES IN (3))", true)]
+    [InlineData("ALTER TABLE t ADD a INT, CHANGE v w CHAR(1)", false)]
+    [InlineData("ALTER TABLE t CONVERT TO CHARACTER SET ascii", false)]
+    public void Rows_that_may_have_changed_get_a_note_and_no_snapshot(string sql, bool isStrict)
+    {
+        WrittenLog log = new WrittenLog("truncate: true") { IsStrict = isStrict }.Run(sql);
+
+        Assert.Equal((0, ""), (log.Sent.Count, log.Snapshots));
+        Assert.StartsWith("AO-CAP-8127  Rows of shop.t may", Assert.Single(log.Status.Notes), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("ALTER TABLE t MODIFY v CHAR(1), ENGINE = InnoDB; ALTER IGNORE TABLE etl.t MODIFY v CHAR(1)")]
     [InlineData("RENAME TABLE t TO x, x TO t; TRUNCATE etl.t; DROP DATABASE etl; DROP TEMPORARY TABLE t")]
     [InlineData("ALTER TABLE t CONVERT TO CHARACTER SET utf8mb4, DROP KEY k, COMMENT 'x, DROP PARTITION p'")]
     [InlineData("ALTER TABLE t REORGANIZE PARTITION p INTO (PARTITION q VALUES LESS THAN (1)); OPTIMIZE TABLE t")]

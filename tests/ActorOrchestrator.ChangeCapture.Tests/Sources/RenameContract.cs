@@ -63,6 +63,28 @@ public sealed class RenameContract(FeedServer fixture) : IClassFixture<FeedServe
     }
 
     [Fact]
+    public async Task What_may_have_been_renamed_in_a_gap_of_the_log_is_not_sent_until_a_rule_names_it()
+    {
+        await Server.ExecuteAsync("CREATE DATABASE n; CREATE TABLE n.a (id INT PRIMARY KEY, phone TEXT, city TEXT)");
+        string File(string rules) => $"{Rig.Source(Server)}tables: [n.*]\ncolumns: [{rules}]";
+        await using Rig rig = await Rig.StartAsync(File("{ table: n.a, mask: [phone] }"));
+        await rig.LiveAsync();
+        await rig.PauseAsync();
+        await Server.ExecuteAsync("""
+            USE n; CREATE TABLE x LIKE a; INSERT a VALUES (2, 'secret', 'Oslo'); RENAME TABLE a TO b, x TO a;
+            INSERT a VALUES (1, 'secret', 'Rome'); ALTER TABLE a CHANGE phone former TEXT, ADD phone TEXT
+            """);
+
+        await rig.Feeds.ResumeAsync(Rig.Feed, FeedStart.Snapshot);
+
+        await FailureAsync(rig, "n.a would send former in clear");
+        await rig.ApplyAsync(File("{ table: n.a, mask: [phone, former] }"));
+        await FailureAsync(rig, "n.b would send phone in clear");
+        await rig.ApplyAsync(File("{ table: n.a, mask: [phone, former] }, { table: n.b, drop: [phone] }"));
+        Assert.Equal(["Snapshot a 1,****,Rome,", "Snapshot b 2,Oslo"], await rig.StoryAsync(2));
+    }
+
+    [Fact]
     public async Task A_truncate_is_sent_alone_and_rows_that_come_by_a_statement_get_a_snapshot()
     {
         await Server.ExecuteAsync("""

@@ -11,6 +11,7 @@ using ActorOrchestrator.MySql.Decoding;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Rows;
+using ActorOrchestrator.MySql.Schemas.Ddl;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
@@ -28,6 +29,9 @@ internal sealed class WrittenLog(string file = "")
         new() { Checkpoint = new() { Position = "mariadb=0-1-0" }, Tables = ["shop.*"] };
 
     public bool LowersNames { get; init; }
+
+    /// <summary>Whether statements have a strict sql_mode.</summary>
+    public bool IsStrict { get; init; } = true;
 
     /// <summary>Such as <c>Insert users 1,****</c>.</summary>
     public List<string> Sent { get; } = [];
@@ -79,7 +83,7 @@ internal sealed class WrittenLog(string file = "")
     {
         foreach (string sql in statements.Split(';', StringSplitOptions.TrimEntries))
         {
-            Commit(Query(sql));
+            Commit(Query(sql) with { SqlMode = (ulong)(IsStrict ? TextModes.StrictTransTables : TextModes.None) });
         }
 
         return this;

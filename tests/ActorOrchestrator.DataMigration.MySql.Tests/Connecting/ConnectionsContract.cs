@@ -37,6 +37,10 @@ public sealed class ConnectionsContract(CheckedServers servers)
 
         Assert.True(connects ? sql is null : sql is MySqlException, $"SQL: {sql}");
         Assert.True(connects ? log is null : log is BinlogException, $"Replication: {log}");
+        if (security is Own)
+        {
+            Assert.Contains("Write ssl-ca", Connections.Explain(server, (MySqlException)sql!), StringComparison.Ordinal);
+        }
     }
 
     [Fact]

@@ -51,7 +51,7 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
     }
 
     [Fact]
-    public async Task A_filter_that_comes_with_a_restart_is_found_and_a_feed_remembers_it()
+    public async Task A_filter_that_comes_with_a_restart_is_found_and_both_remember_it()
     {
         await using LocalServer server = await TestServers.StartAsync(FeedServer.Full);
         await using Readers readers = await Readers.LiveAsync(target.Server, server);
@@ -59,10 +59,13 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
         await server.RestartAsync([$"--binlog-ignore-db={readers.Subtask.Name}"]);
 
         Assert.Equal("warning", await readers.TaskSaysAsync("binlog-ignore-db"));
+        await readers.Subtask.PauseAsync();
         await readers.Feed.UntilAsync(feed => feed is { State: FeedState.Warning, Code: "AO-CAP-8112" });
         await server.RestartAsync();
         string note = Assert.Single((await readers.Feed.LiveAsync()).Notes);
         Assert.Contains("binlog-ignore-db", note, StringComparison.Ordinal);
+        await readers.Subtask.CatchUpAsync();
+        Assert.StartsWith("Since the copy", Assert.Single(readers.Subtask.Status.Warnings), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -44,6 +44,53 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
     }
 
     [Fact]
+    public async Task A_target_that_is_restored_gets_its_rows_again_although_the_source_is_idle()
+    {
+        await using LocalServer source = await StartAsync(), restored = await TestServers.StartAsync("--skip-log-bin");
+        await using Readers readers = await Readers.LiveAsync(restored, source);
+        await restored.BackUpAsync();
+        await readers.InsertAsync(1, 2);
+        await readers.AssertEqualAsync();
+
+        await restored.RestoreAsync();
+        readers.Subtask.Time.Leap(TimeSpan.FromSeconds(30));
+
+        await readers.AssertEqualAsync();
+    }
+
+    [Theory]
+    [InlineData("DO 0", "DO 0")]
+    [InlineData("DO 0", "FLUSH LOGS")]
+    [InlineData("FLUSH LOGS", "DO 0")]
+    public async Task A_log_that_is_reset_while_it_is_read_stops_both(string before, string after)
+    {
+        await using LocalServer server = await StartAsync();
+        await using Readers readers = await Readers.LiveAsync(target.Server, server);
+        await readers.Subtask.WriteAsync($"{before}; CREATE TABLE noise.big SELECT REPEAT('x', 50000) AS v");
+        await readers.InsertAsync(1);
+        await readers.AssertEqualAsync();
+
+        string reset = TestServers.IsMariaDb ? "RESET MASTER" : "RESET BINARY LOGS AND GTIDS";
+        await readers.Subtask.WriteAsync($"{reset}; INSERT t VALUES (101, 1); {after}; INSERT t VALUES (102, 1)");
+
+        await readers.AssertStoppedAsync(TaskCode, FeedCode, "log was reset");
+    }
+
+#if MYSQL
+    [Fact]
+    public async Task A_dump_that_is_loaded_without_a_log_stops_both()
+    {
+        await using LocalServer server = await StartAsync();
+        await using Readers readers = await Readers.LiveAsync(target.Server, server);
+
+        await readers.Subtask.WriteAsync(
+            $"SET sql_log_bin = 0; SET GLOBAL gtid_purged = '+{Guid.NewGuid()}:1-5'; INSERT t VALUES (1, 1)");
+
+        await readers.AssertStoppedAsync("AO-SRC-4604", "AO-CAP-8102", "purged");
+    }
+#endif
+
+    [Fact]
     public async Task A_replica_that_was_made_of_the_restored_server_is_refused_too()
     {
         await using LocalServer first = await StartAsync(), second = await StartAsync();
@@ -109,6 +156,8 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
         await readers.InsertAsync(2, 3);
         await readers.Feed.Feeds.SnapshotAsync(Rig.Feed, [$"{readers.Subtask.Name}.t"]);
         await readers.AssertEqualAsync();
+        await readers.Subtask.KillAsync();
+        Assert.Equal("warning", await readers.TaskSaysAsync("Since the copy, errant"));
     }
 
     [Fact]

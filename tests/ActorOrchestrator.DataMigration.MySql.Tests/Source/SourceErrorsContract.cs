@@ -48,14 +48,25 @@ public sealed class SourceErrorsContract(SourceServers servers)
         await subtask.PauseAsync();
 
         await subtask.WriteAsync("INSERT t VALUES (2); FLUSH BINARY LOGS");
-        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(2));
-        while ((await servers.Upstream.QueryAsync("SHOW BINARY LOGS", deadline.Token)) is [_, .., var last])
-        {
-            // A server keeps a file until its readers and its engine have let go of it.
-            await subtask.WriteAsync($"FLUSH ENGINE LOGS; PURGE BINARY LOGS TO '{last[0]}'");
-        }
+        await PurgeAsync(subtask);
 
         await subtask.FailsAsync("AO-SRC-4604", "--remove-meta");
+    }
+
+    [Fact]
+    public async Task A_file_that_was_read_to_its_end_can_be_purged_before_a_crash()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Table);
+        subtask.Config = subtask.Config with { From = subtask.Config.From with { EnableGtid = false } };
+        await subtask.CatchUpAsync();
+        await subtask.WriteAsync("FLUSH BINARY LOGS");
+        await subtask.CatchUpAsync();
+
+        await PurgeAsync(subtask);
+        await subtask.KillAsync();
+
+        await subtask.WriteAsync("INSERT t VALUES (2)");
+        await subtask.AssertEqualAsync();
     }
 
     [Fact]
@@ -143,5 +154,15 @@ public sealed class SourceErrorsContract(SourceServers servers)
 
         await subtask.RunUntilAsync(outcome => outcome is StepOutcome.Failed { IsPassing: true });
         await subtask.AssertEqualAsync();
+    }
+
+    private async Task PurgeAsync(Subtask subtask)
+    {
+        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        while ((await servers.Upstream.QueryAsync("SHOW BINARY LOGS", deadline.Token)) is [_, .., var last])
+        {
+            // A server keeps a file until its readers and its engine have let go of it.
+            await subtask.WriteAsync($"FLUSH ENGINE LOGS; PURGE BINARY LOGS TO '{last[0]}'");
+        }
     }
 }

@@ -36,6 +36,25 @@ public sealed class SourceTimesContract(SourceServers servers)
         await subtask.AssertEqualAsync("SELECT id, CONCAT(w), CONCAT(at) FROM t ORDER BY id");
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Times_are_cut_or_rounded_as_in_the_session_of_the_source(bool isOtherWay)
+    {
+        const string Late = "'2020-12-31 23:59:59.999999'";
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers,
+            "CREATE TABLE t (id INT KEY, a DATETIME(6), b DATETIME(6), c TIME(6));"
+            + $"INSERT INTO t VALUES (1, {Late}, {Late}, '10:00:00.56')");
+        await subtask.CatchUpAsync();
+
+        string mode = !isOtherWay ? "" : TestServers.IsMariaDb ? "TIME_ROUND_FRACTIONAL" : "TIME_TRUNCATE_FRACTIONAL";
+        await subtask.WriteAsync(
+            $"SET sql_mode = '{mode}'; ALTER TABLE t MODIFY a DATETIME, MODIFY b DATE, MODIFY c TIME(1)");
+
+        await subtask.AssertEqualAsync("SELECT CONCAT_WS(',', a, b, c) FROM t");
+    }
+
     [Fact]
     public async Task A_conversion_of_rows_from_the_present_season_does_not_stop()
     {

@@ -48,6 +48,37 @@ public sealed class SourceWarningsContract(SourceServers servers)
         bool IsOfTable(string text) => text.Contains($"rows of `{subtask.Name}`.`u`. ", StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_statement_on_another_table_is_named_by_later_runners_unless_it_is_a_heartbeat()
+    {
+        const string AsStatement = "SET binlog_format = STATEMENT; INSERT INTO";
+        await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync(
+            $"CREATE TABLE IF NOT EXISTS noise.heartbeat (id INT); {AsStatement} noise.heartbeat VALUES (1)");
+        Assert.Empty(await ReconnectAsync(subtask));
+        await subtask.WriteAsync($"{AsStatement} noise.t VALUES (1); SET binlog_format = ROW; INSERT t VALUES (1)");
+        await subtask.CatchUpAsync();
+
+        Assert.Contains("logged statements", Assert.Single(await ReconnectAsync(subtask)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_stored_column_that_depends_on_the_zone_is_named_by_the_copy_and_by_later_runners()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (id INT PRIMARY KEY, "
+            + "s TIMESTAMP NULL, d DATETIME, day DATE AS (DATE(s)) STORED, a DATE AS (DATE(d)) STORED, "
+            + "b DATE AS (DATE(s)) VIRTUAL)");
+        await subtask.CatchUpAsync();
+        string warning = Assert.Single(subtask.Status.Warnings);
+
+        await subtask.WriteAsync("INSERT t (id) VALUES (1)");
+
+        Assert.Contains("`day` is computed in the time zone", warning, StringComparison.Ordinal);
+        Assert.Equal([warning], await ReconnectAsync(subtask));
+    }
+
     private static async Task<IEnumerable<string>> ReconnectAsync(Subtask subtask)
     {
         await subtask.KillAsync();

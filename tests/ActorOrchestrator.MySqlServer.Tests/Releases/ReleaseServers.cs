@@ -3,7 +3,7 @@ using ActorOrchestrator.ChangeCapture.Tests.Support;
 
 namespace ActorOrchestrator.MySqlServer.Tests.Releases;
 
-/// <summary>One server of each release, and one target for all of them.</summary>
+/// <summary>One server of each release, a MariaDB, and one target for all of them.</summary>
 public sealed class ReleaseServers : IAsyncLifetime
 {
     private readonly ConcurrentDictionary<string, LocalServer> _servers = new(StringComparer.Ordinal);
@@ -19,6 +19,8 @@ public sealed class ReleaseServers : IAsyncLifetime
 
     public Task InitializeAsync() => Task.WhenAll(
         Task.Run(async () => _servers["target"] = await TestServers.StartAsync()),
+        Task.Run(async () => _servers["MariaDB"] =
+            await LocalServer.StartAsync(ServerKind.MariaDb, TimeProvider.System, [])),
         Task.Run(async () => _servers["5.7"] = await TestServers.StartReleaseAsync("5.7")),
         Task.Run(async () => _servers["8.0.20"] = await TestServers.StartReleaseAsync("8.0.20", FeedServer.Full)),
         Task.Run(async () => _servers["9"] = await TestServers.StartReleaseAsync("9", FeedServer.Full)));

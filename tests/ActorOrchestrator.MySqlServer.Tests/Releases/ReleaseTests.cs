@@ -38,6 +38,35 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
         await servers.Runs[release];
     }
 
+    [Theory]
+    [InlineData("DATETIME(6)", "'2020-12-31 23:59:59.9'", "DATETIME", false, "")]
+    [InlineData("DATETIME(6)", "'2020-12-31 23:59:59.44'", "DATETIME(1)", true, "")]
+    [InlineData("DATETIME(6)", "'2020-12-31 23:59:59.9'", "DATE", true, "drops digits")]
+    [InlineData("TEXT", """'["12345678901234567890123", 0.25]'""", "JSON", false, "")]
+    [InlineData("TEXT", "'[0.1234567890123456789012]'", "JSON", false, "into JSON")]
+    [InlineData("TEXT", "'[-12345678901234567890123]'", "JSON", true, "into JSON")]
+    public async Task What_MariaDB_converts_in_another_way_is_the_same_or_stops(
+        string type, string value, string changed, bool isOldTarget, string stop)
+    {
+        await using Subtask task = await Subtask.OnAsync(
+            servers["MariaDB"],
+            isOldTarget ? servers["5.7"] : servers.Target,
+            $"CREATE TABLE t (id INT KEY, v {type}); INSERT INTO t VALUES (1, {value})");
+        await task.CatchUpAsync();
+
+        await task.WriteAsync($"ALTER TABLE t MODIFY v {changed}");
+
+        if (stop is "")
+        {
+            await task.AssertEqualAsync("SELECT CONCAT(v) FROM t");
+            return;
+        }
+
+        await task.FailsAsync("AO-DDL-5154", stop);
+        await task.Target.ExecuteAsync($"ALTER TABLE {task.Name}.t MODIFY v {changed}");
+        await task.CatchUpAsync();
+    }
+
     [Fact]
     public async Task A_vector_keeps_its_bytes_in_a_target_that_lacks_the_type()
     {

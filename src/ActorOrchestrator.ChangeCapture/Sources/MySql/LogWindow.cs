@@ -3,6 +3,7 @@ using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
 using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Patterns;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Rows;
 using ActorOrchestrator.MySql.Schemas;
@@ -105,10 +106,6 @@ internal sealed class LogWindow
                 return null;
         }
     }
-
-    /// <summary>Heartbeats and pt-table-checksum log statements on purpose, on tables of their own.</summary>
-    private static bool IsHousekeeping(QualifiedName table) => TableFilter.IsSystem(table.Schema)
-        || table.Schema is "percona" || table.Table is "checksums" or "heartbeat";
 
     private ChangeOrigin OriginAt(long ts, DateTimeOffset time, BinlogPosition? at) =>
         new(ts, time) { Connector = _connector, File = at?.File ?? "", Offset = at?.Offset ?? 0 };
@@ -256,7 +253,8 @@ internal sealed class LogWindow
                 $"The change before {query.Position} was logged as SQL. {Advice} {SourceAdvice.StartOver}");
         }
 
-        if (!IsHousekeeping(tables[0]) && !(_origin!.Time - _statementNotedAt < StatementNoteInterval))
+        if (!NameRules.IsHousekeeping(tables[0].Schema, tables[0].Table)
+            && !(_origin!.Time - _statementNotedAt < StatementNoteInterval))
         {
             _statementNotedAt = _origin.Time;
             var note = new Finding(

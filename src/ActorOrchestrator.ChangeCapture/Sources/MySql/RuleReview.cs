@@ -20,7 +20,7 @@ internal static class RuleReview
 
         ColumnMark[] former =
             [.. lineage.Marks.Where(mark => mark.Kind is MarkKind.Former && lineage.FormerUntil is null)];
-        if (former is [] && !lineage.HasGap)
+        if (former is [] && !lineage.HasGap && (!lineage.Seen.IsEmpty || lineage.Rules.IsEmpty))
         {
             return cursor;
         }
@@ -28,7 +28,8 @@ internal static class RuleReview
         TableRule[] rules = [.. former.Concat(lineage.Rules).Select(mark => TableRule.Parse(mark.Table))];
         List<ChangeTable> tables = [];
         foreach ((QualifiedName name, _) in await server.TablesAsync(
-            name => spec.Filter.Passes(name) && rules.Any(rule => rule.Matches(name)), stop).ConfigureAwait(false))
+            name => spec.Filter.Passes(name) && (lineage.HasGap || rules.Any(rule => rule.Matches(name))), stop)
+            .ConfigureAwait(false))
         {
             if (await TableShape.ReadAsync(server, name, stop).ConfigureAwait(false) is { } shape)
             {
@@ -41,6 +42,10 @@ internal static class RuleReview
         {
             throw new FeedException(lost.Code, $"The feed may have passed over a rename. {lost.Reason}");
         }
+
+        var guard = new ColumnGuard(spec, lineage);
+        guard.Review(tables);
+        lineage = guard.Lineage!;
 
         bool Exists(ColumnMark mark) => tables.Exists(table =>
             TableRule.Parse(mark.Table).Matches(table.Id) && (mark.Column is "" || table.IndexOf(mark.Column) >= 0));

@@ -12,11 +12,15 @@ internal sealed class StepReader
 {
     private readonly DdlReader _reader;
     private readonly string _schema;
+    private readonly bool _isStrict;
     private readonly bool _lowersNames;
     private readonly List<TableStep> _steps = [];
 
-    private StepReader(DdlReader reader, string schema, bool lowersNames) =>
-        (_reader, _schema, _lowersNames) = (reader, schema, lowersNames);
+    private StepReader(string sql, string schema, TextModes modes, bool lowersNames)
+    {
+        (_reader, _schema, _lowersNames) = (new DdlReader(sql, modes), schema, lowersNames);
+        _isStrict = (modes & TextModes.Strict) is not TextModes.None;
+    }
 
     /// <param name="sql">One statement.</param>
     /// <param name="schema">The schema of names without one.</param>
@@ -25,7 +29,7 @@ internal sealed class StepReader
     /// <exception cref="DdlException">It is about tables, but cannot be read.</exception>
     public static ImmutableArray<TableStep> Read(string sql, string schema, TextModes modes, bool lowersNames)
     {
-        var reader = new StepReader(new DdlReader(sql, modes), schema, lowersNames);
+        var reader = new StepReader(sql, schema, modes, lowersNames);
         reader.ReadStatement();
         return [.. reader._steps];
     }
@@ -121,9 +125,16 @@ internal sealed class StepReader
         QualifiedName table = Table();
         QualifiedName? renamed = null;
         List<(string, string?)> columns = [];
+        bool hasNewKey = false;
         SkipWait();
         do
         {
+            if (!_isStrict
+                && (_reader.Is("MODIFY") || _reader.Is("CHANGE") || (_reader.Is("CONVERT") && _reader.Is("TO", 1))))
+            {
+                _steps.Add(new Rewritten(table, "an ALTER TABLE without a strict sql_mode"));
+            }
+
             if (!TakeRows(table) && !TakeColumn(columns) && _reader.Take("RENAME")
                 && _reader.TakeOneOf("INDEX", "KEY") is null)
             {
@@ -131,13 +142,16 @@ internal sealed class StepReader
                 renamed = Table();
             }
 
-            // With IGNORE, a new unique key deletes the rows that it finds twice.
-            if (SkipClause() && ignores)
-            {
-                _steps.Add(new RowsLeft(table, "ALTER IGNORE TABLE"));
-            }
+            hasNewKey |= ReadRest(table);
         }
         while (_reader.Take(","));
+
+        // With IGNORE, a new unique key deletes the rows that it finds twice. Checks and partitions may delete some.
+        if (ignores)
+        {
+            const string By = "ALTER IGNORE TABLE";
+            _steps.Add(hasNewKey ? new RowsLeft(table, By) : new Rewritten(table, By));
+        }
 
         if (columns is not [])
         {
@@ -165,6 +179,10 @@ internal sealed class StepReader
         {
             _steps.Add(new RowsCame(table, "IMPORT TABLESPACE"));
         }
+        else if (_reader.Take("REORGANIZE", "PARTITION"))
+        {
+            ReadReorganize(table);
+        }
         else if (_reader.Take("EXCHANGE", "PARTITION"))
         {
             QualifiedName other = Partner("WITH");
@@ -182,6 +200,19 @@ internal sealed class StepReader
         }
 
         return _steps.Count > before;
+    }
+
+    /// <summary>New ranges must cover the old ones, but rows whose value is in none of the new lists are deleted.
+    /// </summary>
+    private void ReadReorganize(QualifiedName table)
+    {
+        for (; !_reader.IsAtEnd; _ = _reader.Any())
+        {
+            if (_reader.Is("VALUES") && _reader.Is("IN", 1))
+            {
+                _steps.Add(new Rewritten(table, "REORGANIZE PARTITION"));
+            }
+        }
     }
 
     private void Move(QualifiedName from, QualifiedName to, string by) =>
@@ -219,12 +250,18 @@ internal sealed class StepReader
     }
 
     /// <returns>Whether the rest of the clause makes a key unique.</returns>
-    private bool SkipClause()
+    private bool ReadRest(QualifiedName table)
     {
         bool isUnique = false;
         while (!_reader.IsAtEnd && !_reader.Is(","))
         {
             isUnique |= _reader.Is("UNIQUE") || _reader.Is("PRIMARY");
+            if (_reader.Is("ENGINE") && _reader.Peek(_reader.Is("=", 1) ? 2 : 1).Text
+                .Equals("BLACKHOLE", StringComparison.OrdinalIgnoreCase))
+            {
+                _steps.Add(new Emptied(table, "ENGINE=BLACKHOLE"));
+            }
+
             if (!_reader.SkipEnclosed())
             {
                 _reader.Any();

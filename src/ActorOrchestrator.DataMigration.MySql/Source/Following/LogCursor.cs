@@ -62,16 +62,29 @@ internal sealed class LogCursor(SourceScope scope, LogPosition start, long serve
         ? Position = Position with { Step = Position.Step + 1 }
         : throw TooMany("has a billion rows");
 
-    public void Commit(CommitEvent commit) =>
-        Position = Boundary = _note.At(commit.Checkpoint, Position.Transaction + 1);
+    public void Commit(CommitEvent commit) => MoveTo(commit.Checkpoint, Position.Transaction + 1);
 
     /// <summary>Follows the log into its next file, so that the former one can be purged.</summary>
     public void Pass(BinlogCheckpoint place)
     {
         if (Position.Step is 0)
         {
-            Position = Boundary = _note.At(place, Position.Transaction);
+            MoveTo(place, Position.Transaction);
         }
+    }
+
+    /// <summary>A gap has to be stored also if the log stays silent, as it does behind a filter.</summary>
+    /// <returns>Whether the position has changed.</returns>
+    public bool NoteGaps()
+    {
+        if (_note.Gaps == scope.Gaps || Position.Step is not 0)
+        {
+            return false;
+        }
+
+        _note = _note with { Gaps = scope.Gaps };
+        Position = Boundary = Position with { Note = $"{ResumeNote.Of(Position, scope) with { Gaps = scope.Gaps }}" };
+        return true;
     }
 
     public void Prepare(string xid) => _note = _note.Prepared.Length < SourceLimits.PreparedMax
@@ -84,6 +97,12 @@ internal sealed class LogCursor(SourceScope scope, LogPosition start, long serve
         int before = _note.Prepared.Length;
         _note = _note with { Prepared = _note.Prepared.Remove(ResumeNote.Digest(xid), StringComparer.Ordinal) };
         return _note.Prepared.Length < before;
+    }
+
+    private void MoveTo(BinlogCheckpoint place, long transaction)
+    {
+        _note = _note.Gaps == scope.Gaps ? _note : _note with { Gaps = scope.Gaps };
+        Position = Boundary = _note.At(place, transaction);
     }
 
     private RunnerException TooMany(string problem) =>

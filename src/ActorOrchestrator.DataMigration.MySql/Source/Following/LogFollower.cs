@@ -39,6 +39,7 @@ internal sealed class LogFollower : IAsyncDisposable
 
     public static async Task<LogFollower> OpenAsync(SourceScope scope, LogPosition start, CancellationToken stop)
     {
+        scope.Gaps |= ResumeNote.Of(start, scope).Gaps;
         ServerWatch watch = await ServerWatch.OpenAsync(scope, stop).ConfigureAwait(false);
         try
         {
@@ -75,6 +76,7 @@ internal sealed class LogFollower : IAsyncDisposable
             if (_log.IsIdle)
             {
                 await _watch.PollAsync(stop).ConfigureAwait(false);
+                _hasMoved |= _cursor.NoteGaps();
                 return _hasMoved || _log.ExpectsMore || _cursor.Position.Step > 0 ? Heartbeat() : null;
             }
         }

@@ -20,6 +20,7 @@ internal sealed class RowDecoder
         (_scope, _table, Definition, Map) = (scope, new TableName(map.Schema, map.Name), definition, map);
         _columns = [.. definition.Schema.Columns.Select(column => new ColumnCodec(scope, _table, column))];
         (_present, _texts) = (new char[_columns.Length], new string[_columns.Length]);
+        scope.Warn(ColumnWarnings.OfZones(_table, definition.Schema));
         Hints =
         [
             .. _columns.Select(column => column.Hint),

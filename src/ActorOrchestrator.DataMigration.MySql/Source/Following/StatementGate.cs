@@ -1,6 +1,8 @@
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Events;
+using ActorOrchestrator.MySql.Patterns;
 using ActorOrchestrator.MySql.Servers;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Following;
@@ -22,11 +24,11 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
             return null;
         }
 
-        if (query.ChangesRows)
+        // The subtask refuses it unless it names only a table that is not moved, or a filter leaves it out.
+        if (query.ChangesRows && statement.Tables is [var named, ..] && !scope.Moves(named)
+            && !NameRules.IsHousekeeping(named.Schema, named.Table))
         {
-            // The subtask refuses it unless it names only a table that is not moved, or a filter leaves it out.
-            scope.Warn("A session upstream logs statements instead of rows. What their triggers and functions write "
-                + "is not moved. Use binlog_format = ROW in all sessions.");
+            scope.Gaps |= LogGaps.Statements;
         }
 
         bool isRead = statement.Kind is not null && statement.Tables.Any(Matters) && !scope.Tracker.IsReplaced(end);
@@ -140,6 +142,7 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
             ?? (_hasExplicitDefaults ??= (await scope.AskAsync(Defaults, stop).ConfigureAwait(false))[0][0] is "1");
         return new DdlSession
         {
+            Flavor = server.IsMariaDb ? ServerFlavor.MariaDb : ServerFlavor.MySql,
             SqlMode = query.SqlMode ?? 0,
             ServerCollation = NameOf(query.ServerCollation) ?? "",
             Utf8Collation = NameOf(query.Utf8Collation)

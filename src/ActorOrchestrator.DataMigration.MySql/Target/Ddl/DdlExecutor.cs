@@ -10,9 +10,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Target.Ddl;
 /// <remarks>After a failure the session has to be closed: it may hold a table's lock and a DDL's settings.</remarks>
 internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore store)
 {
-    /// <summary>STRICT_TRANS_TABLES and STRICT_ALL_TABLES in the sql_mode of a binlog.</summary>
-    private const ulong StrictBits = 3UL << 21;
-
     private readonly IntentLog _log = new(store);
     private Collations? _collations;
 
@@ -78,16 +75,16 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
     }
 
     /// <summary>The session that the statement had upstream, so that rows get the same values here.</summary>
-    private static string SettingsOf(DdlStep step)
+    private static string SettingsOf(DdlStep step, ServerTraits server)
     {
         long micros = step.Session is { UnixMicroseconds: > 0 } exact ? exact.UnixMicroseconds : step.Time * 1000;
         string zone = step.Session is { TimeZone.Length: > 0 } local ? local.TimeZone : "+00:00";
-        bool isLenient = step.Kind is DdlKind.AlterTable && (step.Session?.SqlMode & StrictBits) is 0;
+        bool isLenient = step.Kind is DdlKind.AlterTable && (step.Session?.SqlMode & (ulong)TextModes.Strict) is 0;
 
         // Servers read the time as a DOUBLE and may cut it off, so it gets a little more than its microseconds.
         string time = micros < 1_000_000 ? "DEFAULT" : ((micros + 0.3m) / 1e6m).ToString(CultureInfo.InvariantCulture);
         return $"SET timestamp={time},time_zone={Quoted.Text(zone)},lock_wait_timeout={TargetLimits.DdlLockSeconds},"
-            + $"sql_mode={(isLenient ? ServerTraits.LenientMode : ServerTraits.StrictMode)}";
+            + $"sql_mode={server.ModeOf(isLenient, step.Session?.TruncatesFractions)}";
     }
 
     private static RunnerException Refused(string code, DdlStep step, string sql, string why, Exception? cause) => new(
@@ -143,7 +140,8 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
         string? sql = step.Plan(table, dialect.IsMariaDb, hasRows, dialect.LacksVectors);
         if (sql is not null)
         {
-            if (step.Conversion(table, dialect) is { } conversion)
+            bool shortensAlike = session.Server.CanShortenTimes(step.Session?.TruncatesFractions);
+            foreach (ConversionCheck conversion in step.Conversions(table, dialect, shortensAlike))
             {
                 using MySqlCommand scan = session.Command(conversion.Query);
                 scan.CommandTimeout = 0;
@@ -186,7 +184,7 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
                     .ConfigureAwait(false);
             }
 
-            await session.ExecuteAsync(SettingsOf(step), stop).ConfigureAwait(false);
+            await session.ExecuteAsync(SettingsOf(step, session.Server), stop).ConfigureAwait(false);
             using MySqlCommand ddl = session.Command(sql);
             ddl.CommandTimeout = 0;
             await ddl.ExecuteNonQueryAsync(stop).ConfigureAwait(false);

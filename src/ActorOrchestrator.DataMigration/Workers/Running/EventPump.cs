@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Running;
@@ -70,6 +71,13 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
             await writer.SettleAsync().ConfigureAwait(false);
         }
 
+        // A server can be restored from a backup while nothing is written. Only a commit finds that out.
+        if (IsAtEnd && Flavors.IsServer(setting.Config.To.Kind)
+            && _time.GetElapsedTime(writer.SentAt) >= Limits.QuietCheckpointInterval)
+        {
+            await writer.WriteAsync(new SyncStep(writer.Sent!), stop).ConfigureAwait(false);
+        }
+
         return events;
     }
 
@@ -92,8 +100,10 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
     private bool IsCheckpointDue()
     {
         // Where source and target are one server, each checkpoint is an event: it must not cause the next one.
+        // A new file is news, because the former one may be purged at any moment.
         SyncState sent = writer.Sent!;
-        bool hasNews = setting.IsEventLog || !_rows.IsEmpty || !ReferenceEquals(sent.Tables, State.Tables);
+        bool hasNews = setting.IsEventLog || !_rows.IsEmpty || !ReferenceEquals(sent.Tables, State.Tables)
+            || !sent.Cursor.File.Is(State.Cursor.File);
         TimeSpan age = _time.GetElapsedTime(writer.SentAt);
         return (hasNews ? IsAtEnd || age >= Limits.CheckpointInterval : age >= Limits.QuietCheckpointInterval)
             || State.Events - sent.Events >= Math.Max(Limits.CheckpointEvents, EventsPerRow * _rows.Size);

@@ -23,6 +23,11 @@ internal enum TextModes : ulong
     AnsiQuotes = 1 << 2,
     Oracle = 1 << 9,
     NoBackslashEscapes = 1 << 20,
+    StrictTransTables = 1 << 21,
+    StrictAllTables = 1 << 22,
+
+    /// <summary>Without either, ALTER TABLE cuts what does not fit.</summary>
+    Strict = StrictTransTables | StrictAllTables,
 }
 
 /// <summary>What a piece of a statement is.</summary>

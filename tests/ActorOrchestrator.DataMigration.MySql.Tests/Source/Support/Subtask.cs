@@ -55,6 +55,8 @@ internal sealed class Subtask : IAsyncDisposable
 
     public Action AfterStep { get; set; } = () => { };
 
+    public LeapingClock Time { get; } = new();
+
     public RunnerStatus Status => Runner.Status;
 
     private ISubtaskRunner Runner => _runner ??= new RunnerFactory(
@@ -64,7 +66,7 @@ internal sealed class Subtask : IAsyncDisposable
             "mysql",
             (context, tracker) => new MySqlSource(
                 context, tracker, file => new WatchedDisk(file, BeforeDiskWrite), flush: new(BeforeFlush))))
-        .Create(new RunnerSetting(Config, 1, Folder, TimeProvider.System) { Replaced = Replaced, Forced = Forced });
+        .Create(new RunnerSetting(Config, 1, Folder, Time) { Replaced = Replaced, Forced = Forced });
 
     public static Task<Subtask> OnAsync(SourceServers servers, string sql) =>
         OnAsync(servers.Upstream, servers.Target, sql);

@@ -1,0 +1,11 @@
+namespace ActorOrchestrator.DataMigration.MySql.Tests.Source;
+
+/// <summary>Real time, which a test can make seem to have passed.</summary>
+internal sealed class LeapingClock : TimeProvider
+{
+    private long _ahead;
+
+    public void Leap(TimeSpan span) => Interlocked.Add(ref _ahead, (long)(span.TotalSeconds * TimestampFrequency));
+
+    public override long GetTimestamp() => base.GetTimestamp() + Interlocked.Read(ref _ahead);
+}
