@@ -8,8 +8,8 @@ using ActorOrchestrator.MySql.Sources;
 namespace ActorOrchestrator.DataMigration.MySql.Source;
 
 /// <summary>What a position notes besides file, offset and GTIDs. As text <c>g7-1a2b3c4d</c>: <c>g</c> or <c>f</c> and
-/// the server, then the digest of the open transaction, then those of prepared ones, the gaps and the proof, each behind
-/// a hyphen. Version 0.2.0 takes the last two for digests of prepared transactions, and keeps them.</summary>
+/// the server, then the digest of the open transaction, then those of prepared ones, the gaps and the proof, each
+/// behind a hyphen. Version 0.2.0 takes the last two for digests of prepared transactions, and keeps them.</summary>
 /// <param name="ByGtid">Whether reading resumes by the GTID set, which may be empty.</param>
 /// <param name="ServerId">The server that file and offset belong to.</param>
 internal sealed record ResumeNote(bool ByGtid, long ServerId)
@@ -36,7 +36,7 @@ internal sealed record ResumeNote(bool ByGtid, long ServerId)
             ? new ResumeNote(parts[0][0] is 'g', server)
             {
                 Open = parts.ElementAtOrDefault(1) ?? "",
-                Prepared = [.. parts.Skip(2).Where(part => LogProof.Parse(part) is null && !GapNames.ContainsKey(part))],
+                Prepared = [.. parts.Skip(2).Where(one => LogProof.Parse(one) is null && !GapNames.ContainsKey(one))],
                 Gaps = parts.Skip(2).Aggregate(LogGaps.None, (all, part) => all | GapNames.GetValueOrDefault(part)),
                 Proof = parts.Skip(2).Select(LogProof.Parse).LastOrDefault(proof => proof is not null),
             }

@@ -119,21 +119,21 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
     {
         if (Gaps.HasFlag(LogGaps.Filtered))
         {
-            yield return "Since the copy, binlog-do-db, binlog-ignore-db or replicate-* has kept tables of the task out "
-                + $"of the log. If they were changed meanwhile, {StartOver}";
+            yield return "Since the copy, binlog-do-db, binlog-ignore-db or replicate-* has kept tables of the task "
+                + $"out of the log. If they were changed meanwhile, {StartOver}";
         }
 
         if (Gaps.HasFlag(LogGaps.Errant))
         {
-            yield return "Since the copy, errant transactions were passed over in a failover. If they changed tables of "
-                + $"the task, {StartOver}";
+            yield return "Since the copy, errant transactions were passed over in a failover. If they changed tables "
+                + $"of the task, {StartOver}";
         }
 
         if (Gaps.HasFlag(LogGaps.Statements))
         {
-            yield return "Since the copy, a session upstream has logged statements instead of rows. What their triggers "
-                + "and functions write is not moved. Use binlog_format = ROW in all sessions. If they wrote to tables "
-                + $"of the task, {StartOver}";
+            yield return "Since the copy, a session upstream has logged statements instead of rows. What their "
+                + "triggers and functions write is not moved. Use binlog_format = ROW in all sessions. If they wrote "
+                + $"to tables of the task, {StartOver}";
         }
     }
 

@@ -76,7 +76,8 @@ internal sealed record Replication(
             [.. channels.Select(channel => new ReplicationFilter(name => Get(channel, name)))])
         {
             Lags = channels.Any(one => Seconds(one, "SQL_Delay") > 0
-                || Math.Max(Seconds(one, "Seconds_Behind_Master"), Seconds(one, "Seconds_Behind_Source")) >= LagSeconds),
+                || Seconds(one, "Seconds_Behind_Master") >= LagSeconds
+                || Seconds(one, "Seconds_Behind_Source") >= LagSeconds),
         };
     }
 

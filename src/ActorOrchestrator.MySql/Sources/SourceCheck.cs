@@ -107,7 +107,7 @@ internal static class SourceCheck
         else if (source.Replication.Lags)
         {
             yield return new(SourceProblem.ReplicationStands, "It is a replica that is delayed, or more than a minute "
-                + "behind, so it lacks the newest changes. Look at SHOW REPLICA STATUS there, or read from its primary.");
+                + "behind, so it lacks the newest changes. See SHOW REPLICA STATUS there, or read from its primary.");
         }
     }
 

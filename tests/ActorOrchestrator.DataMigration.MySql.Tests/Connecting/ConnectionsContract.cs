@@ -39,7 +39,8 @@ public sealed class ConnectionsContract(CheckedServers servers)
         Assert.True(connects ? log is null : log is BinlogException, $"Replication: {log}");
         if (security is Own)
         {
-            Assert.Contains("Write ssl-ca", Connections.Explain(server, (MySqlException)sql!), StringComparison.Ordinal);
+            string advice = Connections.Explain(server, (MySqlException)sql!);
+            Assert.Contains("Write ssl-ca", advice, StringComparison.Ordinal);
         }
     }
 

@@ -33,15 +33,16 @@ internal sealed partial record LocalTimes(ImmutableArray<(Range Place, string Te
 
     /// <summary>The stored generated columns whose values depend on the zone of the session that writes the row.
     /// </summary>
-    public static IEnumerable<ColumnSchema> ComputedInZone(TableSchema table) =>
-        table.Columns.Where(column => column.IsStored && column.Type.Name is not "TIMESTAMP" && ReadsZone(column, table));
+    public static IEnumerable<ColumnSchema> ComputedInZone(TableSchema table) => table.Columns
+        .Where(column => column.IsStored && column.Type.Name is not "TIMESTAMP" && ReadsZone(column, table));
 
     private static bool ReadsZone(ColumnSchema column, TableSchema table)
     {
         for (var reader = new DdlReader(column.Generated ?? ""); !reader.IsAtEnd; _ = reader.Any())
         {
-            if (reader.Is("from_unixtime") || (reader.Next.Kind is TokenKind.Word or TokenKind.Name && !reader.Is("(", 1)
-                && table.Column(reader.Next.Text.ToLowerInvariant())?.Type.Name is "TIMESTAMP"))
+            bool isName = reader.Next.Kind is TokenKind.Word or TokenKind.Name && !reader.Is("(", 1);
+            if (reader.Is("from_unixtime")
+                || (isName && table.Column(reader.Next.Text.ToLowerInvariant())?.Type.Name is "TIMESTAMP"))
             {
                 return true;
             }
