@@ -79,7 +79,8 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
             Resumption.Lost lost => throw Diverged(scope, position, lost.Why),
             var continues => (Resumption.Continues)continues,
         };
-        if (from.Warning is { } errant)
+        if (await new ErrantSearch(source.Session).WarningAsync(from, note.ServerId, stop).ConfigureAwait(false)
+            is { } errant)
         {
             scope.Warn($"{scope.Server.Address}: {errant}");
             scope.Gaps |= LogGaps.Errant;

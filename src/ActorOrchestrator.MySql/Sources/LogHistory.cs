@@ -56,6 +56,19 @@ internal sealed partial class LogHistory(SourceMonitor source)
         return new FileProof(session.Server.Id, at.FileNumber, at.Offset, createdAt);
     }
 
+    /// <summary>Under an id of its own: the reader's would disconnect the reader, or its successor.</summary>
+    public static Task<BinlogClient> ScanAsync(SqlSession session, BinlogCheckpoint start, CancellationToken stop)
+    {
+        BinlogOptions options = session.Options with
+        {
+            ServerId = 0x8000_0000 | (uint)RandomNumberGenerator.GetInt32(int.MaxValue),
+            StopAtEnd = true,
+            ReconnectsMax = 0,
+            AllowStatements = true,
+        };
+        return BinlogClient.ConnectAsync(options, start, stop);
+    }
+
     /// <param name="stored">The checkpoint.</param>
     /// <param name="serverId">The server that its file and offset belong to.</param>
     /// <param name="proof">Null for a checkpoint that has none yet.</param>
@@ -212,18 +225,5 @@ internal sealed partial class LogHistory(SourceMonitor source)
         string[] sets = (await Session.TextsAsync("SELECT @@GLOBAL.gtid_executed, @@GLOBAL.gtid_purged", stop)
             .ConfigureAwait(false))[0];
         return new GtidExtent(Parse($"{sets[0]},{OwnerThread.Replace(owned, "")}"), Parse(sets[1]), Parse(""));
-    }
-
-    /// <summary>Under an id of its own: the reader's would disconnect the reader, or its successor.</summary>
-    private static Task<BinlogClient> ScanAsync(SqlSession session, BinlogCheckpoint start, CancellationToken stop)
-    {
-        BinlogOptions options = session.Options with
-        {
-            ServerId = 0x8000_0000 | (uint)RandomNumberGenerator.GetInt32(int.MaxValue),
-            StopAtEnd = true,
-            ReconnectsMax = 0,
-            AllowStatements = true,
-        };
-        return BinlogClient.ConnectAsync(options, start, stop);
     }
 }

@@ -160,6 +160,36 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
         Assert.Equal("warning", await readers.TaskSaysAsync("Since the copy, errant"));
     }
 
+#if !MYSQL
+    [Theory]
+    [InlineData("DO 0")]
+    [InlineData("FLUSH LOCAL LOGS")]
+    public async Task An_errant_transaction_in_the_domain_of_the_primary_is_named_by_both(string later)
+    {
+        await using LocalServer first = await StartAsync(), second = await StartAsync();
+        await second.ReplicateAsync(first);
+        await using Readers readers = await Readers.LiveAsync(target.Server, first, second);
+        await second.CatchUpAsync(first);
+        await second.ExecuteAsync($"INSERT {readers.Subtask.Name}.t VALUES (900, 1)");
+        await readers.InsertAsync(1, 2);
+        await second.CatchUpAsync(first);
+        await second.ExecuteAsync(later);
+        await readers.InsertAsync(3, 2);
+        await readers.AssertEqualAsync();
+        await second.CatchUpAsync(first);
+        await readers.PauseAsync();
+
+        await first.KillAsync();
+        await second.PromoteAsync();
+        await readers.FailOverAsync(second);
+        await readers.InsertAsync(5);
+        await readers.Feed.Feeds.ResumeAsync(Rig.Feed);
+
+        Assert.Equal("warning", await readers.TaskSaysAsync("errant transactions, such as"));
+        Assert.Equal("Normal AO-CAP-8112", await readers.FeedSaysAsync("errant transactions, such as"));
+    }
+#endif
+
     [Fact]
     public async Task A_feed_says_so_when_it_reads_a_former_primary()
     {
@@ -213,6 +243,7 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
 
             // Up to here nothing was lost, so neither may stop. From here on, each may have read what is lost.
             await readers.AssertEqualAsync();
+            Assert.Empty(readers.Subtask.Status.Warnings);
             await replica.CatchUpAsync(primary);
             await replica.ExecuteAsync("STOP REPLICA");
             await primary.BackUpAsync();

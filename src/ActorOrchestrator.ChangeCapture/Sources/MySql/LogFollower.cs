@@ -65,8 +65,10 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
             }
 
             follower._watch.Report();
+            string? errant =
+                await new ErrantSearch(server).WarningAsync(host.From!, cursor.Server, stop).ConfigureAwait(false);
             await follower._log.ConnectAsync(stop).ConfigureAwait(false);
-            if (host.From?.Warning is { } errant)
+            if (errant is not null)
             {
                 context.Note(ServerCheck.At(host.Source, "AO-CAP-8112", errant));
             }
