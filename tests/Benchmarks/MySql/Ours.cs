@@ -66,7 +66,10 @@ internal static class Ours
         await using ISubtaskRunner runner = runners.Create(new RunnerSetting(config, 1, folder, TimeProvider.System));
 
         StepOutcome outcome = await runner.OpenAsync(CancellationToken.None);
-        while (outcome is StepOutcome.Advanced or StepOutcome.Idle && runner.Status.Rows < rows)
+
+        // A step may end between the last row and the end of its transaction, without which a flush leaves it out.
+        while (outcome is StepOutcome.Advanced or StepOutcome.Idle && (runner.Status.Rows < rows
+            || (mode is TaskMode.Incremental && LogPosition.Parse(runner.Status.Position).Step > 0)))
         {
             await Task.Delay((outcome as StepOutcome.Idle)?.RetryAfter ?? TimeSpan.Zero);
             outcome = await runner.StepAsync(CancellationToken.None);
