@@ -18,11 +18,14 @@ internal static class Subjects
     {
         OrchestratorDirectory directory = services.GetRequiredService<OrchestratorDirectory>();
         string? name = NameOf(directory, options);
+        IOrchestrator orchestrator = name is not null && directory.Names.Contains(name, StringComparer.Ordinal)
+            ? services.GetRequiredKeyedService<IOrchestrator>(name)
+            : new OrchestratorOfSystem(name, directory);
+
+        // The first events of an orchestrator can come before the directory lists it.
         return new OwnMember(
-            name is not null && directory.Names.Contains(name, StringComparer.Ordinal)
-                ? services.GetRequiredKeyedService<IOrchestrator>(name)
-                : new OrchestratorOfSystem(name, directory),
-            () => directory.Require(name).Setting.MemberId,
+            orchestrator,
+            () => (orchestrator as Orchestrator ?? directory.Require(name)).Setting.MemberId,
             services.GetRequiredService<IHostApplicationLifetime>().StopApplication);
     }
 

@@ -110,6 +110,20 @@ public sealed class SourceErrorsContract(SourceServers servers)
         await subtask.FailsAsync("AO-DDL-5203", "binlog_format");
     }
 
+    [Fact]
+    public async Task A_skipped_statement_on_a_moved_table_leaves_a_warning_of_its_triggers()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Table);
+        await subtask.CatchUpAsync();
+        await subtask.WriteAsync("SET binlog_format = STATEMENT; INSERT INTO t VALUES (2)");
+
+        StepOutcome.Failed failed = await subtask.FailsAsync("AO-DDL-5203", "binlog_format");
+        subtask.Replaced = subtask.Replaced.Add(failed.Statement, "");
+        await subtask.CatchUpAsync();
+
+        Assert.Contains("logged statements", Assert.Single(subtask.Status.Warnings), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("ON DELETE CASCADE", false)]
     [InlineData("ON UPDATE SET NULL", true)]

@@ -49,16 +49,20 @@ public sealed class HangTests : IDisposable
         await host.StopAsync().WaitAsync(Hosts.Long);
     }
 
-    [Fact]
-    public async Task A_migration_step_that_hangs_is_left_to_another_process()
+    // Without a socket, etcd has answered a read before it is awaited. With one, that takes a busy machine.
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_migration_step_that_hangs_is_left_to_another_process(bool hasSocket)
     {
+        await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync();
         TaskCompletionSource<string> hung = new(TaskCreationOptions.RunContinuationsAsynchronously);
         using IHost host = Hosts.Build(services =>
         {
-            services.AddEmbeddedEtcd();
             foreach (string name in (string[])["a", "b"])
             {
-                services.AddActorOrchestrator(name, o => o.UseEmbeddedEtcd()
+                services.AddActorOrchestrator(name, o => o
+                    .UseEtcd(_ => etcd.Address!, null, hasSocket ? null : _ => etcd.OpenTransport())
                     .AddReactor<Teller>(Hosts.Prefix, configure: r => r.TickBudget = TimeSpan.FromSeconds(1))
                     .AddMigration(to: 1, _ => Step(name)).MemberId = name);
             }
@@ -87,6 +91,31 @@ public sealed class HangTests : IDisposable
 
             return [];
         }
+    }
+
+    [Fact]
+    public async Task An_update_that_hangs_on_a_follower_does_not_hold_up_its_orchestrator()
+    {
+        await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync();
+        using IHost host = Hosts.Build(services => services.AddActorOrchestrator("a", o => o
+            .UseEtcd(_ => etcd.Address!, null, _ => etcd.OpenTransport()).AddReactor<Teller>(Hosts.Prefix)));
+        await host.StartAsync().WaitAsync(Hosts.Long);
+        IOrchestrator follower = host.Services.GetRequiredService<IOrchestrator>();
+        await follower.Leadership.WaitAsync().AsTask().WaitAsync(Hosts.Long);
+        await follower.AskAsync(new OrchestratorProtocol.Evict("a test"));
+
+        Task<WriteResult> update = follower.UpdateAsync(Ticks, "a", _ =>
+        {
+            _next.TrySetResult(true);
+            _released.Wait();
+            return Patch.Abort("T-1", "released");
+        }).AsTask();
+        await _next.Task.WaitAsync(Hosts.Long);
+
+        Assert.True((await follower.AskAsync(new OrchestratorProtocol.GetStatus())).IsEvicted);
+        _released.Set();
+        Assert.False((await update.WaitAsync(Hosts.Long)).IsDone);
+        await host.StopAsync().WaitAsync(Hosts.Long);
     }
 
     public void Dispose() => _released.Set();

@@ -24,8 +24,8 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
             return null;
         }
 
-        // The subtask refuses it unless it names only a table that is not moved, or a filter leaves it out.
-        if (query.ChangesRows && statement.Tables is [var named, ..] && !scope.Moves(named)
+        // Whether the subtask passes over it or a person skips it, its triggers may have written to moved tables.
+        if (query.ChangesRows && statement.Tables is [var named, ..]
             && !NameRules.IsHousekeeping(named.Schema, named.Table))
         {
             scope.Gaps |= LogGaps.Statements;

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Deciding.Pacing;
 using ActorOrchestrator.Etcd;
@@ -88,6 +89,11 @@ internal sealed record OrchestratorSetting
 
     /// <summary>Makes a token for users' code, whose listeners hold up nothing of the orchestrator.</summary>
     public LossSignal NewSignal() => new(IsSimulated, Telemetry.Log);
+
+    /// <summary>Awaited by work that a loop starts, before it calls users' code. An await of etcd is not enough: when
+    /// the answer is there already, the work goes on in the loop, which then hangs with it.</summary>
+    public ConfiguredTaskAwaitable LeaveLoop() => Task.CompletedTask.ConfigureAwait(
+        IsSimulated ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.ForceYielding);
 
     /// <summary>How long a forwarded command waits for a leader. Unless the application has chosen a timeout, that
     /// outlasts the death of a leader.</summary>

@@ -196,9 +196,10 @@ internal sealed class OrderClient : IDisposable
         };
     }
 
-    // The application's functions run where the read completes, so a slow one does not hold up the loop.
+    // The application's functions run outside the loop, so that a slow one does not hold it up.
     private async Task ComputeAsync(KeyQueue queue, Forwarded[] updates, CancellationToken stop)
     {
+        await _setting.LeaveLoop();
         UpdateChain chain;
         try
         {

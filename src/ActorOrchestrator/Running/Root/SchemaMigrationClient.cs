@@ -45,6 +45,7 @@ internal sealed class SchemaMigrationClient(
                     is not { Succeeded: false };
         }
 
+        await setting.LeaveLoop();
         bool hasBegun = stored.Target == To;
         Snapshot all = await Snapshot
             .ReadAsync(setting.Etcd, setting.Root, setting.Reserved, setting.Options.MemberCodec, null, stop)

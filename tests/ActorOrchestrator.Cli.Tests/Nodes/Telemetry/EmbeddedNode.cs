@@ -33,7 +33,7 @@ internal sealed class EmbeddedNode : IAsyncDisposable
         NodeHost host = await NodeHost.StartAsync(
             setting, _ => new EtcdClient(client, etcd.OpenTransport()), client.Time, CancellationToken.None);
         var node = new EmbeddedNode(etcd, host);
-        await node.LeadsAsync();
+        await RealTime.Expect(node.LeadsAsync(), "the member leads");
         return node;
     }
 
