@@ -8,5 +8,8 @@ internal static class Errors
 {
     /// <summary>The lines of the catalogue.</summary>
     public static ImmutableArray<AoError> All { get; } =
-        [.. CommandCatalogue.Lines, .. MemberCatalogue.Lines, .. TreeCatalogue.Lines, .. TxnCatalogue.Lines];
+    [
+        .. CommandCatalogue.Lines, .. JobCatalogue.Lines, .. MemberCatalogue.Lines, .. TreeCatalogue.Lines,
+        .. TxnCatalogue.Lines,
+    ];
 }

@@ -35,6 +35,7 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
         ILoggerFactory logs = log is null ? NullLoggerFactory.Instance : new OneLog(log);
         Board = new LeadershipBoard();
         Loops = new SimulatedLoops(etcd.Time, _gate, new Random(seed));
+        JobDefaults.Apply(options, "simulated", () => Setting!);
         Setting = new OrchestratorSetting
         {
             Name = "simulated",

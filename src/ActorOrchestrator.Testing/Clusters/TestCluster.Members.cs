@@ -79,7 +79,7 @@ public sealed partial class TestCluster
         var options = new OrchestratorOptions();
         _configure?.Invoke(options);
         member.Configure?.Invoke(options);
-        if (options.Reactors.Count == 0)
+        if (options.Reactors.Count == 0 && !options.HasJobs)
         {
             options.AddReactor("idle", KeyPrefix.Of("/test/"), static () => new IdleReactor());
         }

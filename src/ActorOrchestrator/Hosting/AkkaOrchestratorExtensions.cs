@@ -49,6 +49,67 @@ public static class AkkaOrchestratorExtensions
         ArgumentNullException.ThrowIfNull(builder);
         ArgumentNullException.ThrowIfNull(prefix);
         ArgumentNullException.ThrowIfNull(configure);
+        return Start(builder, name, Configure, (registry, actor) => registry.Register<Orchestrator<TReactor>>(actor));
+
+        void Configure(OrchestratorOptions options)
+        {
+            configure(options);
+
+            // The first one's prefix is the root, and views apply to what comes after them.
+            options.AddReactor<TReactor>(prefix, ReactorScope.Owner, reactor);
+            options.Reactors.Insert(0, options.Reactors[^1]);
+            options.Reactors.RemoveAt(options.Reactors.Count - 1);
+        }
+    }
+
+    /// <summary>Starts an orchestrator with the actor system, for jobs, a leader's actor or any reactors.</summary>
+    /// <remarks>It has the health checks and the sources of options that the other overloads name.
+    /// <see cref="AddOrchestrators"/> puts it and its <see cref="IJobs{TValue}"/> into the container.</remarks>
+    /// <param name="builder">The builder of the actor system.</param>
+    /// <param name="name">Letters, digits and hyphens; unique in the actor system.</param>
+    /// <param name="configure">Chooses etcd, and adds what runs.</param>
+    /// <example><code>
+    /// services.AddOrchestrators().AddAkka("app", akka => akka.WithOrchestrator("app", o => o
+    ///     .UseEtcd("http://127.0.0.1:2379").AddJobs&lt;TenantActor, Tenant, Position&gt;("tenants")));
+    /// </code></example>
+    public static AkkaConfigurationBuilder WithOrchestrator(
+        this AkkaConfigurationBuilder builder, string name, Action<OrchestratorOptions> configure)
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        ArgumentNullException.ThrowIfNull(configure);
+        return Start(builder, name, configure, register: null);
+    }
+
+    /// <summary>Starts an orchestrator on the etcd of <c>WithEtcd</c>, or else on the container's client.</summary>
+    /// <inheritdoc cref="WithOrchestrator{TReactor}(AkkaConfigurationBuilder, string, KeyPrefix,
+    /// Action{OrchestratorOptions}, Action{ReactorOptions})" path="/remarks|/typeparam"/>
+    public static AkkaConfigurationBuilder WithOrchestrator<TReactor>(
+        this AkkaConfigurationBuilder builder, string name, KeyPrefix prefix)
+        where TReactor : class, IReactor => builder.WithOrchestrator<TReactor>(name, prefix, _ => { });
+
+    /// <summary>Makes the orchestrators that the actor system starts by <c>WithOrchestrator</c> available as
+    /// <see cref="IOrchestrator"/>: without a name if there is one, else by its name. It adds their
+    /// <see cref="IJobs{TValue}"/>, too.</summary>
+    /// <remarks>
+    /// It can be injected at any time. Used before the actor system has started, it throws an
+    /// <see cref="InvalidOperationException"/> that says so.
+    /// </remarks>
+    /// <param name="services">The container, to which <c>AddAkka</c> adds the actor system.</param>
+    public static IServiceCollection AddOrchestrators(this IServiceCollection services)
+    {
+        ArgumentNullException.ThrowIfNull(services);
+        var directory = OrchestratorDirectory.Of(services);
+        services.TryAddKeyedSingleton<IOrchestrator>(
+            KeyedService.AnyKey, (_, name) => new OrchestratorOfSystem(name as string, directory));
+
+        // The one of AddActorOrchestrator may not be the only one.
+        return services.Replace(ServiceDescriptor.Singleton<IOrchestrator>(new OrchestratorOfSystem(null, directory)));
+    }
+
+    private static AkkaConfigurationBuilder Start(
+        AkkaConfigurationBuilder builder, string name, Action<OrchestratorOptions> configure,
+        Action<IActorRegistry, IActorRef>? register)
+    {
         OrchestratorDirectory.CheckName(name);
         Orchestrator? started = null;
         foreach ((string title, string tag, IHealthCheck check) in OrchestratorHealthCheck.Of(name, () => started))
@@ -67,46 +128,17 @@ public static class AkkaOrchestratorExtensions
                     options.UseEtcd(shared.Value.ClientOf(system));
                 }
 
-                // The first one's prefix is the root, and views apply to what comes after them.
-                options.AddReactor<TReactor>(prefix, ReactorScope.Owner, reactor);
-                options.Reactors.Insert(0, options.Reactors[^1]);
-                options.Reactors.RemoveAt(options.Reactors.Count - 1);
                 IServiceProvider services = resolver.GetService<IServiceProvider>();
                 OptionLayers.Apply(
                     name, options, Environment.GetEnvironmentVariables(), services.GetService<IConfiguration>(),
                     system.Settings.Config);
                 var orchestrator = new Orchestrator(name, options, services);
                 orchestrator.Start(system);
-                registry.Register<Orchestrator<TReactor>>(orchestrator.Ref);
+                register?.Invoke(registry, orchestrator.Ref);
                 started = orchestrator;
                 _ = DisposeAfterAsync(system, orchestrator);
             })
             .AddStartup((_, _) => started!.MakeReactors());
-    }
-
-    /// <summary>Starts an orchestrator on the etcd of <c>WithEtcd</c>, or else on the container's client.</summary>
-    /// <inheritdoc cref="WithOrchestrator{TReactor}(AkkaConfigurationBuilder, string, KeyPrefix,
-    /// Action{OrchestratorOptions}, Action{ReactorOptions})" path="/remarks|/typeparam"/>
-    public static AkkaConfigurationBuilder WithOrchestrator<TReactor>(
-        this AkkaConfigurationBuilder builder, string name, KeyPrefix prefix)
-        where TReactor : class, IReactor => builder.WithOrchestrator<TReactor>(name, prefix, _ => { });
-
-    /// <summary>Makes the orchestrators that the actor system starts by <c>WithOrchestrator</c> available as
-    /// <see cref="IOrchestrator"/>: without a name if there is one, else by its name.</summary>
-    /// <remarks>
-    /// It can be injected at any time. Used before the actor system has started, it throws an
-    /// <see cref="InvalidOperationException"/> that says so.
-    /// </remarks>
-    /// <param name="services">The container, to which <c>AddAkka</c> adds the actor system.</param>
-    public static IServiceCollection AddOrchestrators(this IServiceCollection services)
-    {
-        ArgumentNullException.ThrowIfNull(services);
-        var directory = OrchestratorDirectory.Of(services);
-        services.TryAddKeyedSingleton<IOrchestrator>(
-            KeyedService.AnyKey, (_, name) => new OrchestratorOfSystem(name as string, directory));
-
-        // The one of AddActorOrchestrator may not be the only one.
-        return services.Replace(ServiceDescriptor.Singleton<IOrchestrator>(new OrchestratorOfSystem(null, directory)));
     }
 
     // No container has made it, so none disposes of it.

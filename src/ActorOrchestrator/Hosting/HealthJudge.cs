@@ -9,7 +9,7 @@ internal static class HealthJudge
     /// <summary>Whether starting the process anew would help. A store that does not answer is no reason.</summary>
     public static ImmutableArray<HealthFinding> Live(OrchestratorStatus status) =>
     [
-        .. status.Troubles.Select(trouble =>
+        .. status.Troubles.Where(trouble => trouble.IsFatal).Select(trouble =>
             new HealthFinding(HealthStatus.Unhealthy, trouble.Code, trouble.Reason, trouble.Since)),
         .. from tree in status.Trees
            from trouble in tree.Troubles
@@ -28,9 +28,13 @@ internal static class HealthJudge
                 Whole("AO-ORC-0103", "this process is handing over its work"),
             _ => null,
         };
+
+        // A job that fails is no reason to keep requests away from its process.
+        IEnumerable<HealthFinding> ofJobs = status.Troubles.Where(trouble => !trouble.IsFatal)
+            .Select(trouble => new HealthFinding(HealthStatus.Degraded, trouble.Code, trouble.Reason, trouble.Since));
         return whole is { } finding
             ? [finding, .. status.Trees.SelectMany(Ready).Where(found => found.Status is HealthStatus.Unhealthy)]
-            : [.. status.Trees.SelectMany(Ready).OrderBy(found => found.Status)];
+            : [.. status.Trees.SelectMany(Ready).Concat(ofJobs).OrderBy(found => found.Status)];
 
         HealthFinding Whole(string code, string reason) => new(HealthStatus.Unhealthy, code, reason, status.PhaseSince);
     }

@@ -19,7 +19,7 @@ internal static class OptionRules
                 "AO-CFG-0008", "No etcd is chosen. Type o.UseEtcd(\"http://127.0.0.1:2379\"), or o.UseEmbeddedEtcd().");
         }
 
-        if (options.Reactors.Count is 0 or > Limits.Reactors)
+        if ((options.Reactors.Count == 0 && !options.HasJobs) || options.Reactors.Count > Limits.Reactors)
         {
             yield return new OptionFault(
                 "AO-CFG-0001",
@@ -90,7 +90,7 @@ internal static class OptionRules
 
     private static IEnumerable<OptionFault> Prefixes(OrchestratorOptions options) =>
         from reactor in options.Reactors
-        where reactor.Prefix.Text.Contains($"/{options.ReservedPath}/", StringComparison.Ordinal)
+        where !reactor.IsBuiltIn && reactor.Prefix.Text.Contains($"/{options.ReservedPath}/", StringComparison.Ordinal)
         select new OptionFault(
             "AO-CFG-0004",
             $"The prefix {reactor.Prefix} of {reactor.Name} lies in {options.ReservedPath}, which belongs to the "
@@ -105,7 +105,7 @@ internal static class OptionRules
     private static string Repaired(string path) => string.Join(
         '/', path.Split('/', StringSplitOptions.RemoveEmptyEntries).DefaultIfEmpty("orders/owner"));
 
-    private static IEnumerable<string> Twice(IEnumerable<string> names) => names
+    public static IEnumerable<string> Twice(IEnumerable<string> names) => names
         .GroupBy(name => name, StringComparer.Ordinal).Where(same => same.Skip(1).Any()).Select(same => same.Key);
 
     private static bool HasControl(string text) => text.Any(char.IsControl);

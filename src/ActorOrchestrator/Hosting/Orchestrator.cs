@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Security.Cryptography;
 using ActorOrchestrator.Api.Commands;
+using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Etcd;
@@ -9,6 +10,7 @@ using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Running.Root;
 using Akka.Actor;
+using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -56,6 +58,20 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
 
     public OrchestratorSetting Setting => _setting ?? throw NotStarted(Name);
 
+    /// <summary>Fires when its actor system has ended.</summary>
+    public CancellationToken Ended => _systemEnded;
+
+    public MessageSender Sender { get => field ?? throw NotStarted(Name); private set; }
+
+    /// <exception cref="NotSupportedException">It is an application's own implementation.</exception>
+    public static Orchestrator Behind(IOrchestrator orchestrator) => orchestrator switch
+    {
+        null => throw new ArgumentNullException(nameof(orchestrator)),
+        Orchestrator own => own,
+        OrchestratorOfSystem standIn => standIn.Started,
+        _ => throw new NotSupportedException($"{orchestrator.GetType().Name} is no orchestrator of the container."),
+    };
+
     public static InvalidOperationException NotStarted(string name) =>
         new($"The orchestrator \"{name}\" has not started yet. Use it after the host has started.");
 
@@ -65,6 +81,13 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         _setting = (_setting ?? Make(_options())) with { ActorAddress = address.HasGlobalScope ? $"{address}" : null };
         _root = system.ActorOf(OrchestratorActor.Props(new OrchestratorSpec(_setting)), "ao-" + IdText.Escape(Name));
         _systemEnded = SystemOrchestrators.Of(system).Ended;
+        Sender = new MessageSender(_setting, send => _root.Tell(send, ActorRefs.NoSender), _systemEnded);
+        foreach (JobKind leader in _setting.Options.LeaderActors)
+        {
+            ActorRegistry.For(system).TryRegister(leader.Actor!, system.ActorOf(
+                LeaderProxyActor.Props(leader.Name, _setting, Sender), $"ao-{Name}.{leader.Name}"));
+        }
+
         _services?.GetService<OrchestratorDirectory>()?.Started(this);
         SystemOrchestrators.Of(system).Add(this);
         _stop = new OrchestratorStop(this, system, _services?.GetService<IHostApplicationLifetime>());
@@ -139,7 +162,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     {
         if (_systemEnded.IsCancellationRequested)
         {
-            return Refusals.Ended as TReply ?? throw Ended(command, "");
+            return Refusals.Ended as TReply ?? throw NoAnswer(command, "");
         }
 
         using CancellationTokenSource? either =
@@ -151,7 +174,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         catch (OperationCanceledException) when (_systemEnded.IsCancellationRequested)
         {
             cancel.ThrowIfCancellationRequested();
-            throw Ended(command, " It may have taken effect.");
+            throw NoAnswer(command, " It may have taken effect.");
         }
         catch (AskTimeoutException late)
         {
@@ -163,7 +186,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     }
 
     // The exception of every request without an answer, so that callers need to know only one.
-    private TimeoutException Ended(object command, string outcome) => new(
+    private TimeoutException NoAnswer(object command, string outcome) => new(
         $"AO-ORC-0105  The orchestrator \"{Name}\" cannot answer {command.GetType().Name}: its actor system has ended."
         + outcome);
 
@@ -179,6 +202,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     private OrchestratorSetting Make(OrchestratorOptions options)
     {
         OrchestratorOptionsValidator.Require(Name, options, _services);
+        JobDefaults.Apply(options, Name, () => Setting);
         TimeProvider time = _services?.GetService<TimeProvider>() ?? TimeProvider.System;
         int seed = _services?.GetService<Random>()?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue);
         string member = options.MemberId.Length > 0
@@ -204,8 +228,9 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         };
     }
 
+    // A mirror has a name among the reactors, and no ticks.
     private TimeSpan SlowTickOf(string reactor) => Setting.Options.Reactors
-        .First(one => one.Name.Equals(reactor, StringComparison.Ordinal)).Options.SlowTick;
+        .Find(one => one.Name.Equals(reactor, StringComparison.Ordinal))?.Options.SlowTick ?? TimeSpan.MaxValue;
 
     private void Fail(string code, string reason, int exit)
     {

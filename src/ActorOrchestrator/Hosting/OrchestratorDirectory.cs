@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ActorOrchestrator.Running.Context;
 using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -26,6 +27,7 @@ internal sealed class OrchestratorDirectory(IServiceCollection services)
 
         var directory = new OrchestratorDirectory(services);
         services.AddSingleton(directory);
+        JobServices.AddTo(services);
         return directory;
     }
 
@@ -63,6 +65,10 @@ internal sealed class OrchestratorDirectory(IServiceCollection services)
     public string Single() => _names is [var only] ? only : throw Several(_names);
 
     public void Started(Orchestrator orchestrator) => _running[orchestrator.Name] = orchestrator;
+
+    /// <summary>Of those that have started.</summary>
+    public IEnumerable<(OrchestratorSetting Setting, MessageSender Sender)> Senders() =>
+        _running.Values.Select(orchestrator => (orchestrator.Setting, orchestrator.Sender));
 
     /// <summary>Null before it has started.</summary>
     public Orchestrator? Find(string name) => _running.GetValueOrDefault(name);

@@ -13,7 +13,7 @@ internal sealed class OrchestratorOfSystem(string? name, OrchestratorDirectory d
 
     public IActorRef Ref => Started.Ref;
 
-    private Orchestrator Started => directory.Require(name);
+    public Orchestrator Started => directory.Require(name);
 
     public ValueTask<TReply> AskAsync<TReply>(ICommand<TReply> command, CancellationToken cancel = default)
         where TReply : class => Started.AskAsync(command, cancel);

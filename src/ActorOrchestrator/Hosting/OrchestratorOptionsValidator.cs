@@ -19,6 +19,7 @@ internal sealed class OrchestratorOptionsValidator(IServiceProviderIsService? se
         OptionFault[] faults =
         [
             .. options.Faults.Concat(OptionRules.FaultsOf(options, hasClient))
+                .Concat(JobRules.FaultsOf(options, name ?? ""))
                 .Concat(OptionBounds.FaultsOf(options, options.Sources, OptionTable.OfOrchestrator))
                 .Concat(options.Reactors.SelectMany(reactor => OptionBounds.FaultsOf(
                     reactor.Options, reactor.Options.Sources, OptionTable.OfReactor, $"reactors.{reactor.Name}.")))

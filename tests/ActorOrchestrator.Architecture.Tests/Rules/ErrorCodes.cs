@@ -18,6 +18,7 @@ internal static partial class ErrorCodes
             [
                 ("CFG", 1, 99), ("ORC", 100, 199), ("CAM", 1000, 1499), ("SES", 1500, 1999), ("WAT", 2000, 2399),
                 ("STA", 2400, 2499), ("REA", 2500, 2699), ("TRE", 2700, 2999), ("TXN", 3000, 3999),
+                ("JOB", 300, 399),
             ],
             ["ActorOrchestrator.Cluster"] = [("CLU", 200, 299)],
             ["ActorOrchestrator.DataMigration"] =

@@ -20,12 +20,13 @@ internal static partial class FolderArrows
     /// </summary>
     private static readonly ImmutableArray<string> Order =
     [
-        "Api/Catalogue", "", "Api/Keys", "Api/Snapshots", "Api/Patches", "Api/Leading", "Api/Reactors", "Api/Options",
-        "Api/Commands",
+        "Api/Catalogue", "", "Api/Keys", "Api/Snapshots", "Api/Patches", "Api/Leading", "Api/Reactors", "Api/Jobs",
+        "Api/Options", "Api/Commands",
         "Deciding/Pacing", "Deciding/Campaign", "Deciding/Orders", "Deciding/Watcher", "Deciding/State",
-        "Deciding/Reactor", "Deciding/Txn", "Deciding/Forwarding",
+        "Deciding/Reactor", "Deciding/Txn", "Deciding/Forwarding", "Deciding/Jobs",
         "Running/Mailbox", "Running/Loops", Protocols, "Running/Diagnostics", "Running/Context", "Running/Campaign",
-        "Running/Watcher", "Running/State", "Running/Reactor", "Running/Txn", "Running/Tree", "Running/Root",
+        "Running/Watcher", "Running/Mirror", "Running/State", "Running/Reactor", "Running/Txn", "Running/Tree",
+        "Running/Jobs", "Running/Root",
         Actors,
         "Hosting",
     ];

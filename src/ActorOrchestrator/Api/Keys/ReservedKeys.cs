@@ -12,6 +12,7 @@ internal sealed class ReservedKeys
     private readonly int _below;
     private readonly byte[] _segment;
     private readonly int _shardSegments;
+    private readonly int _searchFrom;
 
     /// <param name="prefix">Below which they lie.</param>
     /// <param name="path">The reserved path, without slashes at its ends.</param>
@@ -21,6 +22,9 @@ internal sealed class ReservedKeys
         _below = Encoding.UTF8.GetByteCount(prefix.Text);
         _segment = Encoding.UTF8.GetBytes("/" + path + "/");
         _shardSegments = shardSegments;
+
+        // The reactor that places jobs has its prefix inside the reserved path of the root.
+        _searchFrom = prefix.Text.Contains($"/{path}/", StringComparison.Ordinal) ? _below - 1 : 0;
         Root = $"{prefix.Text}{path}/";
         EpochRange = KeyRange.Prefix(Root + "epoch/");
     }
@@ -77,5 +81,6 @@ internal sealed class ReservedKeys
 
     /// <summary>Whether a key below the prefix is no user's: the reserved path stands somewhere in it.</summary>
     public bool Has(EtcdKey key) =>
-        key.Span.IndexOf(_segment) >= 0 || (_below == 0 && key.Span.StartsWith(_segment.AsSpan(1)));
+        key.Span[Math.Min(_searchFrom, key.Span.Length)..].IndexOf(_segment) >= 0
+        || (_below == 0 && key.Span.StartsWith(_segment.AsSpan(1)));
 }

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Api.Snapshots;
@@ -14,7 +15,7 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>The prefix under which the orchestrator keeps what its members share: candidates, members, schema
     /// version.</summary>
-    /// <value>The default is null: the prefix of the first reactor.</value>
+    /// <value>The default is null: the prefix of the first reactor, or <c>/{name}/</c> without one.</value>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public KeyPrefix? Root { get; set => field = Sources.ByCode(value); }
 
@@ -165,6 +166,18 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>See <c>AddInput</c>.</summary>
     internal List<InputCodec> Inputs { get; } = [];
+
+    /// <summary>See <c>AddJobs</c>.</summary>
+    internal List<JobKind> Jobs { get; } = [];
+
+    /// <summary>See <c>AddLeaderActor</c>.</summary>
+    internal List<JobKind> LeaderActors { get; } = [];
+
+    /// <summary>See <c>AddMessage</c>.</summary>
+    internal List<InputCodec> Messages { get; } = [];
+
+    /// <summary>Whether it needs a host of jobs. A leader's actor is run by that, too.</summary>
+    internal bool HasJobs => Jobs.Count + LeaderActors.Count > 0;
 
     /// <summary>See <c>AddActor</c>.</summary>
     internal List<ActorRegistration> Shells { get; } = [];

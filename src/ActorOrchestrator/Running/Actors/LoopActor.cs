@@ -1,6 +1,8 @@
 using System.Reflection;
 using ActorOrchestrator.Running.Campaign;
+using ActorOrchestrator.Running.Jobs;
 using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Mirror;
 using ActorOrchestrator.Running.Reactor;
 using ActorOrchestrator.Running.State;
 using ActorOrchestrator.Running.Tree;
@@ -83,7 +85,7 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
     // Asked about each failure before the end of the child is told, and the sender is the child.
     protected override SupervisorStrategy SupervisorStrategy() => _loop.ChildrenEndTogether
         ? new AllForOneStrategy(Decide)
-        : new OneForOneStrategy(Decide);
+        : new OneForOneStrategy(-1, -1, Decide, loggingEnabled: !_loop.LogsFailuresOfChildren);
 
     private Directive Decide(Exception cause)
     {
@@ -92,7 +94,8 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
             cause = inner;
         }
 
-        _causes[Sender] = cause;
+        // Akka wraps what a constructor throws once more.
+        _causes[Sender] = cause is TypeLoadException { InnerException: { } thrown } ? thrown : cause;
         return Directive.Stop;
     }
 
@@ -105,6 +108,8 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
         StateSpec state => StateActor.Props(state),
         ReactorSpec reactor => ReactorDispatcher.Choose(ReactorActor.Props(reactor), Context.System),
         TxnSpec txn => TxnActor.Props(txn),
+        MirrorSpec mirror => MirrorActor.Props(mirror),
+        JobHostSpec jobs => JobHostActor.Props(jobs),
         ActorSpec actor => actor.Props,
         _ => throw new InvalidOperationException($"{spec.GetType()} has no actor."),
     };

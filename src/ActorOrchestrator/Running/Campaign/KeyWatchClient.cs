@@ -7,11 +7,16 @@ namespace ActorOrchestrator.Running.Campaign;
 internal static class KeyWatchClient
 {
     /// <summary>Waits until a key is deleted, or deleted and created anew by somebody.</summary>
+    /// <param name="etcd">The store.</param>
+    /// <param name="token">The key.</param>
+    /// <param name="stop">Stops waiting.</param>
+    /// <param name="seenAt">A revision at which it still existed, so that etcd need not search its history.</param>
     /// <exception cref="OperationCanceledException">Nobody wants to know any more.</exception>
     /// <exception cref="EtcdException">etcd refuses to show the key.</exception>
-    public static async Task UntilGoneAsync(IEtcdClient etcd, FenceToken token, CancellationToken stop)
+    public static async Task UntilGoneAsync(
+        IEtcdClient etcd, FenceToken token, CancellationToken stop, long seenAt = 0)
     {
-        long from = token.CreateRevision + 1;
+        long from = Math.Max(token.CreateRevision, seenAt) + 1;
         var key = KeyRange.Single(token.Key.Bytes);
         while (!await IsDeletedAsync(etcd, key, from, stop).ConfigureAwait(false))
         {

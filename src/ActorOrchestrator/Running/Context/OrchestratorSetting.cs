@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Deciding.Pacing;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Leasing;
@@ -26,6 +27,7 @@ internal sealed record OrchestratorSetting
             Root = value.Root ?? value.Reactors[0].Prefix;
             Reserved = new ReservedKeys(Root, value.ReservedPath);
             CampaignPace = new TokenBucket(value.CampaignBurst, TimeSpan.FromSeconds(1 / value.CampaignRate));
+            Envelopes = new Envelopes(value.Messages);
             RestartPace = new TokenBucket(value.RestartBurst, value.RestartInterval);
         }
     }
@@ -40,7 +42,11 @@ internal sealed record OrchestratorSetting
 
     public required IEtcdClient Etcd { get; init; }
 
-    public required TimeProvider Time { get; init; }
+    public required TimeProvider Time
+    {
+        get;
+        init => (field, Jobs) = (value, new JobBoard(value));
+    }
 
     public required int Seed { get; init; }
 
@@ -67,6 +73,10 @@ internal sealed record OrchestratorSetting
     public KeyPrefix Root { get; private init; } = null!;
 
     public ReservedKeys Reserved { get; private init; } = null!;
+
+    public JobBoard Jobs { get; private init; } = null!;
+
+    public Envelopes Envelopes { get; private init; } = null!;
 
     /// <summary>Used by one campaign after the other.</summary>
     public TokenBucket CampaignPace { get; private init; } = null!;
@@ -110,17 +120,11 @@ internal sealed record OrchestratorSetting
             : Options.AskTimeout;
 
     /// <summary>What this member says of itself.</summary>
-    public ByteString MemberValue(string incarnation)
-    {
-        var buffer = new System.Buffers.ArrayBufferWriter<byte>();
-        Options.MemberCodec.Write(
-            new MemberInfo(MemberId, Options.Address, Version, incarnation, Time.GetUtcNow())
-            {
-                ActorAddress = ActorAddress,
-            },
-            buffer);
-        return ByteString.CopyFrom(buffer.WrittenSpan);
-    }
+    public ByteString MemberValue(string incarnation) => Options.MemberCodec.Encode(
+        new MemberInfo(MemberId, Options.Address, Version, incarnation, Time.GetUtcNow())
+        {
+            ActorAddress = ActorAddress,
+        });
 
     /// <summary>What a candidate key says of its member. A stranger is known by its key alone.</summary>
     public static MemberInfo MemberOf(KeyValue kv, ICodec<MemberInfo> codec)

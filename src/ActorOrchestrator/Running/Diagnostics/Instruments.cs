@@ -44,6 +44,12 @@ internal sealed class Instruments : IDisposable
             "actororchestrator.campaigns", "{campaign}", "Elections won, and tenures by how they ended.");
         Restarts = _meter.CreateCounter<long>(
             "actororchestrator.actor.restarts", "{restart}", "Trees that were rebuilt, by the actor that failed.");
+        JobsRunning = _meter.CreateUpDownCounter<long>(
+            "actororchestrator.jobs.running", "{job}", "Instances of jobs and of the leader's actors in this process.");
+        JobEnds = _meter.CreateCounter<long>("actororchestrator.jobs.ends", "{job}", "Instances, by how they ended.");
+        JobSaves = _meter.CreateCounter<long>("actororchestrator.jobs.saves", "{save}", "Checkpoints written.");
+        JobMessages = _meter.CreateCounter<long>(
+            "actororchestrator.jobs.messages", "{message}", "Messages to jobs and the leader's actors, by outcome.");
         Observe();
     }
 
@@ -76,6 +82,14 @@ internal sealed class Instruments : IDisposable
     public Counter<long> Campaigns { get; }
 
     public Counter<long> Restarts { get; }
+
+    public UpDownCounter<long> JobsRunning { get; }
+
+    public Counter<long> JobEnds { get; }
+
+    public Counter<long> JobSaves { get; }
+
+    public Counter<long> JobMessages { get; }
 
     /// <summary>Traces of ticks and transactions.</summary>
     public ActivitySource Activities { get; } = new(Name);

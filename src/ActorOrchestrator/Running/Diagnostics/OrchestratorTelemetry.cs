@@ -9,6 +9,8 @@ internal sealed partial class OrchestratorTelemetry(
 {
     private const int ToldFailures = 3;
 
+    public JobTelemetry Jobs => field ??= new(instruments, logs.CreateLogger($"ActorOrchestrator.{name}.jobs"));
+
     public TreeTelemetry Of(string reactor) => new(
         instruments, logs.CreateLogger($"ActorOrchestrator.{name}.{reactor}"), reactor, slowTick(reactor));
 

@@ -10,6 +10,9 @@ internal abstract class Loop
     /// <summary>Whether all children end when one of them throws: each has concluded from what others know.</summary>
     public virtual bool ChildrenEndTogether => false;
 
+    /// <summary>Whether it logs what its children throw, so that its carrier does not.</summary>
+    public virtual bool LogsFailuresOfChildren => false;
+
     /// <summary>Called once, before the first message.</summary>
     public virtual void Begin()
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Running.Context;
@@ -9,7 +10,8 @@ namespace ActorOrchestrator.Running.Reactor;
 
 /// <summary>Runs the user's reactor.</summary>
 /// <remarks>
-/// <para><b>States.</b> Without a reactor; with one; disposing of one, while the next tick waits.</para>
+/// <para><b>States.</b> Without a reactor; with one; waiting for the reply of one that is an actor; disposing of
+/// one, while the next tick waits.</para>
 /// <para><b>The end.</b> The reactor ends when the gate closes, without waiting for the rest of its tree: the margin
 /// of the lease is all the time there is before a successor begins, and an open transaction may take longer.</para>
 /// <para><b>Failure.</b> What the reactor throws ends the reactor, not the tree: the next tick gets a new one.</para>
@@ -19,8 +21,12 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
     private readonly TreeContext _tree = spec.Tree;
     private readonly IdleCost _idle = new();
     private Current? _current;
+    private OpenTick? _open;
+    private (IPeer Actor, Action Dispose)? _stopping;
     private bool _isDisposing;
     private (Tick Tick, IPeer Sender)? _waiting;
+
+    public override bool LogsFailuresOfChildren => true;
 
     public override bool Handle(object message, IPeer sender)
     {
@@ -29,8 +35,14 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
             case Tick tick:
                 _waiting = (tick, sender);
                 break;
+            case Replied replied:
+                OnReplied(replied);
+                break;
+            case ChildEnded ended:
+                OnActorEnded(ended);
+                break;
             case GateClosed:
-                EndReactor();
+                OnGateClosed();
                 break;
             case Disposed:
                 _isDisposing = false;
@@ -42,33 +54,94 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
         if (!_isDisposing && _waiting is var (next, state))
         {
             _waiting = null;
-            state.Tell(Answer(next), carrier.Self);
+            Begin(next, state);
         }
 
         return true;
     }
 
-    public override void End() => EndReactor();
-
-    private ILocalMessage Answer(Tick tick)
+    // An actor has ended before its parent does.
+    public override void End()
     {
-        using Watchdog.Call call = _tree.Watchdog.Enter("a tick", _tree.Options.TickBudget);
-        ILocalMessage answer = spec.Gate.IsOpen
-            ? Run(tick)
-            : new Ticked(tick.Context.Tick, TickResult.Nothing, TimeSpan.Zero, default);
+        _stopping?.Dispose();
+        _current = _current is null ? null : _current with { Actor = null };
+        EndReactor();
+        _open?.Dispose();
+    }
 
+    private void Begin(Tick tick, IPeer state)
+    {
+        var open = new OpenTick(
+            tick, state, _tree.Now, _tree.Watchdog.Enter("a tick", _tree.Options.TickBudget),
+            new CancellationTokenSource(_tree.Options.TickBudget, _tree.Time));
+        if ((spec.Gate.IsOpen ? Run(open) : open.Nothing) is { } answer)
+        {
+            Finish(open, answer);
+        }
+    }
+
+    private void Finish(OpenTick open, ILocalMessage answer)
+    {
         // Within the call: a tick that hung has not returned, for the watchdog, until its reactor is gone.
         if (answer is TickFaulted || !spec.Gate.IsOpen)
         {
             EndReactor();
         }
 
-        return answer;
+        _open = null;
+        open.Dispose();
+        open.State.Tell(answer, carrier.Self);
+    }
+
+    private void OnReplied(Replied replied)
+    {
+        if (_open is { } open && open.Tick.Context.Tick == replied.Tick)
+        {
+            Finish(open, Guarded(open, span: null, () => Answer(open, replied.Payload switch
+            {
+                TickResult result => result,
+                Exception fault => throw new InvalidOperationException(fault.Message, fault),
+                var other => throw new InvalidOperationException(
+                    $"The actor replied with {other.GetType().Name}. Type Sender.Tell(TickResult.Nothing)."),
+            }))!);
+        }
+    }
+
+    private void OnActorEnded(ChildEnded ended)
+    {
+        if (_stopping is var (actor, dispose) && actor.Equals(ended.Child))
+        {
+            _stopping = null;
+            dispose();
+            return;
+        }
+
+        _current = _current! with { Actor = null };
+        Exception fault = ended.Cause ?? new InvalidOperationException("The actor has stopped itself.");
+        if (_open is { } open)
+        {
+            Finish(open, Faulted(open, fault));
+        }
+        else
+        {
+            _tree.Telemetry.ReactorThrew(_current.LastTick, fault);
+            EndReactor();
+        }
+    }
+
+    private void OnGateClosed()
+    {
+        EndReactor();
+        if (_open is { } open)
+        {
+            Finish(open, open.Nothing);
+        }
     }
 
     private Current BeginReactor()
     {
         ReactorInstance instance = spec.NewReactor();
+        var actor = instance.Reactor is ActorReactor own ? (IGuest)carrier.Start("actor", new ActorSpec(own.Props)) : null;
         LossSignal lost = spec.NewSignal();
         CancellationTokenRegistration onClosed = spec.Gate.Closed.UnsafeRegister(
             _ =>
@@ -78,7 +151,7 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
                 carrier.Send(carrier.Self, new GateClosed());
             },
             null);
-        return new Current(instance, lost, onClosed);
+        return new Current(instance, actor, lost, onClosed);
     }
 
     private void EndReactor()
@@ -92,7 +165,18 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
         ending.OnClosed.Unregister();
         ending.Lost.Fire(isUrgent: true);
         Watchdog.Call call = _tree.Watchdog.Enter("the reactor's disposal", _tree.Options.TickBudget);
-        _isDisposing = ReactorService.BeginDisposal(ending.Instance, (fault, isLater) =>
+        if (ending.Actor is { } actor)
+        {
+            // It may use its services until it has ended.
+            (_isDisposing, _stopping) = (true, (actor, Dispose));
+            actor.StopInTurn();
+        }
+        else
+        {
+            Dispose();
+        }
+
+        void Dispose() => _isDisposing = ReactorService.BeginDisposal(ending.Instance, (fault, isLater) =>
         {
             if (fault is not null)
             {
@@ -108,45 +192,69 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
         });
     }
 
-    private ILocalMessage Run(Tick tick)
+    /// <returns>Null if an actor has got the tick.</returns>
+    private ILocalMessage? Run(OpenTick open)
     {
-        TimeSpan since = _tree.Now;
-        using var budget = new CancellationTokenSource(_tree.Options.TickBudget, _tree.Time);
+        (Snapshot snapshot, TickContext context, ImmutableArray<ActivityContext> causes) = open.Tick;
 
         // A tick that only looks whether time has changed something is nobody's trace.
-        using Activity? span = tick.Context.Reasons is TickReasons.Timer
-            ? null
-            : _tree.Telemetry.Begin("tick", tick.Causes.AsSpan());
-        ActivityContext trace = span?.Context ?? default;
-        try
+        using Activity? span = context.Reasons is TickReasons.Timer ? null : _tree.Telemetry.Begin("tick", causes.AsSpan());
+        open.Trace = span?.Context ?? default;
+        return Guarded(open, span, () =>
         {
             _current ??= BeginReactor();
-            TickContext context = tick.Context with
+            _current.LastTick = context.Tick;
+            TickContext whole = context with
             {
                 MemberId = spec.MemberId,
                 MayAct = spec.Gate.Ask,
                 Lost = _current.Lost.Token,
-                Budget = budget.Token,
+                Budget = open.Budget.Token,
                 Clock = _tree.Time,
-                Trace = trace,
+                Trace = open.Trace,
             };
-            TickResult result = Whole(_current.Instance.Reactor.Tick(tick.Snapshot, context));
-            TimeSpan now = _tree.Now;
-            if (_tree.Options is { IdleTickInterval: null, IdleDefault.Ticks: 0 }
-                && _idle.Add(context.Reasons, result, now - since, now))
+            if (_current.Actor is not { } actor)
             {
-                _tree.Telemetry.IdleTicks(_idle.TicksPerSecond, _idle.PercentOfCore);
+                return Answer(open, _current.Instance.Reactor.Tick(snapshot, whole));
             }
 
-            return new Ticked(context.Tick, result, now - since, trace) { Draining = context.Draining };
+            _open = open;
+            actor.Deliver(
+                new ReactorTick(snapshot, whole), reply => carrier.Send(carrier.Self, new Replied(whole.Tick, reply)));
+            return null;
+        });
+    }
+
+    private Ticked Answer(OpenTick open, TickResult? returned)
+    {
+        (TickResult result, TickContext context, TimeSpan now) = (Whole(returned), open.Tick.Context, _tree.Now);
+        if (_tree.Options is { IdleTickInterval: null, IdleDefault.Ticks: 0 }
+            && _idle.Add(context.Reasons, result, now - open.Since, now))
+        {
+            _tree.Telemetry.IdleTicks(_idle.TicksPerSecond, _idle.PercentOfCore);
+        }
+
+        return new Ticked(context.Tick, result, now - open.Since, open.Trace) { Draining = context.Draining };
+    }
+
+    // L11: a faulty reactor must not take the feed and the pending groups with it.
+    private ILocalMessage? Guarded(OpenTick open, Activity? span, Func<ILocalMessage?> run)
+    {
+        try
+        {
+            return run();
         }
         catch (Exception fault)
         {
-            // L11: a faulty reactor must not take the feed and the pending groups with it.
             span?.SetStatus(ActivityStatusCode.Error, fault.Message);
-            _tree.Telemetry.ReactorThrew(tick.Context.Tick, fault);
-            return new TickFaulted(tick.Context.Tick, "AO-REA-2502", $"{fault.GetType().Name}: {fault.Message}");
+            return Faulted(open, fault);
         }
+    }
+
+    private TickFaulted Faulted(OpenTick open, Exception fault)
+    {
+        _tree.Telemetry.ReactorThrew(open.Tick.Context.Tick, fault);
+        return new TickFaulted(open.Tick.Context.Tick, "AO-REA-2502", $"{fault.GetType().Name}: {fault.Message}");
     }
 
     private static TickResult Whole(TickResult? result) => result switch
@@ -159,7 +267,28 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
         _ => result,
     };
 
-    private sealed record Current(ReactorInstance Instance, LossSignal Lost, CancellationTokenRegistration OnClosed);
+    private sealed record Current(
+        ReactorInstance Instance, IGuest? Actor, LossSignal Lost, CancellationTokenRegistration OnClosed)
+    {
+        public long LastTick { get; set; }
+    }
+
+    /// <summary>A tick from its start to its answer, which an actor gives later.</summary>
+    private sealed record OpenTick(
+        Tick Tick, IPeer State, TimeSpan Since, Watchdog.Call Call, CancellationTokenSource Budget) : IDisposable
+    {
+        public ActivityContext Trace { get; set; }
+
+        public Ticked Nothing => new(Tick.Context.Tick, TickResult.Nothing, TimeSpan.Zero, default);
+
+        public void Dispose()
+        {
+            Budget.Dispose();
+            Call.Dispose();
+        }
+    }
+
+    private sealed record Replied(long Tick, object Payload) : IInnerMessage;
 
     private sealed record GateClosed : IInnerMessage;
 

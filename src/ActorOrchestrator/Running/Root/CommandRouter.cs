@@ -51,7 +51,7 @@ internal sealed class CommandRouter(ICarrier carrier, RootState state, Trees tre
     }
 
     private string? DefaultFor(ITreeCommand command) =>
-        trees.Slots is [var only] ? only.Name
+        trees.Only is { } only ? only.Name
         : command is Submit submit ? ReactorChoice.Of(Reactors, submit.Groups)?.Name
         : null;
 }

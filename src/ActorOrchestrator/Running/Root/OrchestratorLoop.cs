@@ -30,6 +30,8 @@ internal sealed class OrchestratorLoop : Loop
     private readonly StatusCollector _status;
     private readonly Subscriptions _subscriptions;
     private readonly CommandRouter _router;
+    private readonly JobHosting _jobs;
+    private readonly Mirrors _mirrors;
 
     public OrchestratorLoop(ICarrier carrier, OrchestratorSetting setting)
     {
@@ -47,6 +49,8 @@ internal sealed class OrchestratorLoop : Loop
         _status = new StatusCollector(carrier, setting, _state, _trees, _listeners);
         _subscriptions = new Subscriptions(carrier, _trees);
         _router = new CommandRouter(carrier, _state, _trees, _orders);
+        _jobs = new JobHosting(carrier, setting, _state, _shutdown, _supervisor);
+        _mirrors = new Mirrors(carrier, _state);
     }
 
     public override void Begin()
@@ -58,6 +62,7 @@ internal sealed class OrchestratorLoop : Loop
         }
 
         _listeners.StartActors();
+        _jobs.Begin();
         _sessions.OpenMember();
         if (_trees.Slots.Any(slot => slot.Scope is ReactorScope.Standalone))
         {
@@ -67,11 +72,12 @@ internal sealed class OrchestratorLoop : Loop
 
     public override bool Handle(object message, IPeer sender)
     {
-        bool isKnown = _orders.Handle(message)
+        bool isKnown = _orders.Handle(message) || _jobs.Handle(message) || _mirrors.Handle(message)
             || _subscriptions.Handle(message, sender) || _supervisor.Handle(message, sender)
             || HandleRequest(message, sender) || HandleLife(message, sender) || _candidacy.Handle(message, sender)
             || _shutdown.Handle(message, sender) || _status.Handle(message, sender);
         _subscriptions.Update();
+        _jobs.Update();
         return isKnown;
     }
 

@@ -56,6 +56,9 @@ internal sealed class RootState(OrchestratorSetting setting)
     /// <summary>Why the keys are known to have another version, and since when (<see cref="SchemaGate"/>).</summary>
     public (Trouble What, TimeSpan At)? SchemaTrouble { get; set; }
 
+    /// <summary>Whether the host of jobs has yet to hand over (<see cref="JobHosting"/>).</summary>
+    public bool HasJobs { get; set; }
+
     /// <summary>Whether the time for handing work over has run out (<see cref="Shutdown"/>).</summary>
     public bool IsOutOfTime { get; set; }
 

@@ -7,7 +7,8 @@ using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Running.Root;
 
-/// <summary>E16: ends the work of a member for good. First the leadership and the trees, then the session.</summary>
+/// <summary>E16: ends the work of a member for good. First the leadership, the trees and the jobs, then the
+/// session.</summary>
 internal sealed class Shutdown(
     ICarrier carrier, OrchestratorSetting setting, RootState state, Sessions sessions, Trees trees, Candidacy candidacy,
     Listeners listeners)
@@ -53,7 +54,7 @@ internal sealed class Shutdown(
         }
 
         NoteEndedTrees();
-        int left = trees.Live.Count();
+        int left = trees.Live.Count() + (state is { HasJobs: true, IsOutOfTime: false } ? 1 : 0);
         listeners.Publish(new OrchestratorEvent.DrainProgressed(left));
         if (left > 0 || state is { IsResigning: true, IsOutOfTime: false })
         {
@@ -68,6 +69,15 @@ internal sealed class Shutdown(
         else
         {
             Complete();
+        }
+    }
+
+    public void OnJobsEnded(bool isOrderly)
+    {
+        _isCutOff |= !isOrderly;
+        if (!state.IsOutOfTime)
+        {
+            Continue();
         }
     }
 

@@ -72,6 +72,7 @@ internal sealed class StatusCollector(
         Troubles =
         [
             .. listeners.Troubles,
+            .. setting.Jobs.Troubles,
             .. state.Hung.Select(hung => Hang($"{hung.Key.Name}: {hung.Value.Reason}", hung.Value.At)),
             .. state.HungStep is var (reason, at) ? [Hang(reason, at)] : Array.Empty<Trouble>(),
         ],

@@ -82,7 +82,7 @@ internal sealed class Subscriptions(ICarrier carrier, Trees trees)
 
     private Topic? TopicOf(ITreeCommand command)
     {
-        TreeSlot? slot = command.Reactor is null && trees.Slots is [var only] ? only : trees.Find(command.Reactor);
+        TreeSlot? slot = command.Reactor is null ? trees.Only : trees.Find(command.Reactor);
         if (slot is null)
         {
             return null;

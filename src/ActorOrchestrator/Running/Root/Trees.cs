@@ -29,6 +29,9 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
     /// <summary>The outcomes of all trees that have finished.</summary>
     public FinishReport Report { get; private set; } = FinishReport.None;
 
+    /// <summary>What a command without a name means; null if the application has several reactors.</summary>
+    public TreeSlot? Only => Slots is [_] or [_, { Reactor.IsBuiltIn: true }] ? Slots[0] : null;
+
     public TreeSlot? Find(string? reactor) =>
         Slots.FirstOrDefault(slot => slot.Name.Equals(reactor, StringComparison.Ordinal));
 
@@ -154,7 +157,10 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
                 HasListeners = () => setting.Events.HasListeners || options.Shells.Count > 0,
             },
             new ReactorSpec(
-                tree, () => setting.Reactors.Make(reactor), permit.Gate, setting.NewSignal, setting.MemberId),
+                tree, () => setting.Reactors.Make(reactor), permit.Gate, setting.NewSignal, setting.MemberId)
+            {
+                IsActor = reactor.IsActor,
+            },
             peer => new WatcherSpec(tree, setting.Etcd, options.RequestTimeout, peer),
             (peer, build) => new TxnSpec(tree, permit, setting.Etcd, options.TxnTimeout, $"{id}.{build}", peer),
             options.FinishTimeout)

@@ -1,0 +1,84 @@
+using ActorOrchestrator.Etcd.Protocol;
+
+namespace ActorOrchestrator.Api.Catalogue;
+
+/// <summary>Errors of jobs, the leader's actors, and their messages.</summary>
+internal static class JobCatalogue
+{
+    public static ImmutableArray<AoError> Lines { get; } =
+    [
+        new(
+            "AO-JOB-0301",
+            "There is no such job, kind or process.",
+            "The name is misspelt, the job was deleted, or the process does not run jobs of that kind.",
+            "List the jobs: ao job list."),
+        new(
+            "AO-JOB-0302",
+            "An id, value, checkpoint or message is beyond its limit.",
+            "Ids have up to 256 characters, values 64 KiB, checkpoints and messages 256 KiB; weights are 1 to "
+                + "1,000,000.",
+            "Store large data elsewhere, and pass on where it is."),
+        new(
+            "AO-JOB-0303",
+            "The stored form of a job cannot be read.",
+            "Its type has changed in a way that older values do not fit, or a newer release has written it.",
+            "Run a program that can read it, or put a new value. To drop a checkpoint, delete the job and put it "
+                + "again."),
+        new(
+            "AO-JOB-0304",
+            "The job is being deleted.",
+            "Its keys are removed when it has ended, which it has not yet.",
+            "Wait until it is gone. If its process has died, that takes until the session expires."),
+        new(
+            "AO-JOB-0305",
+            "etcd fails the requests of jobs.",
+            "It cannot be reached, is full, or refuses the keys below __ao__/jobs/; the message has its error.",
+            "Mend what that error names. Claims and saves are retried for as long as the session holds."),
+        new(
+            "AO-JOB-0310",
+            "This instance has lost its job.",
+            "The session ended, its time to stop was over, or its claim was deleted.",
+            "No action is needed: let the exception end the work. The next instance starts from the checkpoint."),
+        new(
+            "AO-JOB-0311",
+            "A job or the leader's actor has failed.",
+            "Its code threw, or its constructor needs a service that the container lacks.",
+            "Read the error in the log or with ao job show. It is restarted from its checkpoint, with growing pauses."),
+        new(
+            "AO-JOB-0312",
+            "A job or the leader's actor does not end.",
+            "It was asked to stop, and ignores both its Stopping and its Lost token, or blocks. A job stays claimed, so "
+                + "that it never runs twice.",
+            "Restart the process. Pass job.Lost to everything that the job waits for."),
+        new(
+            "AO-JOB-0313",
+            "Some jobs fit on no process.",
+            "No process runs their kind, has their labels, or has capacity left.",
+            "Type ao job list to see the reason for each, then start such a process or raise a Capacity."),
+        new(
+            "AO-JOB-0314",
+            "etcd is nearly full.",
+            "Each checkpoint and each message stays in its history until that is compacted.",
+            "Start etcd with --auto-compaction-retention=5m, compact and defragment it now, or save less often."),
+        new(
+            "AO-JOB-0320",
+            "A message or a reply has a type that is not registered, or cannot be encoded or decoded.",
+            "Only registered types travel, so that a name from etcd never chooses a class.",
+            "Type o.AddMessage<T>() for messages and replies, in every process."),
+        new(
+            "AO-JOB-0321",
+            "A message was not delivered.",
+            "Its receiver is paused, finished or no actor, did not run in time, or too many messages wait.",
+            "It is safe to send it again."),
+        new(
+            "AO-JOB-0322",
+            "A message may have been delivered, and has no reply.",
+            "The actor failed, did not reply in time, or its process died.",
+            "Find out whether it took effect before you send it again, or make repeating it harmless."),
+        new(
+            "AO-JOB-0323",
+            "An actor got a message, and did not reply as expected.",
+            "It replied with a Status.Failure, with another type, or with one that is not registered.",
+            "Mend what the message names. The actor may have acted on the message."),
+    ];
+}

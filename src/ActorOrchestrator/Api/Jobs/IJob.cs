@@ -1,0 +1,67 @@
+namespace ActorOrchestrator;
+
+/// <summary>What one instance of a job, or of the leader's actor, knows of its right to run. Thread-safe.</summary>
+/// <remarks>Ask for it in the actor's constructor; the other parameters come from the container.</remarks>
+public interface IJob
+{
+    /// <summary>The id of the job, or the name of the leader's actor.</summary>
+    string Id { get; }
+
+    /// <summary>The member id of this process.</summary>
+    string MemberId { get; }
+
+    /// <summary>The fencing token: larger for each later owner. Pass it with every write outside etcd, and have the
+    /// receiver refuse a token below the largest that it has seen for this job.</summary>
+    /// <remarks>An instance that is restarted in the same process keeps the token.</remarks>
+    long Token { get; }
+
+    /// <summary>Whether this instance may still act. Computed from the clock at each read, so a process that wakes from
+    /// a pause learns at once that it was replaced. It can be paused again before it acts: only <see cref="Token"/>
+    /// protects against that.</summary>
+    bool IsHeld { get; }
+
+    /// <summary>Fires when the instance is asked to end: it may finish its step, and save. Also fires with
+    /// <see cref="Lost"/>.</summary>
+    CancellationToken Stopping { get; }
+
+    /// <summary>Fires when the instance must not act any more: at the local deadline of the session, before another
+    /// process can take over; when its time to stop is over; and when it has ended.</summary>
+    CancellationToken Lost { get; }
+
+    /// <summary>A scope of the container that ends with the instance.</summary>
+    IServiceProvider Services { get; }
+
+    /// <summary>The orchestrator's clock, which is virtual in a simulation.</summary>
+    TimeProvider Time { get; }
+}
+
+/// <summary>A job with a value.</summary>
+/// <typeparam name="TValue">What was put for it.</typeparam>
+public interface IJob<out TValue> : IJob
+{
+    /// <summary>What was put for it. It changes only if <see cref="JobOptions.RestartOnChange"/> is off.</summary>
+    TValue Value { get; }
+}
+
+/// <summary>A job that saves its progress.</summary>
+/// <typeparam name="TValue">What was put for it.</typeparam>
+/// <typeparam name="TCheckpoint">Its progress.</typeparam>
+/// <example><code>
+/// Position at = job.Checkpoint ?? Position.Start;
+/// at = await importer.CopyAsync(job.Value, at, job.Token, job.Lost);
+/// await job.SaveAsync(at);
+/// </code></example>
+public interface IJob<out TValue, TCheckpoint> : IJob<TValue>
+{
+    /// <summary>What had been saved when this instance started; the default of its type if nothing had.</summary>
+    TCheckpoint? Checkpoint { get; }
+
+    /// <summary>Stores the progress, and completes when etcd has it. While etcd is away, it waits.</summary>
+    /// <remarks>Of saves that wait together, only the last is written. An orderly stop writes those that were not
+    /// awaited, too.</remarks>
+    /// <param name="checkpoint">Up to 256 KiB when it is encoded.</param>
+    /// <exception cref="OperationCanceledException">AO-JOB-0310: this instance has lost the job. The next one may or
+    /// may not begin with this checkpoint, but no checkpoint of a later owner is overwritten.</exception>
+    /// <exception cref="JobException">AO-JOB-0302: it is too large.</exception>
+    Task SaveAsync(TCheckpoint checkpoint);
+}

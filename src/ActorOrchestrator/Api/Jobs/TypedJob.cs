@@ -1,0 +1,85 @@
+using ActorOrchestrator.Api.Keys;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Api.Jobs;
+
+/// <summary>An instance as users see it: with its value decoded.</summary>
+internal class TypedJob<TValue> : IJob<TValue>
+{
+    private readonly ICodec<TValue> _values;
+    private volatile Decoded _decoded;
+
+    /// <exception cref="JobException">The value cannot be read.</exception>
+    public TypedJob(IUntypedJob job, ICodec<TValue> values)
+    {
+        (Untyped, _values) = (job, values);
+        _decoded = Decode(job.Value);
+    }
+
+    public string Id => Untyped.Id;
+
+    public string MemberId => Untyped.MemberId;
+
+    public long Token => Untyped.Token;
+
+    public bool IsHeld => Untyped.IsHeld;
+
+    public CancellationToken Stopping => Untyped.Stopping;
+
+    public CancellationToken Lost => Untyped.Lost;
+
+    public IServiceProvider Services => Untyped.Services;
+
+    public TimeProvider Time => Untyped.Time;
+
+    public TValue Value
+    {
+        get
+        {
+            (Decoded known, ByteString now) = (_decoded, Untyped.Value);
+            return ReferenceEquals(known.Bytes, now) ? known.Value : (_decoded = Decode(now)).Value;
+        }
+    }
+
+    protected IUntypedJob Untyped { get; }
+
+    // A checkpoint that cannot be read must not be taken for none: the job would begin again, and overwrite it.
+    protected static T Read<T>(ICodec<T> codec, ByteString bytes, string what)
+    {
+        try
+        {
+            return codec.Read(bytes.Span);
+        }
+        catch (Exception fault)
+        {
+            throw new JobException(
+                "AO-JOB-0303", $"Its {what} cannot be read as {typeof(T).Name}: {fault.Message}", cause: fault);
+        }
+    }
+
+    private Decoded Decode(ByteString bytes) => new(bytes, Read(_values, bytes, "value"));
+
+    private sealed record Decoded(ByteString Bytes, TValue Value);
+}
+
+/// <summary>The same with a checkpoint.</summary>
+internal sealed class TypedJob<TValue, TCheckpoint>(
+    IUntypedJob job, ICodec<TValue> values, ICodec<TCheckpoint> checkpoints)
+    : TypedJob<TValue>(job, values), IJob<TValue, TCheckpoint>
+{
+    // With 100 saves in a transaction, several of the largest still fit into etcd's request.
+    private const int MaxBytes = 256 * 1024;
+
+    public TCheckpoint? Checkpoint { get; } =
+        job.Checkpoint is { } saved ? Read(checkpoints, saved, "checkpoint") : default;
+
+    public Task SaveAsync(TCheckpoint checkpoint)
+    {
+        ArgumentNullException.ThrowIfNull(checkpoint);
+        ByteString bytes = checkpoints.Encode(checkpoint);
+        return bytes.Length <= MaxBytes ? Untyped.SaveAsync(bytes) : throw new JobException(
+            "AO-JOB-0302",
+            $"The checkpoint of {Id} has {bytes.Length} bytes. Allowed: up to {MaxBytes}. Store the data elsewhere, "
+            + "and save where it is.");
+    }
+}

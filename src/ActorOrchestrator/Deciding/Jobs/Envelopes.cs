@@ -1,0 +1,119 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json;
+using ActorOrchestrator.Api.Options;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Deciding.Jobs;
+
+/// <summary>Encodes and decodes messages by the codecs of <c>AddMessage</c>. Nothing else chooses a type. Pure.
+/// </summary>
+internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
+{
+    /// <summary>The receiver has taken the message.</summary>
+    public const char Taken = 'D';
+
+    /// <summary>The receiver does not run there, or is ending.</summary>
+    public const char NotHere = 'N';
+
+    /// <summary>The type is not registered there, or the message cannot be decoded.</summary>
+    public const char Unreadable = 'T';
+
+    /// <summary>The job is a method.</summary>
+    public const char NoActor = 'M';
+
+    private readonly Dictionary<string, InputCodec> _byName =
+        codecs.ToDictionary(codec => codec.Name, StringComparer.Ordinal);
+
+    private readonly Dictionary<Type, InputCodec> _byType =
+        codecs.DistinctBy(codec => codec.Type).ToDictionary(codec => codec.Type);
+
+    public static ByteString Write(JobLetter letter) =>
+        UnsafeByteOperations.UnsafeWrap(JsonSerializer.SerializeToUtf8Bytes(letter, JobJson.Default.JobLetter));
+
+    /// <returns>Null if it is no letter of this format.</returns>
+    public static JobLetter? Read(ByteString value)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(value.Span, JobJson.Default.JobLetter)
+                is { Version: JobLetter.Format, Messages: not null } letter
+                && letter.Messages.All(one => one is { To: not null, Type: not null, Body: not null })
+                ? letter
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <exception cref="JobException">It cannot travel.</exception>
+    public Envelope Pack(string to, object message)
+    {
+        string type = message.GetType().Name;
+        if (!_byType.TryGetValue(message.GetType(), out InputCodec? codec))
+        {
+            throw new JobException(
+                "AO-JOB-0320", $"{type} is not registered. Type o.AddMessage<{type}>() in every process.");
+        }
+
+        var body = new ArrayBufferWriter<byte>();
+        try
+        {
+            codec.Write(message, body);
+        }
+        catch (Exception fault)
+        {
+            throw new JobException("AO-JOB-0320", $"{type} cannot be encoded: {fault.Message}", cause: fault);
+        }
+
+        return body.WrittenCount <= Limits.InputBytes
+            ? new Envelope(to, codec.Name, body.WrittenSpan.ToArray(), Ask: 0)
+            : throw new JobException(
+                "AO-JOB-0302", $"{type} has {body.WrittenCount} bytes. Allowed: up to {Limits.InputBytes}.");
+    }
+
+    /// <summary>Packs a reply. One that is a failure, or cannot travel, becomes its text.</summary>
+    public Envelope PackReply(long ask, object reply)
+    {
+        string failure;
+        try
+        {
+            if (reply is not Exception fault)
+            {
+                return Pack("", reply) with { Ask = ask };
+            }
+
+            failure = $"{fault.GetType().Name}: {fault.Message}";
+        }
+        catch (JobException refused)
+        {
+            failure = $"its reply cannot travel. {refused.Message}";
+        }
+
+        return new Envelope("", "", Encoding.UTF8.GetBytes(failure[..Math.Min(failure.Length, 2_000)]), ask);
+    }
+
+    /// <returns>The message, or a <see cref="JobException"/> that says why there is none.</returns>
+    public object Unpack(Envelope envelope)
+    {
+        bool isReply = envelope.To is "";
+        if (envelope.Type is "")
+        {
+            return new JobException(
+                "AO-JOB-0323", $"The actor got the message, and failed: {Encoding.UTF8.GetString(envelope.Body)}", true);
+        }
+
+        try
+        {
+            return _byName.TryGetValue(envelope.Type, out InputCodec? codec)
+                ? codec.Read(envelope.Body)
+                : new JobException("AO-JOB-0320", $"No message \"{envelope.Type}\" is registered here.", isReply);
+        }
+        catch (Exception fault)
+        {
+            return new JobException("AO-JOB-0320", $"{envelope.Type} cannot be decoded: {fault.Message}", isReply, fault);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+using System.Globalization;
+using ActorOrchestrator.Api.Keys;
+
+namespace ActorOrchestrator.Deciding.Jobs;
+
+/// <summary>The keys of jobs. A job is named by its <i>path</i>: its kind, a slash, and its escaped id.</summary>
+/// <remarks>The leader watches <see cref="Plan"/>. What changes often lies outside it, so it wakes nobody.</remarks>
+internal sealed class JobKeys
+{
+    private const int MaxIdLength = 256;
+
+    private readonly string _root;
+
+    /// <param name="reserved">The orchestrator's reserved path below its root, with its last slash.</param>
+    public JobKeys(string reserved)
+    {
+        _root = reserved + "jobs/";
+        Plan = KeyPrefix.Own(_root + "plan");
+        var schema = KeySchema.Under(Plan);
+        Specs = schema.Table<string, JobSpec>("spec/{path*}", JobSpec.Codec);
+        Offers = schema.Table<string, Offer>("offer/{member}", Codec.Json(JobJson.Default.Offer));
+        Claims = schema.Table<string, Claim>("claim/{path*}", Codec.Json(JobJson.Default.Claim));
+        Assignments = schema.Table<string, Assignment>("assign/{path*}", Codec.Json(JobJson.Default.Assignment));
+        Waits = schema.Table<string, Assignment>("wait/{path*}", Codec.Json(JobJson.Default.Assignment));
+        Reports = KeySchema.Under(KeyPrefix.Own(_root + "report"))
+            .Table<string, JobReport>("{path*}", Codec.Json(JobJson.Default.JobReport));
+    }
+
+    public KeyPrefix Plan { get; }
+
+    public KeyFamily<string, JobSpec> Specs { get; }
+
+    /// <summary>By member id.</summary>
+    public KeyFamily<string, Offer> Offers { get; }
+
+    public KeyFamily<string, Claim> Claims { get; }
+
+    /// <summary>By member and job; see <see cref="Assignment"/>.</summary>
+    public KeyFamily<string, Assignment> Assignments { get; }
+
+    /// <summary>In place of an assignment, for a job that fits nowhere.</summary>
+    public KeyFamily<string, Assignment> Waits { get; }
+
+    public KeyFamily<string, JobReport> Reports { get; }
+
+    /// <exception cref="JobException">It is no id.</exception>
+    public static string PathOf(string kind, string id)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(kind);
+        ArgumentNullException.ThrowIfNull(id);
+        return id.Length is > 0 and <= MaxIdLength
+            ? $"{IdText.Escape(kind)}/{IdText.Escape(id)}"
+            : throw new JobException(
+                "AO-JOB-0302", $"The id of a job has {id.Length} characters. Allowed: 1 to {MaxIdLength}.");
+    }
+
+    /// <summary>The first segment of a path, and the rest.</summary>
+    public static (string First, string Others) Split(string path) =>
+        path.IndexOf('/', StringComparison.Ordinal) is >= 0 and var slash
+            ? (path[..slash], path[(slash + 1)..])
+            : (path, "");
+
+    public static string KindOf(string path) => Split(path).First;
+
+    public static string IdOf(string path) => IdText.Unescape(Split(path).Others) ?? Split(path).Others;
+
+    /// <summary>Where a job is assigned to a member, or waits if there is none.</summary>
+    public SingleKey<Assignment> Assignment(string? member, string path) =>
+        member is null ? Waits.At(path) : Assignments.At($"{IdText.Escape(member)}/{path}");
+
+    public KeyPrefix AssignmentsOf(string member) => KeyPrefix.Own($"{Plan}assign/{IdText.Escape(member)}");
+
+    public EtcdKey Checkpoint(string path) => EtcdKey.Of($"{_root}checkpoint/{path}");
+
+    /// <summary>Rewritten by every transaction of a session. While it exists, the session takes letters.</summary>
+    public EtcdKey Marker(long lease) => EtcdKey.Of($"{_root}commit/{Hex(lease)}");
+
+    public KeyPrefix Mailbox(long lease) => KeyPrefix.Own($"{_root}mail/{Hex(lease)}");
+
+    private static string Hex(long lease) => lease.ToString("x16", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,77 @@
+namespace ActorOrchestrator.Deciding.Jobs;
+
+/// <summary>What a member does next about one job. Pure.</summary>
+/// <remarks>
+/// Two rules keep a job from running twice, and its work from being repeated: an instance starts only under a claim,
+/// from what was read after the last write; and the claim goes only after the instance has ended and its last save is
+/// written.
+/// </remarks>
+internal static class JobPlan
+{
+    /// <summary>Whether an instance that runs is to be asked to end.</summary>
+    public static bool MustStop(in JobFacts job) => !job.IsWanted || job.Spec is { ShouldRun: false } || job.IsOutdated;
+
+    public static JobStep Next(in JobFacts job) => job switch
+    {
+        { IsHeld: true, HasWrites: true } => JobStep.Save,
+        { HasInstance: true, IsHeld: true, IsStale: true } => JobStep.Claim,
+        { HasInstance: true } => JobStep.Wait,
+        { IsHeld: false, IsWanted: false } => JobStep.Forget,
+        { IsHeld: false } => job.IsStale ? JobStep.Claim : JobStep.Wait,
+
+        // That a job has finished or was deleted is settled before it is handed over.
+        { IsStale: true } when job.IsWanted || job.HasFinished => JobStep.Claim,
+        { Spec.Deleted: true, IsStale: false } => JobStep.Purge,
+        { HasFinished: true, IsOutdated: false, Spec.Finished: false } => JobStep.Finish,
+        { IsWanted: false } => JobStep.Release,
+        { Exists: false } or { Spec.ShouldRun: false } or { IsBackingOff: true } => JobStep.Wait,
+        _ => JobStep.Start,
+    };
+}
+
+/// <summary>All that the decision depends on.</summary>
+internal readonly record struct JobFacts
+{
+    /// <summary>Whether it is assigned to this member, which has a session and is not draining.</summary>
+    public bool IsWanted { get; init; }
+
+    /// <summary>Whether this member has the claim.</summary>
+    public bool IsHeld { get; init; }
+
+    /// <summary>Whether its keys may differ from what was read last.</summary>
+    public bool IsStale { get; init; }
+
+    public bool Exists { get; init; }
+
+    /// <summary>Null if it is absent, or cannot be read.</summary>
+    public JobSpec? Spec { get; init; }
+
+    public bool HasInstance { get; init; }
+
+    /// <summary>Whether the last instance has another value than the spec.</summary>
+    public bool IsOutdated { get; init; }
+
+    /// <summary>Whether the last instance has ended by itself.</summary>
+    public bool HasFinished { get; init; }
+
+    /// <summary>Whether a checkpoint or a report waits.</summary>
+    public bool HasWrites { get; init; }
+
+    public bool IsBackingOff { get; init; }
+}
+
+internal enum JobStep
+{
+    Wait,
+
+    /// <summary>Claim it if it is free, and read it.</summary>
+    Claim,
+    Start,
+    Save,
+    Finish,
+    Purge,
+    Release,
+
+    /// <summary>Nothing of it is left in this member.</summary>
+    Forget,
+}

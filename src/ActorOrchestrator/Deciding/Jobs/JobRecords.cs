@@ -1,0 +1,101 @@
+using System.Buffers;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Deciding.Jobs;
+
+/// <summary>What is wanted of a job. Any process writes it.</summary>
+internal sealed record JobSpec(
+    int Version = JobSpec.Format, int Weight = 1, string[]? Needs = null, string? Pin = null, bool Paused = false,
+    bool Finished = false, bool Deleted = false)
+{
+    public const int Format = 1;
+
+    /// <summary>One line of JSON, then the value as the user's codec made it.</summary>
+    public static ICodec<JobSpec> Codec { get; } = new SpecCodec();
+
+    [JsonIgnore]
+    public ByteString Value { get; init; } = ByteString.Empty;
+
+    [JsonIgnore]
+    public bool ShouldRun => !Paused && !Finished && !Deleted;
+
+    private sealed class SpecCodec : ICodec<JobSpec>
+    {
+        public void Write(JobSpec value, IBufferWriter<byte> to)
+        {
+            to.Write(JsonSerializer.SerializeToUtf8Bytes(value, JobJson.Default.JobSpec));
+            to.Write("\n"u8);
+            to.Write(value.Value.Span);
+        }
+
+        public JobSpec Read(ReadOnlySpan<byte> from)
+        {
+            int end = from.IndexOf((byte)'\n');
+            JobSpec? spec = end < 0 ? null : JsonSerializer.Deserialize(from[..end], JobJson.Default.JobSpec);
+            return spec switch
+            {
+                null or { Weight: < 1 } => throw new FormatException("It is not a job."),
+                { Version: not Format } => throw new FormatException(
+                    $"It has format {spec.Version}, and this release reads {Format}."),
+                _ => spec with { Value = ByteString.CopyFrom(from[(end + 1)..]) },
+            };
+        }
+    }
+}
+
+/// <summary>What a member runs. It writes this under its session.</summary>
+internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining = false);
+
+/// <summary>What a member offers to the jobs of one kind.</summary>
+internal sealed record KindOffer(int Capacity, string[] Labels);
+
+/// <summary>Where the leader wants a job. It is a wish: only the claim keeps a job from running twice.</summary>
+/// <param name="Revision">Of the job's spec, so that the member learns of its changes.</param>
+/// <param name="Why">For people.</param>
+/// <param name="Hops">How often in a row it has had to leave a member.</param>
+/// <param name="At">When it was last moved.</param>
+internal sealed record Assignment(long Revision, string Why, int Hops, DateTimeOffset At);
+
+/// <summary>Who holds a job, under its session. The key's create revision is the fencing token.</summary>
+internal sealed record Claim(string Member, DateTimeOffset Since, string Why);
+
+/// <summary>The failures of a job. Its holder writes this.</summary>
+/// <param name="Token">Of that holder: <paramref name="NextTry"/> and <paramref name="Stuck"/> end with its claim.
+/// </param>
+/// <param name="Restarts">On all members.</param>
+/// <param name="Error">The last one.</param>
+/// <param name="FailedAt">When that was.</param>
+/// <param name="NextTry">Null unless it waits for a restart.</param>
+/// <param name="Stuck">Whether it does not end.</param>
+internal sealed record JobReport(
+    long Token = 0, long Restarts = 0, string? Error = null, DateTimeOffset? FailedAt = null,
+    DateTimeOffset? NextTry = null, bool Stuck = false);
+
+/// <summary>Messages from one session to another.</summary>
+/// <param name="Version">Of the format.</param>
+/// <param name="From">The lease of the session that gets the replies.</param>
+/// <param name="Messages">In their order.</param>
+internal sealed record JobLetter(int Version, long From, Envelope[] Messages)
+{
+    public const int Format = 1;
+}
+
+/// <summary>One message or reply.</summary>
+/// <param name="To">The path of a job, or the name of a leader's actor; empty for a reply.</param>
+/// <param name="Type">The name from <c>AddMessage</c>; empty for a failure, whose body is its text.</param>
+/// <param name="Body">As the type's codec made it.</param>
+/// <param name="Ask">Pairs a reply with its message; 0 if none is wanted.</param>
+internal sealed record Envelope(string To, string Type, byte[] Body, long Ask);
+
+/// <summary>The stored forms of jobs.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSerializable(typeof(JobSpec))]
+[JsonSerializable(typeof(Offer))]
+[JsonSerializable(typeof(Assignment))]
+[JsonSerializable(typeof(Claim))]
+[JsonSerializable(typeof(JobReport))]
+[JsonSerializable(typeof(JobLetter))]
+internal sealed partial class JobJson : JsonSerializerContext;

@@ -1,0 +1,162 @@
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Api.Options;
+using Akka.Actor;
+using Akka.Hosting;
+
+namespace ActorOrchestrator;
+
+/// <summary>Adds the application's own actors to an orchestrator: jobs, a leader's actor, an actor as a reactor.
+/// </summary>
+/// <remarks>Values, checkpoints and messages are JSON unless a codec is given; see
+/// <see cref="Codec.Json{T}(System.Text.Json.JsonSerializerOptions)"/>.</remarks>
+public static class ActorOptionsExtensions
+{
+    /// <summary>Adds a kind of jobs: one actor for each id that is put, on exactly one process.</summary>
+    /// <remarks>
+    /// <para>The actor starts as soon as the job is put through <see cref="IJobs{TValue}"/>. Its constructor can ask
+    /// for the <see cref="IJob{TValue, TCheckpoint}"/>, and for services.</para>
+    /// <para>If it throws, it is restarted from its checkpoint. If it stops itself without having got
+    /// <see cref="StopJob"/>, the job has finished.</para>
+    /// </remarks>
+    /// <typeparam name="TActor">Runs one job.</typeparam>
+    /// <typeparam name="TValue">What is put for each job.</typeparam>
+    /// <typeparam name="TCheckpoint">What a job saves.</typeparam>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="kind">Letters, digits and hyphens; part of the keys.</param>
+    /// <param name="configure">Sets capacity, labels, weights and timeouts.</param>
+    /// <param name="checkpoints">Encodes a checkpoint; null for JSON.</param>
+    /// <example><code>o.UseEtcd("http://etcd:2379").AddJobs&lt;TenantActor, Tenant, Position&gt;("tenants");</code>
+    /// </example>
+    public static OrchestratorOptions AddJobs<TActor, TValue, TCheckpoint>(
+        this OrchestratorOptions options, string kind, Action<JobOptions<TValue>>? configure = null,
+        ICodec<TCheckpoint>? checkpoints = null)
+        where TActor : ActorBase => Add(options, KindOf(kind, configure, checkpoints) with { Actor = typeof(TActor) });
+
+    /// <summary>Adds a kind of jobs whose actors save nothing. They ask for an <see cref="IJob{TValue}"/>.</summary>
+    /// <inheritdoc cref="AddJobs{TActor, TValue, TCheckpoint}" path="/remarks|/typeparam|/param"/>
+    public static OrchestratorOptions AddJobs<TActor, TValue>(
+        this OrchestratorOptions options, string kind, Action<JobOptions<TValue>>? configure = null)
+        where TActor : ActorBase => Add(options, KindOf(kind, configure) with { Actor = typeof(TActor) });
+
+    /// <summary>Adds a kind of jobs that are one method each.</summary>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="kind">Letters, digits and hyphens; part of the keys.</param>
+    /// <param name="run">Returns when <see cref="IJob.Stopping"/> has fired. If it returns before, the job has
+    /// finished; if it throws, it is restarted from its checkpoint.</param>
+    /// <param name="configure">Sets capacity, labels, weights and timeouts.</param>
+    /// <param name="checkpoints">Encodes a checkpoint; null for JSON.</param>
+    public static OrchestratorOptions AddJobs<TValue, TCheckpoint>(
+        this OrchestratorOptions options, string kind, Func<IJob<TValue, TCheckpoint>, Task> run,
+        Action<JobOptions<TValue>>? configure = null, ICodec<TCheckpoint>? checkpoints = null)
+    {
+        ArgumentNullException.ThrowIfNull(run);
+        return Add(options, KindOf(kind, configure, checkpoints) with
+        {
+            Method = job => run((IJob<TValue, TCheckpoint>)job),
+        });
+    }
+
+    /// <summary>Adds a kind of jobs that are one method each, and save nothing.</summary>
+    /// <inheritdoc cref="AddJobs{TValue, TCheckpoint}(OrchestratorOptions, string, Func{IJob{TValue, TCheckpoint},
+    /// Task}, Action{JobOptions{TValue}}, ICodec{TCheckpoint})" path="/param"/>
+    public static OrchestratorOptions AddJobs<TValue>(
+        this OrchestratorOptions options, string kind, Func<IJob<TValue>, Task> run,
+        Action<JobOptions<TValue>>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(run);
+        return Add(options, KindOf(kind, configure) with { Method = job => run((IJob<TValue>)job) });
+    }
+
+    /// <summary>Adds an actor that runs where the leader is. On every process, <see cref="IRequiredActor{TActor}"/> is
+    /// a proxy that passes messages on to it, and its first reply to each back.</summary>
+    /// <remarks>
+    /// <para>Its constructor can ask for an <see cref="IJob"/>, and for services. Before the leadership is given up it
+    /// gets <see cref="StopJob"/>, and has <see cref="OrchestratorOptions.ResignDrain"/> to end. If it throws or stops
+    /// earlier, it is restarted.</para>
+    /// <para>If a message is not delivered, or may have been lost on its way, its sender gets a
+    /// <see cref="Status.Failure"/> with a <see cref="JobException"/>, which an <c>Ask</c> throws.</para>
+    /// </remarks>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="name">Letters, digits and hyphens; the same in every process.</param>
+    public static OrchestratorOptions AddLeaderActor<TActor>(this OrchestratorOptions options, string name)
+        where TActor : ActorBase
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        ArgumentNullException.ThrowIfNull(name);
+        options.LeaderActors.Add(new JobKind(name, new JobOptions(), static job => job) { Actor = typeof(TActor) });
+        return options;
+    }
+
+    /// <summary>Lets messages or replies of exactly this type go to jobs and to the leader's actor, and come back.
+    /// Others are refused, also within one process.</summary>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="name">Identifies the type between processes; null for its name without the namespace.</param>
+    /// <param name="codec">Encodes a message in up to 256 KiB; null for JSON.</param>
+    /// <example><code>o.AddMessage&lt;SyncNow&gt;().AddMessage&lt;Synced&gt;();</code></example>
+    public static OrchestratorOptions AddMessage<T>(
+        this OrchestratorOptions options, string? name = null, ICodec<T>? codec = null)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        name ??= typeof(T).Name;
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        options.Messages.Add(InputCodec.Of(name, codec ?? Codec.Json<T>()));
+        return options;
+    }
+
+    /// <summary>Adds a reactor that is an actor: it gets a <see cref="ReactorTick"/>, and replies with a
+    /// <see cref="TickResult"/>. It lives as an instance of <see cref="IReactor"/> does, and has the same fence, barrier
+    /// and budget. If it throws, stops, or replies anything else, the tick has failed.</summary>
+    /// <typeparam name="TActor">Made by the container; its name becomes the reactor's name.</typeparam>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="prefix">The prefix that it watches and writes under.</param>
+    /// <param name="scope">When it runs.</param>
+    /// <param name="configure">Configures the reactor's options.</param>
+    public static OrchestratorOptions AddReactorActor<TActor>(
+        this OrchestratorOptions options, KeyPrefix prefix, ReactorScope scope = ReactorScope.Owner,
+        Action<ReactorOptions>? configure = null)
+        where TActor : ActorBase => options.AddReactorActor(
+            typeof(TActor).Name, prefix, services => ActorProducer.PropsOf(typeof(TActor), services), scope, configure);
+
+    /// <inheritdoc cref="AddReactorActor{TActor}" path="/summary"/>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="name">Unique in the orchestrator.</param>
+    /// <param name="prefix">The prefix that it watches and writes under.</param>
+    /// <param name="make">Creates its Props. With TestKit's <c>ForwardActor.Props(probe)</c>, a probe plays it.</param>
+    /// <param name="scope">When it runs.</param>
+    /// <param name="configure">Configures the reactor's options.</param>
+    public static OrchestratorOptions AddReactorActor(
+        this OrchestratorOptions options, string name, KeyPrefix prefix, Func<IServiceProvider?, Props> make,
+        ReactorScope scope = ReactorScope.Owner, Action<ReactorOptions>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        ArgumentNullException.ThrowIfNull(make);
+        options.AddReactor(name, prefix, services => new ActorReactor(make(services)), scope, configure);
+        options.Reactors[^1] = options.Reactors[^1] with { IsActor = true };
+        return options;
+    }
+
+    private static OrchestratorOptions Add(OrchestratorOptions options, JobKind kind)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        options.Jobs.Add(kind);
+        return options;
+    }
+
+    private static JobKind KindOf<TValue>(string kind, Action<JobOptions<TValue>>? configure)
+    {
+        ArgumentNullException.ThrowIfNull(kind);
+        var options = new JobOptions<TValue>();
+        configure?.Invoke(options);
+        ICodec<TValue> values = options.Codec ??= Codec.Json<TValue>();
+        return new JobKind(kind, options, job => new TypedJob<TValue>(job, values));
+    }
+
+    private static JobKind KindOf<TValue, TCheckpoint>(
+        string kind, Action<JobOptions<TValue>>? configure, ICodec<TCheckpoint>? checkpoints)
+    {
+        JobKind plain = KindOf(kind, configure);
+        ICodec<TValue> values = ((JobOptions<TValue>)plain.Options).Codec!;
+        checkpoints ??= Codec.Json<TCheckpoint>();
+        return plain with { Bind = job => new TypedJob<TValue, TCheckpoint>(job, values, checkpoints) };
+    }
+}

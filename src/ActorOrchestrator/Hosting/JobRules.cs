@@ -1,0 +1,71 @@
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Api.Options;
+
+namespace ActorOrchestrator.Hosting;
+
+/// <summary>What must hold of jobs, the leader's actors and their messages. Pure.</summary>
+internal static class JobRules
+{
+    private const int MaxNameLength = 64;
+
+    public static IEnumerable<OptionFault> FaultsOf(OrchestratorOptions options, string name)
+    {
+        foreach (JobKind kind in options.Jobs.Concat(options.LeaderActors))
+        {
+            foreach (string fault in FaultsOf(kind))
+            {
+                yield return new OptionFault("AO-CFG-0001", $"\"{kind.Name}\": {fault}");
+            }
+        }
+
+        IEnumerable<string> twice =
+        [
+            .. OptionRules.Twice(options.Jobs.Concat(options.LeaderActors).Select(kind => kind.Name))
+                .Select(same => $"Several kinds of jobs or leader's actors are called {same}. Rename all but one."),
+            .. OptionRules.Twice(options.LeaderActors.Select(kind => kind.Actor!.FullName!))
+                .Select(same => $"{same} is added twice as the leader's actor. Its proxy could lead only to one."),
+            .. OptionRules.Twice(options.Messages.Select(message => message.Name))
+                .Select(same => $"Several messages are called {same}. Type o.AddMessage<T>(\"another name\")."),
+        ];
+        foreach (string fault in twice)
+        {
+            yield return new OptionFault("AO-CFG-0005", fault);
+        }
+
+        // Whichever were chosen silently, adding the first reactor or the first job would move the election, and the
+        // processes of a rolling update would not know of each other.
+        if (options is { HasJobs: true, Root: null, Reactors: [var first, ..] }
+            && !first.Prefix.Text.Equals($"/{name}/", StringComparison.Ordinal))
+        {
+            yield return new OptionFault(
+                "AO-CFG-0001",
+                $"The election and the jobs could be below {first.Prefix}, as for reactors alone, or below /{name}/, "
+                + "as for jobs alone. Name the one that this service has used so far: "
+                + $"o.Advanced.Root = KeyPrefix.Of(\"{first.Prefix}\").");
+        }
+    }
+
+    private static IEnumerable<string> FaultsOf(JobKind kind)
+    {
+        if (kind.Name.Length is 0 or > MaxNameLength
+            || !kind.Name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-'))
+        {
+            yield return $"the name is not usable. Allowed: 1 to {MaxNameLength} letters, digits and hyphens.";
+        }
+
+        if (kind.Options.Capacity < 0)
+        {
+            yield return $"Capacity = {kind.Options.Capacity}. Allowed: 0 or more.";
+        }
+
+        if (kind.Options.StopTimeout.TotalMilliseconds is < 1 or > 600_000)
+        {
+            yield return $"StopTimeout = {kind.Options.StopTimeout}. Allowed: 1 millisecond to 10 minutes.";
+        }
+
+        if (kind.Options.RestartDelay.TotalMilliseconds is < 1 or > 3_600_000)
+        {
+            yield return $"RestartDelay = {kind.Options.RestartDelay}. Allowed: 1 millisecond to 1 hour.";
+        }
+    }
+}

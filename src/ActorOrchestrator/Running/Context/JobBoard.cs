@@ -1,0 +1,34 @@
+using System.Collections.Concurrent;
+
+namespace ActorOrchestrator.Running.Context;
+
+/// <summary>What is wrong with the jobs of this process, for its status. Thread-safe.</summary>
+/// <param name="time">The clock.</param>
+internal sealed class JobBoard(TimeProvider time)
+{
+    private readonly ConcurrentDictionary<(string Code, string Subject), (Trouble What, TimeSpan At)> _troubles = [];
+
+    /// <summary>One for each code, the oldest, with the number of the others.</summary>
+    public IEnumerable<Trouble> Troubles =>
+        from one in _troubles.Values
+        group one by one.What.Code into same
+        let first = same.MinBy(one => one.At)
+        let others = same.Count() - 1
+        orderby same.Key
+        select first.What with
+        {
+            Reason = others > 0 ? $"{first.What.Reason} (and {others} more)" : first.What.Reason,
+            Since = time.GetElapsedTime(0) - first.At,
+        };
+
+    /// <returns>Whether it is new.</returns>
+    public bool Set(string code, string subject, string reason, bool isFatal = false)
+    {
+        bool isKnown = _troubles.TryGetValue((code, subject), out (Trouble, TimeSpan At) known);
+        _troubles[(code, subject)] =
+            (new Trouble(code, reason, isFatal, TimeSpan.Zero), isKnown ? known.At : time.GetElapsedTime(0));
+        return !isKnown;
+    }
+
+    public void Clear(string code, string subject) => _troubles.TryRemove((code, subject), out _);
+}

@@ -1,0 +1,48 @@
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Deciding.Jobs;
+
+namespace ActorOrchestrator.Running.Context;
+
+/// <summary>What an orchestrator with jobs or a leader's actor has without being told: a root, and the reactor that
+/// places jobs, by which it also stands in the election.</summary>
+internal static class JobDefaults
+{
+    private const string Placer = "job-placer";
+
+    /// <summary>Completes options that were checked.</summary>
+    public static void Apply(OrchestratorOptions options, string name, Func<OrchestratorSetting> setting)
+    {
+        if (!options.HasJobs || options.Reactors.Exists(reactor => reactor.IsBuiltIn))
+        {
+            return;
+        }
+
+        options.Root ??= options.Reactors is [var first, ..] ? first.Prefix : KeyPrefix.Of($"/{name}/");
+        var keys = new JobKeys(new ReservedKeys(options.Root, options.ReservedPath).Root);
+        var reactor = new ReactorOptions
+        {
+            IdleTickInterval = Timeout.InfiniteTimeSpan,
+
+            // A shard for each member would leave an epoch key behind for each process that has ever run.
+            ShardSegments = 1,
+        };
+        options.Reactors.Add(new ReactorRegistration(
+            Placer, keys.Plan, ReactorScope.Owner, reactor, _ => new JobPlacer(keys, count => Tell(setting(), count)))
+        {
+            IsBuiltIn = true,
+        });
+    }
+
+    private static void Tell(OrchestratorSetting setting, int unplaced)
+    {
+        if (unplaced == 0)
+        {
+            setting.Jobs.Clear("AO-JOB-0313", Placer);
+        }
+        else
+        {
+            setting.Jobs.Set("AO-JOB-0313", Placer, $"jobs that fit on no process: {unplaced}; ao job list says why");
+        }
+    }
+}

@@ -1,0 +1,70 @@
+using Microsoft.Extensions.Logging;
+
+namespace ActorOrchestrator.Running.Diagnostics;
+
+/// <summary>Counts and logs what happens to jobs, the leader's actors and their messages: log events 300 to 399.
+/// </summary>
+internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
+{
+    private readonly ILogger _log = log;
+
+    public void Started(string kind, string job, long token)
+    {
+        instruments.JobsRunning.Add(1, Kind(kind));
+        LogStarted(job, token);
+    }
+
+    /// <param name="kind">Of the job.</param>
+    /// <param name="job">Its path.</param>
+    /// <param name="outcome">stopped, finished, failed or lost.</param>
+    public void Ended(string kind, string job, string outcome)
+    {
+        instruments.JobsRunning.Add(-1, Kind(kind));
+        instruments.JobEnds.Add(1, Kind(kind), new("outcome", outcome));
+        LogEnded(job, outcome);
+    }
+
+    public void Saved(string kind) => instruments.JobSaves.Add(1, Kind(kind));
+
+    /// <param name="failure">Null if it was delivered.</param>
+    public void Sent(JobException? failure) => instruments.JobMessages.Add(
+        1,
+        new KeyValuePair<string, object?>("outcome", failure switch
+        {
+            null => "delivered",
+            { IsOutcomeUnknown: true } => "unknown",
+            _ => "refused",
+        }));
+
+    [LoggerMessage(302, LogLevel.Error, "{Code} {Job} has failed.", EventName = "JobFailed")]
+    public partial void Failed(string code, string job, Exception fault);
+
+    [LoggerMessage(303, LogLevel.Error, "{Code} {Job} was asked to stop, and does not end.", EventName = "JobStuck")]
+    public partial void Stuck(string code, string job);
+
+    [LoggerMessage(
+        304, LogLevel.Warning, "{Code} {Job} has not ended within {Timeout}, and may not act or save any more.",
+        EventName = "JobStopTimedOut")]
+    public partial void StopTimedOut(string code, string job, TimeSpan timeout);
+
+    [LoggerMessage(305, LogLevel.Warning, "{Code} Jobs need attention: {Reason}", EventName = "JobsTroubled")]
+    public partial void Troubled(string code, string reason);
+
+    [LoggerMessage(
+        306, LogLevel.Warning, "{Code} Nobody waits to be told of a message that failed: {Reason}",
+        EventName = "MessageFailed")]
+    public partial void MessageFailed(string code, string reason);
+
+    [LoggerMessage(
+        307, LogLevel.Error, "{Code} The jobs of this process end with its session, since their host has failed.",
+        EventName = "JobHostFailed")]
+    public partial void HostFailed(string code, Exception? fault);
+
+    private static KeyValuePair<string, object?> Kind(string kind) => new("kind", kind);
+
+    [LoggerMessage(300, LogLevel.Information, "{Job} starts here, with token {Token}.", EventName = "JobStarted")]
+    private partial void LogStarted(string job, long token);
+
+    [LoggerMessage(301, LogLevel.Information, "{Job} has ended here: {Outcome}.", EventName = "JobEnded")]
+    private partial void LogEnded(string job, string outcome);
+}

@@ -1,0 +1,116 @@
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Running.Context;
+using Google.Protobuf;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
+
+namespace ActorOrchestrator.Running.Jobs;
+
+/// <summary>Commits the batches of one session, one at a time, through anything but the end of that session.</summary>
+/// <remarks>
+/// A request whose answer was lost may still arrive at any time: a late claim would hold a job that nobody runs, and a
+/// late save would turn a checkpoint back. So each request compares the session's marker with the revision that was
+/// seen last, and rewrites it. A batch is sent until it is answered; it may be applied twice in a row, but never after
+/// the next one.
+/// </remarks>
+internal sealed class BatchClient(JobHost host, SessionStarted session)
+{
+    private const string Subject = "writes";
+    private const int FailuresTold = 3;
+
+    private readonly OrchestratorSetting _setting = host.Setting;
+    private readonly EtcdKey _marker = host.Keys.Marker(session.Session.LeaseId);
+    private TxnBatch? _open;
+    private long _markerRevision;
+
+    public bool IsBusy => _open is not null;
+
+    public void Send(TxnBatch batch)
+    {
+        _open = batch;
+        _ = SendAsync(batch, session.Gate.Closed);
+    }
+
+    /// <summary>Tells all who wait that the session has ended.</summary>
+    public void Close()
+    {
+        (TxnBatch? open, _open) = (_open, null);
+        open?.Parts.ForEach(part => part.Then(null, 0));
+        _setting.Jobs.Clear("AO-JOB-0305", Subject);
+    }
+
+    private async Task SendAsync(TxnBatch batch, CancellationToken closed)
+    {
+        for (int failures = 0; session.Gate.IsOpen; failures++)
+        {
+            try
+            {
+                TxnResponse answer = await _setting.Etcd.Kv.TxnAsync(
+                    RequestOf(batch), new CallOptions { Deadline = _setting.Options.RequestTimeout }, closed)
+                    .ConfigureAwait(false);
+                if (answer.Succeeded)
+                {
+                    _markerRevision = answer.Header.Revision;
+                    host.Later(() => OnAnswered(batch, answer));
+                    return;
+                }
+
+                // An earlier attempt was applied. Or the member key is gone, which ends the session in a moment.
+                _markerRevision = answer.Responses[0].ResponseRange.Kvs is [var marker] ? marker.ModRevision : 0;
+            }
+            catch (Exception fault) when (StoreFailure.Of(fault) is var failure)
+            {
+                if (failure.Class is ErrorClass.Permanent || failures >= FailuresTold)
+                {
+                    host.Later(() => OnFailed(batch, failure));
+                }
+            }
+
+            await Task.Delay(host.Pauses.AfterFailures(Math.Min(failures, 4)), _setting.Time, closed)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private TxnRequest RequestOf(TxnBatch batch)
+    {
+        FenceToken member = session.Member!;
+        return new TxnRequest
+        {
+            Compare =
+            {
+                new FencingToken(member.Key.Bytes, member.CreateRevision, member.LeaseId).Guard(),
+                TxnParts.IsAt(_marker, _markerRevision),
+            },
+            Success =
+            {
+                batch.Parts.Select(part => Op.Txn(part.Request)),
+                TxnParts.Put(_marker, ByteString.Empty, member.LeaseId),
+            },
+            Failure = { TxnParts.Read(_marker) },
+        };
+    }
+
+    private void OnFailed(TxnBatch batch, StoreFailure failure)
+    {
+        if (ReferenceEquals(batch, _open))
+        {
+            host.Trouble("AO-JOB-0305", Subject, $"claims and checkpoints cannot be written: {failure.Text}");
+        }
+    }
+
+    private void OnAnswered(TxnBatch batch, TxnResponse answer)
+    {
+        if (!ReferenceEquals(batch, _open))
+        {
+            return;
+        }
+
+        _open = null;
+        _setting.Jobs.Clear("AO-JOB-0305", Subject);
+        for (int i = 0; i < batch.Parts.Count; i++)
+        {
+            batch.Parts[i].Then(answer.Responses[i].ResponseTxn, answer.Header.Revision);
+        }
+    }
+}

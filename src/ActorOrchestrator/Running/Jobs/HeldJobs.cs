@@ -1,0 +1,161 @@
+using System.Text;
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Etcd.Protocol;
+using static ActorOrchestrator.Running.Mirror.MirrorProtocol;
+
+namespace ActorOrchestrator.Running.Jobs;
+
+/// <summary>The jobs of this member: it offers itself, follows its assignments, and gathers what its jobs write.
+/// </summary>
+internal sealed class HeldJobs(JobHost host)
+{
+    private readonly Dictionary<string, JobKind> _kinds =
+        host.Setting.Options.Jobs.ToDictionary(kind => kind.Name, StringComparer.Ordinal);
+
+    private readonly KeyPrefix _folder = host.Keys.AssignmentsOf(host.Setting.MemberId);
+    private readonly Dictionary<string, Assignment> _assigned = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, HeldJob> _jobs = new(StringComparer.Ordinal);
+
+    // Each once, and first come, first served: no job's saves wait behind those of a busier one.
+    private readonly Queue<HeldJob> _writers = new();
+    private readonly HashSet<HeldJob> _queued = [];
+    private bool _isOfferDue;
+
+    public bool IsEmpty => _jobs.Count == 0;
+
+    public void Begin()
+    {
+        if (_kinds.Count > 0)
+        {
+            host.Follow("assignments", _folder, OnAssignments);
+        }
+    }
+
+    /// <summary>The session has changed, or the drain has begun.</summary>
+    public void OnStanding(bool isSessionOver)
+    {
+        _isOfferDue = true;
+        foreach (HeldJob job in _jobs.Values.ToList())
+        {
+            if (isSessionOver)
+            {
+                job.Lose();
+            }
+            else
+            {
+                Advance(job);
+            }
+        }
+
+        foreach (string path in _assigned.Keys.Where(path => !_jobs.ContainsKey(path)).ToList())
+        {
+            Update(path);
+        }
+    }
+
+    public void Fill(TxnBatch batch)
+    {
+        if (_isOfferDue)
+        {
+            _isOfferDue = false;
+            batch.Add(OfferRequest(), static (_, _) => { });
+        }
+
+        while (batch.HasRoom && _writers.TryDequeue(out HeldJob? job))
+        {
+            _queued.Remove(job);
+            if (Step(job) is not (JobStep.Wait or JobStep.Forget) and var step)
+            {
+                job.Write(step, batch);
+            }
+        }
+    }
+
+    public void End()
+    {
+        foreach (HeldJob job in _jobs.Values)
+        {
+            job.End();
+        }
+
+        _jobs.Clear();
+    }
+
+    private void OnAssignments(Mirrored mirrored)
+    {
+        int start = Encoding.UTF8.GetByteCount(_folder.Text);
+        foreach (KeyChange change in mirrored.Changes)
+        {
+            string path = Encoding.UTF8.GetString(change.Key.Span[start..]);
+            _assigned.Remove(path);
+            if (change.After?.Read(host.Keys.Assignments.Form) is Lookup<Assignment>.Found found
+                && host.Keys.Assignments.TryParse(change.Key, out _))
+            {
+                _assigned[path] = found.Value;
+            }
+
+            Update(path);
+        }
+
+        // The store may be another one, or one from a backup, in which others hold these jobs.
+        foreach (HeldJob job in mirrored.IsListed ? _jobs.Values.ToList() : [])
+        {
+            job.Refresh();
+        }
+    }
+
+    private void Update(string path)
+    {
+        if (!_jobs.TryGetValue(path, out HeldJob? job))
+        {
+            // What was assigned to an earlier program of this name, the leader takes back when it sees the offer.
+            if (JobKeys.Split(path) is not (var name, not "") || !_kinds.TryGetValue(name, out JobKind? kind))
+            {
+                return;
+            }
+
+            _jobs[path] = job = new HeldJob(host, kind, path, Advance);
+        }
+
+        job.Assignment = _assigned.GetValueOrDefault(path);
+        job.Refresh();
+    }
+
+    private void Advance(HeldJob job)
+    {
+        if (Step(job) is not (JobStep.Wait or JobStep.Forget) && _queued.Add(job))
+        {
+            _writers.Enqueue(job);
+        }
+    }
+
+    private JobStep Step(HeldJob job)
+    {
+        if (!ReferenceEquals(_jobs.GetValueOrDefault(job.Path), job))
+        {
+            return JobStep.Forget;
+        }
+
+        JobStep step = job.Advance();
+        if (step is JobStep.Forget)
+        {
+            _jobs.Remove(job.Path);
+        }
+
+        return step;
+    }
+
+    private TxnRequest OfferRequest()
+    {
+        var offer = new Offer(
+            _kinds.Values.ToDictionary(
+                kind => kind.Name, kind => new KindOffer(kind.Options.Capacity, [.. kind.Options.Labels]),
+                StringComparer.Ordinal),
+            host.IsDraining);
+        EtcdKey key = host.Keys.Offers.At(host.Setting.MemberId).Key;
+        return new TxnRequest { Success = { TxnParts.Put(key, host.Keys.Offers.Form.Codec.Encode(offer), host.Lease) } };
+    }
+}

@@ -1,0 +1,117 @@
+using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Deciding.Pacing;
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Mirror;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
+using static ActorOrchestrator.Running.Mirror.MirrorProtocol;
+
+namespace ActorOrchestrator.Running.Jobs;
+
+/// <summary>What the parts of the host of jobs share. All of them run on its loop.</summary>
+internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
+{
+    private readonly Dictionary<IPeer, Action<Exception?>> _children = [];
+    private long _made;
+
+    public OrchestratorSetting Setting => setting;
+
+    public JobKeys Keys { get; } = new(setting.Reserved.Root);
+
+    public JobTelemetry Telemetry => setting.Telemetry.Jobs;
+
+    public Pauses Pauses { get; } = new(new Random(setting.Seed));
+
+    /// <summary>Null while jobs may not run.</summary>
+    public SessionStarted? Session { get; set; }
+
+    /// <summary>The lease of the session; 0 if there is none.</summary>
+    public long Lease => Session?.Session.LeaseId ?? 0;
+
+    public bool IsDraining { get; set; }
+
+    /// <summary>Whether an instance was cut off since the drain began.</summary>
+    public bool IsCutOff { get; set; }
+
+    /// <summary>Those that have an instance, by the path of their job or the name of their leader's actor.</summary>
+    public Dictionary<string, JobRunner> Running { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Continues on the loop. Thread-safe.</summary>
+    public void Later(Action action) => carrier.Send(carrier.Self, new Continuation(action));
+
+    /// <summary>Continues on the loop after a time, in place of what was planned under that name.</summary>
+    public void After(string name, TimeSpan time, Action action) => carrier.Remind(name, time, new Continuation(action));
+
+    public void Forget(string name) => carrier.Forget(name);
+
+    /// <param name="name">For people; it is made unique.</param>
+    /// <param name="spec">What starts.</param>
+    /// <param name="onEnded">Told what it threw; null if it was stopped.</param>
+    public IPeer Start(string name, LoopSpec spec, Action<Exception?> onEnded)
+    {
+        IPeer child = carrier.Start($"{Uri.EscapeDataString(name.Replace('/', '-'))}-{++_made}", spec);
+        _children[child] = onEnded;
+        return child;
+    }
+
+    public void Stop(IPeer child) => carrier.Stop(child);
+
+    public void OnChildEnded(ChildEnded ended)
+    {
+        if (_children.Remove(ended.Child, out Action<Exception?>? onEnded))
+        {
+            onEnded(ended.Cause);
+        }
+    }
+
+    /// <summary>Follows a prefix until the result is called. While that fails, the process is degraded.</summary>
+    public Action Follow(string name, KeyPrefix prefix, Action<Mirrored> onChanges)
+    {
+        bool isOpen = true;
+        IPeer mirror = Start(name, new MirrorSpec(setting, name, prefix, told => Later(() => Take(told))), OnEnded);
+        return () =>
+        {
+            isOpen = false;
+            setting.Jobs.Clear("AO-JOB-0305", name);
+            Stop(mirror);
+        };
+
+        void Take(IInnerMessage told)
+        {
+            switch (isOpen ? told : null)
+            {
+                case Mirrored mirrored:
+                    setting.Jobs.Clear("AO-JOB-0305", name);
+                    onChanges(mirrored);
+                    break;
+                case Troubled { Why: { } why }:
+                    Trouble("AO-JOB-0305", name, $"the watch {name} fails: {why.Text}");
+                    break;
+                case Troubled:
+                    setting.Jobs.Clear("AO-JOB-0305", name);
+                    break;
+            }
+        }
+
+        // Without it, jobs would run on and never hear that they are to move.
+        void OnEnded(Exception? cause)
+        {
+            if (isOpen)
+            {
+                throw new InvalidOperationException($"The watch {name} has ended.", cause);
+            }
+        }
+    }
+
+    /// <summary>Degrades the process until the board is cleared, and logs it once. Thread-safe.</summary>
+    public void Trouble(string code, string subject, string reason)
+    {
+        if (setting.Jobs.Set(code, subject, reason))
+        {
+            Telemetry.Troubled(code, reason);
+        }
+    }
+
+    public sealed record Continuation(Action Action) : IInnerMessage;
+}

@@ -1,0 +1,28 @@
+using ActorOrchestrator.Deciding.Jobs;
+using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
+
+namespace ActorOrchestrator.Running.Jobs;
+
+/// <summary>The conversation between the root and the host of jobs.</summary>
+internal static class JobHostProtocol
+{
+    /// <summary>What may run now. Told whenever it changes.</summary>
+    /// <param name="Session">Null while jobs may not run.</param>
+    /// <param name="Tenure">Null while the leader's actors may not run.</param>
+    /// <param name="IsDraining">Whether everything is to be handed over; <see cref="HandedOver"/> follows.</param>
+    public sealed record Standing(SessionStarted? Session, Leading? Tenure, bool IsDraining) : IInnerMessage;
+
+    /// <summary>No instance runs any more, and no claim is held.</summary>
+    /// <param name="IsOrderly">Whether each instance could end by itself, and save.</param>
+    public sealed record HandedOver(bool IsOrderly) : IInnerMessage;
+
+    /// <summary>A message for a job or a leader's actor.</summary>
+    /// <param name="Envelope">Where it goes, and what it is.</param>
+    /// <param name="OnOutcome">Called once: with null when it was delivered.</param>
+    /// <param name="OnReply">Called at most once, with the reply or a <see cref="JobException"/>; null if no reply is
+    /// wanted. It may come before the outcome.</param>
+    /// <param name="Cancel">Once it has fired, the message is not sent unless it is on its way.</param>
+    public sealed record Send(
+        Envelope Envelope, Action<JobException?> OnOutcome, Action<object>? OnReply, CancellationToken Cancel)
+        : IInnerMessage;
+}

@@ -1,0 +1,161 @@
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Etcd.Leasing;
+using ActorOrchestrator.Running.Context;
+using Google.Protobuf;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorOrchestrator.Running.Jobs;
+
+/// <summary>One run of a job: what users' code and the host share. Thread-safe.</summary>
+internal sealed class JobInstance : IUntypedJob
+{
+    private readonly Lock _lock = new();
+    private readonly OrchestratorSetting _setting;
+    private readonly FenceGate _gate;
+    private readonly LossSignal _stopping;
+    private readonly LossSignal _lost;
+    private readonly AsyncServiceScope? _scope;
+    private readonly CancellationTokenRegistration _onClosed;
+    private readonly Action _wake;
+    private volatile ByteString _value;
+    private PendingSave? _pending;
+
+    /// <param name="setting">Of the orchestrator.</param>
+    /// <param name="gate">Of the session or the tenure.</param>
+    /// <param name="value">Of the job.</param>
+    /// <param name="wake">Called on any thread when a save waits, and when the gate has closed.</param>
+    public JobInstance(OrchestratorSetting setting, FenceGate gate, ByteString value, Action wake)
+    {
+        (_setting, _gate, _value, _wake) = (setting, gate, value, wake);
+        (_stopping, _lost) = (setting.NewSignal(), setting.NewSignal());
+        _scope = setting.Services?.GetService<IServiceScopeFactory>()?.CreateAsyncScope();
+
+        // At the local deadline, without waiting for an actor: the thread pool may be full.
+        _onClosed = gate.Closed.UnsafeRegister(
+            _ =>
+            {
+                Lose();
+                wake();
+            },
+            null);
+    }
+
+    public required string Id { get; init; }
+
+    public required long Token { get; init; }
+
+    public required ByteString? Checkpoint { get; init; }
+
+    public ByteString Value { get => _value; set => _value = value; }
+
+    public string MemberId => _setting.MemberId;
+
+    public bool IsHeld => !Lost.IsCancellationRequested && _gate.IsOpen;
+
+    public bool IsFenced => !_gate.IsOpen;
+
+    public CancellationToken Stopping => _stopping.Token;
+
+    public CancellationToken Lost => _lost.Token;
+
+    public IServiceProvider Services => _scope?.ServiceProvider ?? _setting.Services ?? ActorProducer.NoServices;
+
+    public TimeProvider Time => _setting.Time;
+
+    public bool HasSave => Volatile.Read(ref _pending) is not null;
+
+    public Task SaveAsync(ByteString checkpoint)
+    {
+        PendingSave save;
+        bool isFirst;
+        lock (_lock)
+        {
+            if (!IsHeld)
+            {
+                return Task.FromException(LostException());
+            }
+
+            isFirst = _pending is null;
+            _pending = save = new PendingSave(checkpoint, _pending?.Done ?? new TaskCompletionSource(
+                _setting.IsSimulated ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously));
+        }
+
+        if (isFirst)
+        {
+            _wake();
+        }
+
+        return save.Done.Task;
+    }
+
+    /// <summary>The latest checkpoint that waits; null if none does. Whoever takes it settles it.</summary>
+    public PendingSave? TakeSave()
+    {
+        lock (_lock)
+        {
+            (PendingSave? save, _pending) = (_pending, null);
+            return save;
+        }
+    }
+
+    public void Settle(PendingSave? save, bool isWritten)
+    {
+        if (isWritten)
+        {
+            save?.Done.SetResult();
+        }
+        else
+        {
+            save?.Done.SetException(LostException());
+        }
+    }
+
+    public void AskToStop() => _stopping.Fire(isUrgent: false);
+
+    // A thread for each of thousands of jobs is too much. The tokens say so at once; their listeners run on the pool.
+    public void Lose()
+    {
+        _lost.Fire(isUrgent: false);
+        _stopping.Fire(isUrgent: false);
+    }
+
+    /// <summary>Runs a job that is a method.</summary>
+    /// <param name="kind">Has the method.</param>
+    /// <param name="onEnded">Told what it threw, on any thread.</param>
+    public async Task RunAsync(JobKind kind, Action<Exception?> onEnded)
+    {
+        await _setting.LeaveLoop();
+        onEnded(await CatchAsync(() => kind.Method!(kind.Bind(this))).ConfigureAwait(false));
+    }
+
+    /// <summary>Cancels what the instance has left running, and disposes of its services.</summary>
+    /// <param name="onDisposed">Told what they threw, on any thread.</param>
+    public async Task EndAsync(Action<Exception?> onDisposed)
+    {
+        _onClosed.Unregister();
+        Lose();
+        await _setting.LeaveLoop();
+        onDisposed(await CatchAsync(() => _scope?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false));
+    }
+
+    private static async Task<Exception?> CatchAsync(Func<Task> run)
+    {
+        try
+        {
+            await run().ConfigureAwait(false);
+            return null;
+        }
+        catch (Exception fault)
+        {
+            return fault;
+        }
+    }
+
+    private OperationCanceledException LostException() =>
+        new($"AO-JOB-0310  This instance of {Id} has lost its job, and cannot save any more.", Lost);
+
+    /// <summary>A checkpoint, and all who wait for it or for an earlier one.</summary>
+    public sealed record PendingSave(ByteString Checkpoint, TaskCompletionSource Done);
+}

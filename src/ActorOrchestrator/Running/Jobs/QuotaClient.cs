@@ -1,0 +1,73 @@
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+
+namespace ActorOrchestrator.Running.Jobs;
+
+/// <summary>Warns before checkpoints and messages have filled etcd. It asks only while this process writes, or while
+/// the warning stands.</summary>
+internal sealed class QuotaClient(JobHost host)
+{
+    private const string Subject = "quota";
+    private const long MiB = 1024 * 1024;
+
+    // etcd tells its quota from 3.6 on. For older ones: its default, and above that the largest that it advises.
+    private const long DefaultQuota = 2_048 * MiB;
+    private const long LargestQuota = 8_192 * MiB;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    private TimeSpan _notBefore = TimeSpan.MinValue;
+
+    public void OnWrite()
+    {
+        if (host.Setting.Now >= _notBefore)
+        {
+            Check();
+        }
+    }
+
+    private void Check()
+    {
+        _notBefore = host.Setting.Now + Interval;
+        _ = CheckAsync();
+    }
+
+    private async Task CheckAsync()
+    {
+        StatusResponse? status = null;
+        try
+        {
+            status = await host.Setting.Etcd.Maintenance.StatusAsync().ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is EtcdException or ObjectDisposedException)
+        {
+            // What keeps etcd from answering shows in the writes. What was known last stands.
+        }
+
+        host.Later(() => OnStatus(status));
+    }
+
+    private void OnStatus(StatusResponse? status)
+    {
+        if (status is null)
+        {
+            return;
+        }
+
+        long assumed = status.DbSize > DefaultQuota ? LargestQuota : DefaultQuota;
+        long quota = status.DbSizeQuota == 0 ? assumed : status.DbSizeQuota;
+        long used = status.DbSizeInUse > 0 ? status.DbSizeInUse : status.DbSize;
+        if (quota < 0 || used < quota * 0.8)
+        {
+            host.Setting.Jobs.Clear("AO-JOB-0314", Subject);
+            return;
+        }
+
+        host.Trouble(
+            "AO-JOB-0314", Subject,
+            $"etcd uses {used / MiB} MiB of {(status.DbSizeQuota == 0 ? "an assumed" : "its")} quota of {quota / MiB} "
+            + "MiB. Checkpoints and messages stay in its history until it is compacted: start it with "
+            + "--auto-compaction-retention=5m.");
+        host.After($"#{Subject}", Interval, Check);
+    }
+}

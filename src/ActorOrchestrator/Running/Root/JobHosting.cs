@@ -1,0 +1,63 @@
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Jobs;
+using ActorOrchestrator.Running.Loops;
+using static ActorOrchestrator.Running.Jobs.JobHostProtocol;
+
+namespace ActorOrchestrator.Running.Root;
+
+/// <summary>Keeps the host of jobs running, and tells it what may run.</summary>
+internal sealed class JobHosting(
+    ICarrier carrier, OrchestratorSetting setting, RootState state, Shutdown shutdown, Supervisor supervisor)
+{
+    private IPeer? _host;
+    private Standing? _told;
+
+    public void Begin()
+    {
+        if (setting.Options.HasJobs)
+        {
+            state.HasJobs = !state.IsLeaving;
+            (_host, _told) = (carrier.Start(state.NameChild("jobs"), new JobHostSpec(setting)), null);
+        }
+    }
+
+    /// <returns>False if the message is not about jobs.</returns>
+    public bool Handle(object message)
+    {
+        switch (message)
+        {
+            case Send send:
+                carrier.Send(_host!, send);
+                return true;
+            case HandedOver handed when state.HasJobs:
+                state.HasJobs = false;
+                shutdown.OnJobsEnded(handed.IsOrderly);
+                return true;
+            case ChildEnded ended when ended.Child.Equals(_host):
+                // Nobody knows any more which claims the session has.
+                setting.Telemetry.Jobs.HostFailed("AO-SES-1501", ended.Cause);
+                Begin();
+                supervisor.EndIncarnation();
+                return true;
+            default:
+                return message is HandedOver;
+        }
+    }
+
+    /// <summary>Called after each message of the root.</summary>
+    public void Update()
+    {
+        if (_host is null)
+        {
+            return;
+        }
+
+        var session = state.IsSchemaRight ? state.Session : null;
+        var tenure = state is { IsSchemaRight: true, IsLeading: true } ? state.Tenure : null;
+        if (_told is null || !ReferenceEquals(session, _told.Session) || !ReferenceEquals(tenure, _told.Tenure)
+            || state.IsLeaving != _told.IsDraining)
+        {
+            carrier.Send(_host, _told = new Standing(session, tenure, state.IsLeaving));
+        }
+    }
+}
