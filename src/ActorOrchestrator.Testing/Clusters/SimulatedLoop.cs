@@ -4,7 +4,7 @@ namespace ActorOrchestrator.Testing.Clusters;
 
 /// <summary>One loop with its mailbox, its reminders and its children.</summary>
 internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer parent, SimulatedLoop? above)
-    : IPeer, ICarrier
+    : IGuest, ICarrier
 {
     private readonly Queue<(object Message, IPeer From)> _mailbox = new();
     private readonly Dictionary<string, ITimer> _reminders = new(StringComparer.Ordinal);
@@ -40,6 +40,10 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
             process.Soon(Run);
         }
     }
+
+    public void Deliver(object message, Action<object>? onReply = null) => Tell(new Delivered(message, onReply), this);
+
+    public void StopInTurn() => Tell(new Poisoned(), this);
 
     public void Remind(string name, TimeSpan after, ILocalMessage message)
     {
@@ -121,6 +125,12 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
             return;
         }
 
+        if (next.Message is Poisoned)
+        {
+            End(null);
+            return;
+        }
+
         process.OnMessage?.Invoke(Loop, next.Message);
         Guarded(() =>
         {
@@ -151,4 +161,9 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
             End(fault);
         }
     }
+
+    /// <summary>What an application's actor would get, for a loop that stands in for one.</summary>
+    public sealed record Delivered(object Payload, Action<object>? Reply) : IInnerMessage;
+
+    private sealed record Poisoned : IInnerMessage;
 }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Hosting;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Running.Loops;
@@ -15,6 +16,7 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
     private readonly ProcessGate _gate;
     private readonly IPeer _root;
     private readonly ModelEtcd _etcd;
+    private readonly MessageSender _sender;
 
     public SimulatedProcess(
         ModelEtcd etcd, string name, int seed, OrchestratorOptions options, ILogger? log = null,
@@ -53,6 +55,7 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
             Fail = (code, reason, exit) => Failure = new MemberFailure(code, reason, exit),
         };
         _root = Loops.Start(new OrchestratorSpec(Setting), this);
+        _sender = new MessageSender(Setting, send => _root.Tell(send, this), CancellationToken.None);
     }
 
     public string Name { get; }
@@ -82,6 +85,9 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
         _root.Tell(command, new Asker(answer));
         return answer.Task;
     }
+
+    /// <summary>Its calls complete when the time moves.</summary>
+    public IJobs<TValue> Jobs<TValue>(string? kind = null) => new Jobs<TValue>(() => [(Setting, _sender)], kind);
 
     public void Pause() => _gate.Pause();
 

@@ -78,11 +78,15 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
         }
         catch (Exception late) when (late is TimeoutException or OperationCanceledException)
         {
-            await over.CancelAsync().ConfigureAwait(false);
             cancel.ThrowIfCancellationRequested();
             string what = outcome.Task.IsCompleted ? "was delivered, and has no reply" : "may have been delivered";
             string why = late is TimeoutException ? $"AskTimeout ({timeout}) is over" : "the actor system has ended";
             throw new JobException("AO-JOB-0322", $"{message.GetType().Name} for {to} {what}: {why}.", true);
+        }
+        finally
+        {
+            // Whatever still waits is not sent any more. Nothing listens to the token.
+            await over.CancelAsync().ConfigureAwait(false);
         }
 
         // A reply proves the delivery, whatever becomes of the receipt.

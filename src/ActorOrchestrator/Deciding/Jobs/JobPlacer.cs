@@ -169,7 +169,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
             _uneven.Add(kind);
         }
 
-        Dictionary<Placeable, Move> moves = plan.Moves.ToDictionary(move => move.Job);
+        var moves = plan.Moves.ToDictionary(move => move.Job);
         foreach (Entry job in wanted)
         {
             Move? move = moves.GetValueOrDefault(job);

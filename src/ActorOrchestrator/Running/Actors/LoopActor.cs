@@ -1,4 +1,5 @@
 using System.Reflection;
+using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Jobs;
 using ActorOrchestrator.Running.Loops;
@@ -110,6 +111,7 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
         TxnSpec txn => TxnActor.Props(txn),
         MirrorSpec mirror => MirrorActor.Props(mirror),
         JobHostSpec jobs => JobHostActor.Props(jobs),
+        JobActorSpec job => ActorProducer.PropsOf(job.Actor, job.Services, job.Job),
         ActorSpec actor => actor.Props,
         _ => throw new InvalidOperationException($"{spec.GetType()} has no actor."),
     };

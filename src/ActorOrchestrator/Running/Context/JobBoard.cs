@@ -10,11 +10,10 @@ internal sealed class JobBoard(TimeProvider time)
 
     /// <summary>One for each code, the oldest, with the number of the others.</summary>
     public IEnumerable<Trouble> Troubles =>
-        from one in _troubles.Values
-        group one by one.What.Code into same
+        from same in _troubles.Values.OrderBy(one => one.What.Code, StringComparer.Ordinal)
+            .GroupBy(one => one.What.Code, StringComparer.Ordinal)
         let first = same.MinBy(one => one.At)
         let others = same.Count() - 1
-        orderby same.Key
         select first.What with
         {
             Reason = others > 0 ? $"{first.What.Reason} (and {others} more)" : first.What.Reason,

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Running.Jobs;
 
 /// <summary>One job on this member, from its assignment until its claim is gone. It does what <see cref="JobPlan"/>
 /// says.</summary>
-internal sealed class HeldJob
+internal sealed class HeldJob : IDisposable
 {
     private readonly JobHost _host;
     private readonly JobTxns _txns;
@@ -110,7 +110,7 @@ internal sealed class HeldJob
         });
     }
 
-    public void End() => _rival?.Dispose();
+    public void Dispose() => _rival?.Dispose();
 
     // The next instance needs the checkpoint that this one has saved.
     private void OnRunnerChanged()

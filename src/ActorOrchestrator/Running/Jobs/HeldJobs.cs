@@ -78,7 +78,7 @@ internal sealed class HeldJobs(JobHost host)
     {
         foreach (HeldJob job in _jobs.Values)
         {
-            job.End();
+            job.Dispose();
         }
 
         _jobs.Clear();

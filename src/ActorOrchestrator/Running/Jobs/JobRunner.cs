@@ -1,5 +1,4 @@
 using ActorOrchestrator.Api.Jobs;
-using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Running.Loops;
@@ -89,13 +88,9 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         {
             _ = instance.RunAsync(kind, fault => host.Later(() => OnEnded(fault)));
         }
-        else if (host.Setting.IsSimulated)
-        {
-            host.Later(() => OnEnded(new NotSupportedException("An actor needs an actor system: use TestHosts.")));
-        }
         else
         {
-            var spec = new ActorSpec(ActorProducer.PropsOf(kind.Actor, instance.Services, () => kind.Bind(instance)));
+            var spec = new JobActorSpec(kind.Actor, instance.Services, () => kind.Bind(instance));
             _actor = (IGuest)host.Start(address, spec, OnEnded);
         }
     }

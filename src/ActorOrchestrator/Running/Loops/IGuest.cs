@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.Running.Loops;
 
-/// <summary>A child that was started from an <see cref="ActorSpec"/>: an application's actor.</summary>
+/// <summary>A child that was started from a <see cref="GuestSpec"/>: an application's actor.</summary>
 internal interface IGuest : IPeer
 {
     /// <param name="message">Of any type.</param>

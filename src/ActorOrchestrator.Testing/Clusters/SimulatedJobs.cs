@@ -1,0 +1,40 @@
+using ActorOrchestrator.Testing.Virtual;
+
+namespace ActorOrchestrator.Testing.Clusters;
+
+/// <summary>Advances virtual time in each call until that is done, so that a test can await it.</summary>
+internal sealed class SimulatedJobs<TValue>(IJobs<TValue> jobs, VirtualTime time) : IJobs<TValue>
+{
+    public Task PutAsync(string id, TValue value, CancellationToken cancel = default) =>
+        Run(() => jobs.PutAsync(id, value, cancel));
+
+    public Task<bool> DeleteAsync(string id, CancellationToken cancel = default) =>
+        Run(() => jobs.DeleteAsync(id, cancel));
+
+    public Task PauseAsync(string id, CancellationToken cancel = default) => Run(() => jobs.PauseAsync(id, cancel));
+
+    public Task ResumeAsync(string id, CancellationToken cancel = default) => Run(() => jobs.ResumeAsync(id, cancel));
+
+    public Task MoveAsync(string id, string? member, CancellationToken cancel = default) =>
+        Run(() => jobs.MoveAsync(id, member, cancel));
+
+    public Task<JobStatus?> GetStatusAsync(string id, CancellationToken cancel = default) =>
+        Run(() => jobs.GetStatusAsync(id, cancel));
+
+    public Task<ImmutableArray<JobStatus>> ListAsync(CancellationToken cancel = default) =>
+        Run(() => jobs.ListAsync(cancel));
+
+    public Task<TReply> AskAsync<TReply>(string id, object message, CancellationToken cancel = default) =>
+        Run(() => jobs.AskAsync<TReply>(id, message, cancel));
+
+    public Task SendAsync(string id, object message, CancellationToken cancel = default) =>
+        Run(() => jobs.SendAsync(id, message, cancel));
+
+    private Task Run(Func<Task> call)
+    {
+        time.Run(call);
+        return Task.CompletedTask;
+    }
+
+    private Task<T> Run<T>(Func<Task<T>> call) => Task.FromResult(time.Run(call));
+}
