@@ -11,6 +11,7 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
     private readonly List<SimulatedLoop> _children = [];
     private readonly List<SimulatedLoop> _watchers = [];
     private bool _isRunning;
+    private bool _hasBegun;
 
     public Loop Loop { get; private set; } = null!;
 
@@ -23,7 +24,7 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
     public void Begin(LoopSpec spec)
     {
         Loop = spec.Make(this);
-        process.Soon(() => Guarded(Loop.Begin));
+        process.Soon(EnsureBegun);
     }
 
     public void Tell(ILocalMessage message, IPeer from)
@@ -117,8 +118,19 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
         }
     }
 
+    // As in an actor, no message comes before the start.
+    private void EnsureBegun()
+    {
+        if (!_hasBegun)
+        {
+            _hasBegun = true;
+            Guarded(Loop.Begin);
+        }
+    }
+
     private void Run()
     {
+        EnsureBegun();
         _isRunning = false;
         if (HasEnded || !_mailbox.TryDequeue(out (object Message, IPeer From) next))
         {

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Hosting;
 using ActorOrchestrator.Running.Context;
@@ -37,6 +38,7 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
         ILoggerFactory logs = log is null ? NullLoggerFactory.Instance : new OneLog(log);
         Board = new LeadershipBoard();
         Loops = new SimulatedLoops(etcd.Time, _gate, new Random(seed));
+        KeepOnThread(options.Jobs, new JobContext(Loops));
         JobDefaults.Apply(options, "simulated", () => Setting!);
         Setting = new OrchestratorSetting
         {
@@ -117,6 +119,17 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
     public void Tell(ILocalMessage message, IPeer from)
     {
         // Nobody is above the root.
+    }
+
+    private static void KeepOnThread(List<JobKind> kinds, JobContext context)
+    {
+        for (int i = 0; i < kinds.Count; i++)
+        {
+            if (kinds[i].Method is { } method)
+            {
+                kinds[i] = kinds[i] with { Method = job => context.RunAsync(() => method(job)) };
+            }
+        }
     }
 
     private sealed class Asker(TaskCompletionSource<object> answer) : IPeer

@@ -95,8 +95,8 @@ public sealed class TestMember
     }
 
     /// <summary>The jobs of a kind, as its application sees them. Each call advances time until it is done.</summary>
-    /// <remarks>Jobs that are methods run here, on the cluster's thread; they wait by <see cref="IJob.Time"/>. Actors
-    /// need an actor system, which this cluster has not.</remarks>
+    /// <remarks>Jobs that are methods run here, on the cluster's thread: they wait by <see cref="IJob.Time"/>, and
+    /// without <c>ConfigureAwait(false)</c>. Actors need an actor system, which this cluster has not.</remarks>
     /// <param name="kind">Null for the only one whose values have this type.</param>
     /// <exception cref="InvalidOperationException">The process is not running.</exception>
     public IJobs<TValue> Jobs<TValue>(string? kind = null) => IsRunning

@@ -175,7 +175,8 @@ internal sealed class JobChaosRun
     {
         Laws.Hold(_draining.TrueForAll(one => one.Drained.IsCompleted), "J5 a drain has not ended");
         IJobs<long> jobs = new SimulatedJobs<long>(Live[0].Jobs<long>(), _etcd.Time);
-        foreach (JobStatus job in jobs.ListAsync().GetAwaiter().GetResult())
+        ImmutableArray<JobStatus> all = jobs.ListAsync().GetAwaiter().GetResult();
+        foreach (JobStatus job in all)
         {
             IJob[] instances = [.. Laws.Running.Where(one => one.Id.Equals(job.Id, StringComparison.Ordinal))];
             Laws.Hold(
@@ -184,6 +185,10 @@ internal sealed class JobChaosRun
                         && $"{only.Value}".Equals(
                             jobs.GetStatusAsync(job.Id).GetAwaiter().GetResult()!.Value, StringComparison.Ordinal)),
                 $"J5 {job} has {instances.Length} instances");
+        }
+
+        foreach (JobStatus job in all)
+        {
             jobs.DeleteAsync(job.Id).GetAwaiter().GetResult();
         }
 

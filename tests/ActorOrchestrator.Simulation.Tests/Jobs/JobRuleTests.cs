@@ -271,18 +271,17 @@ public sealed class JobRuleTests
             case "finishes":
                 return;
             case "throws":
-                await job.SaveAsync(job.Checkpoint + 1).ConfigureAwait(false);
+                await job.SaveAsync(job.Checkpoint + 1);
                 throw new IOException("no disk");
             case "saves":
                 for (long step = job.Checkpoint + 1; ; step++, _saves++)
                 {
-                    await Task.Delay(Second, job.Time, job.Stopping).ConfigureAwait(false);
-                    await job.SaveAsync(step).ConfigureAwait(false);
+                    await Task.Delay(Second, job.Time, job.Stopping);
+                    await job.SaveAsync(step);
                 }
 
             default:
-                await Task.Delay(Timeout.InfiniteTimeSpan, job.Time, job.Value is "hangs" ? default : job.Stopping)
-                    .ConfigureAwait(false);
+                await Task.Delay(Timeout.InfiniteTimeSpan, job.Time, job.Value is "hangs" ? default : job.Stopping);
                 return;
         }
     }

@@ -67,8 +67,9 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
                 }
             }
 
-            await Task.Delay(host.Pauses.AfterFailures(Math.Min(failures, 4)), _setting.Time, closed)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            // Short, and not cancelled: a cancelled delay would continue outside a simulation.
+            await Task.Delay(host.Pauses.AfterFailures(Math.Min(failures, 4)), _setting.Time, CancellationToken.None)
+                .ConfigureAwait(false);
         }
     }
 

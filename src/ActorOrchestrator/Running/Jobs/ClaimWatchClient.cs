@@ -26,10 +26,14 @@ internal sealed class ClaimWatchClient : IDisposable
         {
             await KeyWatchClient.UntilGoneAsync(host.Setting.Etcd, claim, stop, revision).ConfigureAwait(false);
         }
-        catch (Exception fault) when (fault is EtcdException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception fault) when (fault is OperationCanceledException or ObjectDisposedException)
+        {
+            return;
+        }
+        catch (EtcdException)
         {
             // The claim is polled then. What etcd has against it shows in that request.
-            await Task.Delay(RetryPause, host.Setting.Time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(RetryPause, host.Setting.Time, CancellationToken.None).ConfigureAwait(false);
         }
 
         host.Later(() =>
