@@ -104,8 +104,8 @@ public static class ActorOptionsExtensions
     }
 
     /// <summary>Adds a reactor that is an actor: it gets a <see cref="ReactorTick"/>, and replies with a
-    /// <see cref="TickResult"/>. It lives as an instance of <see cref="IReactor"/> does, and has the same fence, barrier
-    /// and budget. If it throws, stops, or replies anything else, the tick has failed.</summary>
+    /// <see cref="TickResult"/>. It lives as an instance of <see cref="IReactor"/> does, and has the same fence,
+    /// barrier and budget. If it throws, stops, or replies anything else, the tick has failed.</summary>
     /// <typeparam name="TActor">Made by the container; its name becomes the reactor's name.</typeparam>
     /// <param name="options">Of the orchestrator.</param>
     /// <param name="prefix">The prefix that it watches and writes under.</param>

@@ -4,6 +4,7 @@ using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Hosting;
 
 namespace ActorOrchestrator;
 
@@ -19,18 +20,25 @@ public sealed class JobClient
     private readonly IEtcdClient _etcd;
     private readonly JobKeys _keys;
     private readonly JobTxns _txns;
+    private readonly SharedTxnClient _shared;
 
     /// <param name="etcd">It is not disposed.</param>
     /// <param name="root">Of the orchestrator: <c>/{name}/</c>, unless <see cref="OrchestratorOptions.Root"/> is set.
     /// </param>
     /// <param name="reservedPath">See <see cref="OrchestratorOptions.ReservedPath"/>.</param>
     public JobClient(IEtcdClient etcd, KeyPrefix root, string reservedPath = ReservedKeys.DefaultPath)
+        : this(etcd, root, reservedPath, TaskCreationOptions.RunContinuationsAsynchronously)
+    {
+    }
+
+    internal JobClient(IEtcdClient etcd, KeyPrefix root, string reservedPath, TaskCreationOptions continuations)
     {
         ArgumentNullException.ThrowIfNull(etcd);
         ArgumentNullException.ThrowIfNull(root);
         _etcd = etcd;
         _keys = new JobKeys(new ReservedKeys(root, reservedPath).Root);
         _txns = new JobTxns(_keys);
+        _shared = new SharedTxnClient(etcd, continuations);
     }
 
     /// <summary>Reads the status of the jobs, without values and checkpoints, in the order of kinds and ids.</summary>
@@ -145,7 +153,8 @@ public sealed class JobClient
                 if (time.GetElapsedTime(start) >= timeout)
                 {
                     throw new JobException(
-                        "AO-JOB-0304", $"{kind}/{id} has not ended yet. It is removed when it has.", true);
+                        "AO-JOB-0304", $"{kind}/{id} has not ended yet. It is removed when it has.",
+                        isOutcomeUnknown: true);
                 }
 
                 await Task.Delay(Backoff.Doubled(FirstPoll, LastPoll, polls), time, cancel).ConfigureAwait(false);
@@ -193,8 +202,8 @@ public sealed class JobClient
     {
         EtcdKey key = _keys.Specs.At(path).Key;
         RequestOp read = TxnParts.Read(key, withValue: true);
-        TxnResponse answer = await Guarded(mayWrite: false, () => SendAsync(new() { Success = { read } }, cancel))
-            .ConfigureAwait(false);
+        TxnResponse answer = await Guarded(
+            mayWrite: false, () => _shared.SendAsync(key, new() { Success = { read } }, cancel)).ConfigureAwait(false);
         do
         {
             KeyState? stored = StoredJob.StateOf(answer.Responses[0]);
@@ -210,13 +219,16 @@ public sealed class JobClient
                 Success = { TxnParts.Put(key, bytes, lease: 0) },
                 Failure = { read },
             };
-            answer = await Guarded(mayWrite: true, () => SendAsync(swap, cancel)).ConfigureAwait(false);
+            answer = await Guarded(mayWrite: true, () => _shared.SendAsync(key, swap, cancel)).ConfigureAwait(false);
         }
         while (!answer.Succeeded);
     }
 
-    private async Task<StoredJob> ReadAsync(string path, CancellationToken cancel) => StoredJob.Of(
-        _keys, path, (await SendAsync(new() { Success = { _txns.Reads(path) } }, cancel).ConfigureAwait(false)).Responses);
+    private async Task<StoredJob> ReadAsync(string path, CancellationToken cancel)
+    {
+        TxnResponse read = await SendAsync(new() { Success = { _txns.Reads(path) } }, cancel).ConfigureAwait(false);
+        return StoredJob.Of(_keys, path, read.Responses);
+    }
 
     private Task<TxnResponse> SendAsync(TxnRequest request, CancellationToken cancel) =>
         _etcd.Kv.TxnAsync(request, Idempotent, cancel).AsTask();

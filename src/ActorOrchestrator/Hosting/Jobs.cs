@@ -28,12 +28,14 @@ internal class Jobs<TValue>(Func<IEnumerable<(OrchestratorSetting Setting, Messa
         ByteString bytes = options.Codec!.Encode(value);
         int weight = options.Weight(value);
         string[] needs = [.. options.Needs(value).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
-        if (bytes.Length > MaxValueBytes || weight is < 1 or > MaxWeight || needs.Sum(one => one.Length) > MaxNeedsLength)
+        if (bytes.Length > MaxValueBytes || weight is < 1 or > MaxWeight
+            || needs.Sum(one => one.Length) > MaxNeedsLength)
         {
             throw new JobException(
                 "AO-JOB-0302",
                 $"The job {id} has a value of {bytes.Length} bytes, a weight of {weight}, and {needs.Length} labels. "
-                + $"Allowed: {MaxValueBytes} bytes, a weight of 1 to {MaxWeight}, labels of {MaxNeedsLength} characters.");
+                + $"Allowed: {MaxValueBytes} bytes, a weight of 1 to {MaxWeight}, labels of "
+                + $"{MaxNeedsLength} characters.");
         }
 
         var spec = new JobSpec(Weight: weight, Needs: needs.Length > 0 ? needs : null) { Value = bytes };
@@ -43,7 +45,8 @@ internal class Jobs<TValue>(Func<IEnumerable<(OrchestratorSetting Setting, Messa
     public Task<bool> DeleteAsync(string id, CancellationToken cancel = default) => Own.Client.DeleteAsync(
         Own.Kind, id, Own.Setting.Time, Own.Setting.ForwardTimeout + Own.Options.StopTimeout, cancel);
 
-    public Task PauseAsync(string id, CancellationToken cancel = default) => Own.Client.PauseAsync(Own.Kind, id, cancel);
+    public Task PauseAsync(string id, CancellationToken cancel = default) =>
+        Own.Client.PauseAsync(Own.Kind, id, cancel);
 
     public Task ResumeAsync(string id, CancellationToken cancel = default) =>
         Own.Client.ResumeAsync(Own.Kind, id, cancel);
@@ -62,7 +65,8 @@ internal class Jobs<TValue>(Func<IEnumerable<(OrchestratorSetting Setting, Messa
         object? reply = await Own.Sender.SendAsync(JobKeys.PathOf(Own.Kind, id), message, wantsReply: true, cancel)
             .ConfigureAwait(false);
         return reply is TReply expected ? expected : throw new JobException(
-            "AO-JOB-0323", $"{id} has replied with {reply!.GetType().Name} instead of {typeof(TReply).Name}.", true);
+            "AO-JOB-0323", $"{id} has replied with {reply!.GetType().Name} instead of {typeof(TReply).Name}.",
+            isOutcomeUnknown: true);
     }
 
     public Task SendAsync(string id, object message, CancellationToken cancel = default) =>
@@ -78,7 +82,7 @@ internal class Jobs<TValue>(Func<IEnumerable<(OrchestratorSetting Setting, Messa
                where one.Options is JobOptions<TValue> && (kind ?? one.Name).Equals(one.Name, StringComparison.Ordinal)
                select new Bound(
                    one.Name, (JobOptions<TValue>)one.Options, setting, started.Sender,
-                   new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath)),
+                   new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations)),
         ];
         string type = typeof(TValue).Name;
         return fitting switch

@@ -7,8 +7,8 @@ namespace ActorOrchestrator.Hosting;
 /// <summary>Stands for a leader's actor, on every process.</summary>
 /// <remarks>
 /// <para><b>Receives.</b> The application's messages.</para>
-/// <para><b>Sends.</b> The first reply to each, or a <see cref="Status.Failure"/>, to its sender. A failure of a message
-/// without a sender is logged.</para>
+/// <para><b>Sends.</b> The first reply to each, or a <see cref="Status.Failure"/>, to its sender. A failure of a
+/// message without a sender is logged.</para>
 /// </remarks>
 internal sealed class LeaderProxyActor(string name, OrchestratorSetting setting, MessageSender post) : UntypedActor
 {

@@ -59,11 +59,10 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
     {
         ArgumentNullException.ThrowIfNull(message);
         cancel.ThrowIfCancellationRequested();
-        TaskCreationOptions options =
-            setting.IsSimulated ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously;
-        TaskCompletionSource<object?> outcome = new(options), reply = new(options);
+        TaskCompletionSource<object?> outcome = new(setting.Continuations), reply = new(setting.Continuations);
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancel, ended);
-        Send(to, message, failure => outcome.TrySetResult(failure), wantsReply ? OnReply : null, over.Token);
+        using var abandoned = new CancellationTokenSource();
+        Send(to, message, failure => outcome.TrySetResult(failure), wantsReply ? OnReply : null, abandoned.Token);
         TimeSpan timeout = setting.Options.AskTimeout;
         try
         {
@@ -81,12 +80,13 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
             cancel.ThrowIfCancellationRequested();
             string what = outcome.Task.IsCompleted ? "was delivered, and has no reply" : "may have been delivered";
             string why = late is TimeoutException ? $"AskTimeout ({timeout}) is over" : "the actor system has ended";
-            throw new JobException("AO-JOB-0322", $"{message.GetType().Name} for {to} {what}: {why}.", true);
+            throw new JobException(
+                "AO-JOB-0322", $"{message.GetType().Name} for {to} {what}: {why}.", isOutcomeUnknown: true);
         }
         finally
         {
             // Whatever still waits is not sent any more. Nothing listens to the token.
-            await over.CancelAsync().ConfigureAwait(false);
+            await abandoned.CancelAsync().ConfigureAwait(false);
         }
 
         // A reply proves the delivery, whatever becomes of the receipt.

@@ -82,12 +82,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         _root = system.ActorOf(OrchestratorActor.Props(new OrchestratorSpec(_setting)), "ao-" + IdText.Escape(Name));
         _systemEnded = SystemOrchestrators.Of(system).Ended;
         Sender = new MessageSender(_setting, send => _root.Tell(send, ActorRefs.NoSender), _systemEnded);
-        foreach (JobKind leader in _setting.Options.LeaderActors)
-        {
-            ActorRegistry.For(system).TryRegister(leader.Actor!, system.ActorOf(
-                LeaderProxyActor.Props(leader.Name, _setting, Sender), $"ao-{Name}.{leader.Name}"));
-        }
-
+        _setting.Options.LeaderActors.ForEach(leader => StartProxy(system, leader));
         _services?.GetService<OrchestratorDirectory>()?.Started(this);
         SystemOrchestrators.Of(system).Add(this);
         _stop = new OrchestratorStop(this, system, _services?.GetService<IHostApplicationLifetime>());
@@ -182,6 +177,18 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
                 $"AO-ORC-0105  The orchestrator \"{Name}\" has not answered {command.GetType().Name} within "
                 + $"{timeout}. It may still take effect; check the events.",
                 late);
+        }
+    }
+
+    private void StartProxy(ActorSystem system, JobKind leader)
+    {
+        IActorRef proxy = system.ActorOf(
+            LeaderProxyActor.Props(leader.Name, Setting, Sender), $"ao-{Name}.{leader.Name}");
+        if (!ActorRegistry.For(system).TryRegister(leader.Actor!, proxy))
+        {
+            throw new InvalidOperationException(
+                $"AO-CFG-0005  Akka's registry has a {leader.Actor!.Name} already, so IRequiredActor could not lead to "
+                + $"the leader's actor \"{leader.Name}\". Do not start or register that actor yourself.");
         }
     }
 

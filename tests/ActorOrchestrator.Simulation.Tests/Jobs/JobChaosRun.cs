@@ -137,7 +137,8 @@ internal sealed class JobChaosRun
     private void Step(TimeSpan by)
     {
         _etcd.Time.Advance(by);
-        foreach ((SimulatedProcess process, _) in _draining.Where(one => one.Drained.IsCompleted && !one.Process.IsDead))
+        foreach ((SimulatedProcess process, _) in
+            _draining.Where(one => one.Drained.IsCompleted && !one.Process.IsDead))
         {
             process.Kill();
         }
@@ -154,10 +155,12 @@ internal sealed class JobChaosRun
         {
             Laws.Hold(reply.IsCompleted || from.IsDead, $"J6 {number} has no outcome");
             Laws.Hold(
-                !reply.IsCompletedSuccessfully || reply.GetAwaiter().GetResult() == number, $"J6 {number} has another reply");
+                !reply.IsCompletedSuccessfully || reply.GetAwaiter().GetResult() == number,
+                $"J6 {number} has another reply");
             if (reply.Exception?.InnerException is JobException { IsOutcomeUnknown: false } refused)
             {
-                Laws.Hold(!_heard.Contains(number), $"J6 {number} was delivered, and its sender told: {refused.Message}");
+                Laws.Hold(
+                    !_heard.Contains(number), $"J6 {number} was delivered, and its sender told: {refused.Message}");
             }
             else if (!reply.IsCompletedSuccessfully)
             {
@@ -197,7 +200,8 @@ internal sealed class JobChaosRun
         RangeResponse left = _etcd.Time.Run(
             () => Live[0].Etcd.Kv.RangeAsync(Op.Get(KeyRange.EntireStore).RequestRange).AsTask());
         string? stray = left.Kvs.Select(kv => kv.Key.ToStringUtf8()).FirstOrDefault(
-            key => key.Contains("/count/", StringComparison.Ordinal) || key.Contains("/mail/", StringComparison.Ordinal));
+            key => key.Contains("/count/", StringComparison.Ordinal)
+                || key.Contains("/mail/", StringComparison.Ordinal));
         Laws.Hold(stray is null, $"J5 {stray} is left");
     }
 }

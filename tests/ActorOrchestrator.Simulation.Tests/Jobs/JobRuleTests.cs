@@ -112,6 +112,37 @@ public sealed class JobRuleTests
     }
 
     [Fact]
+    public async Task A_lost_job_has_the_whole_margin_to_wind_down_even_if_etcd_is_back_at_once()
+    {
+        await using TestCluster cluster = await StartAsync(2, "idles");
+        TestMember holder = HolderOf(cluster, "0");
+        await cluster.IsolateAsync(holder);
+        await cluster.RunUntilAsync(() => _started[0].Lost.IsCancellationRequested);
+
+        await cluster.HealAsync(holder);
+        await cluster.AdvanceAsync(Second * 1.9);
+
+        Assert.Single(_started);
+        await cluster.RunUntilAsync(() => _started.Count == 2, Second);
+    }
+
+    [Fact]
+    public async Task Concurrent_puts_share_requests_and_those_of_one_job_all_complete()
+    {
+        await using TestCluster cluster = await StartAsync(1);
+        IJobs<string> jobs = cluster.Members[0].Process.Jobs<string>();
+        long before = cluster.Etcd.Kernel.Store.Revision;
+
+        cluster.Time.Run(() => Task.WhenAll(Enumerable.Range(0, 150).Select(i => jobs.PutAsync($"{i}", "idles"))));
+        Assert.InRange(cluster.Etcd.Kernel.Store.Revision - before, 2, 15);
+        cluster.Time.Run(() => Task.WhenAll(jobs.PutAsync("0", "saves"), jobs.PauseAsync("0"), jobs.PauseAsync("0")));
+
+        await cluster.AdvanceAsync(Second);
+        JobStatus both = (await cluster.Members[0].Jobs<string>().GetStatusAsync("0"))!;
+        Assert.Equal((149, JobState.Paused, "\"saves\""), (Running.Count(), both.State, both.Value));
+    }
+
+    [Fact]
     public async Task A_job_that_does_not_end_keeps_its_claim_and_cuts_the_drain_off()
     {
         await using TestCluster cluster = await StartAsync(2, "hangs");
@@ -195,7 +226,8 @@ public sealed class JobRuleTests
     [InlineData(3, true, 10)]
     [InlineData(5, false, 0.2)]
     [InlineData(5, true, 10)]
-    public async Task A_rolling_restart_moves_a_job_at_most_twice_and_ends_even(int members, bool newFirst, double pause)
+    public async Task A_rolling_restart_moves_a_job_at_most_twice_and_ends_even(
+        int members, bool newFirst, double pause)
     {
         await using TestCluster cluster = await StartAsync(members, [.. Enumerable.Repeat("idles", 60)]);
 

@@ -66,7 +66,8 @@ public sealed class ReadTests
         await service.Orchestrator().PutAsync(Stock, "tea", 5);
 
         KeyUpdate<string, long> first = await RealTime.Expect(
-            service.Orchestrator("b").WatchSource(Stock).RunWith(Sink.First<KeyUpdate<string, long>>(), system), "a key");
+            service.Orchestrator("b").WatchSource(Stock).RunWith(Sink.First<KeyUpdate<string, long>>(), system),
+            "a key");
 
         Assert.Equal(("tea", 5), (first.Id, first.Value.OrElse(0)));
         var root = (ActorRefWithCell)service.Orchestrator("b").Ref;
@@ -80,7 +81,8 @@ public sealed class ReadTests
         var buffer = new WatchBuffer();
         buffer.Add(new Mirrored(
             [
-                Change("known", "1", "2"), Change("brief", null, "1"), Change("new", null, "1"), Change("brief", "1", null),
+                Change("known", "1", "2"), Change("brief", null, "1"), Change("new", null, "1"),
+                Change("brief", "1", null),
                 Change("new", "1", "2"), Change("known", "2", null),
             ],
             IsListed: false));

@@ -142,6 +142,7 @@ internal sealed class Adder : ReceiveActor
         }));
     }
 
-    public static OrchestratorOptions AddTo(OrchestratorOptions options, Action<JobOptions<string>>? configure = null) =>
+    public static OrchestratorOptions AddTo(
+        OrchestratorOptions options, Action<JobOptions<string>>? configure = null) =>
         options.AddJobs<Adder, string, long>("sums", configure).AddMessage<Add>().AddMessage<Sum>().AddMessage<Do>();
 }

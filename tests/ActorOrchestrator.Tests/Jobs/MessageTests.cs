@@ -50,6 +50,7 @@ public sealed class MessageTests
 
         await FailsAsync("x", 5, "AO-JOB-0320", false, "Type o.AddMessage<Int32>()");
         await FailsAsync("x", new Do(new string('x', 300_000)), "AO-JOB-0302", false, "Allowed: up to 262144");
+        await FailsAsync("\ud800", new Add(1), "AO-JOB-0302", false, "surrogate");
         await FailsAsync("y", new Add(1), "AO-JOB-0301", false, "there is no such job");
         await FailsAsync("paused", new Add(1), "AO-JOB-0321", false, "it is paused");
         await FailsAsync("x", new Do("fail"), "AO-JOB-0323", true, "FormatException: no");
@@ -72,7 +73,8 @@ public sealed class MessageTests
         await service.AddAsync("b", o => o.AddJobs<Adder, string, long>("sums", jobs => jobs.Capacity = 0)
             .AddMessage<Add>(typeof(Add).AssemblyQualifiedName));
 
-        JobException refused = await Assert.ThrowsAsync<JobException>(() => service.Jobs("b").SendAsync("x", new Add(5)));
+        JobException refused =
+            await Assert.ThrowsAsync<JobException>(() => service.Jobs("b").SendAsync("x", new Add(5)));
 
         Assert.Equal(("AO-JOB-0320", false), (refused.Code, refused.IsOutcomeUnknown));
         Assert.Equal(1, (await service.Jobs().AskAsync<Sum>("x", new Add(1))).Total);

@@ -63,10 +63,13 @@ public sealed class PlacementTests
     {
         var random = new Random(seed);
         string[] Labels(int chance) => [.. ((string[])["x", "y"]).Where(_ => random.Next(chance) == 0)];
+        int count = random.Next(1, 6);
         Candidate[] members =
-            [.. Enumerable.Range(0, random.Next(1, 6)).Select(i => new Candidate($"{i}", random.Next(60), Labels(2), i))];
-        Placeable[] jobs = [.. Enumerable.Range(0, 40).Select(i => Job($"{i}", $"{random.Next(7)}", random.Next(1, 6)))];
-        Array.ForEach(jobs, job => (job.Needs, job.Pin) = (Labels(5), random.Next(8) == 0 ? $"{random.Next(7)}" : null));
+            [.. Enumerable.Range(0, count).Select(i => new Candidate($"{i}", random.Next(60), Labels(2), i))];
+        Placeable[] jobs =
+            [.. Enumerable.Range(0, 40).Select(i => Job($"{i}", $"{random.Next(7)}", random.Next(1, 6)))];
+        Array.ForEach(
+            jobs, job => (job.Needs, job.Pin) = (Labels(5), random.Next(8) == 0 ? $"{random.Next(7)}" : null));
 
         int rounds = 0;
         while (Placement.Plan(jobs, members, budget: 3).Moves

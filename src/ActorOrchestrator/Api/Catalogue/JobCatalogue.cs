@@ -47,8 +47,8 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0312",
             "A job or the leader's actor does not end.",
-            "It was asked to stop, and ignores both its Stopping and its Lost token, or blocks. A job stays claimed, so "
-                + "that it never runs twice.",
+            "It was asked to stop, and ignores both its Stopping and its Lost token, or blocks. A job stays claimed, "
+                + "so that it never runs twice.",
             "Restart the process. Pass job.Lost to everything that the job waits for."),
         new(
             "AO-JOB-0313",

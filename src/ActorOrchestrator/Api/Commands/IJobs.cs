@@ -4,8 +4,8 @@ namespace ActorOrchestrator;
 /// <remarks>
 /// <para>The container has it for each kind that <c>AddJobs</c> has added. If several kinds have the same type of
 /// value, it is keyed by the kind: <c>[FromKeyedServices("tenants")]</c>.</para>
-/// <para>Changes need etcd, but no leader. Each returns when etcd has it, and the job follows a moment later. What fails
-/// throws a <see cref="JobException"/>.</para>
+/// <para>Changes need etcd, but no leader. Each returns when etcd has it, and the job follows a moment later. What
+/// fails throws a <see cref="JobException"/>.</para>
 /// </remarks>
 /// <typeparam name="TValue">What is put for each job.</typeparam>
 /// <example><code>

@@ -36,7 +36,8 @@ public abstract record WriteResult
         public override string ToString() => $"{Code}  {Message}";
     }
 
-    /// <summary>The write may have been applied, or may still be: read the key before you retry.</summary>
+    /// <summary>The write may have been applied, or may still be: read the key with <c>GetAsync</c> before you
+    /// retry.</summary>
     /// <param name="Code">AO-ORC-0105, AO-TXN-3003, or the code of the failed etcd request.</param>
     /// <param name="Message">Why it is not known.</param>
     public sealed record Unknown(string Code, string Message) : WriteResult

@@ -41,8 +41,7 @@ public sealed class JobOptions<TValue> : JobOptions
     }
 
     /// <summary>Encodes a value in up to 64 KiB.</summary>
-    /// <value>The default is null: <see cref="ActorOrchestrator.Codec.Json{T}(System.Text.Json.JsonSerializerOptions)"/>.
-    /// </value>
+    /// <value>The default is null: JSON.</value>
     public ICodec<TValue>? Codec { get; set; }
 
     /// <summary>How much a job counts, from 1 to 1,000,000. Asked when the job is put.</summary>

@@ -101,8 +101,9 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
         bool isReply = envelope.To is "";
         if (envelope.Type is "")
         {
+            string failure = Encoding.UTF8.GetString(envelope.Body);
             return new JobException(
-                "AO-JOB-0323", $"The actor got the message, and failed: {Encoding.UTF8.GetString(envelope.Body)}", true);
+                "AO-JOB-0323", $"The actor got the message, and failed: {failure}", isOutcomeUnknown: true);
         }
 
         try
@@ -113,7 +114,8 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
         }
         catch (Exception fault)
         {
-            return new JobException("AO-JOB-0320", $"{envelope.Type} cannot be decoded: {fault.Message}", isReply, fault);
+            return new JobException(
+                "AO-JOB-0320", $"{envelope.Type} cannot be decoded: {fault.Message}", isReply, fault);
         }
     }
 }

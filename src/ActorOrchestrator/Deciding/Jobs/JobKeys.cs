@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using ActorOrchestrator.Api.Keys;
 
 namespace ActorOrchestrator.Deciding.Jobs;
@@ -48,10 +49,19 @@ internal sealed class JobKeys
     {
         ArgumentException.ThrowIfNullOrEmpty(kind);
         ArgumentNullException.ThrowIfNull(id);
-        return id.Length is > 0 and <= MaxIdLength
-            ? $"{IdText.Escape(kind)}/{IdText.Escape(id)}"
-            : throw new JobException(
+        if (id.Length is 0 or > MaxIdLength)
+        {
+            throw new JobException(
                 "AO-JOB-0302", $"The id of a job has {id.Length} characters. Allowed: 1 to {MaxIdLength}.");
+        }
+
+        // Half a character has no bytes in a key.
+        if (!Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(id)).Equals(id, StringComparison.Ordinal))
+        {
+            throw new JobException("AO-JOB-0302", "The id of a job has half of a surrogate pair.");
+        }
+
+        return $"{IdText.Escape(kind)}/{IdText.Escape(id)}";
     }
 
     /// <summary>The first segment of a path, and the rest.</summary>

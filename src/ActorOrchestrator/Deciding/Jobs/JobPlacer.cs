@@ -227,7 +227,8 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
         public void Want(JobSpec? spec, long? revision)
         {
             (Spec, Revision) = (spec, revision ?? Revision);
-            (Weight, Needs, Pin) = spec is { Deleted: false } ? (spec.Weight, spec.Needs ?? [], spec.Pin) : (0, [], null);
+            (Weight, Needs, Pin) =
+                spec is { Deleted: false } ? (spec.Weight, spec.Needs ?? [], spec.Pin) : (0, [], null);
         }
     }
 }

@@ -91,7 +91,8 @@ internal sealed record Envelope(string To, string Type, byte[] Body, long Ask);
 
 /// <summary>The stored forms of jobs.</summary>
 [JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(JobSpec))]
 [JsonSerializable(typeof(Offer))]
 [JsonSerializable(typeof(Assignment))]

@@ -22,6 +22,10 @@ internal sealed class SessionClient(IEtcdClient etcd, SessionOptions options, Et
     /// <summary>Revokes the lease, which deletes all its keys; then <see cref="SessionClosed"/>.</summary>
     public void Close(EtcdSession session) => _ = CloseAsync(session);
 
+    /// <summary>Revokes the lease after a time, also if the loop has ended by then.</summary>
+    public void CloseAfter(EtcdSession session, TimeSpan delay, TimeProvider time) =>
+        _ = delay > TimeSpan.Zero ? CloseAfterAsync(session, delay, time) : CloseAsync(session);
+
     public void Dispose()
     {
         _stopping.Cancel();
@@ -114,6 +118,12 @@ internal sealed class SessionClient(IEtcdClient etcd, SessionOptions options, Et
         {
             // The client was closed with the process.
         }
+    }
+
+    private async Task CloseAfterAsync(EtcdSession session, TimeSpan delay, TimeProvider time)
+    {
+        await Task.Delay(delay, time, CancellationToken.None).ConfigureAwait(false);
+        await CloseAsync(session).ConfigureAwait(false);
     }
 
     private async Task CloseAsync(EtcdSession session)

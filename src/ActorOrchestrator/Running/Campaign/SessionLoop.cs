@@ -77,7 +77,7 @@ internal sealed class SessionLoop : Loop
         if (_session is { } session && !_isOver)
         {
             // Best effort: else the lease ends by itself.
-            _client.Close(session);
+            CloseLost(session);
         }
 
         _client.Dispose();
@@ -126,8 +126,18 @@ internal sealed class SessionLoop : Loop
         _isOver = true;
         _gate!.Close();
         _setting.Telemetry.SessionLost(ended.Code, ended.Reason);
-        _client.Close(_session!);
+        CloseLost(_session!);
         _carrier.Parent.Tell(new SessionLost(ended.Code, ended.Reason), _carrier.Self);
+    }
+
+    /// <summary>What has run under the session was told only now that it is lost. The revocation lets its successors
+    /// start, so it waits for the margin that an expiry would have left.</summary>
+    /// <remarks>Where the session is given up before its deadline, reactors have ended or hang; jobs have not.
+    /// </remarks>
+    private void CloseLost(EtcdSession session)
+    {
+        bool isWindingDown = _spec.IsMember && (session.IsLost || _setting.Options.HasJobs);
+        _client.CloseAfter(session, isWindingDown ? session.Margin : TimeSpan.Zero, _setting.Time);
     }
 
     private void OnClose()

@@ -100,6 +100,10 @@ internal sealed record OrchestratorSetting
     /// <summary>Makes a token for users' code, whose listeners hold up nothing of the orchestrator.</summary>
     public LossSignal NewSignal() => new(IsSimulated, Telemetry.Log);
 
+    /// <summary>For tasks that users await: their code must not go on in a loop, nor leave a simulation.</summary>
+    public TaskCreationOptions Continuations =>
+        IsSimulated ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously;
+
     /// <summary>Awaited by work that a loop starts, before it calls users' code. An await of etcd is not enough: when
     /// the answer is there already, the work goes on in the loop, which then hangs with it.</summary>
     public ConfiguredTaskAwaitable LeaveLoop() => Task.CompletedTask.ConfigureAwait(

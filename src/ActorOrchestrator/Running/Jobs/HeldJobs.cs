@@ -156,6 +156,7 @@ internal sealed class HeldJobs(JobHost host)
                 StringComparer.Ordinal),
             host.IsDraining);
         EtcdKey key = host.Keys.Offers.At(host.Setting.MemberId).Key;
-        return new TxnRequest { Success = { TxnParts.Put(key, host.Keys.Offers.Form.Codec.Encode(offer), host.Lease) } };
+        RequestOp put = TxnParts.Put(key, host.Keys.Offers.Form.Codec.Encode(offer), host.Lease);
+        return new TxnRequest { Success = { put } };
     }
 }

@@ -41,7 +41,8 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
     public void Later(Action action) => carrier.Send(carrier.Self, new Continuation(action));
 
     /// <summary>Continues on the loop after a time, in place of what was planned under that name.</summary>
-    public void After(string name, TimeSpan time, Action action) => carrier.Remind(name, time, new Continuation(action));
+    public void After(string name, TimeSpan time, Action action) =>
+        carrier.Remind(name, time, new Continuation(action));
 
     public void Forget(string name) => carrier.Forget(name);
 

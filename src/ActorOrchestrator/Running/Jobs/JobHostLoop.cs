@@ -123,8 +123,14 @@ internal sealed class JobHostLoop : Loop
 
     private void Flush()
     {
+        if (_draining is Draining.Over)
+        {
+            _post.Refuse();
+            return;
+        }
+
         _post.Flush();
-        if (_batches is { IsBusy: false } && _draining is not Draining.Over)
+        if (_batches is { IsBusy: false })
         {
             var batch = new TxnBatch();
             _inbox.Fill(batch);
@@ -153,10 +159,6 @@ internal sealed class JobHostLoop : Loop
         if (_draining is Draining.Messages && (_post.IsIdle || _host.Session is null))
         {
             HandOver();
-        }
-        else if (_draining is Draining.Over)
-        {
-            _post.Refuse();
         }
     }
 

@@ -78,8 +78,7 @@ internal sealed class JobInstance : IUntypedJob
             }
 
             isFirst = _pending is null;
-            _pending = save = new PendingSave(checkpoint, _pending?.Done ?? new TaskCompletionSource(
-                _setting.IsSimulated ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously));
+            _pending = save = new PendingSave(checkpoint, _pending?.Done ?? new(_setting.Continuations));
         }
 
         if (isFirst)

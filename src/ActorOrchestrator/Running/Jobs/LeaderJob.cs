@@ -56,7 +56,8 @@ internal sealed class LeaderJob
         {
             _runner.Recover();
         }
-        else if (_tenure.Gate.IsOpen && !_runner.IsBackingOff && ((ILeaderWorks)_host.Setting.Board).Begin() is { } work)
+        else if (_tenure.Gate.IsOpen && !_runner.IsBackingOff
+            && ((ILeaderWorks)_host.Setting.Board).Begin() is { } work)
         {
             _work = work;
             _runner.Start(_tenure.Gate, _tenure.Token.CreateRevision, ByteString.Empty, checkpoint: null);

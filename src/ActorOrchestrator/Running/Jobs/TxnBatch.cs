@@ -15,7 +15,9 @@ internal sealed class TxnBatch
 
     public List<(TxnRequest Request, Answered Then)> Parts { get; } = [];
 
-    public bool HasRoom => Parts.Count < MaxParts && _bytes < MaxBytes;
+    public bool HasRoom => HasRoomAfter(Parts.Count, _bytes);
+
+    public static bool HasRoomAfter(int parts, long bytes) => parts < MaxParts && bytes < MaxBytes;
 
     public void Add(TxnRequest request, Answered then)
     {

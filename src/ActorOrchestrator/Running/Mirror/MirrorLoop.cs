@@ -83,7 +83,8 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
             Watchdog = new Watchdog(setting.Time, static _ => { }),
         };
         IPeer watcher = carrier.Start(
-            $"watcher-{++_watchers}", new WatcherSpec(tree, setting.Etcd, setting.Options.RequestTimeout, carrier.Self));
+            $"watcher-{++_watchers}",
+            new WatcherSpec(tree, setting.Etcd, setting.Options.RequestTimeout, carrier.Self));
         carrier.Send(watcher, new Start());
     }
 

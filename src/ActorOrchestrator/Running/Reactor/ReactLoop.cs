@@ -141,7 +141,8 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
     private Current BeginReactor()
     {
         ReactorInstance instance = spec.NewReactor();
-        var actor = instance.Reactor is ActorReactor own ? (IGuest)carrier.Start("actor", new ActorSpec(own.Props)) : null;
+        var actor =
+            instance.Reactor is ActorReactor own ? (IGuest)carrier.Start("actor", new ActorSpec(own.Props)) : null;
         LossSignal lost = spec.NewSignal();
         CancellationTokenRegistration onClosed = spec.Gate.Closed.UnsafeRegister(
             _ =>
@@ -198,7 +199,8 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
         (Snapshot snapshot, TickContext context, ImmutableArray<ActivityContext> causes) = open.Tick;
 
         // A tick that only looks whether time has changed something is nobody's trace.
-        using Activity? span = context.Reasons is TickReasons.Timer ? null : _tree.Telemetry.Begin("tick", causes.AsSpan());
+        using Activity? span =
+            context.Reasons is TickReasons.Timer ? null : _tree.Telemetry.Begin("tick", causes.AsSpan());
         open.Trace = span?.Context ?? default;
         return Guarded(open, span, () =>
         {

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Running.Reactor;
 /// <see cref="ReactLoop"/> has the logic, <see cref="ReactorProtocol"/> the messages.</summary>
 /// <remarks>
 /// <para><b>Receives.</b> <c>Tick</c>, with a snapshot, from the StateActor. When the gate closes, it disposes of the
-/// reactor at once.</para>
+/// reactor at once. A reactor that is an actor is its child, gets <see cref="ReactorTick"/>, and replies.</para>
 /// <para><b>Sends.</b> One reply to each tick: <c>Ticked</c> with the reactor's result, or <c>TickFaulted</c>.</para>
 /// <para><b>Failure.</b> An exception from the reactor does not stop the actor: it disposes of that instance, replies
 /// <c>TickFaulted</c>, and creates a new instance for the next tick. The StateActor backs off, and applies
