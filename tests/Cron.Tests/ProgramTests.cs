@@ -1,5 +1,4 @@
 using ActorOrchestrator;
-using ActorOrchestrator.Etcd;
 using ActorOrchestrator.EtcdServer;
 using Akka.Actor;
 using Akka.TestKit.Xunit2;
@@ -9,7 +8,7 @@ using Microsoft.Extensions.Hosting;
 namespace Cron.Tests;
 
 /// <summary>
-/// Goal: a host begins the work of a schedule that is written to etcd.
+/// Goal: a host begins the work of a schedule that is put.
 /// Method: the actor system is that of Akka's TestKit, and etcd is in memory; the work tells the test.
 /// </summary>
 public sealed class ProgramTests : TestKit
@@ -17,20 +16,19 @@ public sealed class ProgramTests : TestKit
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
     [Fact]
-    public async Task A_schedule_in_etcd_is_followed()
+    public async Task A_schedule_that_is_put_is_followed()
     {
         HostApplicationBuilder builder = Host.CreateApplicationBuilder();
         builder.Services.AddSingleton(Sys);
         builder.Services.AddEmbeddedEtcd();
         builder.Services.AddActorOrchestrator("cron", o => o
             .UseEmbeddedEtcd()
-            .AddReactor("Scheduler", Scheduler.Prefix, () => new Scheduler(TellAsync)));
+            .AddJobs<Schedule, Run>("schedules", new Scheduler(TellAsync).FollowAsync));
         using IHost host = builder.Build();
         await host.StartAsync();
 
-        EmbeddedEtcd server = host.Services.GetRequiredService<EmbeddedEtcd>();
-        await using var etcd = EtcdClient.Connect(server.Address!.ToString());
-        await etcd.Kv.PutAsync("/cron/schedule/backup", """{"every":"00:01:00"}""");
+        await host.Services.GetRequiredService<IJobs<Schedule>>()
+            .PutAsync("backup", new Schedule(TimeSpan.FromMinutes(1)));
 
         Assert.Equal(1, (await ExpectMsgAsync<Run>(Patience)).Number);
         await host.StopAsync();

@@ -1,99 +1,111 @@
 using ActorOrchestrator;
-using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Clusters;
 
 namespace Cron.Tests;
 
 /// <summary>
-/// Goal: each run is begun when it is due, and done once, whoever leads.
-/// Method: the scheduler alone, whose work ends when the test says so; then three processes that lose their leader.
+/// Goal: no run is lost or early, and only one that was cut short is repeated.
+/// Method: three processes in virtual time, whose runs take five seconds.
 /// </summary>
 public sealed class SchedulerTests
 {
     private static readonly Schedule EveryMinute = new(TimeSpan.FromMinutes(1));
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+
+    private readonly List<(Run Run, DateTimeOffset At)> _begun = [];
+    private TestCluster _cluster = null!;
+    private int _failures;
+
+    private IEnumerable<long> Numbers => _begun.Select(one => one.Run.Number);
+
+    private IJobs<Schedule> Jobs => _cluster.Members.First(member => member.IsRunning).Jobs<Schedule>();
 
     [Fact]
-    public void A_run_begins_when_it_is_due_and_the_last_one_is_done()
+    public async Task A_run_whose_process_dies_is_done_again_with_the_same_due_time()
     {
-        var works = new List<TaskCompletionSource>();
-        var tester = new ReactorTester(new Scheduler((_, _, _) => Add(works).Task), Scheduler.Prefix);
-        tester.Put(Scheduler.Schedules, "backup", EveryMinute);
+        await using TestCluster cluster = await StartAsync(EveryMinute);
 
-        TickAfter(tester, TimeSpan.Zero);
-        TickAfter(tester, TimeSpan.FromMinutes(2));
-        Assert.Single(works);
-        works[0].SetResult();
-        TickAfter(tester, TimeSpan.FromSeconds(1));
-        TickAfter(tester, TimeSpan.FromSeconds(1));
+        await RunUntilBegunAsync(1);
+        await cluster.KillAsync(await OwnerAsync());
+        await RunUntilBegunAsync(3);
+        await cluster.LoseSessionAsync(await OwnerAsync());
+        await RunUntilBegunAsync(4);
 
-        Assert.Equal(2, works.Count);
-        Run run = tester.Get(Scheduler.Runs, "backup").OrElse(null!);
-        Assert.Equal((2, false), (run.Number, run.IsDone));
-    }
-
-    [Fact]
-    public void Work_that_fails_is_tried_again()
-    {
-        var works = new List<TaskCompletionSource>();
-        var tester = new ReactorTester(new Scheduler((_, _, _) => Add(works).Task), Scheduler.Prefix);
-        tester.Put(Scheduler.Schedules, "backup", EveryMinute);
-        TickAfter(tester, TimeSpan.Zero);
-
-        works[0].SetException(new IOException("The disk is full."));
-        TickAfter(tester, TimeSpan.FromSeconds(1));
-        Assert.Single(works);
-        TickAfter(tester, TimeSpan.FromSeconds(1));
-        works[1].SetCanceled();
-        TickAfter(tester, TimeSpan.FromSeconds(1));
-        TickAfter(tester, TimeSpan.FromSeconds(1));
-
-        Run run = tester.Get(Scheduler.Runs, "backup").OrElse(null!);
-        Assert.Equal((1, 3, false), (run.Number, run.Attempt, run.IsDone));
+        Assert.Equal([1, 1, 2, 3, 3, 4], Numbers);
+        DateTimeOffset first = _begun[0].Run.Due;
+        Assert.All(_begun, one => Assert.Equal(first + ((one.Run.Number - 1) * EveryMinute.Every), one.Run.Due));
+        Assert.All(_begun, one => Assert.True(one.At >= one.Run.Due));
     }
 
     [Fact]
-    public async Task Each_run_is_done_once_though_leaders_die()
+    public async Task An_orderly_stop_in_the_middle_of_a_run_repeats_none()
     {
-        await using TestCluster cluster = await TestCluster.StartAsync(members: 3, seed: 42, options =>
-            options.AddReactor("Scheduler", Scheduler.Prefix, () => new Scheduler((_, _, _) => Task.CompletedTask)));
-        var done = new List<Run>();
-        cluster.Put(Scheduler.Schedules, "backup", EveryMinute);
+        await using TestCluster cluster = await StartAsync(EveryMinute);
 
-        await RunUntilAsync(cluster, done, run => run is { Number: 4, IsDone: false });
-        await cluster.KillAsync(await cluster.LeaderAsync());
-        await RunUntilAsync(cluster, done, run => run is { Number: 7, IsDone: false });
-        await cluster.LoseSessionAsync(await cluster.LeaderAsync());
-        await RunUntilAsync(cluster, done, run => run is { Number: 9, IsDone: true });
+        await RunUntilBegunAsync(2);
+        await cluster.StopAsync(await OwnerAsync());
+        await RunUntilBegunAsync(3);
 
-        Assert.Equal([1, 2, 3, 4, 5, 6, 7, 8, 9], done.Select(run => run.Number));
-        Assert.Equal([4, 7], done.Where(run => run.Attempt == 2).Select(run => run.Number));
-        Assert.All(done, run => Assert.Equal(done[0].Due + ((run.Number - 1) * EveryMinute.Every), run.Due));
+        Assert.Equal([1, 2, 3], Numbers);
     }
 
-    private static TaskCompletionSource Add(List<TaskCompletionSource> works)
+    [Fact]
+    public async Task Runs_that_nobody_could_do_in_time_are_done_late()
     {
-        works.Add(new TaskCompletionSource());
-        return works[^1];
+        await using TestCluster cluster = await StartAsync(EveryMinute);
+        await RunUntilBegunAsync(1);
+
+        await Jobs.PauseAsync("backup");
+        await cluster.AdvanceAsync(TimeSpan.FromMinutes(3));
+        await Jobs.ResumeAsync("backup");
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(30));
+
+        Assert.Equal([1, 2, 3, 4], Numbers);
     }
 
-    private static void TickAfter(ReactorTester tester, TimeSpan time)
+    [Fact]
+    public async Task Work_that_fails_is_tried_again()
     {
-        tester.Clock.Advance(time);
-        tester.Tick();
+        _failures = 2;
+        await using TestCluster cluster = await StartAsync(EveryMinute);
+
+        await RunUntilBegunAsync(2);
+
+        Assert.Equal([1, 1, 1, 2], Numbers);
     }
 
-    // Looks at the store whenever something happens, and notes each run that has become done.
-    private static Task RunUntilAsync(TestCluster cluster, List<Run> done, Func<Run?, bool> condition) =>
-        cluster.RunUntilAsync(
-            () =>
-            {
-                Run? run = cluster.Get(Scheduler.Runs, "backup").OrElse(null!);
-                if (run is { IsDone: true } && done.LastOrDefault() != run)
-                {
-                    done.Add(run);
-                }
+    [Fact]
+    public async Task A_schedule_without_a_pause_runs_nothing_and_says_why()
+    {
+        await using TestCluster cluster = await StartAsync(new Schedule(TimeSpan.Zero));
 
-                return condition(run);
-            },
-            limit: TimeSpan.FromMinutes(5));
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(10));
+
+        Assert.Empty(_begun);
+        Assert.Contains("Every", (await Jobs.GetStatusAsync("backup"))!.LastError, StringComparison.Ordinal);
+    }
+
+    private async Task<TestCluster> StartAsync(Schedule schedule)
+    {
+        _cluster = await TestCluster.StartAsync(members: 3, seed: 42, options =>
+            options.AddJobs<Schedule, Run>("schedules", new Scheduler(WorkAsync).FollowAsync));
+        await Jobs.PutAsync("backup", schedule);
+        return _cluster;
+    }
+
+    private Task WorkAsync(string job, Run run, CancellationToken cancel)
+    {
+        _begun.Add((run, _cluster.Time.GetUtcNow()));
+        return _failures-- > 0
+            ? Task.FromException(new IOException("The disk is full."))
+            : Task.Delay(TimeSpan.FromSeconds(5), _cluster.Time, cancel);
+    }
+
+    private Task RunUntilBegunAsync(long number) => _cluster.RunUntilAsync(() => Numbers.Contains(number), Limit);
+
+    private async Task<TestMember> OwnerAsync()
+    {
+        JobStatus? status = await Jobs.GetStatusAsync("backup");
+        return _cluster.Members.Single(member => member.Name.Equals(status!.Member, StringComparison.Ordinal));
+    }
 }
