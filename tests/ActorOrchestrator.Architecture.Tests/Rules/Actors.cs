@@ -28,7 +28,11 @@ internal static class Actors
 
         int props = actor.GetMethods(BindingFlags.Public | BindingFlags.Static | BindingFlags.DeclaredOnly)
             .Count(method => method.ReturnType == typeof(Props));
-        if (props != 1)
+
+        // The orchestrator makes an application's actors from the container.
+        bool isAdded = sources.Any(source => source.Says($"AddJobs<{actor.Name},")
+            || source.Says($"AddLeaderActor<{actor.Name}>") || source.Says($"AddReactorActor<{actor.Name}>"));
+        if (props != 1 && !(props == 0 && isAdded))
         {
             yield return $"{actor}: one public static Props Props(...), not {props}.";
         }

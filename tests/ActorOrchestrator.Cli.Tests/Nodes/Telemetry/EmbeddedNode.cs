@@ -3,7 +3,7 @@ using ActorOrchestrator.EtcdServer;
 
 namespace ActorOrchestrator.Cli.Tests.Nodes.Telemetry;
 
-/// <summary>A real member with the work of the sample WorkAssignment, and its etcd in this process.</summary>
+/// <summary>A real member with the work of <c>--with work</c>, and its etcd in this process.</summary>
 internal sealed class EmbeddedNode : IAsyncDisposable
 {
     private readonly EmbeddedEtcd _etcd;
