@@ -47,6 +47,10 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     public Orchestrator(string name, OrchestratorOptions options, IServiceProvider? services)
         : this(name, () => options, services) => _setting = Make(options);
 
+    /// <summary>If the container has one, it may change the options after they were checked: so a test runs an
+    /// application's own registration on another etcd.</summary>
+    public delegate void TestHook(Orchestrator orchestrator, OrchestratorOptions options, Instruments instruments);
+
     public string Name { get; }
 
     public ILeadership Leadership => _board;
@@ -209,6 +213,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     private OrchestratorSetting Make(OrchestratorOptions options)
     {
         OrchestratorOptionsValidator.Require(Name, options, _services);
+        _services?.GetService<TestHook>()?.Invoke(this, options, _instruments);
         JobDefaults.Apply(options, Name, () => Setting);
         TimeProvider time = _services?.GetService<TimeProvider>() ?? TimeProvider.System;
         int seed = _services?.GetService<Random>()?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue);

@@ -1,0 +1,76 @@
+using System.Diagnostics.Metrics;
+using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Jobs;
+using Akka.Actor;
+
+namespace ActorOrchestrator.Testing.Hosting;
+
+/// <summary>One orchestrator of a <see cref="TestHost"/>, seen from the inside.</summary>
+internal sealed class HostedOrchestrator : IDisposable
+{
+    private readonly Orchestrator _orchestrator;
+    private readonly MeterListener _listener = new();
+    private long _instances;
+
+    public HostedOrchestrator(Orchestrator orchestrator, Instruments instruments)
+    {
+        _orchestrator = orchestrator;
+        _listener.SetMeasurementEventCallback<long>((_, change, _, _) => Interlocked.Add(ref _instances, change));
+        _listener.EnableMeasurementEvents(instruments.JobsRunning);
+    }
+
+    public string Name => _orchestrator.Name;
+
+    public OrchestratorSetting Setting => _orchestrator.Setting;
+
+    /// <summary>Of jobs and leader's actors. One counts until its code has ended and its services are disposed of.
+    /// </summary>
+    public long Instances => Interlocked.Read(ref _instances);
+
+    /// <summary>Completes when the host of jobs has handled all that it has got so far. If the session was over before,
+    /// no instance starts afterwards.</summary>
+    public Task FlushAsync()
+    {
+        if (!Setting.Options.HasJobs)
+        {
+            return Task.CompletedTask;
+        }
+
+        var flushed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        new ActorSelection(_orchestrator.Ref, "jobs-*").Tell(new JobHost.Continuation(() => flushed.TrySetResult()));
+        return Task.WhenAny(flushed.Task, flushed.Task.WaitAsync(_orchestrator.Ended));
+    }
+
+    /// <summary>Whether it is a member, and can be given jobs.</summary>
+    public async Task<bool> HasJoinedAsync(IEtcdClient etcd)
+    {
+        // In an upgrade, a member offers nothing until the older ones have left.
+        EtcdKey key = Setting.Options is { Jobs.Count: > 0, SchemaVersion: 1 }
+            ? new JobKeys(Setting.Reserved.Root).Offers.At(Setting.MemberId).Key
+            : Setting.MemberKey;
+        return (await etcd.Kv.GetAsync(KeyRange.Single(key.Bytes)).ConfigureAwait(false)).Kvs.Count > 0;
+    }
+
+    /// <summary>Has it hand over, as its host would. A drain that follows finds nothing to do, so the host's own cannot
+    /// be cut off, which would set the exit code of the process.</summary>
+    public async Task DrainAsync()
+    {
+        if (!_orchestrator.Ended.IsCancellationRequested)
+        {
+            await _orchestrator.AskAsync<IDrainReply>(
+                new OrchestratorProtocol.Drain(), Timeout.InfiniteTimeSpan, CancellationToken.None)
+                .ConfigureAwait(false);
+        }
+    }
+
+    public override string ToString() => $"{Name} {(Setting.Board.IsLeader ? "leads" : "does not lead")}, "
+        + $"instances: {Instances}"
+        + (_orchestrator.Failure is var (code, reason) ? $", has failed: {code} {reason}" : "")
+        + string.Concat(Setting.Jobs.Troubles.Select(trouble => $", {trouble.Code} {trouble.Reason}"));
+
+    public void Dispose() => _listener.Dispose();
+}

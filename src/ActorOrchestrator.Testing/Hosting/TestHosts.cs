@@ -1,0 +1,334 @@
+using System.Runtime.CompilerServices;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Leasing;
+using ActorOrchestrator.Testing.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorOrchestrator.Testing;
+
+/// <summary>Several hosts of an application in one test: real actor systems, in real time, on one etcd in memory.
+/// </summary>
+/// <remarks>
+/// <para>The application's own code registers its services. Whichever etcd it chooses, its orchestrators use the one in
+/// memory, and so does an <see cref="IEtcdClient"/> of its container; an embedded etcd is not started. A host's name is
+/// its member id.</para>
+/// <para>A fault does not wait for a lease to expire. The victim's sessions end locally, its jobs and leader's actors
+/// end, and only then do its leases go: the order of a real fault, without the seconds.</para>
+/// <para>Start, stop and faults are awaited one after the other. Each wait ends after <see cref="Timeout"/> with a
+/// <see cref="TimeoutException"/> that has the state and the last warnings of each host.</para>
+/// </remarks>
+/// <example><code>
+/// await using var hosts = new TestHosts(services => services.AddShop());
+/// await hosts.StartAsync("a", "b");
+/// await hosts["a"].Services.GetRequiredService&lt;IJobs&lt;Tenant&gt;&gt;().PutAsync("ann", new Tenant("Ann"));
+/// await hosts.KillAsync(await hosts.WhereIsAsync("ann"));
+/// TestHost next = await hosts.WhereIsAsync("ann");
+/// </code></example>
+public sealed class TestHosts : IAsyncDisposable
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
+
+    private readonly Func<Action<IServiceCollection>, IServiceProvider> _build;
+    private readonly MemoryEtcd _etcd = new();
+    private ImmutableList<TestHost> _hosts = [];
+
+    /// <summary>Prepares generic hosts, without configuration files or a console. None runs yet.</summary>
+    /// <param name="configure">The application's registration; called for each host that starts.</param>
+    public TestHosts(Action<IServiceCollection> configure)
+        : this(GenericHost(configure))
+    {
+    }
+
+    private TestHosts(Func<Action<IServiceCollection>, IServiceProvider> build)
+    {
+        _build = build;
+        Etcd = MemoryEtcd.ClientOf(_etcd.OpenTransport());
+    }
+
+    /// <summary>How long each wait may take.</summary>
+    /// <value>The default is 30 seconds.</value>
+    public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>A client for the test itself, which no fault affects.</summary>
+    public IEtcdClient Etcd { get; }
+
+    /// <summary>The hosts that run, also those that are cut off, in the order of their starts.</summary>
+    public IReadOnlyList<TestHost> Running => [.. _hosts.Where(host => host.IsRunning)];
+
+    private IEnumerable<TestHost> Connected => Running.Where(host => !host.Link.IsCut);
+
+    /// <summary>The running host of this name.</summary>
+    /// <exception cref="KeyNotFoundException">There is none.</exception>
+    public TestHost this[string name] => Find(name) ?? throw new KeyNotFoundException(
+        $"No host {name} runs. These do: [{string.Join(", ", Running)}].");
+
+    /// <summary>Prepares hosts that the test builds, such as those of an ASP.NET Core application. None runs yet.
+    /// </summary>
+    /// <param name="build">Builds one host, and returns its services. It calls the action that it gets after the
+    /// application's own registration. It may start the host, but must not dispose of it.</param>
+    /// <example><code>
+    /// await using TestHosts hosts = TestHosts.Of(prepare => new WebApplicationFactory&lt;Program&gt;()
+    ///     .WithWebHostBuilder(web => web.ConfigureServices(prepare)).Services);
+    /// </code></example>
+    public static TestHosts Of(Func<Action<IServiceCollection>, IServiceProvider> build)
+    {
+        ArgumentNullException.ThrowIfNull(build);
+        return new TestHosts(build);
+    }
+
+    /// <summary>Starts hosts, one after the other, and waits until each is a member.</summary>
+    /// <param name="names">Letters, digits and hyphens. That of a host that was stopped or killed may be used again.
+    /// </param>
+    /// <exception cref="ArgumentException">There is no name, or one is not usable or taken.</exception>
+    public async Task StartAsync(params string[] names)
+    {
+        ArgumentNullException.ThrowIfNull(names);
+        if (names.Length == 0)
+        {
+            throw new ArgumentException("Name the hosts: StartAsync(\"a\", \"b\").", nameof(names));
+        }
+
+        foreach (string name in names)
+        {
+            if (name is not { Length: > 0 and <= 128 } || !name.All(one => char.IsAsciiLetterOrDigit(one) || one is '-')
+                || Find(name) is not null)
+            {
+                throw new ArgumentException(
+                    $"A host cannot be called \"{name}\". Allowed: up to 128 letters, digits and hyphens, and not the "
+                    + "name of a host that runs.",
+                    nameof(names));
+            }
+
+            var host = new TestHost(name, _etcd.OpenTransport());
+            _hosts = _hosts.Add(host);
+            await WaitAsync(host.StartAsync(_build), $"{name} starts").ConfigureAwait(false);
+            await UntilJoinedAsync(host).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Stops a host in order, as SIGTERM does: its jobs are asked to stop, can save, and are handed over.
+    /// Its other services stop after that.</summary>
+    public Task StopAsync(TestHost host) => EndAsync(Own(host));
+
+    /// <summary>Ends a host as SIGKILL does: no actor gets <see cref="StopJob"/>, and nothing is saved any more.
+    /// </summary>
+    /// <remarks>Code in this process cannot be killed. So <see cref="IJob.Lost"/> fires, actors get their
+    /// <c>PostStop</c>, and the host's services are stopped and disposed of, all without etcd.</remarks>
+    public async Task KillAsync(TestHost host)
+    {
+        await CutOffAsync(host).ConfigureAwait(false);
+        await EndAsync(host).ConfigureAwait(false);
+    }
+
+    /// <summary>Cuts a host off from etcd until <see cref="HealAsync"/>, for longer than its session lasts. When this
+    /// returns, its jobs have ended, and others can take them and the leadership.</summary>
+    public async Task CutOffAsync(TestHost host)
+    {
+        long[] leases = Own(host).EndSessions();
+        string ended = $"the jobs of {host} end; each must return when IJob.Lost fires";
+        foreach (HostedOrchestrator orchestrator in host.Orchestrators)
+        {
+            await WaitAsync(orchestrator.FlushAsync(), ended).ConfigureAwait(false);
+            await UntilAsync(() => orchestrator.Instances == 0, ended).ConfigureAwait(false);
+        }
+
+        foreach (long lease in leases)
+        {
+            await RevokeAsync(lease).ConfigureAwait(false);
+            host.Link.Forget(lease);
+        }
+    }
+
+    /// <summary>Connects a host again, and waits until it is a member with a new session.</summary>
+    public Task HealAsync(TestHost host)
+    {
+        Own(host).Link.Heal();
+        return UntilJoinedAsync(host);
+    }
+
+    /// <summary>Ends the session of a host, and waits until it has a new one. Its jobs are lost, and start again with
+    /// larger tokens, there or elsewhere.</summary>
+    public async Task ExpireSessionAsync(TestHost host)
+    {
+        await CutOffAsync(host).ConfigureAwait(false);
+        await HealAsync(host).ConfigureAwait(false);
+    }
+
+    /// <summary>Waits until a host runs a job, and returns that host.</summary>
+    /// <remarks>Two seconds after the members have changed, jobs may move for balance.
+    /// <see cref="IJobs{TValue}.MoveAsync"/> keeps one in its place.</remarks>
+    /// <param name="id">As it was put.</param>
+    /// <param name="kind">As in <c>AddJobs</c>; null if only one kind has a job of this id.</param>
+    /// <exception cref="InvalidOperationException">Several kinds have it.</exception>
+    public async Task<TestHost> WhereIsAsync(string id, string? kind = null)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(id);
+        JobStatus? job = null;
+        TestHost? found = null;
+        await PollAsync(
+            async () =>
+            {
+                job = await ReadAsync(id, kind).ConfigureAwait(false);
+                found = job is { State: JobState.Running, Member: { } member } ? Find(member) : null;
+                return found is { Link.IsCut: false };
+            },
+            () => $"a host runs the job {id}. " + (job is null
+                ? "There is no such job"
+                : $"It is {job.State}: {job.LastError ?? job.Reason}")).ConfigureAwait(false);
+        return found!;
+    }
+
+    /// <summary>Waits until a host leads, and returns it.</summary>
+    /// <param name="orchestrator">Its name; null for the first one of each host.</param>
+    public async Task<TestHost> LeaderAsync(string? orchestrator = null)
+    {
+        TestHost? leader = null;
+        await UntilAsync(() => (leader = Connected.FirstOrDefault(Leads)) is not null, "a host leads")
+            .ConfigureAwait(false);
+        return leader!;
+
+        bool Leads(TestHost host) => host.Orchestrators
+            .Find(one => one.Name.Equals(orchestrator ?? one.Name, StringComparison.Ordinal))
+            is { Setting.Board.IsLeader: true };
+    }
+
+    /// <summary>Waits until something holds.</summary>
+    /// <param name="holds">Asked every few milliseconds.</param>
+    /// <param name="what">For the message; the condition's own code by default.</param>
+    public Task UntilAsync(Func<Task<bool>> holds, [CallerArgumentExpression(nameof(holds))] string what = "")
+    {
+        ArgumentNullException.ThrowIfNull(holds);
+        return PollAsync(holds, () => what);
+    }
+
+    /// <inheritdoc cref="UntilAsync(Func{Task{bool}}, string)"/>
+    public Task UntilAsync(Func<bool> holds, [CallerArgumentExpression(nameof(holds))] string what = "")
+    {
+        ArgumentNullException.ThrowIfNull(holds);
+        return PollAsync(() => Task.FromResult(holds()), () => what);
+    }
+
+    /// <summary>Stops all hosts in order, and then etcd.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        try
+        {
+            await Task.WhenAll(_hosts.Select(EndAsync)).ConfigureAwait(false);
+        }
+        finally
+        {
+            await Etcd.DisposeAsync().ConfigureAwait(false);
+            await _etcd.DisposeAsync().ConfigureAwait(false);
+        }
+    }
+
+    private static Func<Action<IServiceCollection>, IServiceProvider> GenericHost(Action<IServiceCollection> configure)
+    {
+        ArgumentNullException.ThrowIfNull(configure);
+        return prepare =>
+        {
+            HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(settings: null);
+            configure(builder.Services);
+            prepare(builder.Services);
+            return builder.Build().Services;
+        };
+    }
+
+    private TestHost? Find(string name) =>
+        _hosts.Find(host => host.IsRunning && host.Name.Equals(name, StringComparison.Ordinal));
+
+    private TestHost Own(TestHost host) => _hosts.Contains(host) && host.IsRunning
+        ? host
+        : throw new ArgumentException($"{host} is none of the hosts that run.", nameof(host));
+
+    private async Task EndAsync(TestHost host)
+    {
+        try
+        {
+            await WaitAsync(host.StopAsync(), $"{host} stops").ConfigureAwait(false);
+        }
+        finally
+        {
+            ImmutableInterlocked.Update(ref _hosts, all => all.Remove(host));
+        }
+    }
+
+    private async Task UntilJoinedAsync(TestHost host)
+    {
+        foreach (HostedOrchestrator orchestrator in host.Orchestrators)
+        {
+            await UntilAsync(() => orchestrator.HasJoinedAsync(Etcd), $"{host} is a member of {orchestrator.Name}")
+                .ConfigureAwait(false);
+        }
+    }
+
+    private async Task RevokeAsync(long lease)
+    {
+        try
+        {
+            await Etcd.Lease.RevokeAsync(lease).ConfigureAwait(false);
+        }
+        catch (EtcdException gone) when (gone.IsLeaseGone())
+        {
+            // The host had given it back.
+        }
+    }
+
+    private async Task<JobStatus?> ReadAsync(string id, string? kind)
+    {
+        var kinds =
+            from host in Running
+            from orchestrator in host.Orchestrators
+            from one in orchestrator.Setting.Options.Jobs
+            where one.Name.Equals(kind ?? one.Name, StringComparison.Ordinal)
+            select (Root: orchestrator.Setting.Root.Text, orchestrator.Setting.Options.ReservedPath, one.Name);
+        List<JobStatus> found = [];
+        foreach ((string root, string reserved, string name) in kinds.Distinct())
+        {
+            if (await new JobClient(Etcd, KeyPrefix.Of(root), reserved).GetStatusAsync(name, id).ConfigureAwait(false)
+                is { } job)
+            {
+                found.Add(job);
+            }
+        }
+
+        return found.Count <= 1 ? found.FirstOrDefault() : throw new InvalidOperationException(
+            $"Several kinds have a job {id}. Name one: WhereIsAsync(\"{id}\", \"{found[0].Kind}\").");
+    }
+
+    private async Task PollAsync(Func<Task<bool>> holds, Func<string> what)
+    {
+        long began = MemoryEtcd.Clock.GetTimestamp();
+        while (true)
+        {
+            Task<bool> asked = holds();
+            await WaitAsync(asked, what()).ConfigureAwait(false);
+            if (await asked.ConfigureAwait(false))
+            {
+                return;
+            }
+
+            if (MemoryEtcd.Clock.GetElapsedTime(began) > Timeout)
+            {
+                throw Late(what());
+            }
+
+            await Task.Delay(PollInterval, MemoryEtcd.Clock).ConfigureAwait(false);
+        }
+    }
+
+    private async Task WaitAsync(Task task, string what)
+    {
+        await task.WaitAsync(Timeout, MemoryEtcd.Clock).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!task.IsCompleted)
+        {
+            throw Late(what);
+        }
+
+        await task.ConfigureAwait(false);
+    }
+
+    private TimeoutException Late(string what) =>
+        new($"Not within {Timeout}: {what}.{string.Concat(_hosts.Select(host => $"\n  {host.Describe()}"))}");
+}

@@ -1,0 +1,164 @@
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Running.Actors;
+using ActorOrchestrator.Testing.Hosting;
+using Akka.Actor;
+using Akka.Event;
+
+namespace ActorOrchestrator.Testing;
+
+/// <summary>Makes jobs for actors that need no checkpoint.</summary>
+public static class TestJob
+{
+    /// <summary>For an actor that asks for an <see cref="IJob{TValue}"/>.</summary>
+    /// <param name="value">What was put for the job.</param>
+    /// <param name="services">What else its constructor asks for.</param>
+    public static TestJob<TValue, object> Of<TValue>(TValue value, IServiceProvider? services = null) =>
+        new(value) { Services = services ?? ActorProducer.NoServices };
+
+    /// <summary>For a leader's actor, which asks for an <see cref="IJob"/>.</summary>
+    /// <param name="services">What else its constructor asks for.</param>
+    public static TestJob<string, object> OfLeader(IServiceProvider? services = null) => Of("", services);
+}
+
+/// <summary>A job without an orchestrator, for the test of one actor or method. Thread-safe.</summary>
+/// <remarks>Values and checkpoints are encoded and decoded as for etcd, so a type that does not survive that shows
+/// here. A save is refused as by a real job: if it is too large, and after the job was lost.</remarks>
+/// <typeparam name="TValue">What is put for the job.</typeparam>
+/// <typeparam name="TCheckpoint">Its progress.</typeparam>
+/// <example><code>
+/// var job = new TestJob&lt;Tenant, long&gt;(new Tenant("Ann"), checkpoint: 41);
+/// job.Start&lt;TenantActor&gt;(Sys).Tell(new Order());
+/// await ExpectMsgAsync(42L);
+/// Assert.Equal&lt;long&gt;([42], job.Saves);
+/// </code></example>
+public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
+{
+    private readonly ICodec<TValue> _values;
+    private readonly ICodec<TCheckpoint> _checkpoints;
+    private readonly RecordedJob _recorded;
+    private volatile TypedJob<TValue, TCheckpoint> _typed;
+    private volatile IActorRef? _actor;
+
+    /// <param name="value">What was put for it.</param>
+    /// <param name="checkpoint">What an earlier instance has saved.</param>
+    /// <param name="values">Encodes the value; null for JSON.</param>
+    /// <param name="checkpoints">Encodes a checkpoint; null for JSON.</param>
+    public TestJob(
+        TValue value, TCheckpoint? checkpoint = default, ICodec<TValue>? values = null,
+        ICodec<TCheckpoint>? checkpoints = null)
+    {
+        ArgumentNullException.ThrowIfNull(value);
+        (_values, _checkpoints) = (values ?? Codec.Json<TValue>(), checkpoints ?? Codec.Json<TCheckpoint>());
+        _recorded = new RecordedJob(
+            this, _values.Encode(value), checkpoint is null ? null : _checkpoints.Encode(checkpoint));
+        _typed = new TypedJob<TValue, TCheckpoint>(_recorded, _values, _checkpoints);
+    }
+
+    /// <inheritdoc/>
+    /// <value>The default is <c>test</c>.</value>
+    public string Id { get; init; } = "test";
+
+    /// <inheritdoc/>
+    /// <value>The default is <c>test-host</c>.</value>
+    public string MemberId { get; init; } = "test-host";
+
+    /// <inheritdoc/>
+    /// <value>The default is 1.</value>
+    public long Token { get; init; } = 1;
+
+    /// <summary>What the actor's constructor gets besides the job.</summary>
+    /// <value>The default has no services.</value>
+    public IServiceProvider Services { get; init; } = ActorProducer.NoServices;
+
+    /// <inheritdoc/>
+    /// <value>The default is the machine's.</value>
+    public TimeProvider Time { get; init; } = MemoryEtcd.Clock;
+
+    /// <inheritdoc/>
+    public bool IsHeld => _recorded.IsHeld;
+
+    /// <inheritdoc/>
+    public CancellationToken Stopping => _recorded.Stopping;
+
+    /// <inheritdoc/>
+    public CancellationToken Lost => _recorded.Lost;
+
+    /// <inheritdoc/>
+    public TValue Value => _typed.Value;
+
+    /// <inheritdoc/>
+    public TCheckpoint? Checkpoint => _typed.Checkpoint;
+
+    /// <summary>The last 10,000 saves that were accepted, oldest first, as a next instance would read them.</summary>
+    public IReadOnlyList<TCheckpoint> Saves => [.. _recorded.Saves.Select(bytes => _checkpoints.Read(bytes.Span))];
+
+    /// <inheritdoc/>
+    public Task SaveAsync(TCheckpoint checkpoint) => _typed.SaveAsync(checkpoint);
+
+    /// <summary>Starts the job's actor, with the job and <see cref="Services"/> for its constructor.</summary>
+    /// <remarks>If it throws while it handles a message, it is restarted at once from the last save. When it has
+    /// stopped, the job is lost.</remarks>
+    /// <param name="system">Such as the <c>Sys</c> of a TestKit.</param>
+    /// <exception cref="InvalidOperationException">The job has had an actor already.</exception>
+    public IActorRef Start<TActor>(ActorSystem system)
+        where TActor : ActorBase
+    {
+        ArgumentNullException.ThrowIfNull(system);
+        if (_actor is not null)
+        {
+            throw new InvalidOperationException(
+                "This job has had an actor. For the next owner, type new TestJob<…>(job.Value, job.Saves[^1]).");
+        }
+
+        IActorRef actor = system.ActorOf(ActorProducer.PropsOf(typeof(TActor), Services, () =>
+        {
+            _typed = new TypedJob<TValue, TCheckpoint>(_recorded, _values, _checkpoints);
+            return this;
+        }));
+        _actor = actor;
+        _ = SuperviseAsync(system, actor);
+        return actor;
+    }
+
+    /// <summary>Asks the job to end, as before a hand-over: <see cref="Stopping"/> fires, and the actor gets
+    /// <see cref="StopJob"/>, or is stopped if it does not handle that. Saves are still accepted.</summary>
+    public void AskToStop()
+    {
+        _recorded.AskToStop();
+        _actor?.Tell(new StopJob(), ActorRefs.NoSender);
+    }
+
+    /// <summary>Takes the job away, as the end of a session does: <see cref="Lost"/> fires, saves are refused, and the
+    /// actor is stopped without a <see cref="StopJob"/>.</summary>
+    public void Lose()
+    {
+        _recorded.Lose();
+        (_actor as IInternalActorRef)?.Stop();
+    }
+
+    /// <summary>Changes <see cref="Value"/> and sends the actor <see cref="JobChanged"/>, as a put does if
+    /// <see cref="JobOptions.RestartOnChange"/> is off.</summary>
+    public void Change(TValue value)
+    {
+        ArgumentNullException.ThrowIfNull(value);
+        _recorded.Value = _values.Encode(value);
+        _actor?.Tell(new JobChanged(), ActorRefs.NoSender);
+    }
+
+    private async Task SuperviseAsync(ActorSystem system, IActorRef actor)
+    {
+        var listener = new ActorReply(actor, message =>
+        {
+            if (message is UnhandledMessage { Message: StopJob } unhandled && unhandled.Recipient.Equals(actor))
+            {
+                actor.Tell(PoisonPill.Instance, ActorRefs.NoSender);
+            }
+        });
+        system.EventStream.Subscribe<UnhandledMessage>(listener);
+        await actor.WatchAsync(CancellationToken.None).ConfigureAwait(false);
+        system.EventStream.Unsubscribe(listener);
+        _recorded.Lose();
+    }
+}
