@@ -1,30 +1,88 @@
 namespace ActorOrchestrator.Packages.Tests;
 
 /// <summary>
-/// Goal: <c>dotnet new actororchestrator</c> makes a service that runs, and whose tests pass, under any name.
+/// Goal: each template makes a service that runs, and whose tests pass, under any name.
 /// Method: generated from the package with a private list of templates; the name is no name of a namespace.
 /// </summary>
 [Collection(PackedFeedTests.Name)]
 public sealed class TemplateTests(PackedFeed feed)
 {
-    [Fact]
-    public void A_new_service_passes_its_tests_and_runs()
-    {
-        UserShell terminal = feed.Open("new");
-        string folder = Path.Combine(feed.Users, "new", "My-Shop");
-        string package = Path.Combine(feed.Packages, $"ActorOrchestrator.Templates.{feed.Version}.nupkg");
-        string[] hive = ["--debug:custom-hive", Path.Combine(feed.Users, "hive")];
-        terminal.Run("dotnet", ["new", "install", package, .. hive]);
-        terminal.Run("dotnet", ["new", "actororchestrator", "--name", "My-Shop", .. hive]);
-        string[] sources = [.. Directory.GetFiles(folder, "*.*", SearchOption.AllDirectories).Select(File.ReadAllText)];
+    private const string Listening = "Now listening on: ";
 
-        UserShell service = feed.Open("new/My-Shop");
-        string tests = service.Run("dotnet", "test");
-        string output = service.RunUntil(
-            "shard 5 → ", _ => { }, Path.Combine(folder, "My-Shop", "bin", "Debug", "net10.0", "My-Shop"));
+    [Fact]
+    public void A_new_service_has_at_most_50_lines_passes_its_tests_and_runs()
+    {
+        (UserShell terminal, string folder) = Generate("actororchestrator");
+        string[] code =
+        [
+            .. Directory.GetFiles(Path.Combine(folder, "My-Shop"), "*.cs").SelectMany(File.ReadAllLines)
+                .Where(line => line.Trim() is not ("" or ['/', '/', ..])),
+        ];
+
+        string tests = terminal.Run("dotnet", "test");
+        string order = "";
+        terminal.RunUntil(
+            Listening, line => order = Order(line.Split(Listening)[1]), ProgramIn(folder),
+            "--urls", "http://127.0.0.1:0");
+
+        Assert.InRange(code.Length, 1, 50);
+        Assert.All(code, line => Assert.InRange(line.Length, 1, 120));
+        Assert.Matches("Passed: +2,", tests);
+        Assert.Equal("1", order);
+
+        // The guide's test with Akka.Hosting.TestKit is about this service.
+        string kit = Directory.CreateDirectory(Path.Combine(folder, "HostingKit")).FullName;
+        foreach (string file in Directory.GetFiles(
+            Checkout.PathOf("tests/ActorOrchestrator.Packages.Tests/content/HostingKit")))
+        {
+            File.Copy(file, Path.Combine(kit, Path.GetFileName(file)));
+        }
+
+        Assert.Matches("Total: 1, Errors: 0, Failed: 0", terminal.Run("dotnet", "run", "--project", kit));
+    }
+
+    [Fact]
+    public void A_new_service_with_a_reactor_passes_its_tests_and_runs()
+    {
+        (UserShell terminal, string folder) = Generate("actororchestrator-reactor");
+
+        string tests = terminal.Run("dotnet", "test");
+        string output = terminal.RunUntil("shard 5 → ", _ => { }, ProgramIn(folder));
 
         Assert.Matches("Passed: +2,", tests);
         Assert.Contains("shard 5 → ", output, StringComparison.Ordinal);
-        Assert.All(sources, source => Assert.DoesNotMatch("Shard[-_]Service", source));
+    }
+
+    private static string ProgramIn(string folder) =>
+        Path.Combine(folder, "My-Shop", "bin", "Debug", "net10.0", "My-Shop");
+
+    // The leader's actor answers when it has put the tenants.
+    private static string Order(string address)
+    {
+        using var http = new HttpClient { BaseAddress = new Uri(address) };
+        Send(HttpMethod.Get, "/leader");
+        return Send(HttpMethod.Post, "/tenants/t200/orders");
+
+        string Send(HttpMethod method, string path)
+        {
+            using var request = new HttpRequestMessage(method, path);
+            using HttpResponseMessage response = http.Send(request).EnsureSuccessStatusCode();
+            using var reader = new StreamReader(response.Content.ReadAsStream());
+            return reader.ReadToEnd();
+        }
+    }
+
+    private (UserShell Terminal, string Folder) Generate(string template)
+    {
+        UserShell terminal = feed.Open(template);
+        string folder = Path.Combine(feed.Users, template, "My-Shop");
+        string package = Path.Combine(feed.Packages, $"ActorOrchestrator.Templates.{feed.Version}.nupkg");
+        string[] hive = ["--debug:custom-hive", Path.Combine(feed.Users, template, "hive")];
+        terminal.Run("dotnet", ["new", "install", package, .. hive]);
+        terminal.Run("dotnet", ["new", template, "--name", "My-Shop", .. hive]);
+        Assert.All(
+            Directory.GetFiles(folder, "*.*", SearchOption.AllDirectories).Select(File.ReadAllText),
+            source => Assert.DoesNotMatch("(Shard|Tenant)[-_]Service", source));
+        return (feed.Open($"{template}/My-Shop"), folder);
     }
 }
