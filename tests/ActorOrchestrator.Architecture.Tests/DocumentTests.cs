@@ -38,6 +38,12 @@ public sealed class DocumentTests
             .. Repository.Sources("samples", "tests/Cron.Tests").Select(source => string.Join('\n', source.Lines)),
         ];
 
+        // A sample cannot use Akka's TestKit, so the guide to it is cut from tests.
+        ImmutableArray<SourceFile> tests = Repository.Sources(
+            "src/ActorOrchestrator.Templates/content", "tests/ActorOrchestrator.Packages.Tests/content",
+            "tests/ActorOrchestrator.Testing.Tests/Hosting");
+        samples = [.. samples, .. tests.Select(source => string.Join('\n', source.Lines))];
+
         Assert.Contains(Documents, document =>
             Repository.Read(document).Contains("```csharp", StringComparison.Ordinal));
         Verdict.Holds(
