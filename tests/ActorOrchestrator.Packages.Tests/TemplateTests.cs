@@ -12,7 +12,7 @@ public sealed class TemplateTests(PackedFeed feed)
     [Fact]
     public void A_new_service_has_at_most_50_lines_passes_its_tests_and_runs()
     {
-        (UserShell terminal, string folder) = Generate("actororchestrator");
+        (UserShell terminal, string folder) = Generate("actororchestrator-jobs");
         string[] code =
         [
             .. Directory.GetFiles(Path.Combine(folder, "My-Shop"), "*.cs").SelectMany(File.ReadAllLines)
@@ -44,7 +44,7 @@ public sealed class TemplateTests(PackedFeed feed)
     [Fact]
     public void A_new_service_with_a_reactor_passes_its_tests_and_runs()
     {
-        (UserShell terminal, string folder) = Generate("actororchestrator-reactor");
+        (UserShell terminal, string folder) = Generate("actororchestrator");
 
         string tests = terminal.Run("dotnet", "test");
         string output = terminal.RunUntil("shard 5 → ", _ => { }, ProgramIn(folder));
