@@ -1,0 +1,80 @@
+using Akka.Actor;
+using Akka.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace ActorOrchestrator.Tests.Jobs.Faults;
+
+/// <summary>The program that <see cref="JobFaultTests"/> starts: it runs jobs and a leader's actor, and sends numbered
+/// messages to all of them.</summary>
+internal sealed class WitnessedService(Witness witness, IJobs<string> jobs, IRequiredActor<WitnessedActor> leader)
+    : BackgroundService
+{
+    public const string Leader = "leader";
+
+    public static readonly TimeSpan Ttl = TimeSpan.FromSeconds(3);
+    public static readonly ImmutableArray<string> Jobs = ["j1", "j2", "j3", "j4", "j5", "j6"];
+    public static readonly ImmutableArray<string> Receivers = [.. Jobs, Leader];
+
+    // A message is held for half of it: long enough for an orderly move, and too short for a failover.
+    private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan SendInterval = TimeSpan.FromMilliseconds(250);
+
+    public static async Task RunAsync(string etcd, string folder, string process, string member)
+    {
+        using var witness = new Witness(folder, process);
+        await using ITimer heartbeat = RealTime.Clock.CreateTimer(
+            _ => witness.Write(Act.Heartbeat), null, TimeSpan.Zero, History.HeartbeatInterval);
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Logging.AddSimpleConsole(console => (console.SingleLine, console.TimestampFormat) = (true, "mm:ss.f "));
+
+        // Added first and so stopped last: messages are also sent during the drain.
+        builder.Services.AddSingleton(witness).AddHostedService<WitnessedService>().AddActorOrchestrator("app", o =>
+        {
+            o.UseEtcd(etcd).AddJobs<WitnessedJob, string, long>("steps").AddLeaderActor<WitnessedActor>(Leader)
+                .AddMessage<Numbered>();
+            (o.MemberId, o.SessionTtl, o.LeaseMargin, o.AskTimeout) = (member, Ttl, Ttl / 3, AskTimeout);
+            o.RestartInterval = TimeSpan.FromSeconds(1);
+        });
+        await builder.Build().RunAsync();
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        IActorRef proxy = await leader.GetAsync(stoppingToken);
+        using var timer = new PeriodicTimer(SendInterval, RealTime.Clock);
+        List<Task> sends = [];
+        for (long number = 1; await timer.WaitForNextTickAsync(stoppingToken); number++)
+        {
+            // No send waits for the one before, or their order would prove nothing.
+            var message = new Numbered(witness.Process, number);
+            sends.Add(NoteAsync(Leader, number, Act.Answered, proxy.Ask<Numbered>(message, AskTimeout * 2)));
+            sends.AddRange(Jobs.Select(job => message.Number % 2 == 0
+                ? NoteAsync(job, message.Number, Act.Answered, jobs.AskAsync<Numbered>(job, message))
+                : NoteAsync(job, message.Number, Act.Taken, jobs.SendAsync(job, message))));
+
+            // An exception of another type ends the process, which fails the test.
+            sends.RemoveAll(send => send.IsCompletedSuccessfully);
+            await Task.WhenAll(sends.Where(send => send.IsCompleted));
+        }
+    }
+
+    private async Task NoteAsync(string job, long number, Act outcome, Task sent)
+    {
+        try
+        {
+            await sent;
+        }
+        catch (JobException failure)
+        {
+            outcome = failure.IsOutcomeUnknown ? Act.Unknown : Act.NotDelivered;
+        }
+        catch (AskTimeoutException) when (job is Leader)
+        {
+            outcome = Act.Unknown;
+        }
+
+        witness.Write(outcome, job, number);
+    }
+}
