@@ -18,6 +18,8 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
     public static readonly Need Etcd =
         new("NeedsEtcd", "etcd", ["etcd-server", "etcd-client"], HasEtcd) { ChosenBy = IfSet("AO_ETCD") };
 
+    public static readonly Need EtcdWhenSlow = Etcd with { Property = "NeedsEtcdWhenSlow", IsSlow = true };
+
     public static readonly Need MariaDb =
         new("NeedsMariaDb", "MariaDB", ["mariadb-server"], () => Exists("mariadbd") || Exists("/usr/sbin/mariadbd"));
 
@@ -49,7 +51,7 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
     /// conda-forge has them.</summary>
     public static readonly ImmutableArray<Need> All =
     [
-        Etcd, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni,
+        Etcd, EtcdWhenSlow, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni,
         .. OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture is Architecture.X64
             ? [KubeApiServer, .. MySqlReleases]
             : Array.Empty<Need>(),

@@ -29,7 +29,7 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
     public bool Includes(TestProject project, IReadOnlySet<string> tiers) => this switch
     {
         { IsSlow: true } => project.IsSlow || tiers.Contains("Slow"),
-        { IsUnit: true } => !project.IsSlow && (project.Needs.IsEmpty || tiers.Contains("Unit")),
+        { IsUnit: true } => !project.IsSlow && (!project.NeedsServer || tiers.Contains("Unit")),
         _ => !project.IsSlow || Filter is not null,
     };
 
@@ -45,7 +45,7 @@ internal sealed record Selection(bool IsUnit = false, bool IsSlow = false, strin
     {
         string? tier = this switch
         {
-            { IsUnit: true } => project.Needs.IsEmpty ? "Tier!=Slow&Tier!=Full" : "Tier=Unit",
+            { IsUnit: true } => project.NeedsServer ? "Tier=Unit" : "Tier!=Slow&Tier!=Full",
             { IsSlow: true } => project.IsSlow ? null : "Tier=Slow",
             _ => Filter is null ? "Tier!=Slow" : null,
         };

@@ -15,6 +15,9 @@ internal sealed record TestProject(
 {
     public string Assembly => Path.Combine("tests", Name, "bin", "Debug", "net10.0", $"{Name}.dll");
 
+    /// <summary>Whether its classes without a tier do.</summary>
+    public bool NeedsServer => Needs.Any(need => !need.IsSlow);
+
     public static ImmutableArray<TestProject> FindAll() =>
     [
         .. from folder in Directory.GetDirectories("tests", "*.Tests").Order(StringComparer.Ordinal)

@@ -55,6 +55,11 @@ public sealed class PlanTests
     }
 
     [Fact]
+    public void A_program_that_only_slow_tests_need_takes_no_test_out_of_unit() => Assert.Equal(
+        "Pure: Tier!=Slow&Tier!=Full, Mixed: Tier!=Slow&Tier!=Full, Server: Tier!=Slow&Tier!=Full",
+        Jobs(PlanOf(Need.EtcdWhenSlow, "--unit")));
+
+    [Fact]
     [Trait(Tier.Name, Tier.Unit)]
     [Trait("Other", Tier.Slow)]
     public void Tiers_are_read_from_the_assembly() =>

@@ -129,11 +129,11 @@ internal sealed class Fleet(ServerProcess etcd, string folder) : IAsyncDisposabl
                 link.Cut();
                 break;
             case 1:
-                link.Up.Pause();
+                // Its requests take effect, and it does not learn of it.
                 link.Down.Pause();
                 break;
             default:
-                // Its requests take effect, and it does not learn of it.
+                link.Up.Pause();
                 link.Down.Pause();
                 break;
         }

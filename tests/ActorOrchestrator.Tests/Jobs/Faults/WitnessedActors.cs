@@ -10,6 +10,9 @@ internal class WitnessedActor : ReceiveActor
 {
     private static readonly TimeSpan StepTime = TimeSpan.FromMilliseconds(150);
 
+    // Work does not end at the moment it is cancelled. The lease's margin is there to cover that.
+    private static readonly TimeSpan CancelTime = TimeSpan.FromMilliseconds(250);
+
     private readonly IJob _job;
     private readonly Witness _witness;
     private readonly long _instance;
@@ -62,6 +65,11 @@ internal class WitnessedActor : ReceiveActor
     private async Task StepAsync()
     {
         await Task.Delay(StepTime, _job.Time, _job.Lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!_job.IsHeld)
+        {
+            await Task.Delay(CancelTime, _job.Time).ConfigureAwait(false);
+        }
+
         Step++;
         Write(Act.Wrote);
     }
