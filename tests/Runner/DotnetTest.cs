@@ -66,7 +66,8 @@ internal sealed class DotnetTest(string folder)
     private static string[] HangDetection()
     {
         bool isLong = Environment.GetEnvironmentVariable("AO_LONG") is "1"
-            || Environment.GetEnvironmentVariable("AO_SEEDS") is { Length: > 0 };
+            || Environment.GetEnvironmentVariable("AO_SEEDS") is { Length: > 0 }
+            || Environment.GetEnvironmentVariable("AO_FAULTS") is { Length: > 0 };
         return isLong
             ? []
             :
