@@ -20,7 +20,8 @@ internal sealed class Setup
     /// <returns>Whether the run may continue.</returns>
     public bool Install(IEnumerable<Need> needs)
     {
-        Need[] missing = [.. needs.DistinctBy(need => need.Name, StringComparer.Ordinal).Where(need => !need.IsInstalled())];
+        Need[] missing =
+            [.. needs.DistinctBy(need => need.Name, StringComparer.Ordinal).Where(need => !need.IsInstalled())];
         List<(string What, string[] Command)> steps = [];
         string[] packages =
             [.. missing.Where(need => need.ChosenBy is null).SelectMany(need => need.DebianPackages)];

@@ -54,7 +54,8 @@ internal sealed class Fleet(ServerProcess etcd, string folder) : IAsyncDisposabl
                 break;
             case FaultKind.ShortFreeze:
                 // From a pause that the session outlives to one that ends between its local deadline and its expiry.
-                await FreezeAsync(victim, () => RealTime.DelayAsync(WitnessedService.Ttl * (1 + fault.Variant % 4) / 6));
+                TimeSpan pause = WitnessedService.Ttl * (1 + (fault.Variant % 4)) / 6;
+                await FreezeAsync(victim, () => RealTime.DelayAsync(pause));
                 break;
             case FaultKind.CutLink:
                 await CutAsync(victim, fault.Variant);

@@ -18,7 +18,7 @@ public sealed class JobFaultTests(ITestOutputHelper output)
         : Enum.GetValues<FaultKind>().Length;
 
     [UnixFact]
-    public Task Jobs_and_messages_keep_their_laws_and_run_again_after_each_fault() => Seeds.ForEachAsync(1, async seed =>
+    public Task Jobs_keep_their_laws_and_run_again_after_each_fault() => Seeds.ForEachAsync(1, async seed =>
     {
         string folder = Directory.CreateTempSubdirectory("ao-witness-").FullName;
         output.WriteLine($"The witness is in {folder}.");
@@ -27,8 +27,12 @@ public sealed class JobFaultTests(ITestOutputHelper output)
         var history = new History(new WitnessReader(folder).Read(), WitnessedService.Ttl);
         output.WriteLine($"Lines: {Counts(history.Entries.Select(entry => entry.Act))}");
         output.WriteLine($"Refused writes: {history.RefusedWrites().Count()}. Overlaps: {history.Overlaps().Count()}.");
-        string[] broken = [.. Laws.BrokenBy(history).Select(one => $"{one.Law}: {one.Line}")];
-        Assert.True(broken is [], $"{broken.Length} lines break a law:\n{string.Join('\n', broken.Take(30))}");
+        string[] broken =
+        [
+            .. Laws.BrokenBy(history).GroupBy(one => one.Law, one => one.Line, StringComparer.Ordinal)
+                .Select(law => $"{law.Key} is broken by {law.Count()} lines:\n{string.Join('\n', law.Take(5))}"),
+        ];
+        Assert.True(broken is [], string.Join('\n', broken));
         Directory.Delete(folder, recursive: true);
     });
 

@@ -87,7 +87,8 @@ public sealed class LawTests
     public void A_job_runs_only_if_it_does_a_step_while_it_is_held() => Assert.Equal(
         ["job"],
         Laws.NotRunning(
-            [B(1, Act.Started), Lost(A(2, Act.Wrote, 1)), B(3, Act.Wrote, 1) with { Job = "other" }], ["job", "other"]));
+            [B(1, Act.Started), Lost(A(2, Act.Wrote, 1)), B(3, Act.Wrote, 1) with { Job = "other" }],
+            ["job", "other"]));
 
     private static string[] Broken(params Entry[] entries) =>
         [.. Laws.BrokenBy(new History(entries, Ttl)).Select(broken => broken.Law)];

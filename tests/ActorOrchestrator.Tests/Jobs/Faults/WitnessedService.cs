@@ -49,7 +49,8 @@ internal sealed class WitnessedService(Witness witness, IJobs<string> jobs, IReq
         {
             // No send waits for the one before, or their order would prove nothing.
             var message = new Numbered(witness.Process, number);
-            sends.Add(NoteAsync(Leader, number, Act.Answered, proxy.Ask<Numbered>(message, AskTimeout * 2)));
+            Task asked = proxy.Ask<Numbered>(message, AskTimeout * 2, CancellationToken.None);
+            sends.Add(NoteAsync(Leader, number, Act.Answered, asked));
             sends.AddRange(Jobs.Select(job => message.Number % 2 == 0
                 ? NoteAsync(job, message.Number, Act.Answered, jobs.AskAsync<Numbered>(job, message))
                 : NoteAsync(job, message.Number, Act.Taken, jobs.SendAsync(job, message))));
