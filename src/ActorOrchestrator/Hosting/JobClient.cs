@@ -97,15 +97,7 @@ public sealed class JobClient
 
         JobSpec Pin(JobSpec spec)
         {
-            string[] able =
-            [
-                .. from one in offers
-                   let offer = (one.Value.Read(_keys.Offers.Form) as Lookup<Offer>.Found)?.Value
-                   let ofKind = offer?.Kinds.GetValueOrDefault(kind)
-                   where ofKind?.Capacity >= spec.Weight && !offer.Draining
-                       && (spec.Needs ?? []).All(ofKind.Labels.Contains)
-                   select one.Key,
-            ];
+            string[] able = [.. AbleToRun(kind, spec, offers)];
             return member is null || able.Contains(member, StringComparer.Ordinal)
                 ? spec with { Pin = member }
                 : throw new JobException(
@@ -114,6 +106,17 @@ public sealed class JobClient
                     + $"{(able.Length == 0 ? "none" : ListText.Of(able))}.");
         }
     }
+
+    /// <summary>Reads the member ids that <see cref="MoveAsync"/> accepts for a job now; none if there is no such job.
+    /// </summary>
+    /// <param name="kind">Of the job.</param>
+    /// <param name="id">The job.</param>
+    /// <param name="cancel">Cancels the read.</param>
+    public Task<ImmutableArray<string>> ListMembersAsync(string kind, string id, CancellationToken cancel = default) =>
+        Guarded<ImmutableArray<string>>(mayWrite: false, async () =>
+            (await ReadAsync(JobKeys.PathOf(kind, id), cancel).ConfigureAwait(false)).Spec is { } spec
+                ? [.. AbleToRun(kind, spec, await ReadAsync(_keys.Offers, null, cancel).ConfigureAwait(false))]
+                : []);
 
     /// <summary>Adds a job, or gives it another value. One that has finished runs again then.</summary>
     internal Task PutAsync(string kind, string id, JobSpec wanted, CancellationToken cancel) => UpdateAsync(
@@ -185,6 +188,13 @@ public sealed class JobClient
             throw new JobException("AO-JOB-0305", failure.Message, mayWrite, failure);
         }
     }
+
+    private IEnumerable<string> AbleToRun(string kind, JobSpec spec, Dictionary<string, KeyState> offers) =>
+        from one in offers.OrderBy(one => one.Key, StringComparer.Ordinal)
+        let offer = (one.Value.Read(_keys.Offers.Form) as Lookup<Offer>.Found)?.Value
+        let ofKind = offer?.Kinds.GetValueOrDefault(kind)
+        where ofKind?.Capacity >= spec.Weight && !offer.Draining && (spec.Needs ?? []).All(ofKind.Labels.Contains)
+        select one.Key;
 
     private Task ChangeAsync(string kind, string id, Func<JobSpec, JobSpec> change, CancellationToken cancel) =>
         UpdateAsync(
