@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.Etcd;
@@ -71,6 +72,27 @@ public sealed partial class Snapshot
         return new Snapshot(Prefix, revision, keys, reserved, ChangeSet.None, [], Members, Quarantine);
     }
 
+    /// <summary>All keys at one revision, but those of jobs: no snapshot shows them, and their checkpoints and mail
+    /// can be far larger than all the rest.</summary>
+    private static async IAsyncEnumerable<RangePage> PagesAsync(
+        IEtcdClient etcd, KeyPrefix prefix, ReservedKeys own, [EnumeratorCancellation] CancellationToken stop)
+    {
+        var jobs = KeyRange.Prefix(own.Root + "jobs/");
+        KeyRange[] ranges = own.Root.StartsWith(prefix.Text, StringComparison.Ordinal)
+            ? [KeyRange.Between(prefix.Range.Key, jobs.Key), KeyRange.Between(jobs.End, prefix.Range.End)]
+            : [prefix.Range];
+        long revision = 0;
+        foreach (KeyRange range in ranges)
+        {
+            await foreach (RangePage page in
+                etcd.Kv.RangePagesAsync(range, new() { Revision = revision }, stop).ConfigureAwait(false))
+            {
+                revision = page.Revision;
+                yield return page;
+            }
+        }
+    }
+
     private static async Task<Snapshot> ReadOnceAsync(
         IEtcdClient etcd, KeyPrefix prefix, ReservedKeys own, ICodec<MemberInfo> codec, Snapshot? earlier,
         CancellationToken stop)
@@ -80,7 +102,7 @@ public sealed partial class Snapshot
         var membersAt = KeyPrefix.Own(own.Members);
         KeyMap reserved = KeyMap.Empty;
         long revision = 0;
-        await foreach (RangePage page in etcd.Kv.RangePagesAsync(prefix.Range, null, stop).ConfigureAwait(false))
+        await foreach (RangePage page in PagesAsync(etcd, prefix, own, stop).ConfigureAwait(false))
         {
             revision = page.Revision;
             foreach (KeyState state in page.Kvs.Select(KeyState.Of))
