@@ -49,7 +49,7 @@ internal static class ClusterRoutes
             subject.Migration is null ? null : new MigrationCounts(
                 migration?.Sources.Length ?? 0, migration?.Picture.View.Workers.Length ?? 0,
                 migration?.Tasks.Length ?? 0, migration?.Locks.Length ?? 0),
-            subject.FeedCluster is null ? null : look.Feeds.Value.Length);
+            subject.FeedCluster is null ? null : look.Feeds.Value.Length, look.Jobs.Value.Jobs.Length);
     }
 
     private static async Task<NodeAnswer> CommandAsync(

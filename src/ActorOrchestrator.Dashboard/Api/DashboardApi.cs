@@ -3,6 +3,7 @@ using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.Dashboard.Api.Describing;
 using ActorOrchestrator.Dashboard.Api.Member;
 using ActorOrchestrator.Dashboard.Reading;
+using ActorOrchestrator.Dashboard.Views;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -36,6 +37,7 @@ internal static class DashboardApi
         {
             ClusterRoutes.Map(api.MapGroup("").WithTags("Cluster"), options);
             KeyRoutes.Map(api.MapGroup("/keys").WithTags("Keys"));
+            JobRoutes.Map(api.MapGroup("/jobs").WithTags("Jobs"));
             MigrationRoutes.Map(api.MapGroup("").WithTags("Migration"));
             MigrationCommandRoutes.Map(api.MapGroup("").WithTags("Migration"));
             FeedRoutes.Map(api.MapGroup("/changefeeds").WithTags("Changefeeds"));
@@ -100,6 +102,12 @@ internal static class DashboardApi
         catch (FeedException refused)
         {
             return Answers.Problem(refused.Code, refused.Message);
+        }
+        catch (JobException refused)
+        {
+            return Answers.Problem(refused.Code, refused.Reason(), refused.InnerException is EtcdException
+                ? StatusCodes.Status503ServiceUnavailable
+                : StatusCodes.Status409Conflict);
         }
         catch (EtcdException failed)
         {

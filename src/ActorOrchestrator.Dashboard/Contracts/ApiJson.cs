@@ -21,7 +21,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
         typeof(WordConverter<SourceState>), typeof(WordConverter<Stage>), typeof(WordConverter<WorkerStage>),
         typeof(WordConverter<TaskState>), typeof(WordConverter<TaskMode>), typeof(WordConverter<ShardMode>),
         typeof(WordConverter<OperationState>), typeof(WordConverter<StepState>), typeof(WordConverter<CellMark>),
-        typeof(WordConverter<StoreRole>), typeof(WordConverter<FeedState>),
+        typeof(WordConverter<StoreRole>), typeof(WordConverter<FeedState>), typeof(WordConverter<JobState>),
     ])]
 [JsonSerializable(typeof(NodeStatus))]
 [JsonSerializable(typeof(NodeLeader))]
@@ -46,6 +46,8 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 [JsonSerializable(typeof(ImmutableArray<JournalEntry>))]
 [JsonSerializable(typeof(ImmutableArray<LockInfo>))]
 [JsonSerializable(typeof(ImmutableArray<ChangefeedInfo>))]
+[JsonSerializable(typeof(JobList))]
+[JsonSerializable(typeof(JobDetail))]
 [JsonSerializable(typeof(StoreInfo))]
 [JsonSerializable(typeof(KeyList))]
 [JsonSerializable(typeof(KeyHistory))]

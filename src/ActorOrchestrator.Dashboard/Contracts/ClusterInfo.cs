@@ -16,7 +16,8 @@ internal sealed record ClusterInfo(
     ImmutableArray<ClusterMember> Members,
     [Description("Current problems, most severe first.")] ImmutableArray<Concern> Concerns,
     [Description("Null if no migration cluster is shown.")] MigrationCounts? Migration,
-    [Description("The number of changefeeds; null if none are shown.")] int? Changefeeds);
+    [Description("The number of changefeeds; null if none are shown.")] int? Changefeeds,
+    [Description("The number of jobs.")] int Jobs);
 
 /// <summary>How much a migration cluster has.</summary>
 internal sealed record MigrationCounts(int Sources, int Workers, int Tasks, int Locks);
@@ -105,6 +106,7 @@ internal enum Area
     Task,
     Lock,
     Changefeed,
+    Job,
 }
 
 /// <summary>A point of the charts. A figure is null if it is not known.</summary>

@@ -14,6 +14,7 @@ internal sealed class ClusterReader(
 {
     private readonly MemberReader _members = new(subject, client, time);
     private readonly StoreReader _store = new(subject.Etcd, time);
+    private readonly JobReader _jobs = new(subject, time);
 
     /// <returns>The look, and the members' new events.</returns>
     public async Task<(Look Look, ImmutableArray<NodeEvent> Events)> ReadAsync(Look before, CancellationToken stop)
@@ -40,6 +41,8 @@ internal sealed class ClusterReader(
         Part<ImmutableArray<ChangefeedInfo>> feeds = subject.FeedCluster is not { } cluster ? before.Feeds
             : found.Failure is not null ? before.Feeds with { Failure = found.Failure }
             : await TryAsync(before.Feeds, bound => FeedsAsync(cluster, bound), stop);
+        Part<JobsLook> jobs = found.Failure is not null ? before.Jobs with { Failure = found.Failure }
+            : await TryAsync(before.Jobs, bound => _jobs.ReadAsync(revision, bound), stop);
         TimeSpan rest = found.Failure is null ? Limits.RestPerRead * time.GetElapsedTime(began) : interval;
 
         (ImmutableArray<ClusterMember> told, ImmutableArray<NodeEvent> events) = await asked;
@@ -51,6 +54,7 @@ internal sealed class ClusterReader(
             Store = etcd,
             Migration = migration,
             Feeds = feeds,
+            Jobs = jobs,
             Pause = rest > interval ? rest : interval,
         };
         return (look, events);
@@ -82,6 +86,10 @@ internal sealed class ClusterReader(
         catch (EtcdException failed)
         {
             return before with { Failure = new Failure(failed.Code, $"etcd cannot be read: {failed.Message}") };
+        }
+        catch (JobException failed)
+        {
+            return before with { Failure = new Failure(failed.Code, $"The jobs cannot be read: {failed.Reason()}") };
         }
         catch (Exception failed) when (!stop.IsCancellationRequested)
         {

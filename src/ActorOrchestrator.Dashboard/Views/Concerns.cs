@@ -10,14 +10,14 @@ internal static class Concerns
     public static ImmutableArray<Concern> Of(Look look) =>
     [
         .. OfStore(look).Concat(OfElection(look)).Concat(look.Members.Value.SelectMany(OfMember))
-            .Concat(OfMigration(look)).Concat(OfFeeds(look))
+            .Concat(OfMigration(look)).Concat(OfFeeds(look)).Concat(look.Jobs.Value.Concerns)
             .OrderBy(concern => concern.Severity).Take(Limits.Concerns),
     ];
 
     private static IEnumerable<Concern> OfStore(Look look) =>
     [
-        .. from failure in new[] { look.Members.Failure, look.Migration.Failure, look.Feeds.Failure }.OfType<Failure>()
-               .DistinctBy(failure => failure.Code, StringComparer.Ordinal)
+        .. from failure in new[] { look.Members.Failure, look.Migration.Failure, look.Feeds.Failure, look.Jobs.Failure }
+               .OfType<Failure>().DistinctBy(failure => failure.Code, StringComparer.Ordinal)
            select new Concern(Severity.Error, Area.Store, "etcd", failure.Text) { Code = failure.Code },
         .. from endpoint in look.Store.Value.Endpoints
            where endpoint.Failure is not null && look.Members.Failure is null

@@ -39,6 +39,20 @@ internal static class KeyValues
             isBinary, IsCut: length < value.Length, IsMasked: masked is not null);
     }
 
+    /// <summary>The value or the checkpoint of a job; null if there is none.</summary>
+    public static JobText? OfJob(string? text)
+    {
+        if (text is null)
+        {
+            return null;
+        }
+
+        byte[]? masked = Masked(Encoding.UTF8.GetBytes(text), SecretWords);
+        string whole = masked is null ? text : Encoding.UTF8.GetString(masked);
+        int length = Math.Min(whole.Length, Limits.ValueShownBytes);
+        return new JobText(whole[..length], IsCut: length < whole.Length, IsMasked: masked is not null);
+    }
+
     /// <summary>Replaces all texts below properties with such names; every other byte stays.</summary>
     /// <returns>Null if there is nothing to replace.</returns>
     private static byte[]? Masked(ReadOnlySpan<byte> json, ImmutableArray<string> words)

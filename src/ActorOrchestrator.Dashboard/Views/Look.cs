@@ -19,6 +19,8 @@ internal sealed record Look(DateTimeOffset At)
 
     public Part<ImmutableArray<ChangefeedInfo>> Feeds { get; init; } = new([]);
 
+    public Part<JobsLook> Jobs { get; init; } = new(JobsLook.None);
+
     /// <summary>How long to wait before the next look.</summary>
     public TimeSpan Pause { get; init; }
 

@@ -36,12 +36,12 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
             [.. document["paths"]!.AsObject().Where(path => path.Value!["get"] is not null)
                 .Select(path => (path.Key, path.Value!["get"]!))];
 
-        Assert.Equal(25, reads.Length);
+        Assert.Equal(27, reads.Length);
         foreach ((string path, JsonNode get) in reads)
         {
             string filled =
                 path.Replace("{source}", "east").Replace("{task}", "orders").Replace("{code}", "AO-API-9501");
-            JsonNode answer = await cluster.App.GetAsync($"/ao{filled}?key=/shop/settings");
+            JsonNode answer = await cluster.App.GetAsync($"/ao{filled}?key=/shop/settings&kind=tenants&id=acme");
             Assert.Empty(
                 Faults(answer, get["responses"]!["200"]!["content"]!["application/json"]!["schema"]!, document, path));
         }

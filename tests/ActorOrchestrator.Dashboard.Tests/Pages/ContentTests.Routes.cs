@@ -13,7 +13,9 @@ public sealed partial class ContentTests
             ["code"] = "AO-API-9501",
             ["endpoint"] = cluster.Store.Address,
             ["feed"] = "audit",
+            ["id"] = "acme",
             ["key"] = "/shop/settings",
+            ["kind"] = "tenants",
             ["lock"] = SeededCluster.OrdersLock,
             ["member"] = "n2",
             ["operation"] = "none",
@@ -25,7 +27,7 @@ public sealed partial class ContentTests
         };
         await using Tab tab = await browser.OpenAsync(cluster.App, "api");
         ILocator routes = tab.Page.Locator("details.route");
-        await Assertions.Expect(routes).ToHaveCountAsync(46);
+        await Assertions.Expect(routes).ToHaveCountAsync(49);
 
         List<string> refused = [];
         foreach (ILocator route in await routes.AllAsync())

@@ -126,7 +126,7 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
 
         foreach (string page in (string[])
             ["oOverview", "rActor trees", "kKeys", "tTasks", "lSchema locks", "cChangefeeds", "dStore", "jJournal",
-                "aAPI", "eElection", "sSources"])
+                "aAPI", "eElection", "bJobs", "sSources"])
         {
             await tab.PressAsync("g", page[..1]);
             await Expect(tab.Page.Locator("h1:focus")).ToHaveTextAsync(page[1..]);

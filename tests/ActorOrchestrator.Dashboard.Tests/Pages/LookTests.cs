@@ -20,6 +20,7 @@ public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
     [InlineData("overview", "", "Its reactors wait for")]
     [InlineData("election", "", "resigned")]
     [InlineData("trees", "", "Why no tick?")]
+    [InlineData("jobs", "?job=tenants/acme", "Nothing was saved.")]
     [InlineData("keys", "?prefix=/shop/&key=/shop/settings", "Changes since")]
     [InlineData("sources", "?source=east", "serves it")]
     [InlineData("tasks", "", "waiting for lock")]

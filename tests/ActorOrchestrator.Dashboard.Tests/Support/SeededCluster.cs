@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Dashboard.Tests.Support;
 /// <summary>
 /// A real cluster in this process. n1, n2 and n3 merge the tables of three sources, and n2 leads, since n1 has
 /// resigned. The task orders waits for west to reach a schema change; in the task customers, north contradicts east.
-/// A capture runs the feed audit; the feed search waits for a sink that no capture has.
+/// A capture runs the feed audit; the feed search waits for a sink that no capture has. One job is paused.
 /// </summary>
 public class SeededCluster : IAsyncLifetime
 {
@@ -51,6 +51,7 @@ public class SeededCluster : IAsyncLifetime
         await App.PostAsync("leader/resign");
         await StartFeedsAsync();
         await StartTasksAsync();
+        await Store.Etcd.Kv.PutAsync("/dm/default/__ao__/jobs/plan/spec/tenants/acme", "{\"paused\":true}\n{}");
         await Store.Etcd.Kv.PutAsync("/shop/settings", """{"currency":"EUR","shards":3,"open":true}""");
         await Store.Etcd.Kv.PutAsync("/shop/settings", """{"currency":"EUR","shards":4,"open":true}""");
         await Store.Etcd.Kv.PutAsync("/shop/stock/tea", "12");

@@ -131,7 +131,7 @@ export interface ClusterMember {
 
 export type Severity = 'error' | 'warning'
 
-export type Area = 'store' | 'election' | 'member' | 'source' | 'task' | 'lock' | 'changefeed'
+export type Area = 'store' | 'election' | 'member' | 'source' | 'task' | 'lock' | 'changefeed' | 'job'
 
 export interface Concern {
   severity: Severity
@@ -163,6 +163,7 @@ export interface ClusterInfo {
   concerns: Concern[]
   migration: MigrationCounts | null
   changefeeds: number | null
+  jobs: number
 }
 
 export interface Sample {
@@ -223,6 +224,50 @@ export interface KeyHistory {
   revisions: KeyRevision[]
   older: number | null
   isCompacted: boolean
+}
+
+export type JobState = 'waiting' | 'running' | 'retrying' | 'stopping' | 'stuck' | 'paused' | 'finished'
+
+export interface JobInfo {
+  kind: string
+  id: string
+  state: JobState
+  member: string | null
+  since: string | null
+  token: number
+  reason: string
+  restarts: number
+  lastError: string | null
+  failedAt: string | null
+  nextTry: string | null
+  pinnedTo: string | null
+  weight: number
+}
+
+export interface JobCount {
+  name: string
+  jobs: number
+}
+
+export interface JobList {
+  jobs: JobInfo[]
+  matches: number
+  states: JobCount[]
+  kinds: JobCount[]
+  members: JobCount[]
+}
+
+export interface JobText {
+  text: string
+  isCut: boolean
+  isMasked: boolean
+}
+
+export interface JobDetail {
+  job: JobInfo
+  value: JobText | null
+  checkpoint: JobText | null
+  members: string[]
 }
 
 export type SourceState = 'disabled' | 'unbound' | 'bound' | 'served'

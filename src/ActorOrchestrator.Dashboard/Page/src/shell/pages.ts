@@ -3,6 +3,7 @@ import type { Area, ClusterInfo } from '../api/types'
 import { Api } from '../pages/Api'
 import { Changefeeds } from '../pages/Changefeeds'
 import { Election } from '../pages/Election'
+import { Jobs } from '../pages/Jobs'
 import { Journal } from '../pages/Journal'
 import { Keys } from '../pages/Keys'
 import { Locks } from '../pages/Locks'
@@ -30,6 +31,7 @@ export const pages: Page[] = [
   { name: 'overview', title: 'Overview', key: 'o', view: Overview },
   { name: 'election', title: 'Election', key: 'e', view: Election, area: 'election' },
   { name: 'trees', title: 'Actor trees', key: 'r', view: Trees, area: 'member' },
+  { name: 'jobs', title: 'Jobs', key: 'b', view: Jobs, area: 'job', applies: (info) => info.jobs > 0 },
   { name: 'keys', title: 'Keys', key: 'k', view: Keys },
   { name: 'sources', title: 'Sources', key: 's', view: Sources, area: 'source', applies: migrates },
   { name: 'tasks', title: 'Tasks', key: 't', view: Tasks, area: 'task', applies: migrates },

@@ -1,0 +1,73 @@
+using ActorOrchestrator.Dashboard.Views;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace ActorOrchestrator.Dashboard.Api;
+
+/// <summary>The jobs. One is named in the query, since an id such as <c>..</c> does not survive in a path.</summary>
+internal static class JobRoutes
+{
+    private const int MaxListed = 200;
+
+    public static void Map(RouteGroupBuilder jobs)
+    {
+        jobs.MapGet("", ListAsync).WithSummary("The first 200 jobs that match, and the counts of all.");
+        jobs.MapGet("/status", ShowAsync).WithSummary("One job with its value and checkpoint.");
+        jobs.MapPost("/{order}", CommandAsync).WithSummary("Pauses, resumes, moves or unpins a job.");
+    }
+
+    private static async Task<JobList> ListAsync(
+        [AsParameters] ClusterCall call, string? kind, Word<JobState>? state, string? member, string? search)
+    {
+        JobsLook all = (await call.LookAsync()).Jobs.Fresh;
+        JobStatus[] found =
+            [.. all.Jobs.Matching(kind, state?.Value, member).Where(job => search is null || job.Mentions(search))];
+        return new JobList(
+            [.. found.Take(MaxListed).Select(JobInfo.Of)], found.Length, all.States, all.Kinds, all.Members);
+    }
+
+    private static async Task<JobDetail> ShowAsync([AsParameters] ClusterCall call, string kind, string id)
+    {
+        JobClient client = (await call.SubjectAsync()).Jobs();
+        JobStatus job = await FindAsync(client, kind, id, call.Aborted());
+        return new JobDetail(
+            JobInfo.Of(job), KeyValues.OfJob(job.Value), KeyValues.OfJob(job.Checkpoint),
+            await client.ListMembersAsync(kind, id, call.Aborted()));
+    }
+
+    private static async Task<NodeAnswer> CommandAsync(
+        [AsParameters] ClusterCall call, Word<JobOrder> order, string kind, string id, string? member, bool? dryRun)
+    {
+        if ((order.Value is JobOrder.Move) != (member is not null))
+        {
+            throw ApiException.Invalid("The order move needs the parameter member, and no other order takes it.");
+        }
+
+        JobClient client = (await call.SubjectAsync()).Jobs();
+        JobStatus job = await FindAsync(client, kind, id, call.Aborted());
+        if (member is not null && await JobChange.RefuseMoveAsync(client, job, member, call.Aborted()) is { } why)
+        {
+            throw new ApiException("AO-JOB-0301", why);
+        }
+
+        var change = new JobChange(job, order.Value, member);
+        if (dryRun is true)
+        {
+            return NodeAnswer.Preview(change.Effect);
+        }
+
+        await change.SendAsync(client, call.Aborted());
+        return new NodeAnswer("done", change.Effect);
+    }
+
+    private static async Task<JobStatus> FindAsync(JobClient client, string kind, string id, CancellationToken stop)
+    {
+        if (kind is "" || id is "")
+        {
+            throw ApiException.Invalid("The parameters kind and id may not be empty.");
+        }
+
+        return await client.GetStatusAsync(kind, id, stop) ?? throw ApiException.Missing("job", $"{kind}/{id}");
+    }
+}

@@ -1,0 +1,58 @@
+using System.ComponentModel;
+
+namespace ActorOrchestrator.Dashboard.Contracts;
+
+/// <summary>Some jobs, and how many there are.</summary>
+internal sealed record JobList(
+    [Description("The first 200 that match; stuck, retrying and waiting ones come first.")]
+    ImmutableArray<JobInfo> Jobs,
+    [Description("How many match.")] int Matches,
+    [Description("All jobs, by state.")] ImmutableArray<JobCount> States,
+    [Description("All jobs, by kind.")] ImmutableArray<JobCount> Kinds,
+    [Description("All jobs that a member holds, by member.")] ImmutableArray<JobCount> Members);
+
+/// <summary>How many jobs have one state, kind or member.</summary>
+internal sealed record JobCount(string Name, int Jobs);
+
+/// <summary>A job without its value and checkpoint.</summary>
+internal sealed record JobInfo(
+    string Kind,
+    string Id,
+    JobState State,
+    [Description("The member that holds it. A dead one does until its session expires.")] string? Member,
+    [Description("Since when that member holds it.")] DateTimeOffset? Since,
+    [Description("That member's fencing token; 0 if none holds it.")] long Token,
+    [Description("Why it is on that member, or what it waits for.")] string Reason,
+    [Description("How often it has failed, on all members.")] long Restarts,
+    string? LastError,
+    DateTimeOffset? FailedAt,
+    [Description("When it starts again; null unless it is retrying.")] DateTimeOffset? NextTry,
+    [Description("The member that it was moved to by hand.")] string? PinnedTo,
+    int Weight)
+{
+    public static JobInfo Of(JobStatus job) => new(
+        job.Kind, job.Id, job.State, job.Member, job.Since, job.Token, job.Reason, job.Restarts, job.LastError,
+        job.FailedAt, job.NextTry, job.PinnedTo, job.Weight);
+}
+
+/// <summary>All of one job.</summary>
+internal sealed record JobDetail(
+    JobInfo Job,
+    [Description("Null if the job's key cannot be read.")] JobText? Value,
+    [Description("Null if nothing was saved.")] JobText? Checkpoint,
+    [Description("The members that it can be moved to.")] ImmutableArray<string> Members);
+
+/// <summary>A value or a checkpoint, read as UTF-8.</summary>
+internal sealed record JobText(
+    string Text,
+    [Description("Whether only its first 65,536 characters are shown.")] bool IsCut,
+    [Description("Whether secrets in it were replaced.")] bool IsMasked);
+
+/// <summary>What a job can be told to do.</summary>
+internal enum JobOrder
+{
+    Pause,
+    Resume,
+    Move,
+    Unpin,
+}

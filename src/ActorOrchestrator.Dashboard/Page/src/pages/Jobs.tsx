@@ -1,0 +1,170 @@
+import { withQuery } from '../api/http'
+import { useLive } from '../api/live'
+import type { JobCount, JobDetail, JobInfo, JobList, JobState, JobText } from '../api/types'
+import { Card, Facts, Loaded } from '../parts/Card'
+import { Command } from '../parts/Command'
+import { indented, number } from '../parts/format'
+import { Mark, type Tone } from '../parts/Mark'
+import { Table } from '../parts/Table'
+import { Age, Ago } from '../parts/Time'
+import { linkWith, parameter } from '../shell/route'
+
+const tones: Record<JobState, Tone> = {
+  waiting: 'warn',
+  running: 'good',
+  retrying: 'warn',
+  stopping: 'idle',
+  stuck: 'bad',
+  paused: 'idle',
+  finished: 'idle',
+}
+
+const nameOf = (job: JobInfo) => `${job.kind}/${job.id}`
+
+const State = ({ job }: { job: JobInfo }) => <Mark tone={tones[job.state]}>{job.state}</Mark>
+
+// The server filters and cuts the list, so that a page costs the same with any number of jobs.
+export function Jobs() {
+  const filter = { kind: parameter('kind'), state: parameter('state'), member: parameter('member') }
+  const list = useLive<JobList>(withQuery('jobs', { ...filter, search: parameter('q') }))
+  const chosen = parameter('job')
+  return (
+    <>
+      {chosen && <Detail key={chosen} name={chosen} />}
+      <Loaded live={list}>
+        {({ jobs, matches, states, kinds, members }) => (
+          <>
+            <Card
+              title="All jobs"
+              actions={
+                Object.values(filter).some(Boolean) && (
+                  <a href={linkWith({ kind: undefined, state: undefined, member: undefined })}>Show all</a>
+                )
+              }
+            >
+              <Counts title="State" by="state" counts={states} />
+              <Counts title="Kind" by="kind" counts={kinds} />
+              <Counts title="Member" by="member" counts={members} />
+            </Card>
+            <Card
+              title={['Jobs', ...Object.values(filter).filter(Boolean)].join(' · ')}
+              note={
+                matches > jobs.length && (
+                  <span class="muted">
+                    The first {jobs.length} of {number(matches)}. Filter to find the others.
+                  </span>
+                )
+              }
+            >
+              <JobTable jobs={jobs} />
+            </Card>
+          </>
+        )}
+      </Loaded>
+    </>
+  )
+}
+
+const Counts = ({ title, by, counts }: { title: string; by: string; counts: JobCount[] }) =>
+  counts.length ? (
+    <p class="counts">
+      <span class="muted">{title}</span>
+      {counts.map(({ name, jobs }) => (
+        <a key={name} href={linkWith({ [by]: name })} aria-current={parameter(by) === name || undefined}>
+          {name}: {number(jobs)}
+        </a>
+      ))}
+    </p>
+  ) : null
+
+const JobTable = ({ jobs }: { jobs: JobInfo[] }) => (
+  <Table
+    label="Jobs"
+    rows={jobs}
+    id={nameOf}
+    empty="No job matches the filter."
+    columns={[
+      { name: 'Job', value: nameOf, cell: (job) => <a href={linkWith({ job: nameOf(job) })}>{nameOf(job)}</a> },
+      { name: 'State', value: (job) => job.state, cell: (job) => <State job={job} /> },
+      {
+        name: 'Member',
+        value: (job) => job.member,
+        cell: (job) => job.member && `${job.member}${job.pinnedTo === job.member ? ' (pinned)' : ''}`,
+      },
+      { name: 'Since', value: (job) => job.since, cell: (job) => job.since && <Ago at={job.since} /> },
+      { name: 'Reason', kind: 'prose', value: (job) => job.reason },
+      { name: 'Restarts', kind: 'figure', value: (job) => job.restarts },
+      { name: 'Last error', kind: 'prose', value: (job) => job.lastError },
+    ]}
+    commands={(job) => <PauseOrResume job={job} />}
+  />
+)
+
+const Order = ({ label, job, member }: { label: string; job: JobInfo; member?: string }) => (
+  <Command
+    label={member ? `${label} to ${member}` : label}
+    of={nameOf(job)}
+    route={withQuery(`jobs/${label.toLowerCase()}`, { kind: job.kind, id: job.id, member })}
+  />
+)
+
+const PauseOrResume = ({ job }: { job: JobInfo }) => (
+  <Order label={['paused', 'finished', 'stopping'].includes(job.state) ? 'Resume' : 'Pause'} job={job} />
+)
+
+function Detail({ name }: { name: string }) {
+  // A kind has no slash; an id may have several.
+  const [kind, ...id] = name.split('/')
+  return (
+    <Loaded live={useLive<JobDetail>(withQuery('jobs/status', { kind, id: id.join('/') }))}>
+      {({ job, value, checkpoint, members }) => (
+        <Card
+          isDetail
+          title={name}
+          note={<State job={job} />}
+          actions={
+            <>
+              <PauseOrResume job={job} />
+              {members
+                .filter((member) => member !== job.member)
+                .map((member) => (
+                  <Order key={member} label="Move" job={job} member={member} />
+                ))}
+              {job.pinnedTo && <Order label="Unpin" job={job} />}
+              <a href={linkWith({ job: undefined })}>Close</a>
+            </>
+          }
+        >
+          {job.lastError && (
+            <p class={job.state === 'retrying' ? 'notice warn' : 'text'}>
+              It failed <Ago at={job.failedAt} />: {job.lastError}
+            </p>
+          )}
+          <Facts
+            of={{
+              Member: job.member ?? 'none',
+              Since: job.since && <Ago at={job.since} />,
+              Reason: job.reason || null,
+              'Pinned to': job.pinnedTo,
+              'Fencing token': job.token || null,
+              Weight: number(job.weight),
+              Restarts: number(job.restarts),
+              'Next try in': job.nextTry && <Age of={job.nextTry} />,
+            }}
+          />
+          <Stored title="Value" of={value} absent="It cannot be read." />
+          <Stored title="Checkpoint" of={checkpoint} absent="Nothing was saved." />
+        </Card>
+      )}
+    </Loaded>
+  )
+}
+
+const Stored = ({ title, of, absent }: { title: string; of: JobText | null; absent: string }) => (
+  <>
+    <h3>{title}</h3>
+    {of ? <pre class="value">{indented(of.text)}</pre> : <p class="muted">{absent}</p>}
+    {of?.isCut && <p class="muted">Only its beginning is shown.</p>}
+    {of?.isMasked && <p class="muted">Secrets are masked.</p>}
+  </>
+)

@@ -1,0 +1,96 @@
+using System.Text.Json;
+
+namespace ActorOrchestrator.Dashboard.Views;
+
+/// <summary>Jobs as the page and <c>ao job</c> show them. Pure.</summary>
+internal static class JobViews
+{
+    /// <summary>Whether it does not do what is wanted of it.</summary>
+    public static bool NeedsAttention(this JobStatus job) =>
+        job.State is JobState.Stuck or JobState.Retrying or JobState.Waiting;
+
+    public static string Name(this JobStatus job) => $"{job.Kind}/{job.Id}";
+
+    /// <summary>Keeps the order otherwise. So a list that is cut still has the jobs that somebody looks for.</summary>
+    public static IEnumerable<JobStatus> WorstFirst(this IEnumerable<JobStatus> jobs) =>
+        jobs.OrderBy(job => job.State switch
+        {
+            JobState.Stuck => 0,
+            JobState.Retrying => 1,
+            JobState.Waiting => 2,
+            _ => 3,
+        });
+
+    /// <summary>Those with this kind, state and member; null stands for any.</summary>
+    public static IEnumerable<JobStatus> Matching(
+        this IEnumerable<JobStatus> jobs, string? kind, JobState? state, string? member) =>
+        jobs.Where(job => (state is null || job.State == state)
+            && (kind is null || kind.Equals(job.Kind, StringComparison.Ordinal))
+            && (member is null || member.Equals(job.Member, StringComparison.Ordinal)));
+
+    /// <summary>Whether a column of the page has this text.</summary>
+    public static bool Mentions(this JobStatus job, string text) =>
+        new[] { job.Name(), Word(job.State), job.Member, job.Reason, job.LastError }
+            .Any(column => column?.Contains(text, StringComparison.OrdinalIgnoreCase) is true);
+
+    public static ImmutableArray<JobCount> CountBy(IEnumerable<JobStatus> jobs, Func<JobStatus, string?> nameOf) =>
+    [
+        .. jobs.Select(nameOf).OfType<string>().CountBy(name => name, StringComparer.Ordinal)
+            .OrderBy(count => count.Key, StringComparer.Ordinal).Select(count => new JobCount(count.Key, count.Value)),
+    ];
+
+    public static ImmutableArray<JobCount> CountByState(IEnumerable<JobStatus> jobs) =>
+    [
+        .. jobs.CountBy(job => job.State).OrderBy(count => count.Key)
+            .Select(count => new JobCount(Word(count.Key), count.Value)),
+    ];
+
+    /// <summary>One for each kind and state, so that a thousand failing jobs do not hide everything else.</summary>
+    public static IEnumerable<Concern> ConcernsOf(IEnumerable<JobStatus> jobs) =>
+        jobs.Where(NeedsAttention).GroupBy(job => (job.Kind, job.State))
+            .Select(same => ConcernOf(same.First(), same.Count()));
+
+    /// <summary>Its message without the code, which is shown apart.</summary>
+    public static string Reason(this JobException failure) =>
+        failure.Message.StartsWith(failure.Code, StringComparison.Ordinal)
+            ? failure.Message[failure.Code.Length..].Trim()
+            : failure.Message;
+
+    private static Concern ConcernOf(JobStatus first, int count)
+    {
+        (Severity severity, string? code, string why) = first.State switch
+        {
+            JobState.Stuck => (Severity.Error, "AO-JOB-0312", $"{first.Reason}. Restart {first.Member}."),
+            JobState.Retrying => (Severity.Warning, "AO-JOB-0311", first.LastError ?? ""),
+            _ => (Severity.Warning, (string?)null, $"{first.Reason}."),
+        };
+        string state = Word(first.State);
+        return count == 1
+            ? new Concern(severity, Area.Job, first.Name(), $"It is {state}: {why}") { Code = code }
+            : new Concern(
+                severity, Area.Job, first.Kind,
+                FormattableString.Invariant($"{count:N0} jobs are {state}, such as {first.Id}: {why}"))
+            {
+                Code = code,
+            };
+    }
+
+    private static string Word(JobState state) => JsonNamingPolicy.CamelCase.ConvertName(state.ToString());
+}
+
+/// <summary>All jobs at one moment, with what every request would otherwise count anew.</summary>
+internal sealed class JobsLook(ImmutableArray<JobStatus> jobs)
+{
+    public static JobsLook None { get; } = new([]);
+
+    /// <summary>The worst first.</summary>
+    public ImmutableArray<JobStatus> Jobs { get; } = [.. jobs.WorstFirst()];
+
+    public ImmutableArray<Concern> Concerns { get; } = [.. JobViews.ConcernsOf(jobs)];
+
+    public ImmutableArray<JobCount> States { get; } = JobViews.CountByState(jobs);
+
+    public ImmutableArray<JobCount> Kinds { get; } = JobViews.CountBy(jobs, job => job.Kind);
+
+    public ImmutableArray<JobCount> Members { get; } = JobViews.CountBy(jobs, job => job.Member);
+}
