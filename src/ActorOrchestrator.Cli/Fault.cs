@@ -1,4 +1,5 @@
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.EtcdServer;
 
 namespace ActorOrchestrator.Cli;
@@ -50,6 +51,8 @@ internal sealed record Fault(string Code, string Message, string Cause, string W
         CliException refused => refused.Fault,
         EtcdException failed => Of(failed),
         ServerException stopped => Of(stopped),
+        JobException { InnerException: EtcdException failed } => Of(failed),
+        JobException refused => new CliException(refused.Code, refused.Reason()).Fault,
         FeedException refused => new CliException(
             refused.Code, refused.Reason, details: refused.Details,
             exit: !refused.Details.IsEmpty ? ExitCodes.Usage

@@ -6,6 +6,7 @@ using ActorOrchestrator.Cli.Commands.Election;
 using ActorOrchestrator.Cli.Commands.Endpoint;
 using ActorOrchestrator.Cli.Commands.Feed;
 using ActorOrchestrator.Cli.Commands.General;
+using ActorOrchestrator.Cli.Commands.Job;
 using ActorOrchestrator.Cli.Commands.Kv;
 using ActorOrchestrator.Cli.Commands.Leader;
 using ActorOrchestrator.Cli.Commands.Lease;
@@ -32,6 +33,7 @@ internal static class CommandTree
             new StatusVerb(),
             new ExplainVerb(),
             new EventsVerb(),
+            JobVerb.Tree(),
             MigrationTree.Create(),
             FeedVerb.Tree(),
             new Command("leader", "The leader of the cluster.")

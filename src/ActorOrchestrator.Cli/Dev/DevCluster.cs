@@ -1,5 +1,4 @@
 using ActorOrchestrator.Cli.Connecting;
-using ActorOrchestrator.DataMigration.Keys;
 
 namespace ActorOrchestrator.Cli.Dev;
 
@@ -9,15 +8,15 @@ internal sealed class DevCluster : IAsyncDisposable
     private const int UsualPort = 2379;
 
     private readonly string _folder;
-    private readonly KeyPrefix _root;
+    private readonly DevSetting _setting;
     private readonly DevEtcd? _etcd;
     private readonly DirectoryInfo? _temporary;
     private int _capacity = 1;
 
     private DevCluster(
-        string folder, EtcdAddress address, KeyPrefix root, DevEtcd? etcd, string data, DirectoryInfo? temporary)
+        string folder, EtcdAddress address, DevSetting setting, DevEtcd? etcd, string data, DirectoryInfo? temporary)
     {
-        (_folder, Address, _root, _etcd, Data, _temporary) = (folder, address, root, etcd, data, temporary);
+        (_folder, Address, _setting, _etcd, Data, _temporary) = (folder, address, setting, etcd, data, temporary);
         DevFolder.WriteEndpoints(folder, address);
         bool isOnPath = Programs.Find("ao", Environment.GetEnvironmentVariable("PATH")) is not null;
         Tool = DevFolder.LinkTool(folder, Environment.ProcessPath!, isOnPath);
@@ -51,11 +50,10 @@ internal sealed class DevCluster : IAsyncDisposable
         DevSetting setting, string folder, TimeProvider time, CancellationToken stop)
     {
         DirectoryInfo? temporary = setting.Data is null ? Directory.CreateTempSubdirectory("ao-dev-") : null;
-        KeyPrefix root = setting.Feeds?.Root ?? DmKeys.Of(setting.Migration.Cluster).Root;
         string all = Path.GetFullPath(setting.Data ?? temporary!.FullName);
         if (setting.Etcd is { } given)
         {
-            return new DevCluster(folder, given, root, etcd: null, all, temporary);
+            return new DevCluster(folder, given, setting, etcd: null, all, temporary);
         }
 
         try
@@ -65,7 +63,7 @@ internal sealed class DevCluster : IAsyncDisposable
             string data = Path.Combine(all, "etcd");
             ImmutableArray<string> program = setting.IsRealEtcd ? DevEtcd.Real : DevEtcd.Embedded;
             DevEtcd etcd = await DevEtcd.StartAsync(program, data, setting.EtcdMembers, port, time, stop);
-            return new DevCluster(folder, etcd.Address, root, etcd, all, temporary);
+            return new DevCluster(folder, etcd.Address, setting, etcd, all, temporary);
         }
         catch
         {
@@ -108,7 +106,7 @@ internal sealed class DevCluster : IAsyncDisposable
         [.. await Task.WhenAll(Nodes.Select(node => node.Process.StopAsync()))];
 
     private NodeProcess StartNode(string name, TimeProvider time) =>
-        NodeProcess.Start(name, Address, _root, Path.Combine(Data, "nodes"), _capacity, time);
+        NodeProcess.Start(name, Address, _setting, Path.Combine(Data, "nodes"), _capacity, time);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

@@ -1,7 +1,6 @@
 using ActorOrchestrator.Cli.Commands;
 using ActorOrchestrator.Cli.Commands.Cluster;
 using ActorOrchestrator.Cli.Nodes;
-using ActorOrchestrator.DataMigration.Keys;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Cli.Dev;
@@ -19,7 +18,7 @@ internal static class DevDashboard
             return null;
         }
 
-        var page = new DashboardSetting(setting.Feeds?.Root ?? DmKeys.Of(setting.Migration.Cluster).Root)
+        var page = new DashboardSetting(setting.Root)
         {
             Listen = setting.DashboardPort is { } port ? new(System.Net.IPAddress.Loopback, port) : null,
             AllowsCommands = setting.AllowsCommands,

@@ -1,5 +1,7 @@
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Keys;
 
 namespace ActorOrchestrator.Cli.Dev;
 
@@ -26,6 +28,20 @@ internal sealed record DevSetting
 
     /// <summary>The cluster of captures that is started instead; null for none.</summary>
     public FeedKeys? Feeds { get; init; }
+
+    /// <summary>Whether the members run <see cref="CounterJobs"/> instead.</summary>
+    public bool HasJobs { get; init; }
+
+    /// <summary>Below which the cluster has its keys.</summary>
+    public KeyPrefix Root => HasJobs ? CounterJobs.Root : Feeds?.Root ?? DmKeys.Of(Migration.Cluster).Root;
+
+    /// <summary>What its members are started with.</summary>
+    public string Work => this switch
+    {
+        { HasJobs: true } => "jobs",
+        { Feeds: not null } => "cdc",
+        _ => "dm",
+    };
 
     /// <summary>Where everything keeps its data; null for a folder that is deleted afterwards.</summary>
     public string? Data { get; init; }

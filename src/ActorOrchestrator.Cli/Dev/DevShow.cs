@@ -58,7 +58,7 @@ internal static class DevShow
                 {
                     await Task.Delay(Limits.LookPause, call.Shell.Time, stop);
                 }
-                else if (!await keys.WaitAsync(view, stop))
+                else if (!await keys.WaitAsync(view.Leader?.Member, view.EtcdMembers, stop))
                 {
                     break;
                 }

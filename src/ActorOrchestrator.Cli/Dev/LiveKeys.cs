@@ -12,10 +12,11 @@ internal sealed class LiveKeys(Shell shell, DevCluster cluster)
     private Task<char>? _next;
 
     /// <summary>Waits for a moment, or until a key is pressed, and does what that means.</summary>
-    /// <param name="view">What the screen shows.</param>
+    /// <param name="victim">The member that k kills; null for none.</param>
+    /// <param name="etcd">The members of etcd, as the screen shows them.</param>
     /// <param name="stop">Ctrl+C.</param>
     /// <returns>Whether the cluster goes on.</returns>
-    public async Task<bool> WaitAsync(ClusterView view, CancellationToken stop)
+    public async Task<bool> WaitAsync(string? victim, ImmutableArray<EtcdMemberView> etcd, CancellationToken stop)
     {
         // A key that was not pressed yet is waited for the next time, too: only one reader may have the keyboard.
         _next ??= shell.ReadKeyAsync(stop);
@@ -30,10 +31,10 @@ internal sealed class LiveKeys(Shell shell, DevCluster cluster)
         _next = null;
         switch (key)
         {
-            case 'k' when view.Leader is { } leader:
-                cluster.Kill(leader.Member);
+            case 'k' when victim is not null:
+                cluster.Kill(victim);
                 return true;
-            case 'e' when view.EtcdMembers.FirstOrDefault(member => member.Role is EtcdRole.Leads) is { } leader:
+            case 'e' when etcd.FirstOrDefault(member => member.Role is EtcdRole.Leads) is { } leader:
                 cluster.KillEtcd(leader.Name);
                 return true;
             case 'r':

@@ -22,11 +22,14 @@ internal sealed class LiveScreen : IDisposable
     }
 
     /// <summary>Draws a cluster, if it looks other than before.</summary>
-    public void Show(ClusterView cluster)
+    public void Show(ClusterView cluster) => Show((screen, height) => ClusterScreen.Draw(cluster, screen, height));
+
+    /// <summary>The same for any picture, which gets the screen and its number of lines.</summary>
+    public void Show(Func<Screen, int, ImmutableArray<string>> draw)
     {
         (int width, int height) = _shell.Size();
         Screen screen = width > 0 ? _shell.Screen with { Width = width } : _shell.Screen;
-        ImmutableArray<string> lines = ClusterScreen.Draw(cluster, screen, height > 0 ? height : Limits.Lines);
+        ImmutableArray<string> lines = draw(screen, height > 0 ? height : Limits.Lines);
         string picture = string.Join("\r\n", lines.Select(line => line + RestOfLine));
         if (!picture.Equals(_shown, StringComparison.Ordinal))
         {

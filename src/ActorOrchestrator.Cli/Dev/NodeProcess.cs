@@ -1,5 +1,3 @@
-using ActorOrchestrator.ChangeCapture.Keys;
-
 namespace ActorOrchestrator.Cli.Dev;
 
 /// <summary>A member as a process of its own, so that it can be killed.</summary>
@@ -10,16 +8,16 @@ internal sealed record NodeProcess(string Name, ChildProcess Process) : IAsyncDi
     /// <summary>Starts <c>ao node</c>.</summary>
     /// <param name="name">Its name.</param>
     /// <param name="etcd">Its store.</param>
-    /// <param name="root">Below which the cluster has its keys.</param>
+    /// <param name="setting">Its root and its work.</param>
     /// <param name="data">Where members keep their files.</param>
     /// <param name="capacity">How many sources it serves.</param>
     /// <param name="time">The clock.</param>
     public static NodeProcess Start(
-        string name, EtcdAddress etcd, KeyPrefix root, string data, int capacity, TimeProvider time) =>
+        string name, EtcdAddress etcd, DevSetting setting, string data, int capacity, TimeProvider time) =>
         new(name, ChildProcess.Start(
             [
-                .. Programs.Ao, "node", "--name", name, "--endpoints", $"{etcd}", "--root", $"{root}", "--data", data,
-                "--capacity", $"{capacity}", "--with", KeyPrefix.Of(FeedKeys.Above).Contains(root) ? "cdc" : "dm",
+                .. Programs.Ao, "node", "--name", name, "--endpoints", $"{etcd}", "--root", $"{setting.Root}",
+                "--data", data, "--capacity", $"{capacity}", "--with", setting.Work,
             ],
             Limits.NodeStop, time));
 

@@ -39,6 +39,9 @@ internal sealed class NodeHost : IAsyncDisposable
     /// <summary>Its orchestrator.</summary>
     public IOrchestrator Own { get; }
 
+    /// <summary>Its container.</summary>
+    public IServiceProvider Services => _app.Services;
+
     /// <summary>Whether its work is handed over when it ends.</summary>
     public HandOver HandOver { get; } = new();
 
@@ -85,18 +88,35 @@ internal sealed class NodeHost : IAsyncDisposable
         services.AddSingleton(provider => connect(provider.GetRequiredService<ILogger<EtcdClient>>()));
         services.AddActorOrchestratorDashboard(o =>
             (o.IsMemberOnly, o.ObeysPrograms, o.AllowCommands) = (!setting.HasDashboard, true, setting.AllowsCommands));
-        _ = setting.Feeds is { } feeds
-            ? services.AddChangeCapture(feeds.Cluster, o => o.AddKafka().Configure(Name))
-            : services.AddActorOrchestrator(setting.Work is NodeWork.Migration ? "migration" : "work", o =>
-                Name(setting.Work is NodeWork.Migration ? AddMigration(o, setting, address) : AddJobs(o, setting)));
+        switch (setting)
+        {
+            case { Feeds: { } feeds }:
+                services.AddChangeCapture(feeds.Cluster, o => o.AddKafka().Configure(Name));
+                break;
+            case { Work: NodeWork.Migration }:
+                services.AddActorOrchestrator("migration", o => Name(AddMigration(o, setting, address)));
+                break;
+            case { Work: NodeWork.Counters }:
+                services.AddActorOrchestrator("demo", o => Name(CounterJobs.AddTo(o)));
+                break;
+            default:
+                services.AddActorOrchestrator("work", o => Name(AddJobs(o, setting)));
+                break;
+        }
+
         services.AddHealthChecks().AddActorOrchestrator();
 
         void Name(OrchestratorOptions o) =>
             (o.Address, o.MemberId, o.AskTimeout) = (address, setting.Name, Limits.NodeAnswer);
     }
 
-    private static KeyPrefix RootOf(NodeSetting setting) => setting.Feeds?.Root
-        ?? (setting.Work is NodeWork.Migration ? DmKeys.Of(setting.Migration.Cluster).Root : WorkKeys.Prefix);
+    private static KeyPrefix RootOf(NodeSetting setting) => setting switch
+    {
+        { Feeds: { } feeds } => feeds.Root,
+        { Work: NodeWork.Migration } => DmKeys.Of(setting.Migration.Cluster).Root,
+        { Work: NodeWork.Counters } => CounterJobs.Root,
+        _ => WorkKeys.Prefix,
+    };
 
     private static OrchestratorOptions AddMigration(OrchestratorOptions o, NodeSetting setting, string address)
     {

@@ -61,4 +61,7 @@ internal enum NodeWork
 
     /// <summary>It shares jobs, as the sample WorkAssignment.</summary>
     Jobs,
+
+    /// <summary>It runs <see cref="CounterJobs"/>.</summary>
+    Counters,
 }

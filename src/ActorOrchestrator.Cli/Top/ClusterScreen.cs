@@ -61,7 +61,8 @@ internal static class ClusterScreen
         return line.Append(line.Length + members.Length + etcd.Length <= width ? members + etcd : members);
     }
 
-    private static Paragraph Etcd(ImmutableArray<EtcdMemberView> members)
+    /// <summary>The members of etcd, in one line.</summary>
+    public static Paragraph Etcd(ImmutableArray<EtcdMemberView> members)
     {
         Paragraph line = new Paragraph().Append("etcd");
         foreach (EtcdMemberView member in members)
@@ -107,11 +108,13 @@ internal static class ClusterScreen
         string look = cluster.Merge.IsDone
             ? $"Merge complete. View it in another terminal:  {cluster.Tool} dm downstream tables orders"
             : $"In another terminal:  {cluster.Tool} dm status";
-        IRenderable[] page = cluster.Dashboard is not { } address ? []
-            : cluster.HasPage ? [new Paragraph().Append("In your browser:  ").Append(address, Drawing.Title)]
-            : [new Text("This build has no web page: install Node.js 20.19 or later, then build again.")];
-        return new Rows((IRenderable[])[keys, .. page, new Text(look)]);
+        return new Rows((IRenderable[])[keys, .. Page(cluster.Dashboard, cluster.HasPage), new Text(look)]);
     }
+
+    /// <summary>Where the web page is; nothing if it is turned off.</summary>
+    public static IRenderable[] Page(string? address, bool hasPage) => address is null ? []
+        : hasPage ? [new Paragraph().Append("In your browser:  ").Append(address, Drawing.Title)]
+        : [new Text("This build has no web page: install Node.js 20.19 or later, then build again.")];
 
     private static string Event(NodeEvent told)
     {

@@ -28,8 +28,9 @@ internal sealed class DevVerb : Verb
     private readonly Option<string?> _databases = Value<string?>(
         "--databases", "Merges two temporary MariaDB servers into a third; by default, files are merged.", "mariadb");
 
-    private readonly Option<string?> _with =
-        Value<string?>("--with", "dm merges tables; cdc shows a changefeed whose capture is killed.", "dm|cdc");
+    private readonly Option<string?> _with = Value<string?>(
+        "--with", "dm merges tables; cdc shows a changefeed whose capture is killed; jobs runs twenty jobs that count.",
+        "dm|cdc|jobs");
 
     private readonly Option<string?> _data =
         Value<string?>("--data", "Folder for all data; by default nothing is kept after the run.", "DIR");
@@ -64,14 +65,18 @@ internal sealed class DevVerb : Verb
         DevSetting setting = Read(call);
         if (call.Settings.DryRun)
         {
-            return call.Print(Report.One(("members", setting.Nodes), ("rows", setting.Rows)));
+            return call.Print(Report.One(
+                ("members", setting.Nodes), setting.HasJobs ? ("jobs", CounterJobs.Count) : ("rows", setting.Rows)));
         }
 
         try
         {
-            return await (setting.Feeds is { } keys
-                ? FeedDemo.RunAsync(call, setting, keys, stop)
-                : RunAsync(call, setting, stop));
+            return await (setting switch
+            {
+                { HasJobs: true } => JobDemo.RunAsync(call, setting, stop),
+                { Feeds: { } keys } => FeedDemo.RunAsync(call, setting, keys, stop),
+                _ => RunAsync(call, setting, stop),
+            });
         }
         catch (EtcdException failed) when (setting.Etcd is { } given)
         {
@@ -160,10 +165,17 @@ internal sealed class DevVerb : Verb
         string? etcd = arguments.GetValue(_etcd);
         try
         {
-            bool isCapture = arguments.GetValue(_with) is not (null or "dm") and var with
-                && (with is "cdc" && arguments.GetValue(_databases) is null
-                    ? true
-                    : throw new FormatException("--with must be dm, or cdc without --databases."));
+            string with = arguments.GetValue(_with) ?? "dm";
+            if (with is not "dm" && (with is not ("cdc" or "jobs") || arguments.GetValue(_databases) is not null))
+            {
+                throw new FormatException("--with must be dm, or cdc or jobs without --databases.");
+            }
+
+            if (with is "jobs")
+            {
+                CounterJobs.RequireOwnRoot(call.Settings);
+            }
+
             return new DevSetting
             {
                 Nodes = nodes is > 0 and <= Limits.DevMembers ? (int)nodes
@@ -178,8 +190,9 @@ internal sealed class DevVerb : Verb
                     ? throw new FormatException(
                         $"{data} contains the sources of an earlier run. Choose another folder, or delete it.")
                     : arguments.GetValue(_data),
-                Migration = isCapture ? new() : MigrationRoot.Required(call.Settings.Root),
-                Feeds = isCapture ? CaptureRoot.Required(call.Settings) : null,
+                Migration = with is "dm" ? MigrationRoot.Required(call.Settings.Root) : new(),
+                Feeds = with is "cdc" ? CaptureRoot.Required(call.Settings) : null,
+                HasJobs = with is "jobs",
                 IsOnce = isOnce,
                 HasDashboard = arguments.GetValue(_dashboard) is not "off",
                 DashboardPort = PortOf(arguments.GetValue(_dashboard)),

@@ -5,6 +5,7 @@ using ActorOrchestrator.Cli.Grammar;
 using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Cli.Nodes.Telemetry;
 using ActorOrchestrator.Cli.Output;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using static ActorOrchestrator.OrchestratorProtocol;
 
@@ -28,7 +29,8 @@ internal sealed class NodeVerb : Verb
         Value<string?>("--data", "The folder for its local files; ./ao-data by default.", "DIR");
 
     private readonly Option<string?> _with = Value<string?>(
-        "--with", "dm moves data; cdc runs feeds; work shares the jobs of the WorkAssignment sample.", "dm|cdc|work");
+        "--with", "dm moves data; cdc runs feeds; jobs runs twenty jobs that count; work shares work by two reactors.",
+        "dm|cdc|jobs|work");
 
     private readonly Option<string?> _pace = Value<string?>(
         "--pace", "Pause between steps of its jobs; 50ms by default.", "TIME");
@@ -68,6 +70,11 @@ internal sealed class NodeVerb : Verb
 
         PrivateFiles.Begin();
         await using NodeHost node = await StartAsync(setting, call, stop);
+        if (setting.Work is NodeWork.Counters)
+        {
+            await CounterJobs.PutAsync(node.Services.GetRequiredService<IJobs<long>>(), stop);
+        }
+
         call.Print(Report.One(
             ("member", node.Name), ("address", node.Address), ("etcd", $"{call.Settings.Endpoints}")));
         if (setting.HasDashboard)
@@ -117,9 +124,15 @@ internal sealed class NodeVerb : Verb
             {
                 null or "dm" => NodeWork.Migration,
                 "cdc" => NodeWork.Capture,
+                "jobs" => NodeWork.Counters,
                 "work" => NodeWork.Jobs,
-                var other => throw new FormatException($"'{other}' is not dm, cdc or work."),
+                var other => throw new FormatException($"'{other}' is not dm, cdc, jobs or work."),
             };
+            if (work is NodeWork.Counters)
+            {
+                CounterJobs.RequireOwnRoot(call.Settings);
+            }
+
             return setting with
             {
                 Name = arguments.GetValue(_name) ?? setting.Name,
