@@ -75,8 +75,11 @@ internal sealed record TableText(string Text, ImmutableArray<string> LeftOut, bo
     {
         int[] widths =
             [.. titles.Select((title, i) => PlainTable.Width(screen, cells.Select(row => row[i]).Append(title)))];
+
+        // Once for each column: it reads all rows, and a list can have ten thousand.
+        bool[] isRight = [.. titles.Select((_, i) => IsRight(report, i))];
         IEnumerable<string> lines = cells.Prepend(titles)
-            .Select(row => PlainTable.Line(row, widths, i => IsRight(report, i)) + "\n");
+            .Select(row => PlainTable.Line(row, widths, i => isRight[i]) + "\n");
         return new TableText(string.Concat(lines), [], IsCut: false);
     }
 
