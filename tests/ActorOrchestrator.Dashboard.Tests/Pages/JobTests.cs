@@ -46,7 +46,7 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
         string other = $"{(await App.GetAsync($"jobs/status?{Acme}"))["job"]!["member"]}" is "a" ? "b" : "a";
         await using Tab tab = await browser.OpenAsync(App, "jobs?job=tenants/acme");
 
-        await DoAsync($"Move to {other}", "is asked to move", $"Member{other}", $"Pinned to{other}");
+        await DoAsync($"Move to {other}", "is asked to move", $"Member{other}Since", $"Pinned to{other}");
         await DoAsync("Unpin", "may run on any member");
         await Expect(tab.Button("Unpin tenants/acme")).ToHaveCountAsync(0);
         await DoAsync("Pause", "is asked to stop", "tenants/acmepaused");
