@@ -58,6 +58,10 @@ internal static class Ao
         {
             return Fail(await LostQuorum.ExplainAsync(failed, globals.Read(parsed, shell), shell, stop));
         }
+        catch (JobException failed) when (failed.InnerException is EtcdException cause)
+        {
+            return Fail(await LostQuorum.ExplainAsync(cause, globals.Read(parsed, shell), shell, stop));
+        }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
             return ExitCodes.Interrupted;

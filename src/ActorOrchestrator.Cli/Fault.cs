@@ -51,7 +51,6 @@ internal sealed record Fault(string Code, string Message, string Cause, string W
         CliException refused => refused.Fault,
         EtcdException failed => Of(failed),
         ServerException stopped => Of(stopped),
-        JobException { InnerException: EtcdException failed } => Of(failed),
         JobException refused => new CliException(refused.Code, refused.Reason()).Fault,
         FeedException refused => new CliException(
             refused.Code, refused.Reason, details: refused.Details,

@@ -82,6 +82,10 @@ internal sealed class DevVerb : Verb
         {
             throw new CliException(Fault.Of(failed).AskedAt(given, "--etcd"));
         }
+        catch (JobException failed) when (failed.InnerException is EtcdException cause && setting.Etcd is { } given)
+        {
+            throw new CliException(Fault.Of(cause).AskedAt(given, "--etcd"));
+        }
         catch (MySqlException failed)
         {
             throw new CliException("AO-CLI-9105", details: [failed.Message]);

@@ -18,15 +18,7 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
     public sealed override async Task<int> RunAsync(Call call, CancellationToken stop)
     {
         await using IEtcdClient etcd = call.Connect();
-        try
-        {
-            return await RunAsync(call, etcd, new JobClient(etcd, call.Settings.Root), stop);
-        }
-        catch (JobException failed) when (failed.InnerException is EtcdException cause)
-        {
-            // So it is explained as for every other verb, with the endpoints and the exit code.
-            throw cause;
-        }
+        return await RunAsync(call, etcd, new JobClient(etcd, call.Settings.Root), stop);
     }
 
     /// <summary>Tells a wrong root from an application that has no jobs now: each of its processes has a key there.
