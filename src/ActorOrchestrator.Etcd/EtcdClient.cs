@@ -46,6 +46,9 @@ public sealed class EtcdClient : IEtcdClient
         _refresh = options.RefreshInterval is { } interval ? new EndpointRefresh(_calls, interval) : null;
     }
 
+    /// <inheritdoc cref="IEtcdCalls.Continuations"/>
+    internal TaskCreationOptions Continuations => ((IEtcdCalls)_calls).Continuations;
+
     /// <inheritdoc/>
     public IEtcdKv Kv { get; }
 

@@ -27,7 +27,9 @@ public sealed class JobClient
     /// </param>
     /// <param name="reservedPath">See <see cref="OrchestratorOptions.ReservedPath"/>.</param>
     public JobClient(IEtcdClient etcd, KeyPrefix root, string reservedPath = ReservedKeys.DefaultPath)
-        : this(etcd, root, reservedPath, TaskCreationOptions.RunContinuationsAsynchronously)
+        : this(
+            etcd, root, reservedPath,
+            (etcd as EtcdClient)?.Continuations ?? TaskCreationOptions.RunContinuationsAsynchronously)
     {
     }
 
