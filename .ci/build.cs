@@ -16,8 +16,8 @@ const string Help = """
         --slow              runs the slow ones: second transport, contracts on MySQL, Patroni, Kubernetes, packaging
         --unit              runs the quick tests that need no server
         --filter EXPRESSION runs what dotnet test selects by it
-      bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, migration,
-                            mysql or capture with the rows wanted
+      bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, jobs,
+                            migration, mysql or capture with the rows wanted
       pack                  packs all packages into artifacts/packages
       format                checks the formatting; --fix repairs it
       install               installs what the tests need: Debian packages, and with micromamba MySQL and Kubernetes

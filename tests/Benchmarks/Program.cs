@@ -2,12 +2,20 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using Benchmarks.Core;
 using Benchmarks.Etcd;
+using Benchmarks.Jobs;
 using Benchmarks.Migration;
 using Benchmarks.MySql;
 using Benchmarks.Server;
 
 // One run: every figure with its limit and with a peer, so that two machines can be compared.
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
+
+// Before the handlers below: its host answers SIGTERM itself.
+if (args is [MemberProgram.Verb, var runner, var name, var address])
+{
+    await MemberProgram.RunAsync(Enum.Parse<Runner>(runner), name, address);
+    return 0;
+}
 
 // Without this a run that is stopped leaves its servers behind.
 using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
@@ -25,6 +33,8 @@ switch (args)
         return await ServerBenchmarks.RunAsync(rows);
     case ["core", .. var rows]:
         return await CoreBenchmarks.RunAsync(rows);
+    case ["jobs", .. var rows]:
+        return await JobBenchmarks.RunAsync(rows);
     case ["migration", .. var rows]:
         return await MigrationBenchmarks.RunAsync(rows);
     case ["mysql", .. var rows]:
@@ -37,7 +47,7 @@ switch (args)
     default:
         Console.Error.WriteLine(
             $"Unknown benchmark '{string.Join(' ', args)}': "
-                + "type etcd-client, transports, store, or etcd-server, core, migration, mysql or capture "
+                + "type etcd-client, transports, store, or etcd-server, core, jobs, migration, mysql or capture "
                 + "with their rows.");
         return 2;
 }

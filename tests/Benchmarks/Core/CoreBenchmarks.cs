@@ -24,7 +24,8 @@ internal static class CoreBenchmarks
     /// <summary>Runs the rows that are named; all if none is.</summary>
     public static Task<int> RunAsync(string[] names) => RowTable.RunAsync(Rows, names, EtcdAsync);
 
-    private static async Task<string> EtcdAsync()
+    /// <summary>Says which etcd the rows run on.</summary>
+    public static async Task<string> EtcdAsync()
     {
         using EtcdProcess etcd = await EtcdProcess.StartAsync().ConfigureAwait(false);
         await using EtcdClient client = etcd.Client();

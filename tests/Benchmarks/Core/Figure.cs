@@ -21,6 +21,9 @@ internal sealed record Figure(string What, double Value, string Unit)
 
     public Figure AtLeast(double limit) => this with { Limit = limit, IsFloor = true };
 
+    /// <summary>Less is better, and the peer's figure is a limit too.</summary>
+    public Figure AheadOf(double peer) => this with { Peer = peer, Limit = Math.Min(Limit ?? peer, peer) };
+
     /// <summary>A line of the table.</summary>
     public override string ToString()
     {

@@ -52,13 +52,13 @@ internal static class Store
     }
 
     /// <summary>How often etcd has counted something, such as calls of a method.</summary>
-    public static async Task<double> CountAsync(EtcdProcess etcd, string counter, string label)
+    public static async Task<double> CountAsync(EtcdProcess etcd, string counter, string? label = null)
     {
         using var http = new HttpClient();
         string all = await http.GetStringAsync(new Uri($"{etcd.Endpoint}/metrics")).ConfigureAwait(false);
         return all.Split('\n')
-            .Where(line => line.StartsWith(counter + "{", StringComparison.Ordinal)
-                && line.Contains($"\"{label}\"", StringComparison.Ordinal))
+            .Where(line => line.StartsWith(counter + (label is null ? " " : "{"), StringComparison.Ordinal)
+                && (label is null || line.Contains($"\"{label}\"", StringComparison.Ordinal)))
             .Sum(line => double.Parse(line[(line.LastIndexOf(' ') + 1)..], CultureInfo.InvariantCulture));
     }
 

@@ -1,0 +1,92 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Threading.Channels;
+
+namespace Benchmarks.Jobs;
+
+/// <summary>A process that runs <see cref="MemberProgram"/>. It ends with this one.</summary>
+internal sealed class MemberProcess : IDisposable
+{
+    private const int LogLinesKept = 20;
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(90);
+
+    private readonly Process _process;
+    private readonly Witness _witness;
+    private readonly Channel<string> _results = Channel.CreateUnbounded<string>();
+    private readonly Channel<string> _log = Channel.CreateBounded<string>(
+        new BoundedChannelOptions(LogLinesKept) { FullMode = BoundedChannelFullMode.DropOldest });
+
+    public MemberProcess(Runner runner, string name, string address, Witness witness)
+    {
+        (Name, _witness) = (name, witness);
+        string[] arguments = [typeof(MemberProgram).Assembly.Location, MemberProgram.Verb, $"{runner}", name, address];
+        _process = Process.Start(new ProcessStartInfo("dotnet", arguments)
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        }) ?? throw new InvalidOperationException($"{name} did not start.");
+        _process.OutputDataReceived += (_, line) => OnOutput(line.Data);
+        _process.ErrorDataReceived += (_, line) => _log.Writer.TryWrite(line.Data ?? "");
+        _process.BeginOutputReadLine();
+        _process.BeginErrorReadLine();
+    }
+
+    public string Name { get; }
+
+    public int Id => _process.Id;
+
+    public async Task<string> CallAsync(string command)
+    {
+        await _process.StandardInput.WriteLineAsync(command);
+        return await ResultAsync();
+    }
+
+    /// <summary>Waits for the result of its start, or of a command.</summary>
+    public async Task<string> ResultAsync()
+    {
+        try
+        {
+            return await _results.Reader.ReadAsync().AsTask().WaitAsync(Timeout);
+        }
+        catch (Exception failure) when (failure is TimeoutException or ChannelClosedException)
+        {
+            Kill();
+            await _process.WaitForExitAsync();
+            _log.Writer.Complete();
+            throw new InvalidOperationException(
+                $"{Name} did not answer. Its log ends:\n"
+                    + string.Join('\n', await _log.Reader.ReadAllAsync().ToArrayAsync()),
+                failure);
+        }
+    }
+
+    public void Kill() => _process.Kill();
+
+    public void Dispose()
+    {
+        Kill();
+        _process.WaitForExit();
+        _process.Dispose();
+    }
+
+    private void OnOutput(string? line)
+    {
+        switch (line?.Split(' '))
+        {
+            case null:
+                _results.Writer.Complete();
+                break;
+            case ["done", var result]:
+                _results.Writer.TryWrite(result);
+                break;
+            case [("started" or "stopped") and var what, var id, var at]:
+                _witness.Add(Name, id, what is "started", long.Parse(at, CultureInfo.InvariantCulture));
+                break;
+            default:
+                _log.Writer.TryWrite(line!);
+                break;
+        }
+    }
+}

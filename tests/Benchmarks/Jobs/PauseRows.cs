@@ -1,0 +1,109 @@
+using System.Diagnostics;
+using ActorOrchestrator;
+using ActorOrchestrator.TestSupport;
+using Benchmarks.Core;
+
+namespace Benchmarks.Jobs;
+
+/// <summary>How long jobs and the leader's actor run nowhere when their process ends.</summary>
+internal static class PauseRows
+{
+    private const int Kills = 3;
+    private const double HandOverLimit = 1;
+
+    // Each has new processes, so that all start alike.
+    private static readonly bool[] StopsLeader = [true, false, true];
+
+    // For the peer to spread what it remembers, and for the runtime to compile what the start has used.
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Ttl = new OrchestratorOptions().SessionTtl;
+
+    public static async IAsyncEnumerable<Figure> HandOverAsync()
+    {
+        List<Round> ours = [];
+        List<Round> peers = [];
+        foreach (bool stopsLeader in StopsLeader)
+        {
+            ours.Add(await StopAsync(Runner.Orchestrator, stopsLeader));
+            peers.Add(await StopAsync(Runner.AkkaCluster, stopsLeader));
+        }
+
+        double start = Figure.Median(peers.Select(round => round.Start));
+        yield return new Figure("until 1,000 jobs run", Figure.Median(ours.Select(round => round.Start)), "s")
+            .AheadOf(start);
+        yield return Pause("a follower stops: median pause of a job", all => Figure.Median(JobPauses(all, false)));
+        yield return Pause("  the longest", all => JobPauses(all, false).Max());
+        yield return Pause("the leader stops: median pause of a job", all => Figure.Median(JobPauses(all, true)));
+        yield return Pause("  the longest", all => JobPauses(all, true).Max());
+        yield return Pause("  longest pause of the leader's actor", all => all.Max(round => round.Leader) ?? 0);
+
+        Figure Pause(string what, Func<List<Round>, double> of) =>
+            new Figure(what, of(ours), "s").AtMost(HandOverLimit).AheadOf(of(peers));
+
+        static IEnumerable<double> JobPauses(List<Round> all, bool ofLeader) =>
+            all.Where(round => round.Leader.HasValue == ofLeader).SelectMany(round => round.Jobs);
+    }
+
+    public static async IAsyncEnumerable<Figure> KillAsync()
+    {
+        // The peer only waits for most of a minute, in which ours is killed several times.
+        using Service cluster = await Service.StartAsync(Runner.AkkaCluster);
+        await Task.Delay(Settling);
+        Task<Round> waiting = KillLeaderAsync(cluster);
+        List<Round> ours = [];
+        for (int i = 0; i < Kills; i++)
+        {
+            // What is left of the lease depends on the last keep-alive, and one is sent in each third of the TTL.
+            using Service service = await Service.StartAsync(Runner.Orchestrator);
+            await Task.Delay(Ttl / 3 * i / Kills);
+            ours.Add(await KillLeaderAsync(service));
+        }
+
+        Round peer = await waiting;
+        double[] jobs = [.. ours.SelectMany(round => round.Jobs)];
+        yield return Pause("median pause of a job", Figure.Median(jobs), Figure.Median(peer.Jobs));
+        yield return Pause("  the longest", jobs.Max(), peer.Jobs.Max());
+        yield return Pause("longest pause of the leader's actor", ours.Max(one => one.Leader) ?? 0, peer.Leader ?? 0);
+
+        static Figure Pause(string what, double value, double peer) =>
+            new Figure(what, value, "s").AtMost(Ttl.TotalSeconds + 1).AheadOf(peer);
+    }
+
+    private static async Task<Round> StopAsync(Runner runner, bool stopsLeader)
+    {
+        using Service service = await Service.StartAsync(runner);
+        await Task.Delay(Settling);
+        MemberProcess victim = stopsLeader ? service.Leader : service.Follower;
+        return await PausesAsync(
+            service, victim, () => Signals.Send(victim.Id, Signals.Terminate),
+            id => service.Witness.StoppedAsync(id, victim.Name));
+    }
+
+    private static Task<Round> KillLeaderAsync(Service service)
+    {
+        MemberProcess victim = service.Leader;
+        Task<long> now = Task.FromResult(Stopwatch.GetTimestamp());
+        return PausesAsync(service, victim, victim.Kill, _ => now);
+    }
+
+    private static async Task<Round> PausesAsync(
+        Service service, MemberProcess victim, Action end, Func<string, Task<long>> stopped)
+    {
+        string[] ids = service.JobsOf(victim);
+        bool isLeader = victim == service.Leader;
+        end();
+        List<double> jobs = [];
+        foreach (string id in ids)
+        {
+            jobs.Add(await PauseAsync(id));
+        }
+
+        return new Round(service.StartSeconds, jobs, isLeader ? await PauseAsync(IMember.Leader) : null);
+
+        async Task<double> PauseAsync(string id) => Stopwatch.GetElapsedTime(
+            await stopped(id), await service.Witness.StartedAsync(id, notOn: victim.Name)).TotalSeconds;
+    }
+
+    /// <summary>Seconds until all jobs ran, and of the pauses. The leader's is null if a follower has ended.</summary>
+    private sealed record Round(double Start, List<double> Jobs, double? Leader);
+}
