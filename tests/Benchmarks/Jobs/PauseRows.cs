@@ -9,7 +9,7 @@ namespace Benchmarks.Jobs;
 internal static class PauseRows
 {
     private const int Kills = 3;
-    private const double HandOverLimit = 1;
+    private const double HandOverMilliseconds = 1000;
 
     // Each has new processes, so that all start alike.
     private static readonly bool[] StopsLeader = [true, false, true];
@@ -36,9 +36,13 @@ internal static class PauseRows
         yield return Pause("the leader stops: median pause of a job", all => Figure.Median(JobPauses(all, true)));
         yield return Pause("  the longest", all => JobPauses(all, true).Max());
         yield return Pause("  longest pause of the leader's actor", all => all.Max(round => round.Leader) ?? 0);
+        yield return new Figure("from the signal until all run elsewhere, longest", ours.Max(round => round.All), "s")
+        {
+            Peer = peers.Max(round => round.All),
+        };
 
         Figure Pause(string what, Func<List<Round>, double> of) =>
-            new Figure(what, of(ours), "s").AtMost(HandOverLimit).AheadOf(of(peers));
+            new Figure(what, 1000 * of(ours), "ms").AtMost(HandOverMilliseconds).AheadOf(1000 * of(peers));
 
         static IEnumerable<double> JobPauses(List<Round> all, bool ofLeader) =>
             all.Where(round => round.Leader.HasValue == ofLeader).SelectMany(round => round.Jobs);
@@ -91,6 +95,8 @@ internal static class PauseRows
     {
         string[] ids = service.JobsOf(victim);
         bool isLeader = victim == service.Leader;
+        long signalled = Stopwatch.GetTimestamp();
+        long last = signalled;
         end();
         List<double> jobs = [];
         foreach (string id in ids)
@@ -98,12 +104,20 @@ internal static class PauseRows
             jobs.Add(await PauseAsync(id));
         }
 
-        return new Round(service.StartSeconds, jobs, isLeader ? await PauseAsync(IMember.Leader) : null);
+        double? leader = isLeader ? await PauseAsync(IMember.Leader) : null;
+        return new Round(service.StartSeconds, jobs, leader, Stopwatch.GetElapsedTime(signalled, last).TotalSeconds);
 
-        async Task<double> PauseAsync(string id) => Stopwatch.GetElapsedTime(
-            await stopped(id), await service.Witness.StartedAsync(id, notOn: victim.Name)).TotalSeconds;
+        async Task<double> PauseAsync(string id)
+        {
+            long started = await service.Witness.StartedAsync(id, notOn: victim.Name);
+            last = Math.Max(last, started);
+            return Stopwatch.GetElapsedTime(await stopped(id), started).TotalSeconds;
+        }
     }
 
-    /// <summary>Seconds until all jobs ran, and of the pauses. The leader's is null if a follower has ended.</summary>
-    private sealed record Round(double Start, List<double> Jobs, double? Leader);
+    /// <param name="Start">Seconds until all jobs ran at first.</param>
+    /// <param name="Jobs">Seconds of each pause.</param>
+    /// <param name="Leader">The same of the leader's actor; null if a follower has ended.</param>
+    /// <param name="All">Seconds from the signal until the last one ran again.</param>
+    private sealed record Round(double Start, List<double> Jobs, double? Leader, double All);
 }
