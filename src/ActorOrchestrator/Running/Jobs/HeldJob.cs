@@ -31,9 +31,15 @@ internal sealed class HeldJob : IDisposable
     /// <summary>Null if it is not assigned to this member.</summary>
     public Assignment? Assignment { get; set; }
 
+    /// <summary>Whether an instance runs, and was not asked to end.</summary>
+    public bool IsRunning => _runner.TakesMessages;
+
+    /// <summary>Whether its instance runs on although the member is draining; see <see cref="JobDrain"/>.</summary>
+    public bool IsKept { get; set; }
+
     private JobFacts Facts => new()
     {
-        IsWanted = Assignment is not null && _host is { Session: not null, IsDraining: false },
+        IsWanted = _host.Session is not null && (_host.IsDraining ? IsKept && IsRunning : Assignment is not null),
         IsHeld = _token != 0,
         IsStale = _isStale,
         Exists = _stored?.SpecKey is not null,

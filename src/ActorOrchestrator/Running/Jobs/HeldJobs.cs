@@ -22,6 +22,7 @@ internal sealed class HeldJobs(JobHost host)
     // Each once, and first come, first served: no job's saves wait behind those of a busier one.
     private readonly Queue<HeldJob> _writers = new();
     private readonly HashSet<HeldJob> _queued = [];
+    private JobDrain? _drain;
     private bool _isOfferDue;
 
     public bool IsEmpty => _jobs.Count == 0;
@@ -38,6 +39,12 @@ internal sealed class HeldJobs(JobHost host)
     public void OnStanding(bool isSessionOver)
     {
         _isOfferDue = true;
+        if (host.IsDraining && _drain is null)
+        {
+            _drain = new JobDrain(host, () => _assigned.Count == 0, Advance);
+            _drain.Begin(_jobs.Values);
+        }
+
         foreach (HeldJob job in _jobs.Values.ToList())
         {
             if (isSessionOver)
@@ -64,6 +71,7 @@ internal sealed class HeldJobs(JobHost host)
             batch.Add(OfferRequest(), static (_, _) => { });
         }
 
+        _drain?.Fill(batch);
         while (batch.HasRoom && _writers.TryDequeue(out HeldJob? job))
         {
             _queued.Remove(job);
@@ -121,7 +129,15 @@ internal sealed class HeldJobs(JobHost host)
         }
 
         job.Assignment = _assigned.GetValueOrDefault(path);
-        job.Refresh();
+        if (job.Assignment is null)
+        {
+            // To read a job that leaves would only delay its release.
+            Advance(job);
+        }
+        else
+        {
+            job.Refresh();
+        }
     }
 
     private void Advance(HeldJob job)
