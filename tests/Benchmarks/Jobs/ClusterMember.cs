@@ -9,7 +9,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Benchmarks.Jobs;
 
-/// <summary>The peer: Cluster Sharding with remembered entities, and a Cluster Singleton, with Akka's timings.</summary>
+/// <summary>The peer: Sharding with remembered entities, and a Cluster Singleton, with Akka's timings.</summary>
 /// <remarks>ShardedDaemonProcess would be the weaker peer: it has a shard for each job, and restarts a job only with
 /// its next ping, which comes every 10 seconds.</remarks>
 internal sealed class ClusterMember : IMember
@@ -68,7 +68,8 @@ internal sealed class ClusterMember : IMember
     public Task PutAsync(int count)
     {
         IActorRef region = Actors.Get<ShardRegion>();
-        return Task.WhenAll(Enumerable.Range(0, count).Select(i => region.Ask(new ShardRegion.StartEntity($"{i}"))));
+        return Task.WhenAll(
+            Enumerable.Range(0, count).Select(i => region.Ask<Ping>(new ShardingEnvelope($"{i}", new Ping(0)))));
     }
 
     // Past region and shard, so that Akka.Remote alone is measured.
