@@ -34,7 +34,7 @@ internal sealed record NodeSetting
     /// <summary>Where it keeps files of its own.</summary>
     public string Data { get; init; } = "ao-data";
 
-    /// <summary>How long it rests between steps of the sample WorkAssignment.</summary>
+    /// <summary>How long it rests between steps of <c>--with work</c>.</summary>
     public TimeSpan Pace { get; init; } = Limits.Pace;
 
     /// <summary>Whether it serves the web page, and the API of the whole cluster.</summary>
@@ -59,7 +59,7 @@ internal enum NodeWork
     /// <summary>It runs feeds.</summary>
     Capture,
 
-    /// <summary>It shares jobs, as the sample WorkAssignment.</summary>
+    /// <summary>It shares work by two reactors.</summary>
     Jobs,
 
     /// <summary>It runs <see cref="CounterJobs"/>.</summary>

@@ -89,7 +89,8 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
     }
 
     /// <summary>Its calls complete when the time moves.</summary>
-    public IJobs<TValue> Jobs<TValue>(string? kind = null) => new Jobs<TValue>(() => [(Setting, _sender)], kind);
+    public IJobs<TValue> Jobs<TValue>(string? kind = null) =>
+        new JobsOfKind<TValue>(() => [(Setting, _sender)], kind);
 
     public void Pause() => _gate.Pause();
 

@@ -16,6 +16,7 @@ internal sealed class RecordedJob(IJob owner, ByteString value, ByteString? chec
     private readonly CancellationTokenSource _lost = new();
     private volatile ByteString _value = value;
     private volatile ByteString? _checkpoint = checkpoint;
+    private volatile bool _isFinished;
 
     public string Id => owner.Id;
 
@@ -26,6 +27,8 @@ internal sealed class RecordedJob(IJob owner, ByteString value, ByteString? chec
     public IServiceProvider Services => owner.Services;
 
     public TimeProvider Time => owner.Time;
+
+    public bool IsFinished => _isFinished;
 
     public bool IsHeld => !_lost.IsCancellationRequested;
 
@@ -47,6 +50,10 @@ internal sealed class RecordedJob(IJob owner, ByteString value, ByteString? chec
             }
         }
     }
+
+    public ByteString ReadValue() => _value;
+
+    public void Finish() => _isFinished |= IsHeld;
 
     public Task SaveAsync(ByteString checkpoint)
     {

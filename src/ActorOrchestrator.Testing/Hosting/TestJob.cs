@@ -50,7 +50,7 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
         ICodec<TCheckpoint>? checkpoints = null)
     {
         ArgumentNullException.ThrowIfNull(value);
-        (_values, _checkpoints) = (values ?? Codec.Json<TValue>(), checkpoints ?? Codec.Json<TCheckpoint>());
+        (_values, _checkpoints) = (values ?? new CheckedJson<TValue>(), checkpoints ?? new CheckedJson<TCheckpoint>());
         _recorded = new RecordedJob(
             this, _values.Encode(value), checkpoint is null ? null : _checkpoints.Encode(checkpoint));
         _typed = new TypedJob<TValue, TCheckpoint>(_recorded, _values, _checkpoints);
@@ -94,8 +94,18 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     /// <summary>The last 10,000 saves that were accepted, oldest first, as a next instance would read them.</summary>
     public IReadOnlyList<TCheckpoint> Saves => [.. _recorded.Saves.Select(bytes => _checkpoints.Read(bytes.Span))];
 
+    /// <summary>Whether <see cref="Finish"/> was called while the job was held.</summary>
+    public bool IsFinished => _recorded.IsFinished;
+
     /// <inheritdoc/>
     public Task SaveAsync(TCheckpoint checkpoint) => _typed.SaveAsync(checkpoint);
+
+    /// <inheritdoc/>
+    public void Finish()
+    {
+        _typed.Finish();
+        AskToStop();
+    }
 
     /// <summary>Starts the job's actor, with the job and <see cref="Services"/> for its constructor.</summary>
     /// <remarks>If it throws while it handles a message, it is restarted at once from the last save. When it has

@@ -7,16 +7,16 @@ namespace ActorOrchestrator;
 
 /// <summary>Adds the application's own actors to an orchestrator: jobs, a leader's actor, an actor as a reactor.
 /// </summary>
-/// <remarks>Values, checkpoints and messages are JSON unless a codec is given; see
-/// <see cref="Codec.Json{T}(System.Text.Json.JsonSerializerOptions)"/>.</remarks>
+/// <remarks>Values, checkpoints and messages are JSON unless a codec is given. One that does not come back as it was
+/// written, as with a private setter, is refused.</remarks>
 public static class ActorOptionsExtensions
 {
     /// <summary>Adds a kind of jobs: one actor for each id that is put, on exactly one process.</summary>
     /// <remarks>
     /// <para>The actor starts as soon as the job is put through <see cref="IJobs{TValue}"/>. Its constructor can ask
     /// for the <see cref="IJob{TValue, TCheckpoint}"/>, and for services.</para>
-    /// <para>If it throws, it is restarted from its checkpoint. If it stops itself without having got
-    /// <see cref="StopJob"/>, the job has finished.</para>
+    /// <para>If it throws, or stops without <see cref="StopJob"/> or <see cref="IJob{TValue}.Finish"/>, it is
+    /// restarted from its checkpoint.</para>
     /// </remarks>
     /// <typeparam name="TActor">Runs one job.</typeparam>
     /// <typeparam name="TValue">What is put for each job.</typeparam>
@@ -99,7 +99,7 @@ public static class ActorOptionsExtensions
         ArgumentNullException.ThrowIfNull(options);
         name ??= typeof(T).Name;
         ArgumentException.ThrowIfNullOrEmpty(name);
-        options.Messages.Add(InputCodec.Of(name, codec ?? Codec.Json<T>()));
+        options.Messages.Add(InputCodec.Of(name, codec ?? new CheckedJson<T>()));
         return options;
     }
 
@@ -147,7 +147,7 @@ public static class ActorOptionsExtensions
         ArgumentNullException.ThrowIfNull(kind);
         var options = new JobOptions<TValue>();
         configure?.Invoke(options);
-        ICodec<TValue> values = options.Codec ??= Codec.Json<TValue>();
+        ICodec<TValue> values = options.Codec ??= new CheckedJson<TValue>();
         return new JobKind(kind, options, job => new TypedJob<TValue>(job, values));
     }
 
@@ -156,7 +156,7 @@ public static class ActorOptionsExtensions
     {
         JobKind plain = KindOf(kind, configure);
         ICodec<TValue> values = ((JobOptions<TValue>)plain.Options).Codec!;
-        checkpoints ??= Codec.Json<TCheckpoint>();
+        checkpoints ??= new CheckedJson<TCheckpoint>();
         return plain with { Bind = job => new TypedJob<TValue, TCheckpoint>(job, values, checkpoints) };
     }
 }

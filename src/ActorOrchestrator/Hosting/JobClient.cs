@@ -40,7 +40,7 @@ public sealed class JobClient
         _etcd = etcd;
         _keys = new JobKeys(new ReservedKeys(root, reservedPath).Root);
         _txns = new JobTxns(_keys);
-        _shared = new SharedTxnClient(etcd, continuations);
+        _shared = new SharedTxnClient(etcd, _keys.PutMarker, continuations);
     }
 
     /// <summary>Reads the status of the jobs, without values and checkpoints, in the order of kinds and ids.</summary>

@@ -13,8 +13,9 @@ internal static class JobServices
         services.TryAddKeyedSingleton(typeof(IJobs<>), KeyedService.AnyKey, typeof(NamedKind<>));
     }
 
-    internal sealed class OnlyKind<TValue>(OrchestratorDirectory directory) : Jobs<TValue>(directory.Senders, null);
+    internal sealed class OnlyKind<TValue>(OrchestratorDirectory directory)
+        : JobsOfKind<TValue>(directory.Senders, null);
 
     internal sealed class NamedKind<TValue>(OrchestratorDirectory directory, [ServiceKey] object kind)
-        : Jobs<TValue>(directory.Senders, $"{kind}");
+        : JobsOfKind<TValue>(directory.Senders, $"{kind}");
 }

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Jobs;
 using static ActorOrchestrator.Running.Jobs.JobHostProtocol;
 
 namespace ActorOrchestrator.Hosting;
@@ -18,7 +19,7 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
 
     /// <summary>See <see cref="Send"/>. A refusal is told before this returns.</summary>
     public void Send(
-        string to, object message, Action<JobException?> onOutcome, Action<object>? onReply, CancellationToken cancel)
+        string to, object message, Action<JobException?> onOutcome, Replied? onReply, CancellationToken cancel)
     {
         Envelope envelope;
         try

@@ -58,9 +58,9 @@ public static class ReadClient
     }
 
     /// <summary>Gives all keys of a family, and then each change, until it is cancelled.</summary>
-    /// <remarks>It outlives sessions, leaders and compactions; after a gap it gives the differences. While etcd is away
-    /// it waits. A slow reader skips to the latest value of each key. Each watch keeps the family's keys in memory.
-    /// </remarks>
+    /// <remarks>It outlives sessions, leaders, compactions and restores; after a gap it gives the differences. While
+    /// etcd is away it waits. A slow reader skips to the latest value of each key. Each watch keeps the family's keys
+    /// in memory. </remarks>
     /// <exception cref="InvalidOperationException">etcd refuses the watch, or the orchestrator has ended.</exception>
     public static async IAsyncEnumerable<KeyUpdate<TId, T>> WatchAsync<TId, T>(
         this IOrchestrator orchestrator, KeyFamily<TId, T> family,

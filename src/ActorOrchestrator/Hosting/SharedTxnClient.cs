@@ -1,14 +1,17 @@
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Jobs;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Hosting;
 
 /// <summary>Lets small transactions of concurrent callers share a request. One is under way at a time, and the next has
 /// all that came meanwhile, so a single caller does not wait. Thread-safe.</summary>
 /// <param name="etcd">The store.</param>
+/// <param name="marker">Put by each request that may write. etcd looks for puts only at the top of a request when it
+/// enforces its quota.</param>
 /// <param name="continuations">Where callers go on.</param>
-internal sealed class SharedTxnClient(IEtcdClient etcd, TaskCreationOptions continuations)
+internal sealed class SharedTxnClient(IEtcdClient etcd, EtcdKey marker, TaskCreationOptions continuations)
 {
     private readonly Lock _gate = new();
     private readonly Queue<Part> _waiting = new();
@@ -43,8 +46,8 @@ internal sealed class SharedTxnClient(IEtcdClient etcd, TaskCreationOptions cont
             try
             {
                 TxnResponse answer = await etcd.Kv.TxnAsync(
-                    new TxnRequest { Success = { parts.Select(part => Op.Txn(part.Request)) } },
-                    new CallOptions { Repeat = RepeatRule.Idempotent }, CancellationToken.None).ConfigureAwait(false);
+                    RequestOf(parts), new CallOptions { Repeat = RepeatRule.Idempotent }, CancellationToken.None)
+                    .ConfigureAwait(false);
                 for (int i = 0; i < parts.Count; i++)
                 {
                     parts[i].Done.SetResult(answer.Responses[i].ResponseTxn);
@@ -57,6 +60,17 @@ internal sealed class SharedTxnClient(IEtcdClient etcd, TaskCreationOptions cont
                 parts.ForEach(part => part.Done.TrySetException(failure));
             }
         }
+    }
+
+    private TxnRequest RequestOf(List<Part> parts)
+    {
+        var request = new TxnRequest { Success = { parts.Select(part => Op.Txn(part.Request)) } };
+        if (parts.Exists(part => part.Request.Success.Any(op => op.RequestPut is not null)))
+        {
+            request.Success.Add(Op.Put(marker.Bytes, ByteString.Empty));
+        }
+
+        return request;
     }
 
     private List<Part> Take(bool isFailed)

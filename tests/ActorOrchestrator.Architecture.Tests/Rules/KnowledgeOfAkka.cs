@@ -24,6 +24,8 @@ internal static partial class KnowledgeOfAkka
     {
         { Name: var name } when ActorOrProtocol.IsMatch(name) => Role.Actor,
         { Name: "Program.cs" } => Role.Wiring,
+        // The tests that a template makes use Akka's TestKit.
+        { Name: var name } when name.EndsWith("ActorTests.cs", StringComparison.Ordinal) => Role.Wiring,
         { Path: var path } when Wires.IsMatch(path) => Role.Wiring,
         // A hosted service is the edge, where asking is allowed.
         _ when source.Says(": BackgroundService") || source.Says(": IHostedService") => Role.Wiring,

@@ -177,7 +177,7 @@ internal sealed class JobChaosRun
     private void CheckCalm()
     {
         Laws.Hold(_draining.TrueForAll(one => one.Drained.IsCompleted), "J5 a drain has not ended");
-        IJobs<long> jobs = new SimulatedJobs<long>(Live[0].Jobs<long>(), _etcd.Time);
+        var jobs = new SimulatedJobs<long>(Live[0].Jobs<long>(), _etcd.Time);
         ImmutableArray<JobStatus> all = jobs.ListAsync().GetAwaiter().GetResult();
         foreach (JobStatus job in all)
         {

@@ -256,23 +256,83 @@ public sealed class JobRuleTests
     public async Task A_watch_gives_the_differences_after_a_compaction()
     {
         await using TestCluster cluster = await StartAsync(1);
-        List<string> told = [];
         cluster.Etcd.Foreign(new ForeignWrite("/k/same", "1"), new("/k/changed", "1"), new("/k/gone", "1"));
-        SimulatedProcess process = cluster.Members[0].Process;
-        process.Loops.Start(
-            new MirrorSpec(process.Setting, "watch", KeyPrefix.Of("/k/"), message => told.AddRange(
-                from change in (message as MirrorProtocol.Mirrored)?.Changes ?? []
-                select $"{change.Key}={change.After?.Value.ToStringUtf8()}")),
-            process);
+        List<string> told = Watch(cluster);
         await cluster.AdvanceAsync(Second);
 
-        cluster.Etcd.CutStreams(process.Name);
+        cluster.Etcd.CutStreams("node-1");
         cluster.Etcd.Foreign(new ForeignWrite("/k/changed", "2"), new("/k/gone"));
         cluster.Etcd.Foreign(new ForeignWrite("/k/new", "1"));
         cluster.Etcd.CompactAsAnotherClient();
         await cluster.AdvanceAsync(Second * 30);
 
         Assert.Equal(["/k/gone=", "/k/changed=2", "/k/new=1"], told.Skip(3));
+    }
+
+    [Fact]
+    public async Task A_watch_forgets_what_a_restore_took_back_even_if_the_store_catches_up_at_once()
+    {
+        await using TestCluster cluster = await StartAsync(1);
+        List<string> told = Watch(cluster);
+        long backup = cluster.Etcd.Revision;
+        cluster.Etcd.Foreign(new ForeignWrite("/k/later", "1"));
+        await cluster.AdvanceAsync(Second);
+
+        cluster.Etcd.RestoreBackup(backup);
+        await cluster.Members[0].Jobs<string>().ListAsync();
+        cluster.Etcd.Foreign(new ForeignWrite("/other", "1"));
+        cluster.Etcd.Foreign(new ForeignWrite("/other", "2"));
+        await cluster.AdvanceAsync(Second * 30);
+
+        Assert.Equal(["/k/later=1", "/k/later="], told);
+    }
+
+    [Fact]
+    public async Task After_a_restore_that_sessions_outlive_jobs_run_as_the_backup_has_them()
+    {
+        await using TestCluster cluster = await StartAsync(1, "idles");
+        IJobs<string> jobs = cluster.Members[0].Jobs<string>();
+        long backup = cluster.Etcd.Revision;
+        await jobs.PutAsync("0", "changed");
+        await jobs.PutAsync("later", "idles");
+        await cluster.AdvanceAsync(Second);
+
+        cluster.Etcd.RestoreBackup(backup);
+        await jobs.ListAsync();
+        for (int i = 0; i < 40; i++)
+        {
+            cluster.Etcd.Foreign(new ForeignWrite("/other", $"{i}"));
+        }
+
+        await cluster.AdvanceAsync(Second * 30);
+        Assert.Equal([("0", "idles")], Running.Select(job => (job.Id, job.Value)));
+    }
+
+    [Fact]
+    public async Task A_full_store_refuses_a_put()
+    {
+        await using TestCluster cluster = await StartAsync(1);
+        cluster.Etcd.RaiseAlarm(AlarmType.Nospace);
+
+        JobException refused =
+            await Assert.ThrowsAsync<JobException>(() => cluster.Members[0].Jobs<string>().PutAsync("x", "idles"));
+
+        Assert.Equal("AO-JOB-0305", refused.Code);
+        Assert.Contains(
+            cluster.Etcd.History.Calls.Select(call => call.Request).OfType<TxnRequest>().Last().Success,
+            op => op.RequestPut is not null);
+    }
+
+    private static List<string> Watch(TestCluster cluster)
+    {
+        List<string> told = [];
+        SimulatedProcess process = cluster.Members[0].Process;
+        process.Loops.Start(
+            new MirrorSpec(process.Setting, "watch", KeyPrefix.Of("/k/"), message => told.AddRange(
+                from change in (message as MirrorProtocol.Mirrored)?.Changes ?? []
+                select $"{change.Key}={change.After?.Value.ToStringUtf8()}")),
+            process);
+        return told;
     }
 
     private IEnumerable<IJob<string, long>> Of(string id) =>

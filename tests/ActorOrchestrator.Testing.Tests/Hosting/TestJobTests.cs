@@ -28,6 +28,17 @@ public sealed class TestJobTests() : TestKit("akka.loglevel = OFF\nakka.test.sin
     }
 
     [Fact]
+    public async Task A_job_that_finishes_says_so_and_its_actor_is_asked_to_stop()
+    {
+        (TestJob<string, long> job, IActorRef actor) = Start();
+
+        job.Finish();
+
+        await RealTime.Expect(actor.WatchAsync(), "the actor stops");
+        Assert.True(job.IsFinished);
+    }
+
+    [Fact]
     public async Task A_job_that_is_lost_refuses_saves_and_its_actor_is_stopped()
     {
         (TestJob<string, long> job, IActorRef actor) = Start();

@@ -1,3 +1,5 @@
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.Tests.Hosting;
 using Akka.Actor;
@@ -75,7 +77,7 @@ public sealed class JobActorTests
     }
 
     [Fact]
-    public async Task An_actor_that_stops_itself_has_finished()
+    public async Task An_actor_that_finishes_is_stopped_in_order()
     {
         await using JobService service = await JobService.StartAsync(o => Adder.AddTo(o));
         await service.Jobs().PutAsync("x", "v");
@@ -83,7 +85,49 @@ public sealed class JobActorTests
         await service.Jobs().SendAsync("x", new Do("finish"));
 
         await service.UntilAsync("x", job => job is { State: JobState.Finished, Member: null });
-        Assert.Equal(["x starts as v from 0", "x disposed"], service.Journal);
+        Assert.Equal(["x starts as v from 0", "x saved 0", "x disposed"], service.Journal);
+    }
+
+    // So does a persistent actor whose journal fails.
+    [Fact]
+    public async Task An_actor_that_only_stops_has_failed()
+    {
+        await using JobService service = await JobService.StartAsync(o => Adder.AddTo(o));
+        await service.Jobs().PutAsync("x", "v");
+
+        await service.Jobs().SendAsync("x", new Do("stop"));
+
+        JobStatus status = await service.UntilAsync("x", job => job is { Restarts: 1, State: JobState.Running });
+        Assert.Contains("job.Finish()", status.LastError, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_job_that_finishes_without_having_read_its_new_value_runs_again_with_it()
+    {
+        await using JobService service = await JobService.StartAsync(
+            o => o.AddJobs<Inattentive, string>("once", jobs => jobs.RestartOnChange = false));
+        await service.Jobs().PutAsync("x", "first");
+        await service.Journal.UntilAsync("first");
+
+        await service.Jobs().PutAsync("x", "second");
+
+        await service.Journal.UntilAsync("second");
+    }
+
+    [Fact]
+    public void What_does_not_come_back_from_JSON_as_it_was_is_refused_and_fields_do()
+    {
+        var tuples = new CheckedJson<(long Row, string File)>();
+        Assert.Equal((5, "a"), tuples.Read(tuples.Encode((5L, "a")).Span));
+        Assert.Equal("{}", new CheckedJson<StopJob>().Encode(new StopJob()).ToStringUtf8());
+
+        Refused(new Position().Advance());
+        Refused(new Stack<int>([1, 2]));
+        Refused(new Hidden(5));
+        Refused<IActorRef>(ActorRefs.Nobody);
+
+        static void Refused<T>(T value) =>
+            Assert.Equal("AO-JOB-0303", Assert.Throws<JobException>(() => new CheckedJson<T>().Encode(value)).Code);
     }
 
     [Theory]
@@ -176,6 +220,39 @@ public sealed class JobActorTests
     }
 
     private sealed class Idle : ReceiveActor;
+
+    private sealed class Inattentive : ReceiveActor
+    {
+        public Inattentive(IJob<string> job, Journal journal)
+        {
+            journal.Enqueue(job.Value);
+            Receive<JobChanged>(_ => job.Finish());
+        }
+    }
+
+    private sealed class Position
+    {
+        public long Row { get; private set; }
+
+        public Position Advance()
+        {
+            Row++;
+            return this;
+        }
+    }
+
+    private sealed class Hidden
+    {
+        private readonly long _row;
+
+        public Hidden()
+        {
+        }
+
+        public Hidden(long row) => _row = row;
+
+        public override string ToString() => $"{_row}";
+    }
 
     private sealed class Needy : ReceiveActor
     {

@@ -37,7 +37,7 @@ internal sealed class ClusterMember : IMember
             .WithShardRegion<ShardRegion>(
                 "jobs",
                 id => Props.Create(() => new EchoActor(id, report)),
-                HashCodeMessageExtractor.Create(Shards, message => (message as ShardingEnvelope)?.EntityId),
+                HashCodeMessageExtractor.Create(Shards, static _ => null), // Akka opens a ShardingEnvelope itself.
                 new ShardOptions
                 {
                     StateStoreMode = StateStoreMode.DData,

@@ -23,6 +23,7 @@ internal sealed class MemberProcess : IDisposable
         string[] arguments = [typeof(MemberProgram).Assembly.Location, MemberProgram.Verb, $"{runner}", name, address];
         _process = Process.Start(new ProcessStartInfo("dotnet", arguments)
         {
+            UseShellExecute = false,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.Dashboard.Api;
 using ActorOrchestrator.Dashboard.Views;
 
 namespace ActorOrchestrator.Cli.Commands.Job;

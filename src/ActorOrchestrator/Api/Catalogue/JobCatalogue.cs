@@ -21,7 +21,8 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0303",
             "The stored form of a job cannot be read.",
-            "Its type has changed in a way that older values do not fit, or a newer release has written it.",
+            "Its type does not survive as JSON, has changed so that older values do not fit, or a newer release has "
+                + "written it.",
             "Run a program that can read it, or put a new value. To drop a checkpoint, delete the job and put it "
                 + "again."),
         new(
@@ -42,7 +43,7 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0311",
             "A job or the leader's actor has failed.",
-            "Its code threw, or its constructor needs a service that the container lacks.",
+            "Its code threw, its actor stopped unasked, or its constructor needs a service that the container lacks.",
             "Read the error in the log or with ao job show. It is restarted from its checkpoint, with growing pauses."),
         new(
             "AO-JOB-0312",

@@ -21,6 +21,8 @@ public interface IJobs<in TValue>
     Task PutAsync(string id, TValue value, CancellationToken cancel = default);
 
     /// <summary>Stops a job, and then removes it with its checkpoint. Returns when both are done.</summary>
+    /// <remarks>A job must not await its own deletion, which waits for it: see <see cref="IJob{TValue}.Finish"/>.
+    /// </remarks>
     /// <returns>False if there was no such job.</returns>
     Task<bool> DeleteAsync(string id, CancellationToken cancel = default);
 

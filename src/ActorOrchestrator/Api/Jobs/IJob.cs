@@ -41,6 +41,12 @@ public interface IJob<out TValue> : IJob
 {
     /// <summary>What was put for it. It changes only if <see cref="JobOptions.RestartOnChange"/> is off.</summary>
     TValue Value { get; }
+
+    /// <summary>Says that the job is done. The instance is asked to stop, and can still save. The job runs again only
+    /// when it is resumed, or has another value than the one that was read last.</summary>
+    /// <remarks>A method can simply return instead. An actor that only stops itself counts as failed, since Akka also
+    /// stops actors for errors, such as those of a journal.</remarks>
+    void Finish();
 }
 
 /// <summary>A job that saves its progress.</summary>

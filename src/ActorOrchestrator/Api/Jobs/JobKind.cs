@@ -18,7 +18,10 @@ internal sealed record JobKind(string Name, JobOptions Options, Func<IUntypedJob
 /// <summary>An instance with its value and checkpoint as bytes.</summary>
 internal interface IUntypedJob : IJob
 {
-    ByteString Value { get; }
+    /// <summary>The current value, which thereby counts as seen.</summary>
+    ByteString ReadValue();
+
+    void Finish();
 
     /// <summary>Null if nothing had been saved at its start.</summary>
     ByteString? Checkpoint { get; }

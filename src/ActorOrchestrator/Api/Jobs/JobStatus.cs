@@ -66,6 +66,6 @@ public enum JobState
     /// <summary>It was paused, and runs nowhere.</summary>
     Paused,
 
-    /// <summary>It has ended by itself. It runs again only when it is resumed, or gets another value.</summary>
+    /// <summary>It has said that it is done. It runs again only when it is resumed, or gets another value.</summary>
     Finished,
 }

@@ -13,7 +13,7 @@ internal class TypedJob<TValue> : IJob<TValue>
     public TypedJob(IUntypedJob job, ICodec<TValue> values)
     {
         (Untyped, _values) = (job, values);
-        _decoded = Decode(job.Value);
+        _decoded = Decode(job.ReadValue());
     }
 
     public string Id => Untyped.Id;
@@ -36,12 +36,14 @@ internal class TypedJob<TValue> : IJob<TValue>
     {
         get
         {
-            (Decoded known, ByteString now) = (_decoded, Untyped.Value);
+            (Decoded known, ByteString now) = (_decoded, Untyped.ReadValue());
             return ReferenceEquals(known.Bytes, now) ? known.Value : (_decoded = Decode(now)).Value;
         }
     }
 
     protected IUntypedJob Untyped { get; }
+
+    public void Finish() => Untyped.Finish();
 
     // A checkpoint that cannot be read must not be taken for none: the job would begin again, and overwrite it.
     protected static T Read<T>(ICodec<T> codec, ByteString bytes, string what)

@@ -44,6 +44,9 @@ internal sealed class JobKeys
 
     public KeyFamily<string, JobReport> Reports { get; }
 
+    /// <summary>Rewritten with every change of a spec.</summary>
+    public EtcdKey PutMarker => EtcdKey.Of($"{_root}put");
+
     /// <exception cref="JobException">It is no id.</exception>
     public static string PathOf(string kind, string id)
     {

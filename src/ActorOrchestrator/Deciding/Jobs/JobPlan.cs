@@ -51,7 +51,7 @@ internal readonly record struct JobFacts
     /// <summary>Whether the last instance has another value than the spec.</summary>
     public bool IsOutdated { get; init; }
 
-    /// <summary>Whether the last instance has ended by itself.</summary>
+    /// <summary>Whether the last instance has said that the job is done.</summary>
     public bool HasFinished { get; init; }
 
     /// <summary>Whether a checkpoint or a report waits.</summary>

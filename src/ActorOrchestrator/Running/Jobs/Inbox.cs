@@ -19,7 +19,7 @@ internal sealed class Inbox(JobHost host)
     private const int LettersPerBatch = 50;
 
     private readonly Dictionary<EtcdKey, KeyState> _letters = [];
-    private readonly Dictionary<long, Action<object>> _asks = [];
+    private readonly Dictionary<long, Replied> _asks = [];
     private Action? _close;
     private long _lastAsk;
 
@@ -34,7 +34,7 @@ internal sealed class Inbox(JobHost host)
     }
 
     /// <returns>The number that the reply will have.</returns>
-    public long Expect(Action<object> onReply)
+    public long Expect(Replied onReply)
     {
         _asks[++_lastAsk] = onReply;
         _asks.Remove(_lastAsk - MaxAsks);
@@ -77,7 +77,7 @@ internal sealed class Inbox(JobHost host)
 
         void OnReply(bool isSent)
         {
-            if (isSent && _asks.Remove(envelope.Ask, out Action<object>? onReply))
+            if (isSent && _asks.Remove(envelope.Ask, out Replied? onReply))
             {
                 onReply(codecs.Unpack(envelope));
             }

@@ -23,6 +23,9 @@ internal sealed class JobDrain(JobHost host, Func<bool> isReassigned, Action<Hel
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(25);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
+    // The next members now begin to watch the claims, and etcd serves a watch that starts in the past every 100 ms.
+    private static readonly TimeSpan CatchUp = TimeSpan.FromMilliseconds(200);
+
     // There may be no leader, or no etcd.
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(2);
 
@@ -65,7 +68,8 @@ internal sealed class JobDrain(JobHost host, Func<bool> isReassigned, Action<Hel
         }
         else if (isReassigned())
         {
-            EndWait(Math.Max(MinSlice, (_kept.Count + MaxSlices - 1) / MaxSlices));
+            int slice = Math.Max(MinSlice, (_kept.Count + MaxSlices - 1) / MaxSlices);
+            host.After(PollTimer, CatchUp, () => EndWait(slice));
         }
         else
         {

@@ -23,6 +23,9 @@ internal static class JobHostProtocol
     /// wanted. It may come before the outcome.</param>
     /// <param name="Cancel">Once it has fired, the message is not sent unless it is on its way.</param>
     public sealed record Send(
-        Envelope Envelope, Action<JobException?> OnOutcome, Action<object>? OnReply, CancellationToken Cancel)
+        Envelope Envelope, Action<JobException?> OnOutcome, Replied? OnReply, CancellationToken Cancel)
         : IInnerMessage;
 }
+
+/// <summary>Takes a reply, which has a type of the application's.</summary>
+internal delegate void Replied(object reply);

@@ -20,15 +20,18 @@ internal sealed class JobInstance : IUntypedJob
     private readonly CancellationTokenRegistration _onClosed;
     private readonly Action _wake;
     private volatile ByteString _value;
+    private volatile ByteString _seen;
+    private volatile bool _isFinished;
     private PendingSave? _pending;
 
     /// <param name="setting">Of the orchestrator.</param>
     /// <param name="gate">Of the session or the tenure.</param>
     /// <param name="value">Of the job.</param>
-    /// <param name="wake">Called on any thread when a save waits, and when the gate has closed.</param>
+    /// <param name="wake">Called on any thread when a save waits, the job has finished, or the gate has closed.
+    /// </param>
     public JobInstance(OrchestratorSetting setting, FenceGate gate, ByteString value, Action wake)
     {
-        (_setting, _gate, _value, _wake) = (setting, gate, value, wake);
+        (_setting, _gate, _value, _seen, _wake) = (setting, gate, value, value, wake);
         (_stopping, _lost) = (setting.NewSignal(), setting.NewSignal());
         _scope = setting.Services?.GetService<IServiceScopeFactory>()?.CreateAsyncScope();
 
@@ -65,6 +68,23 @@ internal sealed class JobInstance : IUntypedJob
     public TimeProvider Time => _setting.Time;
 
     public bool HasSave => Volatile.Read(ref _pending) is not null;
+
+    /// <summary>Whether it has said that it is done, while it had the job.</summary>
+    public bool IsFinished => _isFinished;
+
+    public ByteString ReadValue() => _seen = _value;
+
+    /// <summary>After its end: a change that it has not looked at is still to be worked on.</summary>
+    public void ForgetUnseenValue() => _value = _seen;
+
+    public void Finish()
+    {
+        if (IsHeld && !_isFinished)
+        {
+            _isFinished = true;
+            _wake();
+        }
+    }
 
     public Task SaveAsync(ByteString checkpoint)
     {

@@ -51,7 +51,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
 
     public bool TakesMessages => _phase is Phase.Running && Instance!.IsHeld;
 
-    /// <summary>Whether the last instance has ended by itself.</summary>
+    /// <summary>Whether the last instance has said that the job is done.</summary>
     public bool HasFinished { get; set; }
 
     public bool IsBackingOff => Report.NextTry is not null;
@@ -192,6 +192,10 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         {
             Lose();
         }
+        else if (ReferenceEquals(instance, Instance) && instance.IsFinished)
+        {
+            Stop(kind.Options.StopTimeout);
+        }
 
         onChanged();
     }
@@ -234,22 +238,27 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     private void OnEnded(Exception? fault)
     {
         JobInstance instance = Instance!;
-        (bool isHeld, bool isUnasked) = (instance.IsHeld, _phase is Phase.Running or Phase.Closing && instance.IsHeld);
-        if (_phase is Phase.Running && isHeld && IsLeaderActor)
+        bool isHeld = instance.IsHeld;
+        bool isUnasked = _phase is Phase.Running or Phase.Closing && isHeld && !instance.IsFinished;
+        if (isUnasked && kind.Actor is not null)
         {
-            fault ??= new InvalidOperationException("It has stopped itself.");
+            fault ??= new InvalidOperationException(
+                "The actor has stopped without being asked. If Akka has stopped it, the log says why."
+                + (IsLeaderActor ? "" : " If the job is done, type job.Finish()."));
         }
 
         // Whoever is asked to end may do so by the exception of a token.
         fault = fault is OperationCanceledException && !isUnasked ? null : fault;
+        bool isFinished = instance.IsFinished || (isUnasked && fault is null);
         (_phase, _actor) = (Phase.Disposing, null);
+        instance.ForgetUnseenValue();
         Remind(kind.Options.StopTimeout + Grace, OnStuck);
-        _ = instance.EndAsync(thrown => host.Later(() => OnDisposed(fault ?? thrown, isHeld, isUnasked)));
+        _ = instance.EndAsync(thrown => host.Later(() => OnDisposed(fault ?? thrown, isHeld, isUnasked, isFinished)));
     }
 
-    private void OnDisposed(Exception? fault, bool wasHeld, bool wasUnasked)
+    private void OnDisposed(Exception? fault, bool wasHeld, bool wasUnasked, bool isFinished)
     {
-        (_phase, HasFinished) = (Phase.Idle, fault is null && wasUnasked);
+        (_phase, HasFinished) = (Phase.Idle, isFinished);
         Report = Report with { Stuck = false };
         host.Running.Remove(address);
         host.Forget(address);
@@ -260,7 +269,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
             (_, false) => "lost",
             _ => HasFinished ? "finished" : "stopped",
         });
-        if (fault is not null && wasUnasked)
+        if (fault is not null && wasUnasked && !isFinished)
         {
             Fail(fault);
         }

@@ -12,6 +12,9 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
     private IEtcdWatcher? _watcher;
     private IAsyncEnumerator<WatchBatch>? _batches;
 
+    /// <summary>The client's latest evidence that the store was replaced; another object for each time.</summary>
+    public string? StoreChange => etcd.Status.StoreChanged;
+
     /// <summary>Reads a page.</summary>
     public void Read(long number, RangeRequest request) => _ = ReadAsync(number, request);
 

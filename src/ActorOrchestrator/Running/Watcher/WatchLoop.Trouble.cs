@@ -29,6 +29,16 @@ internal sealed partial class WatchLoop
         }
     }
 
+    /// <summary>A restored store can catch up with the watch before that has noticed anything; it then skips what was
+    /// written meanwhile, and keeps what the restore took back. Other calls of the client may have seen it.</summary>
+    private void CheckStoreOfClient()
+    {
+        if (_client.StoreChange is { } change && !ReferenceEquals(change, _storeChange))
+        {
+            throw new StoreChangedException("AO-WAT-2006", $"Another request has found that {change}.");
+        }
+    }
+
     /// <summary>W12: what was concluded from another store must not be written into this one.</summary>
     /// <param name="header">Of an answer.</param>
     /// <param name="atLeast">What it must have reached if it is linearizable; else 0.</param>

@@ -114,6 +114,7 @@ internal sealed partial class WatchLoop
             return;
         }
 
+        CheckStoreOfClient();
         TimeSpan silent = _tree.Now - _heardAt;
         // Silence counts only after a progress request. A timer that fires a moment early has not sent one yet.
         if (silent >= _tree.Options.WatchSilent && _isAsking && _isProbed)

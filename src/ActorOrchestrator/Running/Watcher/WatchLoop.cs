@@ -35,6 +35,8 @@ internal sealed partial class WatchLoop : Loop
     private bool _isDegraded;
     private long _number;
     private ulong _clusterId;
+    private string? _storeChange;
+    private bool _hasRead;
 
     public WatchLoop(ICarrier carrier, WatcherSpec spec)
     {
@@ -117,6 +119,11 @@ internal sealed partial class WatchLoop : Loop
         {
             OnPageFailed(read.Failure!);
             return;
+        }
+
+        if (!_hasRead)
+        {
+            (_hasRead, _storeChange) = (true, _client.StoreChange);
         }
 
         // Only the first page is of now; the others are of its revision.

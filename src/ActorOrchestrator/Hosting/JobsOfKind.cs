@@ -10,8 +10,8 @@ namespace ActorOrchestrator.Hosting;
 /// started.</summary>
 /// <param name="find">The orchestrators that have started.</param>
 /// <param name="kind">Null for the only one whose values have this type.</param>
-internal class Jobs<TValue>(Func<IEnumerable<(OrchestratorSetting Setting, MessageSender Sender)>> find, string? kind)
-    : IJobs<TValue>
+internal class JobsOfKind<TValue>(
+    Func<IEnumerable<(OrchestratorSetting Setting, MessageSender Sender)>> find, string? kind) : IJobs<TValue>
 {
     private const int MaxValueBytes = 64 * 1024;
     private const int MaxWeight = 1_000_000;

@@ -1,6 +1,6 @@
 using ActorOrchestrator.Dashboard.Views;
 
-namespace ActorOrchestrator.Dashboard.Contracts;
+namespace ActorOrchestrator.Dashboard.Api;
 
 /// <summary>A command for one job, from the page or from <c>ao job</c>. etcd takes it, and the job follows later.
 /// </summary>
