@@ -180,9 +180,11 @@ public sealed class JobRuleTests
         await using TestCluster cluster = await StartAsync(1, "saves");
 
         cluster.Delete(EtcdKey.Of($"{Keys}plan/claim/work/0"));
+        Assert.Throws<OperationCanceledException>(() => cluster.Time.Run(() => _started[0].SaveAsync(1_000)));
         await cluster.AdvanceAsync(Second * 3);
 
         Assert.True(_started is [{ IsHeld: false } old, { IsHeld: true } next] && next.Token > old.Token);
+        Assert.NotEqual(1_000, _started[1].Checkpoint);
     }
 
     [Fact]
@@ -287,25 +289,46 @@ public sealed class JobRuleTests
         Assert.Equal(["/k/later=1", "/k/later="], told);
     }
 
-    [Fact]
-    public async Task After_a_restore_that_sessions_outlive_jobs_run_as_the_backup_has_them()
+    [Theory]
+    [InlineData("node-1")]
+    [InlineData("node-2")]
+    [InlineData("node-3")]
+    public async Task After_a_restore_that_sessions_outlive_jobs_run_as_the_backup_has_them(string movedTo)
     {
-        await using TestCluster cluster = await StartAsync(1, "idles");
+        await using TestCluster cluster = await StartAsync(3, "idles");
         IJobs<string> jobs = cluster.Members[0].Jobs<string>();
         long backup = cluster.Etcd.Revision;
         await jobs.PutAsync("0", "changed");
+        await jobs.MoveAsync("0", movedTo);
         await jobs.PutAsync("later", "idles");
         await cluster.AdvanceAsync(Second);
 
+        // No request of a member sees the lower revision.
         cluster.Etcd.RestoreBackup(backup);
-        await jobs.ListAsync();
         for (int i = 0; i < 40; i++)
         {
             cluster.Etcd.Foreign(new ForeignWrite("/other", $"{i}"));
         }
 
-        await cluster.AdvanceAsync(Second * 30);
-        Assert.Equal([("0", "idles")], Running.Select(job => (job.Id, job.Value)));
+        await cluster.AdvanceAsync(Second * 6);
+        Assert.DoesNotContain(Running, job => job.Id is "later" || job.Value is "changed");
+        await cluster.AdvanceAsync(Second * 60);
+        Assert.Equal(
+            [("0", "idles", (await jobs.GetStatusAsync("0"))!.Member)],
+            Running.Select(job => (job.Id, job.Value, (string?)job.MemberId)));
+    }
+
+    [Fact]
+    public async Task A_save_that_arrives_after_a_later_one_does_not_turn_the_checkpoint_back()
+    {
+        await using TestCluster cluster = await StartAsync(1, "idles");
+        cluster.Time.Run(() => Running.Single().SaveAsync(1));
+        TxnRequest late = cluster.Etcd.History.Calls.Select(call => call.Request).OfType<TxnRequest>().Last();
+        cluster.Time.Run(() => Running.Single().SaveAsync(2));
+
+        cluster.Time.Run(() => cluster.Members[0].Etcd.Kv.TxnAsync(late).AsTask());
+
+        Assert.Equal("2", (await cluster.Members[0].Jobs<string>().GetStatusAsync("0"))!.Checkpoint);
     }
 
     [Fact]

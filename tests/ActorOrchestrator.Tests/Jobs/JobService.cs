@@ -39,6 +39,9 @@ internal sealed class JobService(EmbeddedEtcd etcd, Action<OrchestratorOptions> 
             .AddActorOrchestrator("app", o =>
             {
                 o.UseEtcd(_ => etcd.Address!, null, _ => etcd.OpenTransport()).MemberId = member;
+
+                // Nothing here is about time, and a busy machine must not cost a session or a reply.
+                (o.SessionTtl, o.AskTimeout) = (TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1));
                 (own ?? configure)(o);
             })
             .AddHealthChecks().AddActorOrchestrator());

@@ -84,7 +84,8 @@ public sealed class MessageTests
     public async Task The_leaders_actor_answers_on_every_process_and_has_ended_before_its_successor_starts()
     {
         await using JobService service = await JobService.StartAsync(
-            o => o.AddLeaderActor<Cashier>("cashier").AddMessage<Add>().AddMessage<Sum>());
+            o => o.AddLeaderActor<Cashier>("cashier").AddMessage<Add>().AddMessage<Sum>()
+                .ResignDrain = RealTime.Patience);
         Sum first = await AskAsync("a");
         await service.AddAsync("b");
         Assert.Equal(first, await AskAsync("b"));
@@ -92,6 +93,9 @@ public sealed class MessageTests
         Task stopped = service.StopAsync("a");
         await service.Journal.UntilAsync("a is asked to stop");
         Task<Sum> held = AskAsync("b");
+
+        // Long enough for a leader that does not wait to have gone.
+        await RealTime.DelayAsync(TimeSpan.FromMilliseconds(300));
         Assert.Equal("a", ((OrchestratorProtocol.LeaderIs)await service.Orchestrator("b")
             .AskAsync(new OrchestratorProtocol.GetLeader())).Leader.Member.Id);
         service.Journal.Released.SetResult();

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -9,15 +10,24 @@ namespace ActorOrchestrator.Running.Jobs;
 
 /// <summary>Commits the batches of one session, one at a time, through anything but the end of that session.</summary>
 /// <remarks>
+/// <para>
 /// A request whose answer was lost may still arrive at any time: a late claim would hold a job that nobody runs, and a
 /// late save would turn a checkpoint back. So each request compares the session's marker with the revision that was
 /// seen last, and rewrites it. A batch is sent until it is answered; it may be applied twice in a row, but never after
 /// the next one.
+/// </para>
+/// <para>
+/// The marker also shows a restore that the session has outlived: if the backup lacks any claim or release of this
+/// session, its marker is older. Then others may hold this member's jobs, so the session ends.
+/// </para>
 /// </remarks>
 internal sealed class BatchClient(JobHost host, SessionStarted session)
 {
     private const string Subject = "writes";
     private const int FailuresTold = 3;
+
+    // Jobs that do not save would otherwise never learn of a restore.
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
 
     private readonly OrchestratorSetting _setting = host.Setting;
     private readonly EtcdKey _marker = host.Keys.Marker(session.Session.LeaseId);
@@ -31,6 +41,9 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
         _open = batch;
         _ = SendAsync(batch, session.Gate.Closed);
     }
+
+    /// <summary>Reads the marker now and then, for as long as the session holds.</summary>
+    public void Watch() => host.After("#marker", CheckInterval, () => _ = CheckAsync());
 
     /// <summary>Tells all who wait that the session has ended.</summary>
     public void Close()
@@ -57,7 +70,12 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
                 }
 
                 // An earlier attempt was applied. Or the member key is gone, which ends the session in a moment.
-                _markerRevision = answer.Responses[0].ResponseRange.Kvs is [var marker] ? marker.ModRevision : 0;
+                if (answer.Responses[0].ResponseRange.Kvs is [var marker] && IsRestored(marker, _markerRevision))
+                {
+                    return;
+                }
+
+                _markerRevision = StoredJob.StateOf(answer.Responses[0])?.ModRevision ?? 0;
             }
             catch (Exception fault) when (StoreFailure.Of(fault) is var failure)
             {
@@ -71,6 +89,43 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
             await Task.Delay(host.Pauses.AfterFailures(Math.Min(failures, 4)), _setting.Time, CancellationToken.None)
                 .ConfigureAwait(false);
         }
+    }
+
+    private async Task CheckAsync()
+    {
+        long written = Volatile.Read(ref _markerRevision);
+        try
+        {
+            RangeResponse read = await _setting.Etcd.Kv
+                .RangeAsync(new RangeRequest { Key = _marker.Bytes }, default, session.Gate.Closed)
+                .ConfigureAwait(false);
+            if (read.Kvs is [var marker] && IsRestored(marker, written))
+            {
+                return;
+            }
+        }
+        catch (Exception fault) when (fault is EtcdException or OperationCanceledException or ObjectDisposedException)
+        {
+            // The session says when etcd has been away for too long.
+        }
+
+        host.Later(() =>
+        {
+            if (ReferenceEquals(session, host.Session))
+            {
+                Watch();
+            }
+        });
+    }
+
+    private bool IsRestored(KeyValue marker, long written)
+    {
+        if (marker.ModRevision < written)
+        {
+            host.EndSession(session, $"etcd was restored, and lacks what this process wrote at revision {written}");
+        }
+
+        return marker.ModRevision < written;
     }
 
     private TxnRequest RequestOf(TxnBatch batch)

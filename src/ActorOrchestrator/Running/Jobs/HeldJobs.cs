@@ -23,17 +23,10 @@ internal sealed class HeldJobs(JobHost host)
     private readonly Queue<HeldJob> _writers = new();
     private readonly HashSet<HeldJob> _queued = [];
     private JobDrain? _drain;
+    private Action? _unfollow;
     private bool _isOfferDue;
 
     public bool IsEmpty => _jobs.Count == 0;
-
-    public void Begin()
-    {
-        if (_kinds.Count > 0)
-        {
-            host.Follow("assignments", _folder, OnAssignments);
-        }
-    }
 
     /// <summary>The session has changed, or the drain has begun.</summary>
     public void OnStanding(bool isSessionOver)
@@ -49,6 +42,7 @@ internal sealed class HeldJobs(JobHost host)
         {
             if (isSessionOver)
             {
+                job.Assignment = null;
                 job.Lose();
             }
             else
@@ -57,9 +51,14 @@ internal sealed class HeldJobs(JobHost host)
             }
         }
 
-        foreach (string path in _assigned.Keys.Where(path => !_jobs.ContainsKey(path)).ToList())
+        // Each session reads its assignments anew: the last one may have ended because the store went back.
+        if (isSessionOver)
         {
-            Update(path);
+            _unfollow?.Invoke();
+            _assigned.Clear();
+            _unfollow = host.Session is null || _kinds.Count == 0
+                ? null
+                : host.Follow("assignments", _folder, OnAssignments);
         }
     }
 

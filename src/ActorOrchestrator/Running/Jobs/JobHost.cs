@@ -44,6 +44,13 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
     public void After(string name, TimeSpan time, Action action) =>
         carrier.Remind(name, time, new Continuation(action));
 
+    /// <summary>All instances are lost at once, and the root opens another session. Thread-safe.</summary>
+    public void EndSession(SessionStarted session, string reason)
+    {
+        session.Gate.Close();
+        carrier.TellParent(new JobHostProtocol.Restored(session, reason));
+    }
+
     public void Forget(string name) => carrier.Forget(name);
 
     /// <param name="name">For people; it is made unique.</param>

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Running.Jobs;
 /// <para><b>Receives.</b> <c>Standing</c> and <c>Send</c> from the OrchestratorActor; assignments and letters from two
 /// MirrorActors; saves and replies from jobs.</para>
 /// <para><b>Sends.</b> <see cref="StopJob"/>, <see cref="JobChanged"/> and the application's messages to its actors;
-/// <c>HandedOver</c> to the OrchestratorActor.</para>
+/// <c>HandedOver</c> and <c>Restored</c> to the OrchestratorActor.</para>
 /// <para><b>Failure.</b> A child that throws is stopped, and a new one starts after a pause. If the actor itself
 /// throws, the OrchestratorActor ends the session and starts another host.</para>
 /// </remarks>

@@ -50,8 +50,6 @@ internal sealed class JobHostLoop : Loop
 
     public override bool LogsFailuresOfChildren => true;
 
-    public override void Begin() => _jobs.Begin();
-
     public override bool Handle(object message, IPeer sender)
     {
         switch (message)
@@ -115,6 +113,7 @@ internal sealed class JobHostLoop : Loop
         {
             _batches?.Close();
             _batches = standing.Session is null ? null : new BatchClient(_host, standing.Session);
+            _batches?.Watch();
             _inbox.OnSession();
         }
 

@@ -16,6 +16,9 @@ internal static class JobHostProtocol
     /// <param name="IsOrderly">Whether each instance could end by itself, and save.</param>
     public sealed record HandedOver(bool IsOrderly) : IInnerMessage;
 
+    /// <summary>The store has gone back behind the claims of a session, whose gate is closed now.</summary>
+    public sealed record Restored(SessionStarted Session, string Reason) : IInnerMessage;
+
     /// <summary>A message for a job or a leader's actor.</summary>
     /// <param name="Envelope">Where it goes, and what it is.</param>
     /// <param name="OnOutcome">Called once: with null when it was delivered.</param>

@@ -33,6 +33,10 @@ internal sealed class JobHosting(
                 state.HasJobs = false;
                 shutdown.OnJobsEnded(handed.IsOrderly);
                 return true;
+            case Restored restored when ReferenceEquals(restored.Session, state.Session):
+                setting.Telemetry.SessionLost("AO-WAT-2006", restored.Reason);
+                supervisor.EndIncarnation();
+                return true;
             case ChildEnded ended when ended.Child.Equals(_host):
                 // Nobody knows any more which claims the session has.
                 setting.Telemetry.Jobs.HostFailed("AO-SES-1501", ended.Cause);
@@ -40,7 +44,7 @@ internal sealed class JobHosting(
                 supervisor.EndIncarnation();
                 return true;
             default:
-                return message is HandedOver;
+                return message is HandedOver or Restored;
         }
     }
 
