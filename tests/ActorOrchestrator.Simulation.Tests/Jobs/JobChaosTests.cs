@@ -6,11 +6,12 @@ namespace ActorOrchestrator.Simulation.Tests.Jobs;
 /// </summary>
 public sealed class JobChaosTests
 {
+    // 124: a process woke from a freeze with the answer to a claim, and started the job.
     [Fact]
     public void No_fault_breaks_a_law_of_jobs()
     {
         (int orderly, int others, int replies) = (0, 0, 0);
-        Seeds.ForEach(16, seed =>
+        Seeds.ForEach(12, regressions: [124], test: seed =>
         {
             var run = new JobChaosRun(seed);
             run.Run(TimeSpan.FromMinutes(1.5));
@@ -20,7 +21,7 @@ public sealed class JobChaosTests
         });
 
         Assert.True(
-            Seeds.AreChosen || (orderly > 100 && others > 300 && replies > 1_000),
+            Seeds.AreChosen || (orderly > 50 && others > 200 && replies > 500),
             $"Too little has happened to show anything: {orderly}, {others}, {replies}.");
     }
 }

@@ -79,6 +79,9 @@ internal sealed class HeldJob : IDisposable
         JobStep step = _isInBatch ? JobStep.Wait : JobPlan.Next(facts);
         switch (step)
         {
+            case JobStep.Start when !_host.Session!.Gate.IsOpen:
+                // The process was frozen after its claim. The end of the session is on its way.
+                return JobStep.Wait;
             case JobStep.Start when _stored!.Malformed is { } malformed:
                 _runner.Fail(malformed);
                 return Advance();
