@@ -99,8 +99,12 @@ internal sealed class RootStand
 
     public void Crash(HandPeer child) => Tell(new ChildEnded(child, new InvalidOperationException("crash")), child);
 
-    public void FinishTree(string reactor = "a", bool byReactor = false) => Tell(
-        new TreeProtocol.TreeFinished(reactor, FinishReport.None with { Committed = 1 }, byReactor), Tree(reactor));
+    public void FinishTree(string reactor = "a", bool byReactor = false, bool isCutOff = false) => Tell(
+        new TreeProtocol.TreeFinished(reactor, FinishReport.None with { Committed = 1 }, byReactor)
+        {
+            IsCutOff = isCutOff,
+        },
+        Tree(reactor));
 
     public void FailTree(TreeEnd end) => Tell(new TreeProtocol.TreeFailed("a", "AO-TRE-2702", "broken", end), Tree());
 

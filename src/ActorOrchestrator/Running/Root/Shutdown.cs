@@ -15,11 +15,13 @@ internal sealed class Shutdown(
 {
     private readonly List<IPeer> _askers = [];
 
-    // The trees that hand over, each with the time at which it is cut off.
-    private readonly Dictionary<TreeSlot, TimeSpan> _handing = [];
+    // The trees that hand over, each with whether it was given any time for that.
+    private readonly Dictionary<TreeSlot, bool> _handing = [];
     private bool _isCutOff;
 
     private bool IsDraining => state.Phase is OrchestratorPhase.Draining;
+
+    private IDrainReply Outcome => _isCutOff ? new DrainTimedOut(trees.Report) : new Drained(trees.Report);
 
     /// <returns>False if the message is not about draining.</returns>
     public bool Handle(object message, IPeer sender)
@@ -27,7 +29,7 @@ internal sealed class Shutdown(
         switch (message)
         {
             case Drain when state.Phase is OrchestratorPhase.Stopped:
-                carrier.Send(sender, new Drained(trees.Report));
+                carrier.Send(sender, Outcome);
                 return true;
             case Drain drain:
                 _askers.Add(sender);
@@ -95,8 +97,7 @@ internal sealed class Shutdown(
             {
                 // A member's reactor hands over by itself, tick by tick.
                 trees.End(slot, new TreeProtocol.Finish(timeout, TicksOn: true));
-                TimeSpan allowed = slot.Scope is ReactorScope.Owner ? resign : timeout;
-                _handing[slot] = allowed > TimeSpan.Zero ? setting.Now + allowed : TimeSpan.MaxValue;
+                _handing[slot] = (slot.Scope is ReactorScope.Owner ? resign : timeout) > TimeSpan.Zero;
             }
 
             TimeSpan longest = drain.Timeout is null && resign > timeout ? resign : timeout;
@@ -113,12 +114,12 @@ internal sealed class Shutdown(
         }
     }
 
-    // A tree that has used up its time, or lost its session, ends as quietly as one that has finished.
+    // Only the tree knows whether its time ran out: its timer may fire a little before the clock shows the deadline.
     private void NoteEndedTrees()
     {
-        foreach ((TreeSlot slot, TimeSpan deadline) in _handing.Where(one => one.Key.Tree is null).ToList())
+        foreach ((TreeSlot slot, bool hadTime) in _handing.Where(one => one.Key.Tree is null).ToList())
         {
-            _isCutOff |= setting.Now >= deadline
+            _isCutOff |= (hadTime && !slot.HasHandedOver)
                 || (state.Session is null && slot.Scope is not ReactorScope.Standalone);
             _handing.Remove(slot);
         }
@@ -139,16 +140,15 @@ internal sealed class Shutdown(
     private void Complete()
     {
         state.Phase = OrchestratorPhase.Stopped;
-        bool isCutOff = _isCutOff || state.IsOutOfTime || state.Hung.Count > 0
-            || setting.Board.IsBusy(static () => { });
-        if (!isCutOff)
+        _isCutOff |= state.IsOutOfTime || state.Hung.Count > 0 || setting.Board.IsBusy(static () => { });
+        if (!_isCutOff)
         {
             setting.Telemetry.Drained(trees.Report);
         }
 
         sessions.DropMember();
         candidacy.EndResign(TenureEnd.SessionLost);
-        carrier.AnswerAll(_askers, isCutOff ? new DrainTimedOut(trees.Report) : new Drained(trees.Report));
+        carrier.AnswerAll(_askers, Outcome);
     }
 
     private sealed record TreesLate : IInnerMessage;

@@ -90,7 +90,7 @@ internal sealed class Supervisor(
 
     private void OnTreeFinished(TreeSlot slot, TreeFinished finished)
     {
-        trees.OnFinished(slot, finished.Report);
+        trees.OnFinished(slot, finished);
         listeners.Publish(new OrchestratorEvent.TreeFinished(slot.Name, finished.Report));
         if (finished.ByReactor)
         {

@@ -21,6 +21,9 @@ internal sealed class TreeSlot(ReactorRegistration reactor)
     /// <summary>Whether the tree was told to end.</summary>
     public bool IsEnding { get; set; }
 
+    /// <summary>Whether its last tree has finished, and was not cut off or dropped.</summary>
+    public bool HasHandedOver { get; set; }
+
     /// <summary>Whether it has read its keys.</summary>
     public bool IsReady { get; set; }
 

@@ -86,10 +86,11 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
         slot.Tree = null;
     }
 
-    public void OnFinished(TreeSlot slot, FinishReport report)
+    public void OnFinished(TreeSlot slot, TreeProtocol.TreeFinished finished)
     {
         Drop(slot);
-        Report = Report.And(report);
+        slot.HasHandedOver = !finished.IsCutOff;
+        Report = Report.And(finished.Report);
     }
 
     /// <summary>Why a reactor has no tree.</summary>
@@ -120,7 +121,7 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
         }
 
         string id = (++slot.Made).ToString(CultureInfo.InvariantCulture);
-        slot.IsEnding = slot.IsReady = false;
+        slot.IsEnding = slot.IsReady = slot.HasHandedOver = false;
         TreeSpec spec = SpecOf(slot.Reactor, permit, id);
         slot.Watchdog = spec.State.Tree.Watchdog;
         slot.Tree = carrier.Start($"tree-{IdText.Escape(slot.Name)}-{id}", spec);

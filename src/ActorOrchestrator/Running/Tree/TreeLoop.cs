@@ -30,6 +30,7 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
     private TreePhase _phase = TreePhase.Starting;
     private int _builds;
     private bool _byReactor;
+    private bool _isOutOfTime;
     private bool _waitsForDisposal;
     private Watchdog.Call? _actorEnds;
     private FinishReport _report = FinishReport.None;
@@ -238,6 +239,7 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
                 Build();
                 break;
             case GiveUpDue when _phase is TreePhase.Finishing:
+                _isOutOfTime = true;
                 OnStop("AO-TXN-3016");
                 break;
             case StopDue when _phase is TreePhase.Finishing:
@@ -272,7 +274,8 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
         carrier.Forget<StopDue>();
         carrier.Forget<RebuildDue>();
         tree.Telemetry.TreeFinished(_report);
-        carrier.Parent.Tell(new TreeFinished(tree.Reactor, _report, _byReactor), carrier.Self);
+        bool isCutOff = _isOutOfTime || _phase is not TreePhase.Finished;
+        carrier.Parent.Tell(new TreeFinished(tree.Reactor, _report, _byReactor) { IsCutOff = isCutOff }, carrier.Self);
     }
 
     private sealed record ReactorDisposed : IInnerMessage;

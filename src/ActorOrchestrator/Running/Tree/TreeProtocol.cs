@@ -8,11 +8,15 @@ internal static class TreeProtocol
     /// <summary>All keys were read.</summary>
     public sealed record TreeReady(string Reactor, long Revision) : IInnerMessage;
 
-    /// <summary>The tree has ended in order, and writes no more.</summary>
+    /// <summary>The tree has ended, and writes no more.</summary>
     /// <param name="Reactor">Which.</param>
     /// <param name="Report">What has become of its groups.</param>
     /// <param name="ByReactor">Whether the reactor said that it is done.</param>
-    public sealed record TreeFinished(string Reactor, FinishReport Report, bool ByReactor) : IInnerMessage;
+    public sealed record TreeFinished(string Reactor, FinishReport Report, bool ByReactor) : IInnerMessage
+    {
+        /// <summary>Whether its time ran out, or one of its actors failed, before it was done.</summary>
+        public bool IsCutOff { get; init; }
+    }
 
     /// <summary>The tree cannot go on here.</summary>
     /// <param name="Reactor">Which.</param>

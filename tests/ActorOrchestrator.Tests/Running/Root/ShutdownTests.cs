@@ -53,16 +53,32 @@ public sealed class ShutdownTests
     }
 
     [Fact]
-    public void A_tree_that_ends_because_its_time_is_over_has_not_drained()
+    public void A_tree_that_ends_because_its_time_is_over_has_not_drained_also_if_its_timer_was_early()
     {
         var root = new RootStand(ReactorScope.Member);
         root.Register();
         root.Tell(new Drain(TimeSpan.FromSeconds(1)));
 
-        root.Wait(TimeSpan.FromSeconds(1));
-        root.FinishTree();
+        root.Wait(TimeSpan.FromMilliseconds(998));
+        root.FinishTree(isCutOff: true);
         root.Tell(new SessionClosed(), root.Session);
 
+        root.User.Expect<DrainTimedOut>();
+    }
+
+    [Fact]
+    public void A_tree_that_crashes_in_the_drain_has_not_drained_and_who_asks_later_is_told_the_same()
+    {
+        var root = new RootStand(ReactorScope.Owner);
+        root.Lead();
+        root.Tell(new Drain());
+
+        root.Crash(root.Tree());
+        root.Tell(new GivenBack(TenureEnd.GivenBack), root.Campaign);
+        root.Wait(Limits.StopTimeout);
+        root.Tell(new Drain());
+
+        root.User.Expect<DrainTimedOut>();
         root.User.Expect<DrainTimedOut>();
     }
 

@@ -116,6 +116,23 @@ public sealed class TreeLoopTests
         Assert.Equal(4, _stand.Carrier.Stopped.Count);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_tree_says_that_its_deadline_or_a_crash_has_cut_it_off(bool byDeadline)
+    {
+        _stand.Carrier.Tell(new Finish(TimeSpan.FromSeconds(7), TicksOn: true));
+        if (byDeadline)
+        {
+            _stand.Time.Advance(TimeSpan.FromSeconds(7));
+            _stand.Carrier.Tell(new StateProtocol.Done(FinishReport.None), State);
+        }
+
+        End(byDeadline ? null : new InvalidOperationException("no"));
+
+        Assert.True(Parent.Expect<TreeFinished>().IsCutOff);
+    }
+
     [Fact]
     public void A_reactor_that_has_finished_by_itself_is_told_so()
     {
