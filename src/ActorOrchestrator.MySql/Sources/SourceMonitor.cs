@@ -23,6 +23,9 @@ internal sealed class SourceMonitor : IAsyncDisposable
     private readonly SourceNeeds _needs;
     private readonly TimeProvider _time;
     private readonly Poller<SourceState> _poller;
+
+    // Named by a DDL of the log, and locked when they were to be checked.
+    private readonly HashSet<QualifiedName> _unchecked = [];
     private long _listedAt;
 
     private SourceMonitor(SqlSession session, SourceNeeds needs, SourceState state)
@@ -75,18 +78,15 @@ internal sealed class SourceMonitor : IAsyncDisposable
             return;
         }
 
-        foreach (QualifiedName name in SourceTables.NamedBy(query, head).Where(_needs.Reads))
+        _unchecked.UnionWith(SourceTables.NamedBy(query, head).Where(_needs.Reads));
+        if (_unchecked.Count > 0)
         {
             Adopt(await _poller.TakeAsync().ConfigureAwait(false));
-            ImmutableDictionary<QualifiedName, SourceTable> now = await TablesAsync(name, stop).ConfigureAwait(false);
-            IEnumerable<QualifiedName> before = name.Table is ""
-                ? State.Tables.Keys.Where(table => table with { Table = "" } == name)
-                : [name];
-            Update(State with { Tables = State.Tables.RemoveRange(before).SetItems(now) });
+            await CheckUnlockedAsync(stop).ConfigureAwait(false);
         }
     }
 
-    /// <summary>Returns at once, unless the tables have to be listed.</summary>
+    /// <summary>Returns at once, unless tables have to be listed or checked.</summary>
     public async ValueTask PollAsync(CancellationToken stop)
     {
         if (await _poller.PollAsync(this, static (it, limit) => it.RefreshAsync(limit)).ConfigureAwait(false)
@@ -96,6 +96,7 @@ internal sealed class SourceMonitor : IAsyncDisposable
         }
 
         Adopt(state);
+        await CheckUnlockedAsync(stop).ConfigureAwait(false);
         if (State.HasFilters && _time.GetElapsedTime(_listedAt) >= ListingInterval)
         {
             await CheckTablesAsync(stop).ConfigureAwait(false);
@@ -175,6 +176,26 @@ internal sealed class SourceMonitor : IAsyncDisposable
                 ? null
                 : await RetentionHoursAsync(Session, stop).ConfigureAwait(false),
         };
+    }
+
+    /// <summary>Leaves the rest to the next poll once a lock has not come, since the log is not read meanwhile.
+    /// </summary>
+    private async Task CheckUnlockedAsync(CancellationToken stop)
+    {
+        foreach (QualifiedName name in _unchecked.ToArray())
+        {
+            if (!await SourceTables.IsCommittedAsync(Session, name, stop).ConfigureAwait(false))
+            {
+                return;
+            }
+
+            ImmutableDictionary<QualifiedName, SourceTable> now = await TablesAsync(name, stop).ConfigureAwait(false);
+            IEnumerable<QualifiedName> before = name.Table is ""
+                ? State.Tables.Keys.Where(table => table with { Table = "" } == name)
+                : [name];
+            Update(State with { Tables = State.Tables.RemoveRange(before).SetItems(now) });
+            _unchecked.Remove(name);
+        }
     }
 
     private Task<ImmutableDictionary<QualifiedName, SourceTable>> TablesAsync(

@@ -47,6 +47,25 @@ internal static partial class SourceTables
         return [.. tables];
     }
 
+    /// <summary>Waits briefly for the end of a DDL on a table or schema. The log has a statement before the server
+    /// commits it, with semi-synchronous replication long before; MySQL's information_schema does not wait for that.
+    /// </summary>
+    /// <returns>False if it is still locked.</returns>
+    public static async Task<bool> IsCommittedAsync(SqlSession session, QualifiedName name, CancellationToken stop)
+    {
+        try
+        {
+            string what = name.Table is "" ? $"DATABASE {Quoted.Write(name.Schema)}" : $"TABLE {name}";
+            await session.TextsAsync($"SHOW CREATE {what}", stop).ConfigureAwait(false);
+            return true;
+        }
+        catch (BinlogException answer) when (answer.ServerError is not 0)
+        {
+            // Only the lock matters here: a table that is gone or cannot be shown is not waited for.
+            return !SqlSession.IsLocked(answer);
+        }
+    }
+
     /// <summary>The tables of a DDL, with the new names that it gives.</summary>
     public static IEnumerable<QualifiedName> NamedBy(QueryEvent query, StatementHead head)
     {

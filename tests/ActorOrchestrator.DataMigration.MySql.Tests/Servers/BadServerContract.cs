@@ -92,6 +92,23 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
     }
 
     [Fact]
+    public async Task A_cascade_is_noticed_if_its_statement_is_in_the_log_long_before_the_server_commits_it()
+    {
+        await using LocalServer server = await TestServers.StartAsync(FeedServer.Full);
+        await using Readers readers = await Readers.LiveAsync(target.Server, server);
+
+        // Each commit waits for a replica that does not exist.
+        (string install, string semi) = TestServers.IsMariaDb
+            ? ("", "GLOBAL rpl_semi_sync_master")
+            : ("INSTALL PLUGIN rpl_semi_sync_source SONAME 'semisync_source.so';", "GLOBAL rpl_semi_sync_source");
+        await server.ExecuteAsync(
+            $"{install} SET {semi}_wait_point = AFTER_SYNC, {semi}_timeout = 2500, {semi}_enabled = 1");
+        await readers.Subtask.WriteAsync(Cascade);
+
+        Assert.Equal("Normal AO-CAP-8110", await readers.FeedSaysAsync("`c`"));
+    }
+
+    [Fact]
     public async Task A_primary_that_becomes_a_replica_without_a_log_stops_both_also_when_it_logs_again()
     {
         await using LocalServer first = await TestServers.StartAsync(FeedServer.Full, "--skip-log-slave-updates");
