@@ -8,8 +8,10 @@ public sealed class SampleTests : Scene
     {
         await using ToolProcess first = Start();
         await first.LineAsync(line => line.EndsWith("invoice 1 written", StringComparison.Ordinal), "an invoice");
-        await using ToolProcess second = Start();
-        await second.LineAsync(line => line.Contains("Joined the cluster", StringComparison.Ordinal), "a join");
+        await using ToolProcess second = Start("--Logging:Console:LogLevel:Akka=Information");
+
+        // Akka hands nothing over to a manager that starts when the oldest node is exiting already.
+        await second.LineAsync(line => line.Contains("[Start -> Younger]", StringComparison.Ordinal), "its manager");
 
         first.Signal(Signals.Terminate);
 
