@@ -138,10 +138,17 @@ public sealed class JobClient
 
     /// <summary>Marks a job as deleted, and waits until its keys are gone. Its holder removes them, or this does when
     /// there is none.</summary>
-    internal Task<bool> DeleteAsync(
-        string kind, string id, TimeProvider time, TimeSpan timeout, CancellationToken cancel) =>
+    /// <param name="kind">Of the job.</param>
+    /// <param name="id">The job.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="timeout">How long a holder is waited for. Then AO-JOB-0304 is thrown, and the mark stays.</param>
+    /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
+    /// <returns>False if there was no such job.</returns>
+    public Task<bool> DeleteAsync(
+        string kind, string id, TimeProvider time, TimeSpan timeout, CancellationToken cancel = default) =>
         Guarded(mayWrite: true, async () =>
         {
+            ArgumentNullException.ThrowIfNull(time);
             string path = JobKeys.PathOf(kind, id);
             long? created = null;
             await UpdateAsync(path, Mark, cancel).ConfigureAwait(false);

@@ -58,15 +58,8 @@ internal abstract class JobCommand : OneJobVerb
         return call.Print(ReportOf(job, "done", StateOf(job)) with { Sentence = Line(StateOf(job)) });
     }
 
-    // A sentence may have several lines, and an id must not add one.
-    private static string Line(string text) => Escapes.Controls(text);
-
     private static string StateOf(JobStatus job) =>
         $"{job.Name()} is {Values.Word(job.State)}{(job.Member is { } member ? $" on {member}" : "")}.";
-
-    private static Report ReportOf(JobStatus job, string outcome, string text) => Report.One(
-        ("kind", job.Kind), ("id", job.Id), ("state", Values.Word(job.State)), ("member", job.Member),
-        ("outcome", outcome), ("text", text));
 }
 
 /// <summary><c>ao job pause</c>.</summary>

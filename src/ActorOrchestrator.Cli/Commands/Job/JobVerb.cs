@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ActorOrchestrator.Cli.Output;
 
 namespace ActorOrchestrator.Cli.Commands.Job;
 
@@ -11,7 +12,7 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
     /// <summary>The noun with its verbs.</summary>
     public static Command Tree() => new("job", "The jobs of an application: who runs what.")
     {
-        new JobListVerb(), new JobShow(), new JobPause(), new JobResume(), new JobMove(),
+        new JobListVerb(), new JobShow(), new JobPause(), new JobResume(), new JobMove(), new JobDelete(),
     };
 
     /// <inheritdoc/>
@@ -54,6 +55,13 @@ internal abstract class OneJobVerb : JobVerb
         Add(_kind);
         Add(_id);
     }
+
+    // A sentence may have several lines, and an id must not add one.
+    protected static string Line(string text) => Escapes.Controls(text);
+
+    protected static Report ReportOf(JobStatus job, string outcome, string text) => Report.One(
+        ("kind", job.Kind), ("id", job.Id), ("state", Values.Word(job.State)), ("member", job.Member),
+        ("outcome", outcome), ("text", text));
 
     /// <exception cref="CliException">AO-JOB-0301: there is no such job.</exception>
     protected async Task<JobStatus> FindAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)

@@ -55,7 +55,7 @@ internal static class JobCatalogue
             "AO-JOB-0313",
             "Some jobs fit on no process.",
             "No process runs their kind, has their labels, or has capacity left.",
-            "Type ao job list to see the reason for each, then start such a process or raise a Capacity."),
+            "Type ao job list for the reasons. Start such a process, raise a Capacity, or type ao job delete."),
         new(
             "AO-JOB-0314",
             "etcd is nearly full.",

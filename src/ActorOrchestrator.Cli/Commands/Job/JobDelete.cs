@@ -1,0 +1,34 @@
+using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.Dashboard.Views;
+
+namespace ActorOrchestrator.Cli.Commands.Job;
+
+/// <summary><c>ao job delete</c>: the only way to remove a job whose kind no program has any more.</summary>
+internal sealed class JobDelete() : OneJobVerb(
+    "delete", "Stops a job, and removes it with its checkpoint.", "ao job delete counters c01 --root /demo/")
+{
+    /// <inheritdoc/>
+    protected override async Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
+    {
+        JobStatus job = await FindAsync(call, etcd, jobs, stop);
+        string effect = $"{job.Name()} is stopped, and its value and checkpoint are removed for good.";
+        if (!await call.ConfirmAsync(ReportOf(job, "preview", effect), stop))
+        {
+            return ExitCodes.Done;
+        }
+
+        try
+        {
+            await jobs.DeleteAsync(job.Kind, job.Id, call.Shell.Time, call.Settings.Timeout, stop);
+        }
+        catch (JobException held) when (held is { IsOutcomeUnknown: true, InnerException: not EtcdException })
+        {
+            throw new CliException(
+                "AO-CLI-9205", Line($"The deletion is stored, and {job.Name()} has not ended yet."),
+                "Look with `ao job show`, or wait longer with --timeout.", ExitCodes.StillGoing);
+        }
+
+        string done = $"{job.Name()} is deleted.";
+        return call.Print(ReportOf(job, "done", done) with { Sentence = Line(done) });
+    }
+}
