@@ -45,6 +45,9 @@ internal sealed class EtcdWatcher : IEtcdWatcher
     /// <summary>Refusals in a row. Guarded by the stream's gate.</summary>
     public int Refusals { get; set; }
 
+    /// <summary>Whether it has ever lost its stream. Set under the stream's gate, and read anywhere.</summary>
+    public bool WasInterrupted { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
     /// <summary>Creates the watch again after a refusal. Guarded by the stream's gate.</summary>
     public ITimer? Retry { get; set; }
 

@@ -131,6 +131,7 @@ internal sealed partial class WatchStream
         foreach (EtcdWatcher watcher in _all)
         {
             watcher.State.Lost();
+            watcher.WasInterrupted = true;
             watcher.Id = null;
             // A detached one waits for its reader, not for the stream.
             if (watcher.Phase is not WatchPhase.Detached)

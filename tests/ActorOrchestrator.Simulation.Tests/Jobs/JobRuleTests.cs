@@ -271,8 +271,10 @@ public sealed class JobRuleTests
         Assert.Equal(["/k/gone=", "/k/changed=2", "/k/new=1"], told.Skip(3));
     }
 
-    [Fact]
-    public async Task A_watch_forgets_what_a_restore_took_back_even_if_the_store_catches_up_at_once()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_watch_forgets_what_a_restore_took_back_even_if_the_store_catches_up_at_once(bool isSeenByARead)
     {
         await using TestCluster cluster = await StartAsync(1);
         List<string> told = Watch(cluster);
@@ -281,7 +283,7 @@ public sealed class JobRuleTests
         await cluster.AdvanceAsync(Second);
 
         cluster.Etcd.RestoreBackup(backup);
-        await cluster.Members[0].Jobs<string>().ListAsync();
+        await (isSeenByARead ? cluster.Members[0].Jobs<string>().ListAsync() : Task.CompletedTask);
         cluster.Etcd.Foreign(new ForeignWrite("/other", "1"));
         cluster.Etcd.Foreign(new ForeignWrite("/other", "2"));
         await cluster.AdvanceAsync(Second * 30);

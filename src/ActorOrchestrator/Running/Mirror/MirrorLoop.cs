@@ -13,8 +13,8 @@ namespace ActorOrchestrator.Running.Mirror;
 /// <summary>Follows the keys of a prefix for a reader that is no reactor: all keys first, then each change.</summary>
 /// <remarks>
 /// <para><b>States.</b> Those of its watcher, which is the one that trees have.</para>
-/// <para><b>Failure.</b> After a compaction, and when the endpoints lead to another store, all keys are listed again,
-/// and the reader gets the differences.</para>
+/// <para><b>Failure.</b> After a compaction or a lost connection, and when the endpoints lead to another store, all
+/// keys are listed again, and the reader gets the differences.</para>
 /// </remarks>
 internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
 {
@@ -84,7 +84,10 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
         };
         IPeer watcher = carrier.Start(
             $"watcher-{++_watchers}",
-            new WatcherSpec(tree, setting.Etcd, setting.Options.RequestTimeout, carrier.Self));
+            new WatcherSpec(tree, setting.Etcd, setting.Options.RequestTimeout, carrier.Self)
+            {
+                AuditsAfterInterruption = true,
+            });
         carrier.Send(watcher, new Start());
     }
 

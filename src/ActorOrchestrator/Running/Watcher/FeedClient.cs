@@ -1,6 +1,7 @@
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Etcd.Watching;
 using ActorOrchestrator.Running.Loops;
 
 namespace ActorOrchestrator.Running.Watcher;
@@ -11,6 +12,10 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
     private readonly CancellationTokenSource _stopping = new();
     private IEtcdWatcher? _watcher;
     private IAsyncEnumerator<WatchBatch>? _batches;
+    private bool _isReplacement;
+
+    /// <summary>Whether the watch has gone on over another stream since it was opened after a list.</summary>
+    public bool WasInterrupted => _isReplacement || _watcher is EtcdWatcher { WasInterrupted: true };
 
     /// <summary>The client's latest evidence that the store was replaced; another object for each time.</summary>
     public string? StoreChange => etcd.Status.StoreChanged;
@@ -21,6 +26,7 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
     /// <summary>Opens the watch, in the place of the one before.</summary>
     public void Open(long fromRevision)
     {
+        _isReplacement = _watcher is not null;
         Close();
         _watcher = etcd.Watch.Open(new WatchSpec(range) { StartRevision = fromRevision, ProgressNotify = true });
         _batches = _watcher.ReadAllAsync(CancellationToken.None).GetAsyncEnumerator();

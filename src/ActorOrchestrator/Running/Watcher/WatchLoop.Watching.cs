@@ -55,6 +55,12 @@ internal sealed partial class WatchLoop
         }
 
         CheckStore(batch.Header, atLeast: 0);
+        if (_auditsAfterInterruption && _client.WasInterrupted)
+        {
+            List(ResyncReason.Audit);
+            return;
+        }
+
         Recovered();
         long before = _cursor.Watermark;
         ImmutableArray<FeedChange> changes = _cursor.Take(batch);

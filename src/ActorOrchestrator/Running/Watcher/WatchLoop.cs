@@ -26,6 +26,7 @@ internal sealed partial class WatchLoop : Loop
     private readonly FeedClient _client;
     private readonly PagePlan _pages;
     private readonly WatchCursor _cursor;
+    private readonly bool _auditsAfterInterruption;
     private Phase _phase = Phase.Listing;
     private ResyncReason? _reason;
     private TimeSpan _listSince;
@@ -44,6 +45,7 @@ internal sealed partial class WatchLoop : Loop
         _carrier = carrier;
         _state = spec.State;
         _tree = tree;
+        _auditsAfterInterruption = spec.AuditsAfterInterruption;
         _client = new FeedClient(spec.Etcd, tree.Keys.Prefix.Range, spec.Timeout, carrier.Self);
         _pages = new PagePlan(
             tree.Keys.Prefix.Range, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes);

@@ -11,5 +11,9 @@ namespace ActorOrchestrator.Running.Watcher;
 /// <param name="State">Whom it feeds.</param>
 internal sealed record WatcherSpec(TreeContext Tree, IEtcdClient Etcd, TimeSpan Timeout, IPeer State) : LoopSpec
 {
+    /// <summary>Whether all keys are listed again once an interrupted watch goes on. Nothing else shows a restore that
+    /// has caught up meanwhile to a reader that writes nothing.</summary>
+    public bool AuditsAfterInterruption { get; init; }
+
     public override Loop Make(ICarrier carrier) => new WatchLoop(carrier, this);
 }
