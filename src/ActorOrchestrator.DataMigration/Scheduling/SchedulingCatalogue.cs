@@ -7,9 +7,9 @@ internal static class SchedulingCatalogue
     [
         new(
             "AO-SCH-4003",
-            "The worker is registered with a different address.",
-            "Two processes use one name, or the worker has moved to another machine.",
-            "Choose another name, or remove the old worker while it is offline: `ao dm worker remove`."),
+            "A worker of this name is online at a different address.",
+            "Two processes use one name.",
+            "Choose another name, or stop the other process. A leader of 0.2.0 also needs `ao dm worker remove`."),
         new(
             "AO-SCH-4004",
             "There is no such worker.",

@@ -24,12 +24,14 @@ public sealed class SourceTests
         Assert.Equal("AO-SCH-4008", bench.Ask(new UpdateSource(new SourceConfig("s2"))).Code);
         Assert.Equal("", bench.Ask(new AddWorker("w1", "w1:1")).Code);
         Assert.Equal("", bench.Ask(new AddWorker("w1", "w1:1")).Code);
-        Assert.Equal("AO-SCH-4003", bench.Ask(new AddWorker("w1", "w1:2")).Code);
+        Assert.Equal("", bench.Ask(new AddWorker("w1", "w1:2")).Code);
+        Assert.True(bench.Tester.Get(bench.Keys.Workers, "w1") is Lookup<WorkerRecord>.Found { Value.Address: "w1:2" });
         Assert.Equal((WorkerStage.Offline, ""), (bench.StageOf("w1"), bench.WorkerOf("s1")));
         Assert.IsType<Lookup<StageRecord>.Absent>(bench.Tester.Get(bench.Keys.RelayStages, "s1"));
 
         bench.Beat("w1");
         bench.Tester.Tick();
+        Assert.Equal("AO-SCH-4003", bench.Ask(new AddWorker("w1", "w1:3")).Code);
 
         Assert.Equal("w1", bench.WorkerOf("s1"));
         Assert.Equal("s1", bench.View.Worker("w1")!.Last.Single());

@@ -6,15 +6,17 @@ namespace ActorOrchestrator.DataMigration.Scheduling.Commands;
 /// <summary>Decides commands about workers.</summary>
 internal static class WorkerCommands
 {
-    /// <summary>A worker asks for it at each start.</summary>
+    /// <summary>A worker asks for it when it is new or has changed. One that is offline may return at any address.
+    /// </summary>
     public static Ruling Add(MigrationCommand.AddWorker command, MasterTick tick, SchedulerView view)
     {
-        if (view.Worker(command.Name) is { } known
-            && !known.Record.Address.Equals(command.Address, StringComparison.Ordinal))
+        var known = view.Worker(command.Name);
+        bool isElsewhere = !string.Equals(known?.Record.Address, command.Address, StringComparison.Ordinal);
+        if (isElsewhere && known is { IsOnline: true })
         {
             return new Ruling.Refuse(
-                "AO-SCH-4003", $"Worker \"{command.Name}\" is registered with address {known.Record.Address}, not "
-                + $"{command.Address}. Choose another name, or type ao dm worker remove {ShellWord.Of(command.Name)}.");
+                "AO-SCH-4003", $"Worker \"{command.Name}\" is online with address {known.Record.Address}, not "
+                + $"{command.Address}. Choose another name, or stop that one.");
         }
 
         if (command.Capacity < 1)
@@ -26,13 +28,12 @@ internal static class WorkerCommands
             tick.Keys.Workers, command.Name,
             old => Patch.Set(old.OrElse(new WorkerRecord(command.Name, command.Address)) with
             {
+                Address = command.Address,
                 Capacity = command.Capacity,
                 Labels = command.Labels,
             }));
         string joins = command.Address is "" ? "It joined." : $"It joined with address {command.Address}.";
-        return new Ruling.Accept(view.Worker(command.Name) is null
-            ? tick.Journaled(group, $"worker:{command.Name}", joins)
-            : group);
+        return new Ruling.Accept(isElsewhere ? tick.Journaled(group, $"worker:{command.Name}", joins) : group);
     }
 
     public static Ruling Remove(MigrationCommand.RemoveWorker command, MasterTick tick, SchedulerView view)
@@ -79,7 +80,7 @@ internal static class WorkerCommands
         return new Ruling.Accept(tick.Journaled(group, $"worker:{worker.Name}", cause))
         {
             Notes = command.Drain && worker.Sources.Count > 0
-                ? [$"{worker.Sources.Count} sources will leave it one by one. Type ao dm operation list to watch them."]
+                ? ["Its sources will leave it one by one. Type ao dm operation list to watch them."]
                 : [],
         };
     }
