@@ -13,9 +13,19 @@ namespace ActorOrchestrator.ChangeCapture.Commands;
 /// <summary>What commands make of a stored feed; each throws <see cref="FeedException"/> to refuse. Pure.</summary>
 internal static class FeedEdits
 {
-    public static FeedRecord Create(FeedRecord fresh, long feeds) =>
-        feeds < Limits.Feeds ? fresh : throw Refused(
-            $"A cluster has at most {Limits.Feeds} feeds. Use another cluster.");
+    public static FeedRecord Create(FeedRecord fresh, long feeds)
+    {
+        RequireRoomFor(feeds + 1);
+        return fresh;
+    }
+
+    public static void RequireRoomFor(long feeds)
+    {
+        if (feeds > Limits.Feeds)
+        {
+            throw Refused($"A cluster has at most {Limits.Feeds} feeds. Use another cluster.");
+        }
+    }
 
     public static FeedRecord? Change(
         KeyValue feed, KeyValue? status, Func<FeedRecord, StatusRecord, FeedRecord?> change)

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Commands;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.Cli.Output;
@@ -30,10 +31,16 @@ internal sealed class FeedApply : FeedVerb
         {
             JsonElement? old = await client.SpecAsync(feed.Name, stop);
             plans.Add((feed, old is null, [.. Difference(feed.Name, old, JsonElement.Parse(feed.Json))]));
-            if (plans[^1].Changes is not [])
-            {
-                await ShowRoutesAsync(call, keys, feed, stop);
-            }
+        }
+
+        if (plans.Count(plan => plan.IsNew) is > 0 and var added)
+        {
+            FeedEdits.RequireRoomFor((await client.ListAsync(stop)).Length + added);
+        }
+
+        foreach ((FeedDefinition feed, _, _) in plans.Where(plan => plan.Changes is not []))
+        {
+            await ShowRoutesAsync(call, keys, feed, stop);
         }
 
         var preview = new Report(
@@ -45,11 +52,36 @@ internal sealed class FeedApply : FeedVerb
             return ExitCodes.Done;
         }
 
+        return await ApplyAsync(call, client, plans.Select(plan => (plan.Feed, plan.IsNew)), stop);
+    }
+
+    /// <summary>Each feed has a transaction of its own, so a failure must not hide those that were applied before it.
+    /// </summary>
+    private static async Task<int> ApplyAsync(
+        Call call, FeedClient client, IEnumerable<(FeedDefinition Feed, bool IsNew)> plans, CancellationToken stop)
+    {
         List<Row> results = [];
-        foreach ((FeedDefinition feed, bool isNew, _) in plans)
+        foreach ((FeedDefinition feed, bool isNew) in plans)
         {
-            results.Add(
-                new Row(feed.Name, !await client.ApplyAsync(feed, stop) ? "unchanged" : isNew ? "created" : "changed"));
+            try
+            {
+                bool isChanged = await client.ApplyAsync(feed, stop);
+                results.Add(new Row(feed.Name, !isChanged ? "unchanged" : isNew ? "created" : "changed"));
+            }
+            catch (Exception failure) when (results.Count > 0 && failure is FeedException or EtcdException)
+            {
+                call.Print(new Report(["feed", "result"], [.. results]));
+                if (failure is EtcdException)
+                {
+                    throw;
+                }
+
+                // The catalogue would say that nothing was changed.
+                throw new CliException(Fault.Of(failure) with
+                {
+                    Workaround = $"The listed feeds are applied. Repeat the command for {feed.Name} and the rest.",
+                });
+            }
         }
 
         return call.Print(new Report(["feed", "result"], [.. results]) { Note = "`ao feed list` shows their status." });

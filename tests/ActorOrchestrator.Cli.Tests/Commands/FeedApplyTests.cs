@@ -1,0 +1,47 @@
+namespace ActorOrchestrator.Cli.Tests.Commands;
+
+/// <summary>Goal: <c>ao feed apply</c> with many files says truly what it has changed. Method: an etcd in memory.
+/// </summary>
+public sealed class FeedApplyTests : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-feeds-");
+
+    [Fact]
+    public void More_feeds_than_a_cluster_may_have_are_refused_before_the_first_is_created()
+    {
+        var ao = new AoOnModel { Folder = _folder.FullName };
+
+        AoOnModel.Result result = ao.Run(["feed", "apply", .. Files(201)]);
+
+        Assert.Contains("at most 200 feeds", result.Error, StringComparison.Ordinal);
+        Assert.Equal("", ao.Run("feed", "list", "-o", "plain").Out);
+    }
+
+    [Fact]
+    public void A_failure_lists_the_feeds_that_were_applied_before_it()
+    {
+        var ao = new AoOnModel { Folder = _folder.FullName, Width = 200 };
+        ao.Run("feed", "apply", Files(2, "/other/").Last());
+
+        AoOnModel.Result result = ao.Run(["feed", "apply", .. Files(3), "--yes", "-o", "plain"]);
+
+        Assert.Equal((ExitCodes.Failed, "f1\tcreated\n"), (result.Exit, result.Out));
+        Assert.Contains("Repeat the command for f2 and the rest.", result.Error, StringComparison.Ordinal);
+    }
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    private IEnumerable<string> Files(int count, string prefix = "/shop/")
+    {
+        foreach (int number in Enumerable.Range(1, count))
+        {
+            string file = Path.Combine(_folder.FullName, $"f{number}.yaml");
+            File.WriteAllText(file, $$"""
+                name: f{{number}}
+                source: { type: etcd, prefix: {{prefix}} }
+                sink: { type: file, folder: out }
+                """);
+            yield return file;
+        }
+    }
+}
