@@ -212,7 +212,8 @@ internal static class Errors
         new(
             "AO-CLI-9207",
             "The member requires the cluster's token.",
-            "It accepts remote connections, and the request has no token, or an old one.",
+            "The request has no token, or an old one, and the member accepts remote connections, was reached through a "
+                + "proxy, or has --require-token.",
             "Use ao, which reads the token from etcd; or send the header `Authorization: Bearer TOKEN`, with the token "
                 + "from `ao member token`."),
         new(

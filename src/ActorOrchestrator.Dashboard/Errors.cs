@@ -80,5 +80,11 @@ internal static class Errors
             "You have read-only access.",
             "The caller does not meet the policy that DashboardOptions.CommandPolicy names.",
             "Sign in as a user who meets it."),
+        new(
+            "AO-API-9512",
+            "The request has reached another member than it was meant for.",
+            "Two members publish one address, such as 127.0.0.1 on two machines; or the member has just restarted.",
+            "Nothing was done. Give each member an address of its own, with --listen and --advertise, or with "
+                + "OrchestratorOptions.Address."),
     ];
 }

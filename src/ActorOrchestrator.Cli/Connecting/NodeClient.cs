@@ -2,6 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using ActorOrchestrator.Dashboard.Api;
+using ActorOrchestrator.Dashboard.Api.Member;
 
 namespace ActorOrchestrator.Cli.Connecting;
 
@@ -48,14 +49,22 @@ internal sealed class NodeClient(TimeSpan timeout, ApiToken? token = null) : IDi
         try
         {
             using var request = new HttpRequestMessage(method, uri);
+            Addressee.Name(request, member.Id, member.Incarnation);
             using HttpResponseMessage response = await _http.SendAsync(request, stop);
             if (!response.IsSuccessStatusCode)
             {
                 throw new CliException(await ReadFaultAsync(response, stop));
             }
 
-            return await response.Content.ReadFromJsonAsync(contract, stop)
-                ?? throw Silent(member, "its answer is empty");
+            return await response.Content.ReadFromJsonAsync(contract, stop) switch
+            {
+                null => throw Silent(member, "its answer is empty"),
+
+                // Members of 0.2.0 answer whoever is meant. Each command reads the status first.
+                NodeStatus other when !member.Id.Equals(other.Member, StringComparison.Ordinal) =>
+                    throw Silent(member, $"{other.Member} answers there"),
+                var answer => answer,
+            };
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {

@@ -61,8 +61,8 @@ internal sealed class DashboardServer : IAsyncDisposable
         try
         {
             return WebHosts.Begin(
-                setting.Listen ?? new IPEndPoint(IPAddress.Loopback, Limits.DashboardPort), setting.Root,
-                setting.LogLevel, time);
+                setting.Listen ?? new IPEndPoint(IPAddress.Loopback, Limits.DashboardPort), setting.RequiresToken,
+                setting.Root, setting.LogLevel, logsJson: false, time);
         }
         catch (SocketException) when (setting.Listen is null)
         {
@@ -85,6 +85,8 @@ internal sealed record DashboardSetting(KeyPrefix Root)
     public IPEndPoint? Listen { get; init; }
 
     public bool AllowsCommands { get; init; }
+
+    public bool RequiresToken { get; init; }
 
     public bool AlwaysPolls { get; init; } = true;
 

@@ -58,8 +58,10 @@ internal sealed class NodeHost : IAsyncDisposable
         NodeSetting setting, Func<ILogger, IEtcdClient> connect, TimeProvider time, CancellationToken stop)
     {
         string name = setting.Name is "" ? $"{Environment.MachineName}-{Environment.ProcessId}" : setting.Name;
-        (WebApplicationBuilder builder, string address) = WebHosts.Begin(
-            setting.Listen, RootOf(setting), setting.IsVerbose ? LogLevel.Debug : LogLevel.Information, time);
+        (WebApplicationBuilder builder, string bound) = WebHosts.Begin(
+            setting.Listen, setting.RequiresToken, RootOf(setting),
+            setting.IsVerbose ? LogLevel.Debug : LogLevel.Information, setting.LogsJson, time);
+        string address = setting.Advertise ?? bound;
         NodeTelemetry.Add(builder, name, setting.Telemetry);
         AddServices(builder.Services, setting with { Name = name }, address, connect);
         WebApplication app = builder.Build();
@@ -128,8 +130,8 @@ internal sealed class NodeHost : IAsyncDisposable
         return !setting.IsWorker ? o : o.AddMigrationWorker(
             new MigrationWorkerOptions(setting.Name, Path.Combine(setting.Data, FolderName.OfOne(setting.Name)))
             {
-                // A free port is another one after a restart: that would be another worker of the same name.
-                Address = setting.Listen.Port == 0 ? "" : address,
+                // A free port is another one after each restart, which a leader of 0.2.0 would refuse.
+                Address = setting is { Listen.Port: 0, Advertise: null } ? "" : address,
                 Capacity = setting.Capacity,
             }.WithMySql(),
             setting.Migration);

@@ -13,6 +13,12 @@ internal sealed record NodeSetting
     /// <summary>Where its API answers; port 0 takes a free one.</summary>
     public IPEndPoint Listen { get; init; } = new(IPAddress.Loopback, 0);
 
+    /// <summary>The URL at which others reach it; null for the one that it listens on.</summary>
+    public string? Advertise { get; init; }
+
+    /// <summary>Whether callers on its own machine need the token too.</summary>
+    public bool RequiresToken { get; init; }
+
     /// <summary>What it does.</summary>
     public NodeWork Work { get; init; } = NodeWork.Migration;
 
@@ -45,6 +51,9 @@ internal sealed record NodeSetting
 
     /// <summary>Whether it logs everything.</summary>
     public bool IsVerbose { get; init; }
+
+    /// <summary>Whether each event is a line of JSON.</summary>
+    public bool LogsJson { get; init; }
 
     /// <summary>The variables that begin with OTEL_: where metrics and traces are sent.</summary>
     public ImmutableDictionary<string, string> Telemetry { get; init; } = ImmutableDictionary<string, string>.Empty;

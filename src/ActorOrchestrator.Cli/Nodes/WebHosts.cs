@@ -19,13 +19,15 @@ internal static class WebHosts
     /// <summary>Takes the port, and begins a host on it. Its container still needs an <see cref="IEtcdClient"/>.
     /// </summary>
     /// <param name="listen">Port 0 takes a free one.</param>
+    /// <param name="requiresToken">See <see cref="Callers.RequiresToken"/>.</param>
     /// <param name="root">Below which the cluster keeps its token.</param>
     /// <param name="level">What is logged.</param>
+    /// <param name="logsJson">Whether each event is a line of JSON.</param>
     /// <param name="time">The clock.</param>
     /// <returns>The host, and the address at which others reach it.</returns>
     /// <exception cref="SocketException">The port is taken.</exception>
     public static (WebApplicationBuilder Builder, string Address) Begin(
-        IPEndPoint listen, KeyPrefix root, LogLevel level, TimeProvider time)
+        IPEndPoint listen, bool requiresToken, KeyPrefix root, LogLevel level, bool logsJson, TimeProvider time)
     {
         // Others read the address in the member key, which is written before the server of the host is started. So the
         // port is taken here, and who calls too early waits instead of being refused.
@@ -35,16 +37,20 @@ internal static class WebHosts
         var bound = (IPEndPoint)socket.LocalEndPoint!;
         bool isEverywhere = bound.Address.Equals(IPAddress.Any) || bound.Address.Equals(IPAddress.IPv6Any);
 
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder(
+        // The other builders read appsettings.json, and watch all folders below the working folder for it.
+        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(
             new WebApplicationOptions { EnvironmentName = Environments.Production });
-        builder.Configuration.Sources.Clear(); // What lies in the folder is for other programs.
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(bound));
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(bound));
+        builder.Services.AddRoutingCore();
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.CreateBoundListenSocket = _ => socket);
-        AddLogging(builder.Logging, level);
+        AddLogging(builder.Logging, level, logsJson);
         builder.Services.AddSingleton(time).AddSingleton<IHostLifetime, NoLifetime>();
         builder.Services.AddSingleton(provider => new ApiToken(provider.GetRequiredService<IEtcdClient>(), root));
         builder.Services.AddSingleton(provider =>
-            new Callers(provider.GetRequiredService<ApiToken>(), listen.Address, time));
+            new Callers(provider.GetRequiredService<ApiToken>(), listen.Address, time)
+            {
+                RequiresToken = requiresToken,
+            });
         builder.Services.AddHttpClient(DashboardOptions.HttpClientName)
             .AddHttpMessageHandler(provider => new TokenHandler(provider.GetRequiredService<ApiToken>()));
         return (builder, $"http://{(isEverywhere ? $"{Environment.MachineName}:{bound.Port}" : bound)}");
@@ -56,13 +62,21 @@ internal static class WebHosts
         ? endpoint
         : throw new FormatException($"'{text}' is not an address with a port.");
 
-    private static void AddLogging(ILoggingBuilder logging, LogLevel level)
+    /// <summary>Reads the value of <c>--advertise</c>.</summary>
+    /// <exception cref="FormatException">It is no URL.</exception>
+    public static string ParseAdvertise(string text) => Uri.TryCreate(text, UriKind.Absolute, out Uri? url)
+        && url is { Scheme: "http" or "https", UserInfo: "", Query: "", Fragment: "", Host: not ("0.0.0.0" or "[::]") }
+            ? url.AbsoluteUri.TrimEnd('/')
+            : throw new FormatException("--advertise needs a URL that others can reach, such as http://n1:7000.");
+
+    private static void AddLogging(ILoggingBuilder logging, LogLevel level, bool isJson)
     {
-        logging.ClearProviders();
         logging.SetMinimumLevel(level);
         logging.AddFilter("Microsoft", level > LogLevel.Warning ? level : LogLevel.Warning);
         logging.AddConsole(console => (console.FormatterName, console.LogToStandardErrorThreshold) =
-            (LineFormatter.Key, LogLevel.Trace));
+            (isJson ? ConsoleFormatterNames.Json : LineFormatter.Key, LogLevel.Trace));
+        logging.Services.Configure<JsonConsoleFormatterOptions>(json =>
+            (json.TimestampFormat, json.UseUtcTimestamp) = ("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", true));
         logging.AddConsoleFormatter<LineFormatter, ConsoleFormatterOptions>();
     }
 

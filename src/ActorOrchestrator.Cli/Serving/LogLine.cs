@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Cli.Output;
 using Microsoft.Extensions.Logging;
 
@@ -52,7 +53,7 @@ internal sealed record LogLine(DateTimeOffset Time, LogLevel Level, string Text)
             LogLevel.Warning => "WARNING  ",
             _ => "",
         };
-        string now = Time.ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
+        string now = Time.ToString(LineFormatter.Stamp, CultureInfo.InvariantCulture);
         return $"{now}  {mark}{Escapes.Controls(Text)} {Escapes.Lines(Error ?? "")}".TrimEnd();
     }
 

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Dashboard.Api;
 internal static class Access
 {
     private static readonly ImmutableArray<string> ProxyHeaders =
-        ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Original-For", "X-Real-IP"];
+        ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Original-For", "X-Real-IP"];
 
     /// <summary>Two lines of code must not publish a cluster's keys: until the application says who may see them, only
     /// its own machine does.</summary>
@@ -25,6 +25,9 @@ internal static class Access
             ? next(context)
             : new(Answers.Problem("AO-API-9502", status: StatusCodes.Status403Forbidden));
     }
+
+    /// <summary>Whether a proxy says that it has passed the request on.</summary>
+    public static bool IsProxied(HttpRequest request) => ProxyHeaders.Any(request.Headers.ContainsKey);
 
     /// <summary>Whether the caller may send commands. The page offers them only then.</summary>
     public static async Task<bool> MayChangeAsync(HttpContext http, DashboardOptions options) =>
@@ -62,7 +65,7 @@ internal static class Access
     {
         string host = http.Request.Host.Host.TrimEnd('.');
         return IsLoopback(http.Connection.RemoteIpAddress)
-            && !ProxyHeaders.Any(http.Request.Headers.ContainsKey)
+            && !IsProxied(http.Request)
             && (host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
                 || host.EndsWith(".localhost", StringComparison.OrdinalIgnoreCase)
                 || (IPAddress.TryParse(host, out IPAddress? address) && IsLoopback(address)));

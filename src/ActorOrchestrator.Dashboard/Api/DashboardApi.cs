@@ -28,6 +28,7 @@ internal static class DashboardApi
         if (options.Root is null)
         {
             RouteGroupBuilder own = api.MapGroup("").WithTags("This member").WithMetadata(new OfOwnMember());
+            own.AddEndpointFilter(Addressee.RefuseOthersAsync);
             StatusRoutes.Map(own);
             LeaderRoutes.Map(own);
             TreeRoutes.Map(own);
@@ -85,6 +86,8 @@ internal static class DashboardApi
     {
         try
         {
+            RefuseUnknownParameters(context.HttpContext);
+
             // Filters run also when a parameter could not be bound; the handler then does not.
             return context.HttpContext.Response.StatusCode is StatusCodes.Status400BadRequest
                 ? throw ApiException.Invalid("A parameter is missing or has the wrong type.")
@@ -123,6 +126,21 @@ internal static class DashboardApi
         catch (TimeoutException)
         {
             return Answers.Problem("AO-ORC-0105", status: StatusCodes.Status504GatewayTimeout);
+        }
+    }
+
+    // A command must not do more than was asked for because dryRun, or what narrows it, is misspelt.
+    private static void RefuseUnknownParameters(HttpContext http)
+    {
+        if (HttpMethods.IsGet(http.Request.Method) || http.GetEndpoint() is not RouteEndpoint route)
+        {
+            return;
+        }
+
+        string[] known = [.. Parameters.Of(route).Where(one => one.IsInQuery).Select(one => one.Name)];
+        if (http.Request.Query.Keys.Except(known, StringComparer.OrdinalIgnoreCase).FirstOrDefault() is { } unknown)
+        {
+            throw ApiException.Invalid($"This command has no parameter {unknown}; it has {string.Join(", ", known)}.");
         }
     }
 

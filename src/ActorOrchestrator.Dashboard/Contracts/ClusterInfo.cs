@@ -46,6 +46,9 @@ internal sealed record ClusterMember(
     public string? Silence { get; init; }
 
     public ImmutableArray<NodeQuarantine> Quarantine { get; init; } = [];
+
+    /// <summary>The id of its session, which calls to it name.</summary>
+    internal string Incarnation { get; init; } = "";
 }
 
 /// <summary>The time in which one member led.</summary>

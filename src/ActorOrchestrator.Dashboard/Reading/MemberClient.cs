@@ -2,6 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using ActorOrchestrator.Dashboard.Api;
+using ActorOrchestrator.Dashboard.Api.Member;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorOrchestrator.Dashboard.Reading;
@@ -36,6 +37,7 @@ internal sealed class MemberClient(IHttpClientFactory clients, TimeProvider time
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, deadline.Token);
         using HttpClient http = clients.CreateClient(DashboardOptions.HttpClientName);
         using var request = new HttpRequestMessage(method, uri);
+        Addressee.Name(request, member.Member, member.Incarnation);
         try
         {
             using HttpResponseMessage response = await http.SendAsync(request, either.Token);

@@ -26,6 +26,7 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
                 info.Id ?? KeyText.Of(pair.Key), info.Address ?? "", info.Version ?? "", info.StartedAt,
                 Array.IndexOf(queue, pair.Lease) is >= 0 and var place ? place : null, KeyText.Hex(pair.Lease) ?? "")
             {
+                Incarnation = info.Incarnation ?? "",
                 LeaseRemaining = lease.TTL < 0 ? null : TimeSpan.FromSeconds(lease.TTL),
                 LeaseTtl = lease.TTL < 0 ? null : TimeSpan.FromSeconds(lease.GrantedTTL),
             };

@@ -20,9 +20,26 @@ public sealed class CallersTests
     [InlineData("127.0.0.1:7000", null)]
     [InlineData("[::1]:7000", null)]
     [InlineData("localhost:7000", null)]
-    [InlineData("rebind.example:7000", StatusCodes.Status421MisdirectedRequest)]
+    [InlineData("rebind.example:7000", StatusCodes.Status401Unauthorized)]
     public void On_its_own_machine_it_serves_everybody_but_who_calls_it_by_a_bought_name(string host, int? refusal) =>
         Assert.Equal(refusal, On(IPAddress.Loopback, async (callers, _) => await AskAsync(callers, host: host)));
+
+    [Theory]
+    [InlineData("X-Forwarded-For", false)]
+    [InlineData("X-Forwarded-Proto", false)]
+    [InlineData("Forwarded", false)]
+    [InlineData("Accept", true)]
+    public void Through_a_proxy_or_when_it_is_required_its_own_machine_needs_the_token(string header, bool required) =>
+        On(IPAddress.Loopback, async (_, token) =>
+        {
+            var callers = new Callers(token, IPAddress.Loopback, _etcd.Time) { RequiresToken = required };
+            var http = new DefaultHttpContext { Request = { Host = new("127.0.0.1"), Headers = { [header] = "x" } } };
+            var refusal = await callers.RefuseAsync(http, default) as IStatusCodeHttpResult;
+            Assert.Equal((401, "Bearer"), (refusal?.StatusCode, $"{http.Response.Headers.WWWAuthenticate}"));
+            http.Request.Headers.Authorization = $"Bearer {await token.ReadAsync(default)}";
+            Assert.Null(await callers.RefuseAsync(http, default));
+            return 0;
+        });
 
     [Fact]
     public void Beyond_its_own_machine_it_serves_who_shows_the_token() => On(IPAddress.Any, async (callers, token) =>

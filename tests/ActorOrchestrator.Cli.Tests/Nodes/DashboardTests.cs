@@ -62,7 +62,7 @@ public sealed class DashboardTests : IAsyncLifetime
         Assert.Equal(200, await StatusAsync(HttpMethod.Get, $"{node.Address}/", ("Authorization", "Bearer old")));
         Assert.Equal(
             401, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys", ("Authorization", "Bearer old")));
-        Assert.Equal(421, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys", ("Host", "rebind.example")));
+        Assert.Equal(401, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/keys", ("Host", "rebind.example")));
     }
 
     [Fact]

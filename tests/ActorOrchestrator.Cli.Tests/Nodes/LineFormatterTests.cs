@@ -14,6 +14,8 @@ public sealed class LineFormatterTests
 {
     private const string Name = "a\r\n17:00 forged\e[2J";
 
+    private const string Dated = @"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}[+-]\d\d:\d\d ";
+
     private static readonly HandClock Clock = new();
 
     [Fact]
@@ -25,6 +27,7 @@ public sealed class LineFormatterTests
 
         new LineFormatter(Clock).Write(entry, null, output);
 
+        Assert.Matches(Dated, output.ToString());
         Assert.EndsWith(
             @" warn: work[7] a\r\n17:00 forged\x1b[2J is gone. System.IO.IOException: b\nc" + "\n", output.ToString(),
             StringComparison.Ordinal);
@@ -38,6 +41,7 @@ public sealed class LineFormatterTests
 
         log.Log(LogLevel.Information, 7, Name, null, (name, _) => $"{name} starts.");
 
+        Assert.Matches(Dated, output.ToString());
         Assert.EndsWith(
             @"  a\r\n17:00 forged\x1b[2J starts." + "\n", output.ToString(), StringComparison.Ordinal);
     }

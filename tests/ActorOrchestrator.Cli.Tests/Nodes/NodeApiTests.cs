@@ -76,6 +76,56 @@ public sealed class NodeApiTests
         Assert.Equal((HttpStatusCode.Forbidden, "AO-CLI-9203", false), (code, (string?)problem["code"], isAsked));
     }
 
+    [Theory]
+    [InlineData("?dry-run=true")]
+    [InlineData("?dryRun=true&own=1")]
+    public async Task A_command_with_an_unknown_parameter_is_refused(string query)
+    {
+        bool isAsked = false;
+        await using NodeApiHost api = await NodeApiHost.StartAsync(command => (isAsked = true, Obey(command)).Item2);
+
+        (HttpStatusCode code, JsonNode problem) = await api.PostAsync($"/api/v1/drain{query}");
+
+        Assert.Equal((HttpStatusCode.BadRequest, "AO-API-9504", false), (code, (string?)problem["code"], isAsked));
+        Assert.EndsWith("it has dryRun.", (string?)problem["title"], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("n1", "x", "x", "n1", "drained")]
+    [InlineData("n2 ü\n", "x", "x", "AO-API-9512", "AO-API-9512")]
+    [InlineData("n1", "earlier", "x", "AO-API-9512", "AO-API-9512")]
+    [InlineData("n1", "x", "", "n1", "AO-API-9512")]
+    public async Task Only_the_member_and_session_that_a_call_names_answer_it(
+        string member, string session, string ownSession, string read, string commanded)
+    {
+        await using NodeApiHost api = await NodeApiHost.StartAsync(command =>
+            command is OrchestratorProtocol.GetStatus ? Status() with { Incarnation = ownSession } : Obey(command));
+        using var client = new NodeClient(Limits.Timeout);
+        MemberInfo meant = api.Member with { Id = member, Incarnation = session };
+
+        Assert.Equal(read, await OutcomeAsync(
+            client.GetAsync(meant, "/status", ApiJson.Default.NodeStatus, default), status => status.Member));
+        Assert.Equal(commanded, await OutcomeAsync(client.PostAsync(meant, "/drain", default), done => done.Outcome));
+
+        static async Task<string> OutcomeAsync<T>(Task<T> call, Func<T, string> of)
+        {
+            await ((Task)call).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return call.Exception?.InnerException is CliException refused ? refused.Fault.Code : of(await call);
+        }
+    }
+
+    [Fact]
+    public async Task The_status_of_another_member_that_does_not_refuse_is_not_taken()
+    {
+        await using NodeApiHost api = await NodeApiHost.StartAsync(_ => Status() with { MemberId = "old" });
+        using var client = new NodeClient(Limits.Timeout);
+
+        CliException refused = await Assert.ThrowsAsync<CliException>(
+            () => client.GetAsync(api.Member, "/status", ApiJson.Default.NodeStatus, default));
+
+        Assert.EndsWith("old answers there.", refused.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_client_shows_the_token_to_a_member_that_wants_to_see_it()
     {

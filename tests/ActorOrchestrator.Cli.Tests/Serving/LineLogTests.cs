@@ -9,6 +9,8 @@ namespace ActorOrchestrator.Cli.Tests.Serving;
 /// </summary>
 public sealed partial class LineLogTests : IDisposable
 {
+    private const string Now = "2026-01-02T12:00:00.000+00:00";
+
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-log-");
     private readonly StringWriter _out = new() { NewLine = "\n" };
     private readonly StringWriter _error = new() { NewLine = "\n" };
@@ -16,7 +18,7 @@ public sealed partial class LineLogTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Theory]
-    [InlineData("--log-level=info", """12:00:00.000  a"\n{0} is ready to serve client requests on ü.""")]
+    [InlineData("--log-level=info", $$"""{{Now}}  a"\n{0} is ready to serve client requests on ü.""")]
     [InlineData(
         "--logger=zap",
         """{"level":"info","ts":"2026-01-02T12:00:00.000000Z","caller":"etcdserver/Serving","msg":"a\"\n{0} is """
@@ -55,12 +57,12 @@ public sealed partial class LineLogTests : IDisposable
         using LineLog log = Open("--log-outputs=etcd.log,stdout");
 
         log.Write(LogLevel.Information, "one");
-        Assert.Equal("earlier\n12:00:00.000  one\n", File.ReadAllText(file));
+        Assert.Equal($"earlier\n{Now}  one\n", File.ReadAllText(file));
         new FileStream(file, FileMode.Truncate, FileAccess.Write, FileShare.ReadWrite).Dispose();
         log.Write(LogLevel.Information, "two");
 
-        Assert.Equal("12:00:00.000  two\n", File.ReadAllText(file));
-        Assert.Equal(("12:00:00.000  one\n12:00:00.000  two\n", ""), ($"{_out}", $"{_error}"));
+        Assert.Equal($"{Now}  two\n", File.ReadAllText(file));
+        Assert.Equal(($"{Now}  one\n{Now}  two\n", ""), ($"{_out}", $"{_error}"));
     }
 
     [Fact]

@@ -20,6 +20,9 @@ internal sealed class NodeVerb : Verb
     private readonly Option<string?> _listen = Value<string?>(
         "--listen", "The address that its API listens on; a free port of 127.0.0.1 by default.", "ADDRESS:PORT");
 
+    private readonly Option<string?> _advertise = Value<string?>(
+        "--advertise", "The URL at which others reach its API; derived from --listen by default.", "URL");
+
     private readonly Option<string?> _roles = Value<string?>(
         "--roles", "Its roles in a migration: owner leads, worker serves sources; both by default.", "ROLE,…");
 
@@ -38,18 +41,23 @@ internal sealed class NodeVerb : Verb
     private readonly Option<bool> _dashboard =
         Flag("--dashboard", "Also serves the web page and the API of the whole cluster, at the same address.");
 
+    private readonly Option<string?> _logFormat =
+        Value<string?>("--log-format", "The form of its log; text by default.", "text|json");
+
     private readonly Option<bool> _commands = DashboardVerb.AllowCommands();
+    private readonly Option<bool> _token = DashboardVerb.RequireToken();
     private readonly Option<bool> _verbose = Flag("--verbose", "Logs everything.");
     private readonly SecretKeyOption _secretKey = new();
 
     public NodeVerb()
         : base("node", "Runs one member of a cluster until Ctrl+C.", "ao node --name n4")
     {
-        foreach (Option option in (ReadOnlySpan<Option>)
-            [_name, _listen, _roles, _capacity, _data, _secretKey, _with, _pace, _dashboard, _commands, _verbose])
-        {
-            Add(option);
-        }
+        Array.ForEach<Option>(
+            [
+                _name, _listen, _advertise, _roles, _capacity, _data, _secretKey, _with, _pace, _dashboard, _commands,
+                _token, _verbose, _logFormat,
+            ],
+            Add);
     }
 
     /// <inheritdoc/>
@@ -137,6 +145,8 @@ internal sealed class NodeVerb : Verb
             {
                 Name = arguments.GetValue(_name) ?? setting.Name,
                 Listen = arguments.GetValue(_listen) is { } listen ? WebHosts.ParseListen(listen) : setting.Listen,
+                Advertise = arguments.GetValue(_advertise) is { } url ? WebHosts.ParseAdvertise(url) : null,
+                RequiresToken = arguments.GetValue(_token),
                 Work = work,
                 Migration = work is NodeWork.Migration
                     ? MigrationRoot.Required(call.Settings.Root) with { SecretKey = _secretKey.Read(call) }
@@ -155,6 +165,7 @@ internal sealed class NodeVerb : Verb
                         ? true
                         : throw new FormatException("--allow-commands needs --dashboard.")),
                 IsVerbose = arguments.GetValue(_verbose),
+                LogsJson = IsJson(arguments.GetValue(_logFormat)),
                 Telemetry = call.Shell.VariablesOf("OTEL_").ToImmutableDictionary(StringComparer.Ordinal),
             };
         }
@@ -164,6 +175,13 @@ internal sealed class NodeVerb : Verb
                 "AO-CLI-9003", wrong.Message, "For example `--listen 127.0.0.1:7000 --roles owner,worker`.");
         }
     }
+
+    private static bool IsJson(string? format) => format switch
+    {
+        null or "text" => false,
+        "json" => true,
+        _ => throw new FormatException($"--log-format is '{format}', and not text or json."),
+    };
 
     private static (bool IsMaster, bool IsWorker) Roles(string? text)
     {

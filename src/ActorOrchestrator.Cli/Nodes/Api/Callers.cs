@@ -9,8 +9,8 @@ using Microsoft.Net.Http.Headers;
 
 namespace ActorOrchestrator.Cli.Nodes.Api;
 
-/// <summary>Who may ask a member. Beyond the own machine that is who knows the cluster's token; on it, everybody but
-/// the web page of a stranger.</summary>
+/// <summary>Who may ask a member. Beyond the own machine, and through a proxy, that is who knows the cluster's token;
+/// on it, everybody but the web page of a stranger.</summary>
 /// <param name="token">Read when somebody calls, since it may have been renewed.</param>
 /// <param name="listen">Where the member answers.</param>
 /// <param name="time">The clock.</param>
@@ -23,16 +23,21 @@ internal sealed class Callers(ApiToken token, IPAddress listen, TimeProvider tim
     private readonly bool _isLocal = IPAddress.IsLoopback(listen);
     private volatile Known? _known;
 
+    /// <summary>Whether callers on this machine need the token too: a proxy that adds no header looks like one.
+    /// </summary>
+    public bool RequiresToken { get; init; }
+
     /// <summary>Looks at a request.</summary>
     /// <returns>Why it is refused; null if it is not.</returns>
     public async ValueTask<IResult?> RefuseAsync(HttpContext http, CancellationToken stop)
     {
         string? shown = Shown(http.Request);
-        if (shown is null && _isLocal)
+        bool isLocal = shown is null && _isLocal && !RequiresToken && !Access.IsProxied(http.Request);
+
+        // Anybody can buy a name and let it point to this machine: a browser would read for a page of that name.
+        if (isLocal && Names.IsSafe(http.Request.Host.Host))
         {
-            // Anybody can buy a name and let it point to this machine: a browser would read for a page of that name.
-            return Names.IsSafe(http.Request.Host.Host) ? null
-                : Answers.Problem(Catalogue.Get("AO-CLI-9208"), StatusCodes.Status421MisdirectedRequest);
+            return null;
         }
 
         try
@@ -51,7 +56,8 @@ internal sealed class Callers(ApiToken token, IPAddress listen, TimeProvider tim
         }
 
         http.Response.Headers.WWWAuthenticate = Scheme.TrimEnd();
-        return Answers.Problem(Catalogue.Get("AO-CLI-9207"), StatusCodes.Status401Unauthorized);
+        return Answers.Problem(
+            Catalogue.Get(isLocal ? "AO-CLI-9208" : "AO-CLI-9207"), StatusCodes.Status401Unauthorized);
     }
 
     private static string? Shown(HttpRequest request) =>

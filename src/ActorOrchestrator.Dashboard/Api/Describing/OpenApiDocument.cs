@@ -91,18 +91,14 @@ internal static class OpenApiDocument
     }
 
     private static IEnumerable<JsonNode> ParametersOf(RouteEndpoint route, Schemas schemas) =>
-        from parameter in route.Metadata.GetOrderedMetadata<IParameterBindingMetadata>()
-        where parameter.HasTryParse || parameter.ParameterInfo.ParameterType == typeof(string)
-            || parameter.ParameterInfo.ParameterType == typeof(string[])
-        let name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name)
-        let type = parameter.ParameterInfo.ParameterType
+        from parameter in Parameters.Of(route)
         select new JsonObject
         {
-            ["name"] = name,
-            ["in"] = route.RoutePattern.GetParameter(name) is null ? "query" : "path",
-            ["required"] = !parameter.IsOptional && !type.IsArray,
-            ["description"] = Parameters.Meaning(name),
-            ["schema"] = schemas.Of(type),
+            ["name"] = parameter.Name,
+            ["in"] = parameter.IsInQuery ? "query" : "path",
+            ["required"] = parameter.IsRequired,
+            ["description"] = Parameters.Meaning(parameter.Name),
+            ["schema"] = schemas.Of(parameter.Type),
         };
 
     private static JsonObject Content(string type, JsonObject schema) =>

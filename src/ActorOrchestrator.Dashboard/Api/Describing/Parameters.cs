@@ -1,8 +1,20 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http.Metadata;
+using Microsoft.AspNetCore.Routing;
+
 namespace ActorOrchestrator.Dashboard.Api.Describing;
 
-/// <summary>What the parameters of routes mean. A name has one meaning in all of them.</summary>
+/// <summary>The parameters of routes, and what they mean. A name has one meaning in all of them.</summary>
 internal static class Parameters
 {
+    /// <summary>Those that a caller gives, in the path or the query.</summary>
+    public static IEnumerable<(string Name, Type Type, bool IsInQuery, bool IsRequired)> Of(RouteEndpoint route) =>
+        from parameter in route.Metadata.GetOrderedMetadata<IParameterBindingMetadata>()
+        let type = parameter.ParameterInfo.ParameterType
+        where parameter.HasTryParse || type == typeof(string) || type == typeof(string[])
+        let name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name)
+        select (name, type, route.RoutePattern.GetParameter(name) is null, !parameter.IsOptional && !type.IsArray);
+
     /// <returns>Null for an unknown name.</returns>
     public static string? Meaning(string name) => name switch
     {
