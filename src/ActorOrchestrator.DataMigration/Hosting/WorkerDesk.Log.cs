@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Workers.Reporting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -11,8 +12,51 @@ internal sealed partial class WorkerDesk
     /// <summary>Where to log, once there is a container.</summary>
     public void LogTo(ILogger log) => _log = log;
 
+    private void Log(SubtaskChange change)
+    {
+        (string task, string source) = (change.Id.IsRelay ? "(relay)" : change.Id.Task, change.Id.Source);
+        switch (change.State)
+        {
+            case SubtaskState.Failed:
+                Failed(change.Code, task, source, change.Position, change.Reason);
+                break;
+            case SubtaskState.Retrying:
+                Retrying(change.Code, task, source, change.Reason);
+                break;
+            case SubtaskState.Waiting:
+                Waiting(task, source, change.Reason);
+                break;
+            case SubtaskState.Gone:
+                Gone(task, source);
+                break;
+            default:
+                Changed(task, source, change.State, change.Unit, change.Position);
+                break;
+        }
+    }
+
     [LoggerMessage(
         4201, LogLevel.Warning, "{Code} The leader refused this worker; retrying: {Reason}",
         EventName = "WorkerRefused")]
     private partial void Refused(string code, string reason);
+
+    [LoggerMessage(
+        4202, LogLevel.Information, "Task {Task} on {Source} is {State}: unit {Unit}, position {Position}.",
+        EventName = "SubtaskChanged")]
+    private partial void Changed(string task, string source, SubtaskState state, string unit, string position);
+
+    [LoggerMessage(4203, LogLevel.Information, "Task {Task} on {Source} waits: {Reason}", EventName = "SubtaskWaiting")]
+    private partial void Waiting(string task, string source, string reason);
+
+    [LoggerMessage(
+        4204, LogLevel.Warning, "{Code} Task {Task} on {Source} is retrying: {Reason}", EventName = "SubtaskRetrying")]
+    private partial void Retrying(string code, string task, string source, string reason);
+
+    [LoggerMessage(
+        4205, LogLevel.Error, "{Code} Task {Task} on {Source} has failed at position {Position}: {Reason}",
+        EventName = "SubtaskFailed")]
+    private partial void Failed(string code, string task, string source, string position, string reason);
+
+    [LoggerMessage(4206, LogLevel.Information, "Task {Task} on {Source} has ended here.", EventName = "SubtaskGone")]
+    private partial void Gone(string task, string source);
 }

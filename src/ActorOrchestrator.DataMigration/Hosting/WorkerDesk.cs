@@ -8,6 +8,7 @@ namespace ActorOrchestrator.DataMigration.Hosting;
 internal sealed partial class WorkerDesk : IWorkerDesk
 {
     private readonly Lock _gate = new();
+    private readonly SubtaskChanges _changes = new();
     private CrewOrders? _last;
     private IActorRef? _actor;
 
@@ -27,6 +28,7 @@ internal sealed partial class WorkerDesk : IWorkerDesk
         lock (_gate)
         {
             _actor?.Tell(new WorkerProtocol.Report(reports));
+            _changes.Take(reports).ForEach(Log);
         }
     }
 

@@ -78,11 +78,13 @@ public abstract class WorkerPlay
         public ImmutableSortedDictionary<SubtaskId, ReportRecord> Reports { get; private set; } =
             ImmutableSortedDictionary<SubtaskId, ReportRecord>.Empty;
 
+        public CrewReports? Last { get; private set; }
+
         public string Refusal { get; private set; } = "";
 
         public void Take(CrewOrders orders) => Orders = orders;
 
-        public void Tell(CrewReports reports) => Reports = reports.Subtasks;
+        public void Tell(CrewReports reports) => (Last, Reports) = (reports, reports.Subtasks);
 
         public void NoteRefusal(string code, string reason) => Refusal = code;
     }
