@@ -55,18 +55,6 @@ internal sealed class HostedOrchestrator : IDisposable
         return (await etcd.Kv.GetAsync(KeyRange.Single(key.Bytes)).ConfigureAwait(false)).Kvs.Count > 0;
     }
 
-    /// <summary>Has it hand over, as its host would. A drain that follows finds nothing to do, so the host's own cannot
-    /// be cut off, which would set the exit code of the process.</summary>
-    public async Task DrainAsync()
-    {
-        if (!_orchestrator.Ended.IsCancellationRequested)
-        {
-            await _orchestrator.AskAsync<IDrainReply>(
-                new OrchestratorProtocol.Drain(), Timeout.InfiniteTimeSpan, CancellationToken.None)
-                .ConfigureAwait(false);
-        }
-    }
-
     public override string ToString() => $"{Name} {(Setting.Board.IsLeader ? "leads" : "does not lead")}, "
         + $"instances: {Instances}"
         + (_orchestrator.Failure is var (code, reason) ? $", has failed: {code} {reason}" : "")

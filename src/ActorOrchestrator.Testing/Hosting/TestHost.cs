@@ -128,17 +128,12 @@ public sealed class TestHost
             services.AddSingleton<IEtcdClient>(_client);
         }
 
-        var lifetime = new TestLifetime(DrainAsync);
-        services.AddSingleton<IHostLifetime>(lifetime).AddSingleton<IHostedService>(lifetime)
+        services.AddSingleton<IHostLifetime, TestLifetime>()
             .AddSingleton<ILoggerProvider>(_log).AddSingleton<Orchestrator.TestHook>(Adopt);
 
         static bool IsEmbeddedEtcd(ServiceDescriptor service) => service.ServiceType == typeof(IHostedService)
             && service.ImplementationFactory?.Method.ReturnType.FullName is EmbeddedEtcdService;
     }
-
-    // The orchestrators of a host that could not start may have no actor.
-    private Task DrainAsync() =>
-        _hasStarted ? Task.WhenAll(_orchestrators.Select(one => one.DrainAsync())) : Task.CompletedTask;
 
     private void Adopt(Orchestrator orchestrator, OrchestratorOptions options, Instruments instruments)
     {
@@ -149,9 +144,9 @@ public sealed class TestHost
         options.CampaignRate = 100;
         options.TakeoverDelay = TimeSpan.Zero;
 
-        // Both would set the exit code of the process; see TestLifetime.
+        // The exit code of the process belongs to the tests.
         options.StopHostOnFailure = false;
-        options.DrainDelay = TimeSpan.FromMinutes(10);
+        orchestrator.SharesProcess = true;
         var hosted = new HostedOrchestrator(orchestrator, instruments);
         ImmutableInterlocked.Update(ref _orchestrators, all => all.Add(hosted));
     }

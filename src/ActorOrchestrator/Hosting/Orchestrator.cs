@@ -53,6 +53,9 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
 
     public string Name { get; }
 
+    /// <summary>Whether its host is one of several in a test's process, whose exit code it must leave alone.</summary>
+    public bool SharesProcess { get; set; }
+
     public ILeadership Leadership => _board;
 
     public IActorRef Ref => _root ?? throw NotStarted(Name);

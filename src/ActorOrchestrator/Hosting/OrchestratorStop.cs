@@ -87,7 +87,7 @@ internal sealed class OrchestratorStop : IDisposable
         }
 
         Setting.Telemetry.DrainCutOff();
-        if (_host is not null && Environment.ExitCode == 0)
+        if (_host is not null && !_orchestrator.SharesProcess && Environment.ExitCode == 0)
         {
             Environment.ExitCode = CutOffExit;
         }
