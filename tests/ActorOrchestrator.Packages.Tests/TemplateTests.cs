@@ -56,10 +56,11 @@ public sealed class TemplateTests(PackedFeed feed)
     private static string ProgramIn(string folder) =>
         Path.Combine(folder, "My-Shop", "bin", "Debug", "net10.0", "My-Shop");
 
-    // The leader's actor answers when it has put the tenants.
+    // The first question may be in the actor's mailbox before its own message that puts the tenants; the second is not.
     private static string Order(string address)
     {
         using var http = new HttpClient { BaseAddress = new Uri(address) };
+        Send(HttpMethod.Get, "/leader");
         Send(HttpMethod.Get, "/leader");
         return Send(HttpMethod.Post, "/tenants/t200/orders");
 
