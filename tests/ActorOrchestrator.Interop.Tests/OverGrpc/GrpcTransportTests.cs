@@ -91,8 +91,9 @@ public sealed class GrpcTransportTests(OneServer one) : IClassFixture<OneServer>
         using IHost host = builder.Build();
         await host.StartAsync();
 
-        await host.Services.GetRequiredService<IOrchestrator>().PutAsync(notes, "tea", "green");
+        WriteResult put = await host.Services.GetRequiredService<IOrchestrator>().PutAsync(notes, "tea", "green");
 
+        Assert.IsType<WriteResult.Done>(put);
         await using var direct = EtcdClient.Connect($"{one.Server.Endpoint}");
         Assert.Equal("green", (await direct.Kv.GetAsync($"{prefix}tea"))!.Value.ToStringUtf8());
         Assert.Contains("Txn", seen.Methods);

@@ -191,7 +191,10 @@ internal sealed class OrderClient : IDisposable
         {
             // The first leader has yet to store a version.
             [] => await _mailbox.SendAsync(value, timeout, condition: null, stop).ConfigureAwait(false),
-            [var stored] when stored.Value == _isOwnVersion.Value => new Delivery.Withdrawn(TimedOut: false),
+
+            // It has done so between the two calls.
+            [var stored] when stored.Value == _isOwnVersion.Value =>
+                await _mailbox.SendAsync(value, timeout, _isOwnVersion, stop).ConfigureAwait(false),
             _ => delivery,
         };
     }

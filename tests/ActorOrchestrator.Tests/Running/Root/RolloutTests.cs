@@ -1,5 +1,6 @@
 using ActorOrchestrator.Hosting;
 using ActorOrchestrator.Testing.Clusters;
+using ActorOrchestrator.Testing.Model;
 using ActorOrchestrator.Testing.Model.Faults;
 using ActorOrchestrator.Tests.Api.Commands;
 using ActorOrchestrator.Tests.Hand;
@@ -162,6 +163,20 @@ public sealed class RolloutTests
         WriteResult result = await PutAsync(old);
 
         Assert.Equal("AO-TRE-2703", Assert.IsType<WriteResult.Refused>(result).Code);
+    }
+
+    [Fact]
+    public async Task A_write_goes_through_if_the_first_leader_stores_the_version_while_its_sender_reads_it()
+    {
+        var read = TimeSpan.FromSeconds(1);
+        FaultPlan slow = FaultPlan.None.With(new FaultTrigger.Chance(1), new Fault.Delay(read), new("Range"));
+        _cluster = await TestCluster.StartAsync(members: 0, etcd: new ModelEtcdOptions { Faults = slow });
+        TestMember first = await _cluster.AddMemberAsync(Program(1));
+
+        // The member's own read of the version is under way, and then it leads.
+        await _cluster.AdvanceAsync(read / 2);
+
+        Assert.IsType<WriteResult.Done>(await PutAsync(first));
     }
 
     [Fact]
