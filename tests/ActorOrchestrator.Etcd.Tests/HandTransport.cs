@@ -70,6 +70,9 @@ internal sealed class HandCall(EtcdEndpoint endpoint, CallHead head, ICallSink s
 
     public bool MayHaveLeft { get; set; } = true;
 
+    /// <summary>Whether another thread sends the request at the last moment at which it can.</summary>
+    public bool LeavesJustBeforeAbort { get; set; }
+
     public void Send(IMessage message, bool last)
     {
         if (!IsOver)
@@ -84,6 +87,7 @@ internal sealed class HandCall(EtcdEndpoint endpoint, CallHead head, ICallSink s
 
     public void Abort()
     {
+        MayHaveLeft |= LeavesJustBeforeAbort;
         IsAborted = true;
         IsOver = true;
     }

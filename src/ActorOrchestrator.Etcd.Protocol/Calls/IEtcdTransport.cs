@@ -38,7 +38,8 @@ public interface IEtcdCall
     /// <summary>Half-closes: nothing more will be sent. Allowed once; not after a last message.</summary>
     void CompleteSending();
 
-    /// <summary>Whether a byte of the request may have left this machine. False is a proof that it did not.</summary>
+    /// <summary>Whether a byte of the request may have left this machine. False is a proof that it did not, and
+    /// after <see cref="Abort"/> that it never will.</summary>
     bool MayHaveLeft { get; }
 
     /// <summary>Aborts the call (RST_STREAM with CANCEL). The sink is not called any more, but for a call to it that

@@ -72,6 +72,10 @@ internal sealed class CallFailures(Func<string> explainEndpoints)
             last);
     }
 
+    /// <summary>The last try was not applied, but an earlier one may have been.</summary>
+    public static EtcdException InDoubt(in CallFacts facts, EtcdException last) =>
+        Make(facts, last.Code, last.Status, last.Text, ErrorClass.Ambiguous, SendState.MaybeSent, last);
+
     /// <summary>A bound of the client itself was reached: nothing was sent.</summary>
     public static EtcdException Local(EtcdMethod method, EtcdError error, string text) => new(
         error.Code, error.Status, text, error.ClassFor(isWrite: false, isSerializable: false), SendState.NotSent,

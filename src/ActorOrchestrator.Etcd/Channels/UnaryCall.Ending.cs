@@ -16,10 +16,11 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
             return;
         }
 
-        bool mayHaveLeft = call is { MayHaveLeft: true };
+        // Asked after the abort: until then another thread can still send the request.
         call?.Abort();
+        bool mayHaveLeft = call is { MayHaveLeft: true };
         _retry?.Dispose();
-        EtcdException failure = _calls.Failures.DeadlinePassed(Facts(), mayHaveLeft, _lastFailure);
+        EtcdException failure = OfAllTries(_calls.Failures.DeadlinePassed(Facts(), mayHaveLeft, _lastFailure));
         if (call is not null)
         {
             // A member that does not answer is left for another one.
@@ -136,6 +137,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
 
             _call = null;
             _lastFailure = failure;
+            _isInDoubt |= failure.Class is ErrorClass.Ambiguous;
             _retry = timer;
             timer.Change(pause, Timeout.InfiniteTimeSpan);
         }
@@ -148,6 +150,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
             return;
         }
 
+        failure = OfAllTries(failure);
         if (failure.Class is ErrorClass.Ambiguous)
         {
             _calls.Instruments.Ambiguous(_method);
@@ -156,6 +159,10 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
         Finish(failure.Class.ToString(), reusable);
         _source.SetException(failure);
     }
+
+    // That the last try did nothing says nothing about an earlier one whose answer was lost.
+    private EtcdException OfAllTries(EtcdException last) =>
+        _isInDoubt && last.Class is ErrorClass.Transient ? CallFailures.InDoubt(Facts(), last) : last;
 
     private bool TryEnd(out IEtcdCall? call)
     {

@@ -45,6 +45,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse> : DeadlineNode, ICa
     private ITimer? _retry;
     private int _tries;
     private bool _renewedToken;
+    private bool _isInDoubt;
     private bool _ended;
     private bool _reusable;
 
@@ -242,6 +243,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse> : DeadlineNode, ICa
         _retry = null;
         _tries = 0;
         _renewedToken = false;
+        _isInDoubt = false;
         _ended = false;
         _reusable = false;
     }

@@ -33,9 +33,10 @@ internal sealed class InProcessCall : IEtcdCall
     /// <inheritdoc/>
     public void Send(IMessage message, bool last)
     {
-        if (!MayHaveLeft && !_sink.IsOver)
+        // Set before the look at the sink, whose lock orders the two: who aborts too late for that look sees this.
+        (bool isFirst, MayHaveLeft) = (!MayHaveLeft, true);
+        if (isFirst && !_sink.IsOver)
         {
-            MayHaveLeft = true;
             _onDispose = _transport.Disposed.UnsafeRegister(
                 static call => ((InProcessCall)call!)._sink.End(InProcessEnds.Closed), this);
             _ = ServeAsync(message);

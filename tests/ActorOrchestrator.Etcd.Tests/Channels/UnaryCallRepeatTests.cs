@@ -93,6 +93,39 @@ public sealed class UnaryCallRepeatTests
         Assert.Equal(2, _wire.Calls.Count);
     }
 
+    [Theory]
+    [InlineData("not reached")]
+    [InlineData("no leader")]
+    [InlineData("waiting")]
+    public async Task A_write_stays_in_doubt_if_the_tries_after_a_lost_answer_do_nothing(string later)
+    {
+        await using EtcdClient client = _wire.Client(_time);
+        Task<PutResponse> put = client.Kv.PutAsync(Put, new CallOptions { Repeat = RepeatRule.Idempotent }).AsTask();
+        _wire.Last.Lose(SendState.MaybeSent);
+        while (!put.IsCompleted)
+        {
+            _time.AdvanceToNext();
+            _wire.Last.MayHaveLeft = false;
+            if (later is "not reached")
+            {
+                _wire.Last.Lose(SendState.NotSent);
+            }
+            else if (later is "no leader")
+            {
+                _wire.Last.Fail(EtcdErrorTexts.NoLeader);
+            }
+        }
+
+        EtcdException failure = await Assert.ThrowsAsync<EtcdException>(() => put);
+        Assert.Equal((ErrorClass.Ambiguous, SendState.MaybeSent), (failure.Class, failure.Sent));
+        Assert.EndsWith("It may have been applied.", failure.Message, StringComparison.Ordinal);
+
+        // The next call uses the same object, and none of its doubt.
+        put = client.Kv.PutAsync(Put, new CallOptions { Repeat = RepeatRule.Never }).AsTask();
+        _wire.Last.Lose(SendState.NotSent);
+        Assert.Equal(ErrorClass.Transient, (await Assert.ThrowsAsync<EtcdException>(() => put)).Class);
+    }
+
     [Fact]
     public async Task N3_without_an_endpoint_the_call_fails_with_the_last_cause_of_each()
     {

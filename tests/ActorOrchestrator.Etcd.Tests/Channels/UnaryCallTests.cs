@@ -66,6 +66,18 @@ public sealed class UnaryCallTests
     }
 
     [Fact]
+    public async Task A_request_that_leaves_while_its_deadline_ends_it_may_have_been_applied()
+    {
+        await using EtcdClient client = _wire.Client(_time);
+        Task<PutResponse> put = client.Kv.PutAsync(Put, Deadline(300)).AsTask();
+        (_wire.Last.MayHaveLeft, _wire.Last.LeavesJustBeforeAbort) = (false, true);
+        _time.Advance(TimeSpan.FromMilliseconds(300));
+
+        EtcdException failure = await Assert.ThrowsAsync<EtcdException>(() => put);
+        Assert.Equal((ErrorClass.Ambiguous, SendState.MaybeSent), (failure.Class, failure.Sent));
+    }
+
+    [Fact]
     public async Task S5_every_second_of_a_thousand_calls_is_cancelled_and_the_others_complete()
     {
         await using EtcdClient client = _wire.Client(_time);
