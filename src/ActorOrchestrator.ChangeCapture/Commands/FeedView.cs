@@ -75,6 +75,12 @@ public sealed record FeedView(string Name, FeedState State)
     /// <summary>Warnings that do not stop the feed, each with its code.</summary>
     public ImmutableArray<string> Notes { get; init; } = [];
 
+    /// <summary>Whether it should run, and no capture does.</summary>
+    internal bool HasNoWorker { get; init; }
+
+    /// <summary>Whether it stands until a person acts.</summary>
+    internal bool NeedsOperator => State is FeedState.Failed || HasNoWorker;
+
     internal static FeedView Of(
         string name, Lookup<Stored<FeedRecord>>.Found stored, Snapshot snapshot, FeedKeys keys, DateTimeOffset now)
     {
@@ -98,13 +104,15 @@ public sealed record FeedView(string Name, FeedState State)
         }
 
         bool isStopped = feed.Paused && capture is null;
+        bool hasCaptures = snapshot.All(keys.Captures).Any();
         return view with
         {
+            HasNoWorker = !isStopped && !hasCaptures,
             State = isStopped ? FeedState.Stopped : FeedState.Pending,
             Code = isStopped ? null : "AO-CAP-8303",
             Reason = isStopped ? null
                 : capture is not null ? $"{capture} has not answered yet."
-                : snapshot.All(keys.Captures).Any() ? $"It waits for a capture with the sink {feed.TypeOf("sink")}."
+                : hasCaptures ? $"It waits for a capture with the sink {feed.TypeOf("sink")}."
                 : "No capture is running.",
             Since = null,
             NextTry = null,

@@ -6,11 +6,14 @@ namespace ActorOrchestrator.Cli.Connecting;
 /// <summary>Which cluster of captures the settings mean: each has its keys below <c>/cdc/NAME/</c>. Pure.</summary>
 internal static partial class CaptureRoot
 {
+    /// <summary>Those without <c>--root</c>.</summary>
+    public static FeedKeys Default { get; } = new("default");
+
     [GeneratedRegex("^/cdc/(?<name>[a-z0-9][a-z0-9-]{0,62})/$", RegexOptions.CultureInvariant, 1_000)]
     private static partial Regex Form { get; }
 
     /// <exception cref="CliException">AO-CLI-9004: no captures can be there.</exception>
-    public static FeedKeys Required(Settings settings) => !settings.IsRootGiven ? new FeedKeys("default")
+    public static FeedKeys Required(Settings settings) => !settings.IsRootGiven ? Default
         : Form.Match($"{settings.Root}") is { Success: true } match ? new FeedKeys(match.Groups["name"].Value)
         : throw CliException.Usage(
             "AO-CLI-9004", $"root is {settings.Root}, but feeds keep their keys under /cdc/NAME/.",

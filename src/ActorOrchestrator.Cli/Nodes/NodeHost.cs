@@ -89,7 +89,10 @@ internal sealed class NodeHost : IAsyncDisposable
     {
         services.AddSingleton(provider => connect(provider.GetRequiredService<ILogger<EtcdClient>>()));
         services.AddActorOrchestratorDashboard(o =>
-            (o.IsMemberOnly, o.ObeysPrograms, o.AllowCommands) = (!setting.HasDashboard, true, setting.AllowsCommands));
+        {
+            (o.IsMemberOnly, o.ObeysPrograms, o.AllowCommands) = (!setting.HasDashboard, true, setting.AllowsCommands);
+            o.ShowsTasksAndFeeds = setting.HasDashboard;
+        });
         switch (setting)
         {
             case { Feeds: { } feeds }:

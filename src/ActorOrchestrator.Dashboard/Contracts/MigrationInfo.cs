@@ -46,7 +46,8 @@ internal sealed record TaskInfo(
     TaskMode Mode,
     ShardMode ShardMode,
     [Description("The address of the target server, or its directory.")] string Target,
-    ImmutableArray<SubtaskInfo> Subtasks);
+    ImmutableArray<SubtaskInfo> Subtasks,
+    [Description("That of its worst subtask.")] SubtaskHealth Health);
 
 /// <summary>The part of a task on one source.</summary>
 internal sealed record SubtaskInfo(
@@ -63,7 +64,10 @@ internal sealed record SubtaskInfo(
     [Description("The code of the error that stopped it.")] string? Code,
     [Description("Why it makes no progress.")] string? Reason,
     [Description("The lock that it waits for.")] string? Lock,
-    ImmutableArray<string> Warnings);
+    ImmutableArray<string> Warnings,
+    SubtaskHealth Health,
+    [Description("Since when it fails, or waits for a lock.")] DateTimeOffset? Since,
+    [Description("When it is tried again; null unless it is retrying.")] DateTimeOffset? NextTry);
 
 /// <summary>A command of several steps.</summary>
 internal sealed record OperationInfo(

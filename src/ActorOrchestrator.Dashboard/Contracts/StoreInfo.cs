@@ -91,4 +91,7 @@ internal sealed record ChangefeedInfo(
     [Description("Changes up to this timestamp have been read.")] string ResolvedTs,
     [Description("The snapshot in progress.")] ChangeCapture.SnapshotProgress? Snapshot,
     ImmutableArray<string> Notes,
-    [Description("The database server that it reads or has read last.")] string? Host);
+    [Description("The database server that it reads or has read last.")] string? Host)
+{
+    internal bool NeedsOperator { get; init; }
+}

@@ -66,6 +66,10 @@ public sealed class DashboardOptions
     /// <summary>Only the routes of the own member, and no page: <c>ao node</c>.</summary>
     internal bool IsMemberOnly { get; set; }
 
+    /// <summary>Tasks and feeds of one name are one cluster, whichever of them the root is of: <c>ao node</c>. An
+    /// application may have no right to read beside its root.</summary>
+    internal bool ShowsTasksAndFeeds { get; set; }
+
     /// <summary>The own member takes commands of programs whatever <see cref="AllowCommands"/> is: <c>ao node</c>.
     /// </summary>
     internal bool ObeysPrograms { get; set; }

@@ -52,9 +52,15 @@ internal static class Subjects
     private static Subject Of(IEtcdClient etcd, KeyPrefix root, OrchestratorOptions members, DashboardOptions options)
     {
         var reserved = new ReservedKeys(root, members.ReservedPath);
-        MigrationOptions? migration = options.Migration
-            ?? (ClusterOf(root, "/dm/") is { } name ? new MigrationOptions { Cluster = name } : null);
-        string? feeds = options.FeedCluster ?? ClusterOf(root, FeedKeys.Above);
+        (string? ofTasks, string? ofFeeds) = (ClusterOf(root, "/dm/"), ClusterOf(root, FeedKeys.Above));
+        if (options.ShowsTasksAndFeeds)
+        {
+            ofTasks = ofFeeds = ofTasks ?? ofFeeds;
+        }
+
+        MigrationOptions? migration =
+            options.Migration ?? (ofTasks is null ? null : new MigrationOptions { Cluster = ofTasks });
+        string? feeds = options.FeedCluster ?? ofFeeds;
         string?[] wanted =
         [
             root.Text, .. members.Reactors.Select(reactor => reactor.Prefix.Text), .. options.KeyPrefixes,

@@ -1,5 +1,6 @@
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Keys;
 
 namespace ActorOrchestrator.Dashboard.Views;
 
@@ -13,6 +14,19 @@ internal static class Concerns
             .Concat(OfMigration(look)).Concat(OfFeeds(look)).Concat(look.Jobs.Value.Concerns)
             .OrderBy(concern => concern.Severity).Take(Limits.Concerns),
     ];
+
+    /// <summary>What is being retried is a warning; what will not heal by itself is an error.</summary>
+    public static IEnumerable<Concern> OfTasks(IEnumerable<TaskView> tasks) =>
+        from task in tasks
+        from subtask in task.Subtasks
+        let alert = subtask.Alert
+        where alert is not null
+        select new Concern(
+            subtask.Health is SubtaskHealth.Retrying ? Severity.Warning : Severity.Error, Area.Task, task.Name, alert)
+        {
+            Code = MigrationViews.Some(subtask.Code),
+            Since = subtask.Since,
+        };
 
     private static IEnumerable<Concern> OfStore(Look look) =>
     [
@@ -30,7 +44,7 @@ internal static class Concerns
     private static IEnumerable<Concern> OfElection(Look look) => look.Members switch
     {
         { Failure: not null } => [],
-        { Value: [] } => [new(Severity.Warning, Area.Election, "Election", "No member is running.")],
+        { Value: [] } => [new(Severity.Error, Area.Election, "Election", "No member is running.")],
         { Value: var members } when members.All(member => member.Place is null) =>
             [new(Severity.Error, Area.Election, "Election", "There is no leader, and no member is campaigning.")],
         _ => [],
@@ -76,12 +90,7 @@ internal static class Concerns
         .. from source in look.Migration.Value?.Sources ?? []
            where source.State is SourceState.Unbound
            select new Concern(Severity.Warning, Area.Source, source.Source, source.Reason ?? ""),
-        .. from subtask in look.Subtasks
-           where subtask.Code is not null
-           select new Concern(Severity.Error, Area.Task, subtask.Task, $"On {subtask.Source}: {subtask.Reason}")
-           {
-               Code = subtask.Code,
-           },
+        .. look.Migration.Value?.TaskConcerns ?? [],
         .. from one in look.Migration.Value?.Locks ?? []
            where one.IsStuck || one.HasConflict
            select new Concern(
@@ -95,7 +104,7 @@ internal static class Concerns
         from feed in look.Feeds.Value
         where feed.State is FeedState.Failed or FeedState.Warning or FeedState.Pending
         select new Concern(
-            feed.State is FeedState.Failed ? Severity.Error : Severity.Warning, Area.Changefeed, feed.Feed,
+            feed.NeedsOperator ? Severity.Error : Severity.Warning, Area.Changefeed, feed.Feed,
             feed.Reason ?? "It is connecting.")
         {
             Code = feed.Code,

@@ -49,4 +49,5 @@ internal sealed record MigrationLook(
     MigrationPicture Picture,
     ImmutableArray<SourceInfo> Sources,
     ImmutableArray<TaskInfo> Tasks,
-    ImmutableArray<LockInfo> Locks);
+    ImmutableArray<LockInfo> Locks,
+    ImmutableArray<Concern> TaskConcerns);

@@ -10,8 +10,13 @@ internal static class MigrationViews
 {
     /// <param name="picture">The cluster now.</param>
     /// <param name="before">The look before, for the times of locks' steps; null for none.</param>
-    public static MigrationLook Of(MigrationPicture picture, MigrationLook? before) => new(
-        picture, [.. picture.Sources.Select(Of)], [.. picture.Tasks.Select(Of)], LockViews.Of(picture, before?.Locks));
+    public static MigrationLook Of(MigrationPicture picture, MigrationLook? before)
+    {
+        ImmutableArray<TaskView> tasks = picture.Tasks;
+        return new MigrationLook(
+            picture, [.. picture.Sources.Select(Of)], [.. tasks.Select(Of)], LockViews.Of(picture, before?.Locks),
+            [.. Concerns.OfTasks(tasks)]);
+    }
 
     public static WorkerInfo Of(WorkerView worker) => new(
         worker.Name, worker.Stage, [.. worker.Sources.Select(source => source.Id)], worker.Used, worker.Capacity,
@@ -30,7 +35,10 @@ internal static class MigrationViews
     public static ChangefeedInfo Of(FeedView feed) => new(
         feed.Name, feed.State, feed.Since, feed.Code, feed.Reason, feed.NextTry, feed.Capture, feed.Delay, feed.Changes,
         feed.ChangesPerSecond, feed.Position, FormattableString.Invariant($"{feed.CheckpointTs}"),
-        FormattableString.Invariant($"{feed.ResolvedTs}"), feed.Snapshot, feed.Notes, feed.Host);
+        FormattableString.Invariant($"{feed.ResolvedTs}"), feed.Snapshot, feed.Notes, feed.Host)
+    {
+        NeedsOperator = feed.NeedsOperator,
+    };
 
     /// <summary>The store has empty texts where the API has null.</summary>
     public static string? Some(string text) => text is "" ? null : text;
@@ -44,10 +52,10 @@ internal static class MigrationViews
         task.Name, task.Record.State, task.Summary, task.HasError, task.Record.Config.TaskMode,
         task.Record.Config.ShardMode,
         task.Record.Config.TargetDatabase.Server?.Address ?? task.Record.Config.TargetDatabase.Directory,
-        [.. task.Subtasks.Select(Of)]);
+        [.. task.Subtasks.Select(Of)], task.Health);
 
     private static SubtaskInfo Of(SubtaskView one) => new(
         one.Config.Task, one.Config.Source, Some(one.Worker), one.Stage, Some(one.Unit), Some(one.Position),
         one.Percent, one.Delay, one.Rows, one.Figures.RowsPerSecond, Some(one.Code), Some(one.Reason),
-        Some(one.WaitsFor), one.Warnings);
+        Some(one.WaitsFor), one.Warnings, one.Health, one.Since, one.NextTry);
 }

@@ -13,6 +13,15 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     /// <summary>The worker that is to do it; empty for none.</summary>
     public string Worker { get; init; } = "";
 
+    /// <summary>Whether it gets on, and if not, whether it will by itself.</summary>
+    public SubtaskHealth Health { get; init; } = SubtaskHealth.Waiting;
+
+    /// <summary>Since when it fails, or waits for a lock; null if it does neither, or that is not known.</summary>
+    public DateTimeOffset? Since { get; init; }
+
+    /// <summary>When it is tried again; null unless it is retrying.</summary>
+    public DateTimeOffset? NextTry { get; init; }
+
     /// <summary>What is wanted of it.</summary>
     public Stage Wanted { get; init; }
 
@@ -72,23 +81,26 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     /// <summary>The relay that it reads from, if that does not run.</summary>
     public Stage? HeldRelay { get; init; }
 
-    /// <summary>All subtasks, by task and source.</summary>
-    public static ImmutableArray<SubtaskView> Of(SchedulerView view, DateTimeOffset now)
+    /// <summary>Whether it follows a relay that a person has paused or stopped.</summary>
+    public bool IsStarved => this is { Stage: Stage.Running, Unit: "sync", HeldRelay: not null };
+
+    /// <summary>What is wrong and what to do about it, as status and page say it; null if nothing is.</summary>
+    public string? Alert => Health switch
     {
-        (DmKeys keys, Snapshot snapshot) = (view.Keys, view.Snapshot);
-        return
-        [
-            .. from subtask in snapshot.All(keys.Subtasks).OrderBy(one => one.Key.Task, StringComparer.Ordinal)
-               let worker = view.Source(subtask.Key.Source)?.Bound?.Worker.Name
-               let report = worker is null ? null : keys.ReportOf(snapshot, worker, subtask.Key)
-               let relay = snapshot.ValueOf(keys.RelayStages, subtask.Key.Source)?.Expect
-               select Of(subtask.Value, worker, report, now) with
-               {
-                   Wanted = snapshot.ValueOf(keys.SubtaskStages, subtask.Key)?.Expect ?? Stage.Invalid,
-                   HeldRelay = relay is Stage.Paused or Stage.Stopped ? relay : null,
-               },
-        ];
-    }
+        SubtaskHealth.Failed when IsStarved =>
+            $"On {Config.Source}: its relay does not run. Type `ao dm relay resume {Config.Source}`.",
+        SubtaskHealth.Failed => $"On {Config.Source}: {Reason}",
+        SubtaskHealth.Retrying => $"On {Config.Source}, retrying: {Reason}",
+        SubtaskHealth.NoWorker => $"On {Config.Source}: there is no worker ({Reason}). Start one with `ao node`.",
+        _ => null,
+    };
+
+    /// <summary>All subtasks, by task and source.</summary>
+    public static ImmutableArray<SubtaskView> Of(SchedulerView view, DateTimeOffset now) =>
+    [
+        .. view.Snapshot.All(view.Keys.Subtasks).OrderBy(one => one.Key.Task, StringComparer.Ordinal)
+            .Select(one => Of(view, one.Key, one.Value, now)),
+    ];
 
     /// <summary>One subtask, by the report of its worker.</summary>
     public static SubtaskView Of(SubtaskConfig config, string? worker, ReportRecord? report, DateTimeOffset now)
@@ -113,6 +125,9 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
         return new SubtaskView(config, report.Stage)
         {
             Worker = worker,
+            Health = report.Health(),
+            Since = TimeOf(report.FailsSince) ?? TimeOf(report.WaitsSince),
+            NextTry = TimeOf(report.RetriesAt),
             Unit = report.Unit,
             Position = report.Position,
             Events = report.Events,
@@ -137,6 +152,58 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
             Parked = report.Parked,
         };
     }
+
+    private static SubtaskView Of(SchedulerView view, SubtaskId id, SubtaskConfig config, DateTimeOffset now)
+    {
+        (DmKeys keys, Snapshot snapshot) = (view.Keys, view.Snapshot);
+        SourceView? source = view.Source(id.Source);
+        WorkerView? worker = source?.Bound?.Worker;
+        ReportRecord? report = worker is null ? null : keys.ReportOf(snapshot, worker.Name, id);
+        Stage? relay = snapshot.ValueOf(keys.RelayStages, id.Source)?.Expect;
+        SubtaskView subtask = Of(config, worker?.Name, report, now) with
+        {
+            Wanted = snapshot.ValueOf(keys.SubtaskStages, id)?.Expect ?? Stage.Invalid,
+            HeldRelay = relay is Stage.Paused or Stage.Stopped ? relay : null,
+        };
+
+        ProgressRecord? last = subtask.Unit is "" ? keys.ProgressOf(snapshot, id) : null;
+        if (last is not null)
+        {
+            subtask = subtask with
+            {
+                Unit = last.Unit,
+                Position = last.Position,
+                Events = last.Events,
+                Rows = last.Rows,
+            };
+        }
+
+        if (report is null && worker is not { IsOnline: true })
+        {
+            return subtask.WithoutWorker(last, isDisabled: source is { Config.Enable: false });
+        }
+
+        return subtask is { IsStarved: true } ? subtask with { Health = SubtaskHealth.Failed } : subtask;
+    }
+
+    private SubtaskView WithoutWorker(ProgressRecord? last, bool isDisabled)
+    {
+        if (last is { IsFinished: true })
+        {
+            return this with { Stage = Stage.Finished, Health = SubtaskHealth.Finished, Reason = "" };
+        }
+
+        // Not its last stage: a script that looks for "running" must not find it.
+        return this with
+        {
+            Stage = last is null && Worker is "" ? Stage.New : Stage.Paused,
+            Health = isDisabled || Wanted is not Stage.Running ? SubtaskHealth.Paused : SubtaskHealth.NoWorker,
+            Reason = Worker is "" ? Reason : $"{Worker} is offline",
+        };
+    }
+
+    private static DateTimeOffset? TimeOf(long unixMilliseconds) =>
+        unixMilliseconds == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(unixMilliseconds);
 
     private static double? PercentOf(ReportRecord report) => report switch
     {

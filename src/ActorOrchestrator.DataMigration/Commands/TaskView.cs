@@ -9,11 +9,17 @@ namespace ActorOrchestrator.DataMigration.Commands;
 /// <param name="Summary">How it is as a whole.</param>
 internal sealed record TaskView(string Name, TaskRecord Record, string Summary)
 {
-    /// <summary>Whether a person has to look at it.</summary>
-    public bool HasError => Subtasks.Any(subtask => HasFailed(subtask) || IsStarved(subtask));
+    /// <summary>Whether an error holds a subtask, also one that is being retried.</summary>
+    public bool HasError => Subtasks.Any(subtask => HasFailed(subtask) || subtask.IsStarved);
+
+    /// <summary>That of its worst subtask.</summary>
+    public SubtaskHealth Health => Subtasks.IsEmpty ? SubtaskHealth.Waiting : Subtasks.Min(subtask => subtask.Health);
+
+    /// <summary>Whether it does not move data although it should: the exit code of a look at it.</summary>
+    public bool IsUnhealthy => Health is SubtaskHealth.Failed or SubtaskHealth.NoWorker or SubtaskHealth.Retrying;
 
     /// <summary>Whether it runs, and has no error.</summary>
-    public bool IsRunning => !HasError && StageOf(Subtasks) is Stage.Running;
+    public bool IsRunning => !HasError && !IsUnhealthy && StageOf(Subtasks) is Stage.Running;
 
     /// <summary>By source.</summary>
     public ImmutableArray<SubtaskView> Subtasks { get; init; } = [];
@@ -35,7 +41,9 @@ internal sealed record TaskView(string Name, TaskRecord Record, string Summary)
     public static string SummaryOf(ImmutableArray<SubtaskView> subtasks) => subtasks switch
     {
         _ when subtasks.Any(HasFailed) => "Error – some error occurred in subtask",
-        _ when subtasks.FirstOrDefault(IsStarved) is { HeldRelay: { } relay } => $"Error – relay status is {relay}",
+        _ when subtasks.FirstOrDefault(subtask => subtask.IsStarved) is { HeldRelay: { } relay } =>
+            $"Error – relay status is {relay}",
+        _ when subtasks.Any(subtask => subtask.Health is SubtaskHealth.NoWorker) => "No worker",
         _ => $"{StageOf(subtasks)}",
     };
 
@@ -48,7 +56,4 @@ internal sealed record TaskView(string Name, TaskRecord Record, string Summary)
     }
 
     private static bool HasFailed(SubtaskView subtask) => subtask is { Stage: Stage.Paused, Code: not "" };
-
-    private static bool IsStarved(SubtaskView subtask) =>
-        subtask is { Stage: Stage.Running, Unit: "sync", HeldRelay: not null };
 }

@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers.Reporting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -15,22 +16,22 @@ internal sealed partial class WorkerDesk
     private void Log(SubtaskChange change)
     {
         (string task, string source) = (change.Id.IsRelay ? "(relay)" : change.Id.Task, change.Id.Source);
-        switch (change.State)
+        switch (change.Health)
         {
-            case SubtaskState.Failed:
+            case SubtaskHealth.Failed:
                 Failed(change.Code, task, source, change.Position, change.Reason);
                 break;
-            case SubtaskState.Retrying:
+            case SubtaskHealth.Retrying:
                 Retrying(change.Code, task, source, change.Reason);
                 break;
-            case SubtaskState.Waiting:
+            case SubtaskHealth.Waiting:
                 Waiting(task, source, change.Reason);
                 break;
-            case SubtaskState.Gone:
+            case null:
                 Gone(task, source);
                 break;
-            default:
-                Changed(task, source, change.State, change.Unit, change.Position);
+            case { } health:
+                Changed(task, source, health, change.Unit, change.Position);
                 break;
         }
     }
@@ -43,7 +44,7 @@ internal sealed partial class WorkerDesk
     [LoggerMessage(
         4202, LogLevel.Information, "Task {Task} on {Source} is {State}: unit {Unit}, position {Position}.",
         EventName = "SubtaskChanged")]
-    private partial void Changed(string task, string source, SubtaskState state, string unit, string position);
+    private partial void Changed(string task, string source, SubtaskHealth state, string unit, string position);
 
     [LoggerMessage(4203, LogLevel.Information, "Task {Task} on {Source} waits: {Reason}", EventName = "SubtaskWaiting")]
     private partial void Waiting(string task, string source, string reason);

@@ -43,6 +43,7 @@ internal sealed class DmKeys
             "work/subtask/statement/{path*}", DmJson.Default.StatementRecord);
         Reports = Paths<ReportId, ReportRecord>(
             "report/{path*}", DmJson.Default.ReportRecord, KeyScope.Shared);
+        Progress = Paths<SubtaskId, ProgressRecord>("progress/{path*}", DmJson.Default.ProgressRecord);
         LoadTasks = Paths<ShardId, LoadRecord>("work/load-task/{path*}", DmJson.Default.LoadRecord, KeyScope.Shared);
         ShardSources = Paths<ShardId, ShardSourceRecord>(
             "work/shard/source/{path*}", DmJson.Default.ShardSourceRecord, KeyScope.Shared);
@@ -109,6 +110,8 @@ internal sealed class DmKeys
 
     public KeyFamily<ReportId, ReportRecord> Reports { get; }
 
+    public KeyFamily<SubtaskId, ProgressRecord> Progress { get; }
+
     public KeyFamily<ShardId, LoadRecord> LoadTasks { get; }
 
     public KeyFamily<ShardId, ShardSourceRecord> ShardSources { get; }
@@ -149,10 +152,18 @@ internal sealed class DmKeys
     /// their worker learns of it a moment later.</returns>
     public ReportRecord? ReportOf(Snapshot snapshot, string worker, SubtaskId subtask) =>
         snapshot.ValueOf(Reports, new ReportId(worker, subtask)) is { } report
-        && (report.Made == 0 || (snapshot.Get(SubtaskStages, subtask) is Lookup<StageRecord>.Found stage
-            && stage.State.CreateRevision == report.Made))
+        && (report.Made == 0 || report.Made == MadeAt(snapshot, subtask))
             ? report
             : null;
+
+    /// <summary>What the leader has kept of a subtask's reports.</summary>
+    /// <returns>Null for nothing, or only of an earlier subtask of this name.</returns>
+    public ProgressRecord? ProgressOf(Snapshot snapshot, SubtaskId subtask) =>
+        snapshot.ValueOf(Progress, subtask) is { } kept && kept.Made == MadeAt(snapshot, subtask) ? kept : null;
+
+    /// <summary>The revision at which the leader has made a subtask; 0 if there is none of this name.</summary>
+    public long MadeAt(Snapshot snapshot, SubtaskId subtask) =>
+        snapshot.Get(SubtaskStages, subtask) is Lookup<StageRecord>.Found stage ? stage.State.CreateRevision : 0;
 
     private KeyFamily<string, T> Family<T>(
         string template, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> contract,

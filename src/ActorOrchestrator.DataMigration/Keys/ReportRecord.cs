@@ -18,6 +18,12 @@ internal sealed record ReportRecord(string Worker, long Epoch, Stage Stage, stri
     /// <summary>What stopped it, or what it waits for if there is no code; for people.</summary>
     public string Error { get => field ?? ""; init; }
 
+    /// <summary>Since when it has had a code, Unix milliseconds; 0 if it has none.</summary>
+    public long FailsSince { get; init; }
+
+    /// <summary>When it is tried again, Unix milliseconds; 0 if it is not. Workers of 0.2.0 never say.</summary>
+    public long RetriesAt { get; init; }
+
     /// <summary>Where the statement is that it cannot get past, or that it waits at; empty for none.</summary>
     public string Statement { get => field ?? ""; init; }
 
@@ -53,4 +59,14 @@ internal sealed record ReportRecord(string Worker, long Epoch, Stage Stage, stri
 
     /// <summary>Upstream tables that are left behind until a lock resolves, with the reason.</summary>
     public ImmutableArray<string> Parked { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>The one rule by which status, page, metrics and log judge a report.</summary>
+    public SubtaskHealth Health() => this switch
+    {
+        { Code: not "" } => RetriesAt == 0 ? SubtaskHealth.Failed : SubtaskHealth.Retrying,
+        { Stage: Stage.Paused } => SubtaskHealth.Paused,
+        { Stage: Stage.Finished } => SubtaskHealth.Finished,
+        { Stage: Stage.Running, Error: "", WaitsFor: "", Parked: [] } => SubtaskHealth.Normal,
+        _ => SubtaskHealth.Waiting,
+    };
 }

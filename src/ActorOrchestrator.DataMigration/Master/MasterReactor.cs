@@ -23,6 +23,7 @@ internal sealed class MasterReactor : IReactor, IDisposable
     private readonly ImmutableArray<ComponentSlot> _slots;
     private readonly CommandDesk _desk;
     private readonly MasterPatience _patience;
+    private readonly ProgressKeeper _progress;
     private long _firstRevision;
     private TimeSpan _began;
     private int _started;
@@ -38,6 +39,7 @@ internal sealed class MasterReactor : IReactor, IDisposable
         _slots = [.. components.ToArray().Select(component => new ComponentSlot(component))];
         _desk = new CommandDesk(keys);
         _patience = new MasterPatience(options.StartTimeout);
+        _progress = new ProgressKeeper(keys);
     }
 
     /// <inheritdoc/>
@@ -75,6 +77,9 @@ internal sealed class MasterReactor : IReactor, IDisposable
             again = Sooner(again, plan.Again);
         }
 
+        (ImmutableArray<PatchGroup> progress, TimeSpan? nextSweep) = _progress.Keep(snapshot, context.Elapsed);
+        groups.AddRange(progress);
+        again = Sooner(again, nextSweep);
         groups.AddRange(Housekeeping.Trim(_keys, snapshot, context));
         ImmutableArray<Effect> effects = _watch.Observe(snapshot, _slots, isReady: !isStarting);
         return new TickResult.Continue(groups.DrainToImmutable()) { RequeueAfter = again, Effects = effects };

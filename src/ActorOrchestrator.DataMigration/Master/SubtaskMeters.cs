@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using System.Text.Json;
 using ActorOrchestrator.DataMigration.Commands;
 
 namespace ActorOrchestrator.DataMigration.Master;
@@ -19,6 +20,16 @@ internal static class SubtaskMeters
         Add("actororchestrator.dm.copy.rows", "{row}", "Rows dumped or loaded.", one => one.Figures.CopyRows);
         Add("actororchestrator.dm.copy.size", "{row}", "Rows of the full copy.", one => one.Figures.CopyTotal);
         Add("actororchestrator.dm.copy.remaining", "s", "Time left to dump or load.", one => one.Figures.SecondsLeft);
+        meter.CreateObservableGauge(
+            "actororchestrator.dm.subtask.health",
+            () => from one in subtasks()
+                  select new Measurement<long>(
+                      1,
+                      KeyValuePair.Create("task", (object?)one.Config.Task),
+                      KeyValuePair.Create("source", (object?)one.Config.Source),
+                      KeyValuePair.Create("health", (object?)JsonNamingPolicy.CamelCase.ConvertName($"{one.Health}"))),
+            "{subtask}",
+            "1 for each subtask, with its health.");
 
         void Add(string name, string unit, string meaning, Func<SubtaskView, double?> figure) =>
             meter.CreateObservableGauge(

@@ -83,6 +83,12 @@ internal sealed record SubtaskStatus(long Epoch, Stage Stage, RunnerStatus Runne
     /// <summary>For people.</summary>
     public string Error { get; init; } = "";
 
+    /// <summary>How many calls have failed since the last one that did not.</summary>
+    public int Failures { get; init; }
+
+    /// <summary>The pause between the last failure and the next try; null if there is no such try.</summary>
+    public TimeSpan? RetryAfter { get; init; }
+
     /// <summary>Where the statement is that stopped it; empty if none did.</summary>
     public string Statement { get; init; } = "";
 }

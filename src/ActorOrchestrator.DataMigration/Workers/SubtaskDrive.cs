@@ -8,7 +8,9 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
     private static readonly TimeSpan LastPause = TimeSpan.FromSeconds(30);
 
     private TimeSpan _pause = FirstPause;
+    private TimeSpan _lastPause;
     private TimeSpan _notBefore;
+    private int _failures;
     private int _idles;
     private bool _isOpen;
     private bool _isFlushed = true;
@@ -26,6 +28,8 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
         Code = _failed?.Code ?? "",
         Error = _failed?.Message ?? "",
         Statement = _failed?.Statement ?? "",
+        Failures = _failed is null ? 0 : _failures,
+        RetryAfter = _failed is { IsPassing: true } ? _lastPause : null,
     };
 
     /// <summary>When the next call can be made, if <see cref="Next"/> has none; null: not until the order changes.
@@ -73,7 +77,8 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
     {
         if (outcome is StepOutcome.Failed failed)
         {
-            _failed = failed;
+            _failures = _failed is null ? 1 : _failures + 1;
+            (_failed, _lastPause) = (failed, _pause);
             _notBefore = Now + _pause;
             _pause = _pause * 2 < LastPause ? _pause * 2 : LastPause;
             return;

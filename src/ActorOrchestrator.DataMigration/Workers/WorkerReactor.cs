@@ -100,14 +100,7 @@ internal sealed class WorkerReactor(DmKeys keys, WorkerSetting setting, IWorkerD
             reports[id] = report.Of(work, id, status);
         }
 
-        return new CrewReports(reports.ToImmutable())
-        {
-            Retrying =
-            [
-                .. work.Crew.Subtasks.Where(one => one.Value is { Code: not "", Stage: not Stage.Paused })
-                    .Select(one => one.Key),
-            ],
-        };
+        return new CrewReports(reports.ToImmutable());
     }
 }
 

@@ -101,6 +101,20 @@ public sealed class DashboardTests : IAsyncLifetime
         Assert.Equal("running", (string?)(await AnsweringMemberAsync(server))["status"]?["phase"]);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_page_of_a_member_shows_tasks_and_feeds_whichever_it_runs(bool isCapture)
+    {
+        var setting = new NodeSetting { Name = "n1", HasDashboard = true, IsWorker = false };
+        await using NodeHost node = await NodeHost.StartAsync(
+            isCapture ? setting with { Work = NodeWork.Capture, Feeds = CaptureRoot.Default } : setting,
+            _ => new EtcdClient(Client, _etcd.OpenTransport()), Client.Time, default);
+
+        Assert.Equal(200, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/tasks"));
+        Assert.Equal(200, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/changefeeds"));
+    }
+
     /// <summary>The first member, at the first look of the dashboard at which it answers.</summary>
     private async Task<JsonNode> AnsweringMemberAsync(DashboardServer server)
     {

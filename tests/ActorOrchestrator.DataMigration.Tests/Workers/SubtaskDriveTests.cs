@@ -29,6 +29,21 @@ public sealed class SubtaskDriveTests
         Assert.Equal(Pause, RestAfter(drive));
     }
 
+    [Fact]
+    public void A_failure_that_may_pass_names_the_pause_before_the_next_try_and_a_final_one_none()
+    {
+        var drive = new SubtaskDrive(
+            new Silent(), new SubtaskOrder(1, new SubtaskConfig("t", "s"), IsPaused: false, Wanted: 1), _clock);
+
+        Assert.Equal([(1, Pause), (2, Pause * 2), (3, null)], [Fail(true), Fail(true), Fail(false)]);
+
+        (int, TimeSpan?) Fail(bool isPassing)
+        {
+            drive.Ended(new RunnerCall.Open(), new StepOutcome.Failed("AO-TGT-4701", "No answer.", isPassing));
+            return (drive.Status.Failures, drive.Status.RetryAfter);
+        }
+    }
+
     private TimeSpan RestAfter(SubtaskDrive drive)
     {
         drive.Ended(Assert.IsType<RunnerCall.Step>(drive.Next()), new StepOutcome.Idle(Pause));

@@ -6,7 +6,8 @@ using ActorOrchestrator.Cli.Output;
 namespace ActorOrchestrator.Cli.Commands.Feed;
 
 /// <summary><c>ao feed list</c>.</summary>
-internal sealed class FeedList() : FeedVerb("list", "Shows all feeds; exits with 5 if one has failed.", "ao feed list")
+internal sealed class FeedList()
+    : FeedVerb("list", "Shows all feeds; exits with 5 if one has failed or no capture runs.", "ao feed list")
 {
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop)
@@ -24,7 +25,7 @@ internal sealed class FeedList() : FeedVerb("list", "Shows all feeds; exits with
             Note = feeds.IsEmpty ? $"There are no feeds under {keys.Root}. Create one with `ao feed apply FILE`."
                 : null,
         });
-        return feeds.Any(feed => feed.State is FeedState.Failed) ? ExitCodes.Unhealthy : ExitCodes.Done;
+        return feeds.Any(feed => feed.NeedsOperator) ? ExitCodes.Unhealthy : ExitCodes.Done;
     }
 }
 
@@ -34,7 +35,8 @@ internal sealed class FeedShow : FeedVerb
     private readonly Argument<string> _feed = Required<string>("NAME", "The feed.");
 
     public FeedShow()
-        : base("show", "Shows a feed's status; exits with 5 if it has failed.", "ao feed show shop") =>
+        : base(
+            "show", "Shows a feed's status; exits with 5 if it has failed or no capture runs.", "ao feed show shop") =>
             Add(_feed);
 
     /// <inheritdoc/>
@@ -57,6 +59,6 @@ internal sealed class FeedShow : FeedVerb
         bool isForPeople = call.Settings.Output is OutputFormat.Table;
         call.Print(
             Report.One([.. facts.Where(fact => fact.Value is not null || !isForPeople)]).With("notes", feed.Notes));
-        return feed.State is FeedState.Failed ? ExitCodes.Unhealthy : ExitCodes.Done;
+        return feed.NeedsOperator ? ExitCodes.Unhealthy : ExitCodes.Done;
     }
 }

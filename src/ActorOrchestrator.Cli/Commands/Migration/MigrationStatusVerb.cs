@@ -2,6 +2,7 @@ using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.MySql.Patterns;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
@@ -32,7 +33,7 @@ internal sealed class MigrationStatusVerb : LookVerb
         string[] notes =
         [
             .. tasks.Where(task => !task.IsRunning)
-                .Select(task => $"{task.Name}: {task.Summary}"),
+                .Select(task => $"{task.Name}: {VerdictOf(task)}"),
             .. tasks.Where(task => task.Subtasks.Any(subtask => subtask.Config.Matching is Matching.First))
                 .Select(task => $"{task.Name}: its filters and routes match as in the version that started it. To use "
                     + "the current rules, type `ao dm task pause`, `update FILE` and `resume`."),
@@ -58,10 +59,21 @@ internal sealed class MigrationStatusVerb : LookVerb
 
     /// <inheritdoc/>
     protected override int ExitOf(MigrationPicture picture, ParseResult arguments) =>
-        Choose(picture, arguments).Any(task => task.HasError) ? ExitCodes.Unhealthy : ExitCodes.Done;
+        Choose(picture, arguments).Any(task => task.IsUnhealthy) ? ExitCodes.Unhealthy : ExitCodes.Done;
 
     private ImmutableArray<TaskView> Choose(MigrationPicture picture, ParseResult arguments) =>
         arguments.GetValue(_task) is { } name ? [picture.Task(name)] : picture.Tasks;
+
+    // With the code, which a narrow table leaves out; without the reason, which the table has.
+    private static string VerdictOf(TaskView task) => task.Subtasks.MinBy(subtask => subtask.Health) switch
+    {
+        { Health: SubtaskHealth.Failed, Code: not "" } one =>
+            $"failed on {one.Config.Source} with {one.Code}. It does not go on by itself; see `ao error {one.Code}`.",
+        { Health: SubtaskHealth.Retrying } one =>
+            $"retrying on {one.Config.Source} after {one.Code}. It goes on by itself when the cause is gone.",
+        { Alert: { } alert } => alert,
+        _ => task.Summary,
+    };
 
     private static Report Table(SubtaskView[] subtasks, bool more) => new(
         [
@@ -72,7 +84,11 @@ internal sealed class MigrationStatusVerb : LookVerb
             // Scripts count the columns of plain output, so later ones go to the end.
             new("rate", "rows/s"), new("left", "s"),
             .. more
-                ? (ImmutableArray<Column>)["copyRows", "copyTotal", "file", "offset", "gtid", "unmatched", "warnings"]
+                ? (ImmutableArray<Column>)
+                [
+                    "copyRows", "copyTotal", "file", "offset", "gtid", "unmatched", "warnings", "health", "since",
+                    "nextTry",
+                ]
                 : [],
         ],
         [.. subtasks.Select(subtask => Row(subtask, more))]);
@@ -107,5 +123,8 @@ internal sealed class MigrationStatusVerb : LookVerb
         Values.Some(subtask.LogPosition?.Gtid ?? ""),
         subtask.Figures.Unmatched,
         subtask.Warnings,
+        Values.Word(subtask.Health),
+        subtask.Since,
+        subtask.NextTry,
     ];
 }

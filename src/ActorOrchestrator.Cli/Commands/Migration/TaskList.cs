@@ -15,7 +15,7 @@ internal sealed class TaskList : LookVerb
 
     /// <inheritdoc/>
     protected override Report Look(MigrationPicture picture, ParseResult arguments) => new(
-        ["task", new("state", IsLong: true), "mode", "shardMode", "sources", "target"],
+        ["task", new("state", IsLong: true), "mode", "shardMode", "sources", "target", "health"],
         [
             .. picture.Tasks.Select(task => new Row(
                 task.Name,
@@ -23,9 +23,14 @@ internal sealed class TaskList : LookVerb
                 Values.Word(task.Record.Config.TaskMode),
                 Values.Word(task.Record.Config.ShardMode),
                 task.Subtasks.Select(subtask => subtask.Config.Source).ToImmutableArray(),
-                task.Record.Config.TargetDatabase.Server?.Address ?? task.Record.Config.TargetDatabase.Directory)),
+                task.Record.Config.TargetDatabase.Server?.Address ?? task.Record.Config.TargetDatabase.Directory,
+                Values.Word(task.Health))),
         ])
     {
         Note = picture.Tasks.IsEmpty ? "There are no tasks. Start one with `ao dm task start FILE`." : null,
     };
+
+    /// <inheritdoc/>
+    protected override int ExitOf(MigrationPicture picture, ParseResult arguments) =>
+        picture.Tasks.Any(task => task.IsUnhealthy) ? ExitCodes.Unhealthy : ExitCodes.Done;
 }

@@ -23,7 +23,8 @@ internal sealed class ReportPace
 
     /// <summary>Whether more has changed than the numbers that always move.</summary>
     private static bool IsNews(ReportRecord told, ReportRecord report) =>
-        NewsOf(told) != NewsOf(report) || !told.Parked.SequenceEqual(report.Parked);
+        NewsOf(told) != NewsOf(report) || told.Health() != report.Health()
+        || !told.Parked.SequenceEqual(report.Parked);
 
     private static (long, long, Stage, string, string, string, string, string, long) NewsOf(ReportRecord report) =>
         (report.Epoch, report.Made, report.Stage, report.Unit, report.Code, report.Error, report.Statement,
@@ -31,7 +32,7 @@ internal sealed class ReportPace
 
     private static bool HasMoved(ReportRecord told, ReportRecord report) => told.Events != report.Events
         || told.BytesDone != report.BytesDone || told.BytesKnown != report.BytesKnown
-        || told.Figures != report.Figures || told.LastEventAt != report.LastEventAt
+        || told.Figures != report.Figures || told.LastEventAt != report.LastEventAt || told.RetriesAt != report.RetriesAt
         || !told.Warnings.SequenceEqual(report.Warnings);
 
     private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;

@@ -64,8 +64,4 @@ internal sealed class ReportReactor(DmKeys keys, string worker) : IReactor
 }
 
 /// <summary>What a worker has to say of all its subtasks now.</summary>
-internal sealed record CrewReports(ImmutableSortedDictionary<SubtaskId, ReportRecord> Subtasks)
-{
-    /// <summary>Those whose failure may pass, and that are tried again.</summary>
-    public ImmutableHashSet<SubtaskId> Retrying { get; init; } = [];
-}
+internal sealed record CrewReports(ImmutableSortedDictionary<SubtaskId, ReportRecord> Subtasks);

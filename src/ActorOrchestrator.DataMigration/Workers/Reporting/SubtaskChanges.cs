@@ -6,7 +6,7 @@ namespace ActorOrchestrator.DataMigration.Workers.Reporting;
 internal sealed class SubtaskChanges
 {
     // Without the reason: it may hold a duration or a position, and would then be news at each try.
-    private readonly Dictionary<SubtaskId, (SubtaskState State, string Unit, string Code, string Lock)> _told = [];
+    private readonly Dictionary<SubtaskId, (SubtaskHealth Health, string Unit, string Code, string Lock)> _told = [];
 
     public List<SubtaskChange> Take(CrewReports reports)
     {
@@ -14,14 +14,15 @@ internal sealed class SubtaskChanges
         foreach (SubtaskId gone in _told.Keys.Where(id => !reports.Subtasks.ContainsKey(id)).ToArray())
         {
             _told.Remove(gone);
-            changes.Add(new SubtaskChange(gone, SubtaskState.Gone));
+            changes.Add(new SubtaskChange(gone, Health: null));
         }
 
         foreach ((SubtaskId id, ReportRecord report) in reports.Subtasks)
         {
-            if (StateOf(report, reports.Retrying.Contains(id)) is { } state
-                && (state, report.Unit, report.Code, report.WaitsFor) is var now
-                && !(_told.TryGetValue(id, out var before) && before == now))
+            SubtaskHealth state = report.Health();
+            var now = (state, report.Unit, report.Code, report.WaitsFor);
+            bool isInTransit = state is SubtaskHealth.Waiting && report.Stage is not Stage.Running;
+            if (!isInTransit && !(_told.TryGetValue(id, out var before) && before == now))
             {
                 _told[id] = now;
                 changes.Add(new SubtaskChange(id, state, report.Unit, report.Position, report.Code, ReasonOf(report)));
@@ -30,16 +31,6 @@ internal sealed class SubtaskChanges
 
         return changes;
     }
-
-    /// <returns>Null on the way from one state to another.</returns>
-    private static SubtaskState? StateOf(ReportRecord report, bool isRetrying) => report switch
-    {
-        { Code: not "" } => isRetrying ? SubtaskState.Retrying : SubtaskState.Failed,
-        { Stage: Stage.Paused } => SubtaskState.Paused,
-        { Stage: Stage.Finished } => SubtaskState.Finished,
-        { Stage: Stage.Running } => ReasonOf(report) is "" ? SubtaskState.Normal : SubtaskState.Waiting,
-        _ => null,
-    };
 
     private static string ReasonOf(ReportRecord report) => report switch
     {
@@ -50,18 +41,6 @@ internal sealed class SubtaskChanges
     };
 }
 
-internal enum SubtaskState
-{
-    Normal,
-    Retrying,
-    Waiting,
-    Paused,
-    Failed,
-    Finished,
-
-    /// <summary>It does not run on this worker any more.</summary>
-    Gone,
-}
-
+/// <summary>A line of log. Without a health, the subtask does not run on this worker any more.</summary>
 internal sealed record SubtaskChange(
-    SubtaskId Id, SubtaskState State, string Unit = "", string Position = "", string Code = "", string Reason = "");
+    SubtaskId Id, SubtaskHealth? Health, string Unit = "", string Position = "", string Code = "", string Reason = "");

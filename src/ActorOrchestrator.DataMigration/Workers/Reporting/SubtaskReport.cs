@@ -9,6 +9,9 @@ internal sealed class SubtaskReport
 {
     private DateTimeOffset _waitsSince;
     private string _waitsFor = "";
+    private DateTimeOffset? _failsSince;
+    private DateTimeOffset? _retriesAt;
+    private int _failures;
 
     public ReportRecord Of(WorkerTick work, SubtaskId id, SubtaskStatus status)
     {
@@ -19,10 +22,19 @@ internal sealed class SubtaskReport
             (_waitsFor, _waitsSince) = (waitsFor, work.Now);
         }
 
-        (string code, string error) = Refusal(work, id, runner) ?? (status.Code, status.Error);
+        if (status.Failures != _failures || (status.RetryAfter is null) != (_retriesAt is null))
+        {
+            (_failures, _retriesAt) = (status.Failures, work.Now + status.RetryAfter);
+        }
+
+        (string Code, string Error)? refusal = Refusal(work, id, runner);
+        (string code, string error) = refusal ?? (status.Code, status.Error);
+        _failsSince = code is "" ? null : _failsSince ?? work.Now;
         return new ReportRecord(work.Worker, status.Epoch, code is "" ? status.Stage : Stage.Paused, runner.Unit)
         {
-            Made = MadeAt(work, id),
+            Made = id.IsRelay ? 0 : work.Keys.MadeAt(work.Snapshot, id),
+            FailsSince = _failsSince?.ToUnixTimeMilliseconds() ?? 0,
+            RetriesAt = refusal is null ? _retriesAt?.ToUnixTimeMilliseconds() ?? 0 : 0,
             Code = code,
             Error = error is "" ? runner.Hindrance : error,
             Statement = status.Statement is "" && runner.Ddl is { Operation: 0 } held
@@ -41,11 +53,6 @@ internal sealed class SubtaskReport
             Parked = [.. runner.Parked.Select(parked => $"{parked.Key} {parked.Value}")],
         };
     }
-
-    private static long MadeAt(WorkerTick work, SubtaskId id) => !id.IsRelay
-        && work.Snapshot.Get(work.Keys.SubtaskStages, id) is Lookup<StageRecord>.Found stage
-            ? stage.State.CreateRevision
-            : 0;
 
     /// <summary>A DDL that the optimist has refused: it holds the subtask until a person decides.</summary>
     private static (string Code, string Error)? Refusal(WorkerTick work, SubtaskId id, RunnerStatus runner)

@@ -48,7 +48,9 @@ public sealed class SubtaskLogTests : WorkerPlay
 
         Say(Stage.Running, runner, "AO-TGT-4701", "No answer in 1 s.");
         Say(Stage.Running, runner, "AO-TGT-4701", "No answer in 2 s.");
+        Assert.Equal(1_000, Told().RetriesAt - Told().FailsSince);
         Say(Stage.Running, runner);
+        Assert.Equal((0, 0), (Told().RetriesAt, Told().FailsSince));
         Say(Stage.Paused, runner, "AO-TGT-4710", "A duplicate key.");
 
         Assert.Equal(["AO-TGT-4701 Task t1 on s1 is retrying: No answer in 1 s."], _log.Of(4204));
@@ -69,7 +71,13 @@ public sealed class SubtaskLogTests : WorkerPlay
 
     private void Say(Stage stage, RunnerStatus runner, string code = "", string error = "")
     {
-        var status = new SubtaskStatus(Order.Epoch, stage, runner) { IsOpen = true, Code = code, Error = error };
+        var status = new SubtaskStatus(Order.Epoch, stage, runner)
+        {
+            IsOpen = true,
+            Code = code,
+            Error = error,
+            RetryAfter = code is not "" && stage is Stage.Running ? TimeSpan.FromSeconds(1) : null,
+        };
         var all = new CrewStatus(Desk.Orders.Incarnation);
         Worker.Send(all with { Subtasks = all.Subtasks.Add(Id, status) });
         Worker.Tick();

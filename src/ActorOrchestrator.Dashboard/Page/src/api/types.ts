@@ -326,6 +326,8 @@ export type TaskMode = 'all' | 'full' | 'incremental' | 'dump'
 
 export type ShardMode = 'none' | 'pessimistic' | 'optimistic'
 
+export type SubtaskHealth = 'failed' | 'noWorker' | 'retrying' | 'paused' | 'waiting' | 'normal' | 'finished'
+
 export interface SubtaskInfo {
   task: string
   source: string
@@ -341,6 +343,9 @@ export interface SubtaskInfo {
   reason: string | null
   lock: string | null
   warnings: string[]
+  health: SubtaskHealth
+  since: string | null
+  nextTry: string | null
 }
 
 export interface TaskInfo {
@@ -352,6 +357,7 @@ export interface TaskInfo {
   shardMode: ShardMode
   target: string
   subtasks: SubtaskInfo[]
+  health: SubtaskHealth
 }
 
 export interface LockWait {

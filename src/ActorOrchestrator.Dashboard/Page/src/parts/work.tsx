@@ -1,17 +1,25 @@
-import type { ChangefeedInfo, FeedState, LockInfo, SubtaskInfo, TaskInfo } from '../api/types'
+import type { ChangefeedInfo, FeedState, LockInfo, SubtaskHealth, SubtaskInfo, TaskInfo } from '../api/types'
 import { number, words } from './format'
 import { Bar, Mark, type Tone } from './Mark'
 
 export const sum = <T,>(items: T[], of: (item: T) => number) => items.reduce((all, item) => all + of(item), 0)
 
+const troubles: Partial<Record<SubtaskHealth, [Tone, string]>> = {
+  failed: ['bad', 'failed'],
+  noWorker: ['bad', 'no worker'],
+  retrying: ['warn', 'retrying'],
+}
+
 export function stageOf(subtask: SubtaskInfo): [Tone, string] {
-  if (subtask.code) return ['bad', 'failed']
+  const trouble = troubles[subtask.health]
+  if (trouble) return trouble
   if (subtask.lock && subtask.stage === 'running') return ['warn', 'waiting']
   return [subtask.stage === 'running' || subtask.stage === 'finished' ? 'good' : 'idle', subtask.stage]
 }
 
 export function stateOf(task: TaskInfo): [Tone, string] {
-  if (task.hasError) return ['bad', 'failed']
+  const trouble = troubles[task.health]
+  if (trouble) return trouble
   if (task.state !== 'ready') return ['idle', task.state]
   const stages = task.subtasks.map(stageOf)
   return (

@@ -1,0 +1,68 @@
+using ActorOrchestrator.DataMigration.Keys;
+
+namespace ActorOrchestrator.DataMigration.Master;
+
+/// <summary>Copies the progress in workers' reports to keys without a lease, so that a subtask whose worker is gone is
+/// not shown as one that has never begun.</summary>
+/// <remarks>The leader may die with the worker, so it cannot wait for a report to vanish. Reports change every second;
+/// one sweep in ten seconds adds a tenth to their writes, and an idle cluster has none.</remarks>
+internal sealed class ProgressKeeper(DmKeys keys)
+{
+    private const int KeysOfGroup = 50;
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    private TimeSpan? _sweptAt;
+    private long _sweptRevision;
+
+    /// <returns>What to write now, and when the next sweep is due; null if nothing has changed since the last.
+    /// </returns>
+    public (ImmutableArray<PatchGroup> Groups, TimeSpan? Again) Keep(Snapshot snapshot, TimeSpan now)
+    {
+        _sweptAt ??= now;
+        if (snapshot.Revision == _sweptRevision)
+        {
+            return ([], null);
+        }
+
+        TimeSpan left = _sweptAt.Value + Interval - now;
+        if (left > TimeSpan.Zero)
+        {
+            return ([], left);
+        }
+
+        (_sweptAt, _sweptRevision) = (now, snapshot.Revision);
+        return ([.. Differences(snapshot).Chunk(KeysOfGroup).Select(GroupOf)], null);
+    }
+
+    private IEnumerable<(SubtaskId Id, ProgressRecord? Progress)> Differences(Snapshot snapshot)
+    {
+        foreach (SubtaskId id in snapshot.All(keys.Subtasks).Select(subtask => subtask.Key))
+        {
+            // Without a unit the runner has not read its checkpoint yet, and its zeros say nothing.
+            if (snapshot.ValueOf(keys.Serving, id.Source) is { } serving
+                && keys.ReportOf(snapshot, serving.Worker, id) is { Unit: not "" } report)
+            {
+                var progress = new ProgressRecord(
+                    keys.MadeAt(snapshot, id), report.Unit, report.Position, report.Events, report.Rows,
+                    report.Stage is Stage.Finished);
+                if (progress != snapshot.ValueOf(keys.Progress, id))
+                {
+                    yield return (id, progress);
+                }
+            }
+        }
+
+        foreach (SubtaskId id in snapshot.All(keys.Progress).Select(kept => kept.Key))
+        {
+            if (keys.MadeAt(snapshot, id) == 0)
+            {
+                yield return (id, null);
+            }
+        }
+    }
+
+    private PatchGroup GroupOf((SubtaskId Id, ProgressRecord? Progress)[] changes, int index) => changes.Aggregate(
+        PatchGroup.Named($"progress/{index}"),
+        (group, change) => group.Mutate(
+            keys.Progress, change.Id, _ => change.Progress is null ? Patch.Delete : Patch.Set(change.Progress)));
+}
