@@ -13,6 +13,9 @@ internal sealed class ApiException(string code, string message, int status = Sta
 
     public int Status { get; } = status;
 
+    /// <summary>What another member has answered, if the refusal is its own.</summary>
+    public NodeProblem? Problem { get; init; }
+
     /// <param name="kind">Such as <c>source</c>.</param>
     /// <param name="name">What was asked for.</param>
     public static ApiException Missing(string kind, string name) =>

@@ -86,5 +86,10 @@ internal static class Errors
             "Two members publish one address, such as 127.0.0.1 on two machines; or the member has just restarted.",
             "Nothing was done. Give each member an address of its own, with --listen and --advertise, or with "
                 + "OrchestratorOptions.Address."),
+        new(
+            "AO-API-9513",
+            "A member went without a drain.",
+            "It has crashed, was killed, or cannot reach etcd. The others have taken its work as far as they can.",
+            "Start it again. If it is not to return, type `ao member forget NAME`; a day later it is forgotten."),
     ];
 }

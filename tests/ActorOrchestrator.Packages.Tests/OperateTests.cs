@@ -13,10 +13,11 @@ public sealed class OperateTests(PackedFeed feed)
     [Fact]
     public void Flags_in_the_files_of_docs_operate_exist()
     {
-        string[][] commands = [.. OfCompose(), OfUnit()];
+        string[][] commands = [.. OfCompose(), .. OfKubernetes()];
         UserShell terminal = feed.Open("operate");
 
-        Assert.Equal(["etcd", "node", "node", "node", "node"], commands.Select(command => command[0]).Order());
+        Assert.Equal(
+            ["etcd", "etcd", "node", "node", "node", "node"], commands.Select(command => command[0]).Order());
         Assert.All(commands.ToLookup(command => command[0]), verb =>
         {
             string help = terminal.Run(feed.Ao, verb.Key, "--help");
@@ -25,7 +26,8 @@ public sealed class OperateTests(PackedFeed feed)
             Assert.NotEmpty(flags);
             Assert.All(flags, flag => Assert.Matches($@"\n  {flag} ", help));
         });
-        terminal.Run(feed.Ao, [.. commands.Single(command => command[0] is "etcd"), "--dry-run"]);
+        terminal.Run(feed.Ao, [.. commands.First(command => command[0] is "etcd"), "--dry-run"]);
+        terminal.Run(feed.Ao, [.. commands.Last(command => command[0] is "etcd"), "--dry-run"]);
     }
 
     private static IEnumerable<string[]> OfCompose()
@@ -36,6 +38,8 @@ public sealed class OperateTests(PackedFeed feed)
             .Select(service => ((List<object>)service["command"]).Cast<string>().ToArray());
     }
 
-    private static string[] OfUnit() => Checkout.Read("docs/operate/ao-node.service").Split('\n')
-        .Single(line => line.StartsWith("ExecStart=", StringComparison.Ordinal)).Split(' ')[1..];
+    private static IEnumerable<string[]> OfKubernetes() =>
+        Checkout.Read("docs/operate/kubernetes.yaml").Replace("$(POD)", "ao-etcd-0").Split("args:\n").Skip(1)
+            .Select(rest => rest.Split('\n').Select(line => line.Trim()).TakeWhile(line => line is ['-', ' ', ..])
+                .Select(line => line[2..]).ToArray());
 }

@@ -39,6 +39,9 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
     public static readonly Need Patroni =
         new("NeedsPatroni", "Patroni", ["patroni", "python3-etcd"], () => Exists("patroni"));
 
+    public static readonly Need Prometheus =
+        new("NeedsPrometheus", "Prometheus", ["prometheus"], () => Exists("prometheus"));
+
     public static readonly Need Chromium =
         new("NeedsChromium", "Chromium", ["chromium", "fonts-liberation"], HasChromium)
         {
@@ -51,7 +54,7 @@ internal sealed record Need(string Property, string Name, ImmutableArray<string>
     /// conda-forge has them.</summary>
     public static readonly ImmutableArray<Need> All =
     [
-        Etcd, EtcdWhenSlow, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni,
+        Etcd, EtcdWhenSlow, MariaDb, MySql, Chromium, Node, PostgreSql, Patroni, Prometheus,
         .. OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture is Architecture.X64
             ? [KubeApiServer, .. MySqlReleases]
             : Array.Empty<Need>(),

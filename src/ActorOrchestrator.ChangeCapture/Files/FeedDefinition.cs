@@ -35,10 +35,7 @@ public sealed class FeedDefinition
             throw FeedReader.Invalid(path, [TooLarge]);
         }
 
-        var text = FileText.Of(bytes.AsSpan(0, length));
-        return Parse(
-            text.Text ?? throw FeedReader.Invalid(path, [$"line {text.Line}: The file {text.Problem} {FileText.Fix}"]),
-            path, Path.GetDirectoryName(Path.GetFullPath(path)));
+        return Read(bytes.AsSpan(0, length), path, Path.GetDirectoryName(Path.GetFullPath(path)));
     }
 
     /// <summary>Reads YAML or JSON. Paths in it are relative to the current folder.</summary>
@@ -46,7 +43,7 @@ public sealed class FeedDefinition
     public static FeedDefinition Parse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);
-        return Parse(text, "The feed", null);
+        return Parse(text, "The feed", Environment.CurrentDirectory);
     }
 
     /// <summary>With its secrets.</summary>
@@ -54,6 +51,17 @@ public sealed class FeedDefinition
     /// </exception>
     internal FeedSpec Resolve(Func<string, string?> variable) =>
         FeedReader.Read(JsonNode.Parse(Json)!.AsObject(), $"The feed {Name}", new Reading { Variable = variable });
+
+    /// <param name="bytes">In any encoding that files may have.</param>
+    /// <param name="subject">What errors call it.</param>
+    /// <param name="folder">Null refuses relative paths.</param>
+    internal static FeedDefinition Read(ReadOnlySpan<byte> bytes, string subject, string? folder)
+    {
+        var text = FileText.Of(bytes);
+        return text.Text is null
+            ? throw FeedReader.Invalid(subject, [$"line {text.Line}: The file {text.Problem} {FileText.Fix}"])
+            : Parse(text.Text, subject, folder);
+    }
 
     private static FeedDefinition Parse(string text, string subject, string? folder)
     {
@@ -77,7 +85,7 @@ public sealed class FeedDefinition
             throw FeedReader.Invalid(subject, [$"line {Math.Max(1, wrong.Place.Line)}: {wrong.Message}"]);
         }
 
-        var reading = new Reading { File = tree, Folder = folder ?? Environment.CurrentDirectory };
+        var reading = new Reading { File = tree, Folder = folder };
         return new FeedDefinition(FeedReader.Read(tree.Root, subject, reading).Name, tree.Root.ToJsonString());
     }
 }

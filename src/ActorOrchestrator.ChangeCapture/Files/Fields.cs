@@ -133,9 +133,16 @@ internal sealed class Fields(JsonObject node, string path, Reading reading)
 
     public string? FilePath(string name)
     {
-        if (reading.Folder is { } folder && node[name] is JsonValue value && $"{value}" is not ("" or ['$', ..]))
+        if (node[name] is JsonValue value && $"{value}" is not ("" or ['$', ..]))
         {
-            node[name] = Path.GetFullPath($"{value}".Replace('\0', '_'), folder);
+            if (reading.Folder is { } folder)
+            {
+                node[name] = Path.GetFullPath($"{value}".Replace('\0', '_'), folder);
+            }
+            else if (reading.File is not null && !Path.IsPathRooted($"{value}"))
+            {
+                Wrong(name, "It is relative, and this file has no folder. Write the full path on the captures.");
+            }
         }
 
         return Text(name) is not "" and var found ? found : null;

@@ -19,4 +19,7 @@ internal static partial class CaptureLog
 
     [LoggerMessage(8005, LogLevel.Error, "{Code} Feed {Feed} has failed: {Reason}")]
     public static partial void FeedFailed(this ILogger log, string code, string feed, string reason, Exception? bug);
+
+    [LoggerMessage(8006, LogLevel.Information, "Feed {Feed} has read a DDL, {Ddl}, before {Position}.")]
+    public static partial void DdlRead(this ILogger log, string feed, string ddl, string? position);
 }

@@ -100,6 +100,11 @@ internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink
             scope.Log.FeedWarns(note.Code, feed.Feed, note.Reason);
         }
 
+        foreach (string ddl in piece.Ddls)
+        {
+            scope.Log.DdlRead(feed.Feed, ddl, piece.After?.Position);
+        }
+
         foreach (Change change in piece.Changes)
         {
             _changes.Add(_rules.Apply(change));

@@ -23,6 +23,20 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
         [.. (await Task.WhenAll(CheckSourceAsync(stop), CheckSinkAsync(stop)).ConfigureAwait(false))
             .SelectMany(all => all)];
 
+    /// <summary>The same, by whether the feed may be applied in spite of it.</summary>
+    /// <param name="client">Of its cluster: a feed that has run may have rules for columns that are gone.</param>
+    /// <param name="feed">The file.</param>
+    /// <param name="mayBeAway">Whether an end that does not answer is let pass.</param>
+    /// <param name="stop">Gives up.</param>
+    public async Task<ILookup<bool, Finding>> JudgeAsync(
+        FeedClient client, FeedDefinition feed, bool mayBeAway, CancellationToken stop)
+    {
+        ImmutableArray<Finding> found = await CheckAsync(stop).ConfigureAwait(false);
+        bool follows = found.Any(one => one.IsUnmatchedRule)
+            && await client.FollowsRulesAsync(feed, stop).ConfigureAwait(false);
+        return found.ToLookup(one => one.IsWarning || (mayBeAway && one.IsPassing) || (follows && one.IsUnmatchedRule));
+    }
+
     /// <summary>Which tables go where, and the rules of <c>tables</c> that match nothing.</summary>
     /// <exception cref="FeedException">The source cannot be read.</exception>
     public async Task<TableRoutes> RoutesAsync(CancellationToken stop) =>

@@ -34,6 +34,10 @@ internal sealed record Piece(IReadOnlyList<Change> Changes, Cursor? After, DateT
 
     /// <summary>What the changes do not tell; stored no later than <see cref="After"/>.</summary>
     public ImmutableArray<Finding> Notes { get; init; } = [];
+
+    /// <summary>The schema changes of the feed's tables, for the log; without their text, which masks do not cover.
+    /// </summary>
+    public ImmutableArray<string> Ddls { get; init; } = [];
 }
 
 /// <summary>The server that a feed reads.</summary>

@@ -37,7 +37,9 @@ internal sealed class Call(ParseResult arguments, Settings settings, Shell shell
     }
 
     /// <summary>A client of the cluster's members; the verb disposes it.</summary>
-    public ClusterClient ConnectCluster() => new(Connect(), settings);
+    /// <param name="withCaptures">Whether, without <c>--root</c>, the members that run feeds count too.</param>
+    public ClusterClient ConnectCluster(bool withCaptures = false) =>
+        new(Connect(), settings, shell.Time, withCaptures);
 
     /// <summary>Writes the result.</summary>
     /// <returns><see cref="ExitCodes.Done"/>, so that a verb can end with it.</returns>

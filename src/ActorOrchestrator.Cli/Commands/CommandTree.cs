@@ -42,7 +42,7 @@ internal static class CommandTree
             },
             new Command("member", "The processes of the cluster.")
             {
-                new MemberList(), new MemberShow(), new MemberDrain(), new MemberToken(),
+                new MemberList(), new MemberShow(), new MemberDrain(), new MemberForget(), new MemberToken(),
             },
             new Command("tree", "The reactors, and what each of them does.")
             {

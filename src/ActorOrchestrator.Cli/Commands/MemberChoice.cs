@@ -13,7 +13,7 @@ internal static class MemberChoice
         Said<NodeStatus> found = all.FirstOrDefault(one => one.Member.Id.Equals(name, StringComparison.Ordinal))
             ?? throw CliException.Usage(
                 "AO-CLI-9204",
-                $"There is no member {name}; the members are {string.Join(", ", all.Select(one => one.Member.Id))}.");
+                $"There is no member {name}; the members are {ClusterClient.NamesOf(all.Select(one => one.Member))}.");
         return found.Fault is { } fault ? throw new CliException(fault) : [found];
     }
 

@@ -27,6 +27,9 @@ internal abstract class MemberCommand : Verb
     /// <summary>What will change at each, if that must be confirmed; null if it is harmless.</summary>
     protected virtual string? Asks => null;
 
+    /// <summary>Whether it is meant for a process, whichever of tasks and feeds that runs.</summary>
+    protected virtual bool IsAboutProcess => false;
+
     /// <summary>What to say if it is for nobody.</summary>
     protected virtual CliException Nobody(ParseResult arguments) => new(Fault.NoLeader, exit: ExitCodes.Unreachable);
 
@@ -38,7 +41,7 @@ internal abstract class MemberCommand : Verb
     /// <inheritdoc/>
     public override async Task<int> RunAsync(Call call, CancellationToken stop)
     {
-        await using ClusterClient cluster = call.ConnectCluster();
+        await using ClusterClient cluster = call.ConnectCluster(IsAboutProcess);
         ImmutableArray<Said<NodeStatus>> chosen =
             [.. Choose(await cluster.StatusAsync(name: null, stop), call.Arguments)];
         if (chosen.IsEmpty)

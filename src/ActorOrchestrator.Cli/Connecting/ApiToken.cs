@@ -14,6 +14,9 @@ internal sealed class ApiToken(IEtcdClient etcd, KeyPrefix root)
     /// <summary>Its key.</summary>
     public string Key { get; } = $"{root}{new OrchestratorOptions().ReservedPath}/api-token";
 
+    /// <summary>That of another cluster in the same etcd.</summary>
+    public ApiToken Below(KeyPrefix other) => new(etcd, other);
+
     /// <summary>Reads it; null if nobody has made one.</summary>
     /// <exception cref="EtcdException">etcd does not answer, or refuses it.</exception>
     public async Task<string?> FindAsync(CancellationToken stop) =>

@@ -1,5 +1,9 @@
 using System.Text.RegularExpressions;
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Kafka;
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Running;
 
 namespace ActorOrchestrator.Cli.Connecting;
 
@@ -8,6 +12,10 @@ internal static partial class CaptureRoot
 {
     /// <summary>Those without <c>--root</c>.</summary>
     public static FeedKeys Default { get; } = new("default");
+
+    /// <summary>The sinks that <c>ao</c> has.</summary>
+    public static ImmutableDictionary<string, Func<SinkContext, IChangeSink>> Sinks { get; } =
+        CaptureScope.BuiltIn.Add(SinkSpec.Kafka, context => new KafkaSink(context));
 
     [GeneratedRegex("^/cdc/(?<name>[a-z0-9][a-z0-9-]{0,62})/$", RegexOptions.CultureInvariant, 1_000)]
     private static partial Regex Form { get; }

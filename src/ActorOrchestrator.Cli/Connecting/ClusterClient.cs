@@ -1,14 +1,50 @@
 using System.Text.Json.Serialization.Metadata;
-using ActorOrchestrator.Cli.Nodes;
+using ActorOrchestrator.Dashboard;
+using ActorOrchestrator.Dashboard.Reading;
+using ActorOrchestrator.Dashboard.Views;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorOrchestrator.Cli.Connecting;
 
 /// <summary>A cluster, as verbs ask it: members are found by etcd, and answer by themselves.</summary>
-/// <param name="etcd">Where the members register; disposed with this.</param>
-/// <param name="settings">Root and time-out.</param>
-internal sealed class ClusterClient(IEtcdClient etcd, Settings settings) : IAsyncDisposable
+internal sealed class ClusterClient : IAsyncDisposable
 {
-    private readonly NodeClient _nodes = new(settings.Timeout, new ApiToken(etcd, settings.Root));
+    public const string NoMember = "AO-CLI-9200";
+
+    private readonly IEtcdClient _etcd;
+    private readonly Settings _settings;
+    private readonly TimeProvider _time;
+    private readonly NodeClient _nodes;
+    private ImmutableArray<MemberInfo> _captures = [];
+
+    /// <param name="etcd">Where the members register; disposed with this.</param>
+    /// <param name="settings">Root and time-out.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="withCaptures">Whether, without <c>--root</c>, the members that run feeds count too.</param>
+    public ClusterClient(IEtcdClient etcd, Settings settings, TimeProvider time, bool withCaptures)
+    {
+        (_etcd, _settings, _time) = (etcd, settings, time);
+        Subject = Subjects.Of(etcd, settings.Root, withCaptures && !settings.IsRootGiven);
+        _nodes = new NodeClient(settings.Timeout, time, new ApiToken(etcd, settings.Root), settings.CaFile)
+        {
+            RootOf = member => RootOf(member),
+        };
+    }
+
+    public Subject Subject { get; }
+
+    /// <summary>Of a member that was found last.</summary>
+    public KeyPrefix RootOf(MemberInfo member) => _captures.Contains(member) ? Subject.Companion!.Root : Subject.Root;
+
+    /// <summary>All that etcd says of the cluster; no member is asked.</summary>
+    public async Task<Look> LookAsync(CancellationToken stop)
+    {
+        var reader = new ClusterReader(Subject, _nodes.Members, TimeSpan.Zero, _time, NullLogger.Instance)
+        {
+            AsksMembers = false,
+        };
+        return (await reader.ReadAsync(new Look(_time.GetUtcNow()), stop)).Look;
+    }
 
     /// <summary>All members, or one.</summary>
     /// <param name="name">Null for all.</param>
@@ -16,20 +52,25 @@ internal sealed class ClusterClient(IEtcdClient etcd, Settings settings) : IAsyn
     /// <exception cref="CliException">AO-CLI-9200: there is none. AO-CLI-9204: not this one.</exception>
     public async Task<ImmutableArray<MemberInfo>> FindAsync(string? name, CancellationToken stop)
     {
-        ImmutableArray<MemberInfo> all = await MemberDirectory.ReadAsync(etcd, settings.Root, stop);
+        ImmutableArray<MemberInfo> all = await MemberDirectory.ReadAsync(_etcd, _settings.Root, stop);
+        _captures = await CapturesAsync(stop);
+        all = all.AddRange(_captures);
         if (all.IsEmpty)
         {
             throw new CliException(
-                "AO-CLI-9200", $"No member is registered below {settings.Root} at {settings.Endpoints}.",
+                NoMember, $"No member is registered below {_settings.Root} at {_settings.Endpoints}.",
                 exit: ExitCodes.Unreachable);
         }
 
         ImmutableArray<MemberInfo> found =
             name is null ? all : [.. all.Where(one => one.Id.Equals(name, StringComparison.Ordinal))];
         return !found.IsEmpty ? found : throw CliException.Usage(
-            "AO-CLI-9204",
-                $"There is no member {name}; the members are {string.Join(", ", all.Select(one => one.Id))}.");
+            "AO-CLI-9204", $"There is no member {name}; the members are {NamesOf(all)}.");
     }
+
+    /// <summary>A process that runs tasks and feeds is named once.</summary>
+    public static string NamesOf(IEnumerable<MemberInfo> members) =>
+        string.Join(", ", members.Select(one => one.Id).Distinct(StringComparer.Ordinal));
 
     /// <summary>Asks members for the same, all at once.</summary>
     /// <returns>What each says; or why it does not.</returns>
@@ -54,7 +95,19 @@ internal sealed class ClusterClient(IEtcdClient etcd, Settings settings) : IAsyn
     public ValueTask DisposeAsync()
     {
         _nodes.Dispose();
-        return etcd.DisposeAsync();
+        return _etcd.DisposeAsync();
+    }
+
+    private async Task<ImmutableArray<MemberInfo>> CapturesAsync(CancellationToken stop)
+    {
+        try
+        {
+            return Subject.Companion is { } captures ? await MemberDirectory.ReadAsync(_etcd, captures.Root, stop) : [];
+        }
+        catch (EtcdException denied) when (denied.Status is GrpcStatusCode.PermissionDenied)
+        {
+            return []; // A user of etcd who has the tasks need not have the feeds.
+        }
     }
 
     private async Task<Said<T>> AskAsync<T>(

@@ -1,94 +1,77 @@
-using System.Net.Http.Json;
-using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using ActorOrchestrator.Dashboard.Api;
-using ActorOrchestrator.Dashboard.Api.Member;
+using ActorOrchestrator.Dashboard;
+using ActorOrchestrator.Dashboard.Reading;
 
 namespace ActorOrchestrator.Cli.Connecting;
 
-/// <summary>Talks to the API of members.</summary>
-/// <param name="timeout">How long an answer may take.</param>
-/// <param name="token">Is read when a member wants to see it; null for none.</param>
-internal sealed class NodeClient(TimeSpan timeout, ApiToken? token = null) : IDisposable
+/// <summary>The dashboard's client of members, with the errors of the tool.</summary>
+internal sealed class NodeClient : IDisposable
 {
-    // Members are reached directly: a proxy of the environment does not know this machine's own ports.
-    private readonly HttpClient _http =
-        new(new TokenHandler(token) { InnerHandler = new SocketsHttpHandler { UseProxy = false } })
-        {
-            Timeout = timeout,
-        };
+    private readonly TokenHandler _handler;
+    private readonly MemberClient _members;
 
-    /// <summary>Reads something.</summary>
-    /// <param name="member">Whom to ask.</param>
-    /// <param name="path">Such as <c>/status</c>.</param>
-    /// <param name="contract">Of the answer.</param>
-    /// <param name="stop">Gives up.</param>
+    /// <param name="timeout">How long an answer may take.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="token">Is read when a member wants to see it; null for none.</param>
+    /// <param name="caFile">See <see cref="MemberTrust"/>.</param>
+    public NodeClient(TimeSpan timeout, TimeProvider time, ApiToken? token = null, string? caFile = null)
+    {
+        // Members are reached directly: a proxy of the environment does not know this machine's own ports.
+        var sockets = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
+        MemberTrust.AddTo(sockets, caFile);
+        _handler = new TokenHandler(token) { InnerHandler = sockets };
+        _members = new MemberClient(
+            () => new HttpClient(_handler, disposeHandler: false) { Timeout = Timeout.InfiniteTimeSpan }, time)
+        {
+            ReadTimeout = timeout,
+            CommandTimeout = timeout,
+        };
+    }
+
+    public MemberClient Members => _members;
+
+    /// <summary>Tells the root of a member whose cluster is not that of the token.</summary>
+    public Func<MemberInfo, KeyPrefix?> RootOf { get; init; } = _ => null;
+
+    /// <summary>Reads a route, such as <c>/status</c>.</summary>
     /// <exception cref="CliException">AO-CLI-9201: it does not answer; or what the member says.</exception>
     public Task<T> GetAsync<T>(MemberInfo member, string path, JsonTypeInfo<T> contract, CancellationToken stop) =>
-        SendAsync(member, HttpMethod.Get, path, contract, stop);
+        AwaitAsync(member, _members.GetAsync(Addressee(member), path, contract, stop));
 
-    /// <summary>Asks for something to be done.</summary>
+    /// <summary>Sends a command.</summary>
     /// <exception cref="CliException">AO-CLI-9201: it does not answer; or what the member says.</exception>
     public Task<NodeAnswer> PostAsync(MemberInfo member, string path, CancellationToken stop) =>
-        SendAsync(member, HttpMethod.Post, path, ApiJson.Default.NodeAnswer, stop);
+        AwaitAsync(member, _members.DoAsync(Addressee(member), path, stop));
 
     /// <inheritdoc/>
-    public void Dispose() => _http.Dispose();
+    public void Dispose() => _handler.Dispose();
 
-    private async Task<T> SendAsync<T>(
-        MemberInfo member, HttpMethod method, string path, JsonTypeInfo<T> contract, CancellationToken stop)
-    {
-        // On Unix a path alone is an absolute URI too, and a member of an Akka.Cluster publishes akka.tcp://.
-        if (!Uri.TryCreate(member.Address + DashboardApi.Root + path, UriKind.Absolute, out Uri? uri)
-            || uri.Scheme is not ("http" or "https"))
+    private ClusterMember Addressee(MemberInfo member) =>
+        new(member.Id, member.Address, member.Version, member.StartedAt, Place: null, Lease: "")
         {
-            throw Silent(member,
-                "it publishes no API address; an application needs the dashboard and OrchestratorOptions.Address");
-        }
+            Root = RootOf(member)?.Text ?? "",
+            Incarnation = member.Incarnation,
+        };
 
+    private static async Task<T> AwaitAsync<T>(MemberInfo member, Task<T> call)
+    {
         try
         {
-            using var request = new HttpRequestMessage(method, uri);
-            Addressee.Name(request, member.Id, member.Incarnation);
-            using HttpResponseMessage response = await _http.SendAsync(request, stop);
-            if (!response.IsSuccessStatusCode)
-            {
-                throw new CliException(await ReadFaultAsync(response, stop));
-            }
-
-            return await response.Content.ReadFromJsonAsync(contract, stop) switch
-            {
-                null => throw Silent(member, "its answer is empty"),
-
-                // Members of 0.2.0 answer whoever is meant. Each command reads the status first.
-                NodeStatus other when !member.Id.Equals(other.Member, StringComparison.Ordinal) =>
-                    throw Silent(member, $"{other.Member} answers there"),
-                var answer => answer,
-            };
+            return await call;
         }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        catch (ApiException refused) when (refused.Problem is { } problem)
         {
-            throw Silent(member, "it did not answer in time");
+            int exit = problem.Code is Fault.NoLeader ? ExitCodes.Unreachable : ExitCodes.Failed;
+            throw new CliException(new Fault(problem.Code, problem.Title, problem.Cause, problem.Workaround, exit)
+            {
+                SaysWhy = !problem.Title.Equals(Catalogue.Find(problem.Code)?.Message, StringComparison.Ordinal),
+            });
         }
-        catch (Exception failure) when (failure is HttpRequestException or IOException or JsonException)
+        catch (ApiException silent)
         {
-            throw Silent(member, failure.Message.TrimEnd('.'));
+            throw new CliException(
+                "AO-CLI-9201", $"The member {member.Id} does not answer at {member.Address}: {silent.Message}.",
+                exit: ExitCodes.Unreachable);
         }
     }
-
-    private static async Task<Fault> ReadFaultAsync(HttpResponseMessage response, CancellationToken stop)
-    {
-        NodeProblem? problem = response.Content.Headers.ContentType?.MediaType is "application/problem+json"
-            ? await response.Content.ReadFromJsonAsync(ApiJson.Default.NodeProblem, stop)
-            : throw new HttpRequestException($"it answered with {(int)response.StatusCode}");
-        int exit = problem!.Code is Fault.NoLeader ? ExitCodes.Unreachable : ExitCodes.Failed;
-        return new Fault(problem.Code, problem.Title, problem.Cause, problem.Workaround, exit)
-        {
-            SaysWhy = !problem.Title.Equals(Catalogue.Find(problem.Code)?.Message, StringComparison.Ordinal),
-        };
-    }
-
-    private static CliException Silent(MemberInfo member, string why) => new(
-        "AO-CLI-9201", $"The member {member.Id} does not answer at {member.Address}: {why}.",
-        exit: ExitCodes.Unreachable);
 }

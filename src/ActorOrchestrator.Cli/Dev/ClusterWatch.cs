@@ -15,7 +15,7 @@ internal sealed class ClusterWatch(IEtcdClient etcd, MigrationOptions options, T
     private readonly DmKeys _keys = DmKeys.Of(options.Cluster);
     private readonly Lock _gate = new();
     private readonly NodeClient _client =
-        new(Limits.LastLook, new ApiToken(etcd, DmKeys.Of(options.Cluster).Root));
+        new(Limits.LastLook, time, new ApiToken(etcd, DmKeys.Of(options.Cluster).Root));
     private readonly Dictionary<string, MemberView> _members = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _seen = new(StringComparer.Ordinal);
     private ImmutableArray<NodeEvent> _events = [];

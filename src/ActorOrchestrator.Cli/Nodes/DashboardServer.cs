@@ -1,7 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
+using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Dashboard;
+using ActorOrchestrator.DataMigration;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -31,7 +33,9 @@ internal sealed class DashboardServer : IAsyncDisposable
         (WebApplicationBuilder builder, string address) = Begin(setting, time);
         builder.Services.AddSingleton(etcd).AddActorOrchestratorDashboard(o =>
         {
-            (o.Root, o.FeedCluster, o.MemberPath) = (setting.Root.Text, setting.FeedCluster, setting.MemberPath);
+            (o.Root, o.MemberPath, o.ShowsTasksAndFeeds) =
+                (setting.Root.Text, setting.MemberPath, setting.ShowsTasksAndFeeds);
+            (o.SecretKey, o.Sinks) = (setting.SecretKey, CaptureRoot.Sinks);
             (o.AllowCommands, o.AlwaysPoll) = (setting.AllowsCommands, setting.AlwaysPolls);
             setting.KeyPrefixes.ToList().ForEach(o.KeyPrefixes.Add);
         });
@@ -61,7 +65,7 @@ internal sealed class DashboardServer : IAsyncDisposable
         try
         {
             return WebHosts.Begin(
-                setting.Listen ?? new IPEndPoint(IPAddress.Loopback, Limits.DashboardPort), setting.RequiresToken,
+                setting.Listen ?? new IPEndPoint(IPAddress.Loopback, Limits.DashboardPort), setting.Security,
                 setting.Root, setting.LogLevel, logsJson: false, time);
         }
         catch (SocketException) when (setting.Listen is null)
@@ -86,12 +90,15 @@ internal sealed record DashboardSetting(KeyPrefix Root)
 
     public bool AllowsCommands { get; init; }
 
-    public bool RequiresToken { get; init; }
+    public WebSecurity Security { get; init; } = new();
+
+    /// <summary>For tasks that are checked or started through the API.</summary>
+    public SecretKey? SecretKey { get; init; }
 
     public bool AlwaysPolls { get; init; } = true;
 
-    /// <summary>Null for that of the root, if it has one.</summary>
-    public string? FeedCluster { get; init; }
+    /// <inheritdoc cref="DashboardOptions.ShowsTasksAndFeeds"/>
+    public bool ShowsTasksAndFeeds { get; init; }
 
     public string? MemberPath { get; init; }
 

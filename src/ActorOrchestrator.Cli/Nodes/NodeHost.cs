@@ -1,8 +1,10 @@
 using System.Net.Sockets;
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Cli.Nodes.Telemetry;
 using ActorOrchestrator.Dashboard;
+using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers;
@@ -17,7 +19,11 @@ namespace ActorOrchestrator.Cli.Nodes;
 /// <summary>One member: a control plane in a .NET host, with an HTTP API.</summary>
 internal sealed class NodeHost : IAsyncDisposable
 {
+    /// <summary>Where a process that runs tasks and feeds answers as a capture.</summary>
+    public const string CapturePath = "/cdc";
+
     private readonly WebApplication _app;
+    private readonly ImmutableArray<(IOrchestrator Orchestrator, HandOver HandOver)> _orchestrators;
     private readonly CancellationTokenSource _over = new();
     private readonly Task _listening;
 
@@ -26,8 +32,9 @@ internal sealed class NodeHost : IAsyncDisposable
         _app = app;
         Name = name;
         Address = address;
-        Own = app.Services.GetRequiredService<IOrchestrator>();
-        _listening = ListenAsync();
+        ImmutableArray<OwnMember> members = app.Services.GetRequiredService<OwnMember>().WithTwin;
+        _orchestrators = [.. members.Select(own => (own.Orchestrator, new HandOver()))];
+        _listening = Task.WhenAll(_orchestrators.Select(one => ListenAsync(one.Orchestrator, one.HandOver)));
     }
 
     /// <summary>Its name among the members.</summary>
@@ -36,14 +43,11 @@ internal sealed class NodeHost : IAsyncDisposable
     /// <summary>Where its API answers.</summary>
     public string Address { get; }
 
-    /// <summary>Its orchestrator.</summary>
-    public IOrchestrator Own { get; }
+    /// <summary>Its orchestrator; of two, that of the migration.</summary>
+    public IOrchestrator Own => _orchestrators[0].Orchestrator;
 
     /// <summary>Its container.</summary>
     public IServiceProvider Services => _app.Services;
-
-    /// <summary>Whether its work is handed over when it ends.</summary>
-    public HandOver HandOver { get; } = new();
 
     /// <summary>Fires when the host ends by itself: somebody has drained it, or it cannot go on.</summary>
     public CancellationToken Stopping => _app.Lifetime.ApplicationStopping;
@@ -59,13 +63,13 @@ internal sealed class NodeHost : IAsyncDisposable
     {
         string name = setting.Name is "" ? $"{Environment.MachineName}-{Environment.ProcessId}" : setting.Name;
         (WebApplicationBuilder builder, string bound) = WebHosts.Begin(
-            setting.Listen, setting.RequiresToken, RootOf(setting),
+            setting.Listen, setting.Security, RootOf(setting),
             setting.IsVerbose ? LogLevel.Debug : LogLevel.Information, setting.LogsJson, time);
         string address = setting.Advertise ?? bound;
         NodeTelemetry.Add(builder, name, setting.Telemetry);
         AddServices(builder.Services, setting with { Name = name }, address, connect);
         WebApplication app = builder.Build();
-        NodeApi.Map(app);
+        NodeApi.Map(app, setting.Feeds?.Root);
         HealthRoutes.Map(app);
         app.MapPrometheusScrapingEndpoint();
 
@@ -73,6 +77,11 @@ internal sealed class NodeHost : IAsyncDisposable
         await app.StartAsync(stop);
         return node;
     }
+
+    /// <summary>Hands all its work over.</summary>
+    /// <returns>The exit code.</returns>
+    public async Task<int> DrainAsync() => (await Task.WhenAll(_orchestrators.Select(async one =>
+        one.HandOver.ExitOf(await one.Orchestrator.AskAsync(new OrchestratorProtocol.Drain()))))).Max();
 
     /// <summary>Ends the host. Drains before that if nobody has.</summary>
     public async ValueTask DisposeAsync()
@@ -87,19 +96,34 @@ internal sealed class NodeHost : IAsyncDisposable
     private static void AddServices(
         IServiceCollection services, NodeSetting setting, string address, Func<ILogger, IEtcdClient> connect)
     {
+        // The orchestrator of a capture has the name of its cluster.
+        string migration = setting.Feeds?.Cluster is "migration" ? "dm" : "migration";
         services.AddSingleton(provider => connect(provider.GetRequiredService<ILogger<EtcdClient>>()));
         services.AddActorOrchestratorDashboard(o =>
         {
             (o.IsMemberOnly, o.ObeysPrograms, o.AllowCommands) = (!setting.HasDashboard, true, setting.AllowsCommands);
-            o.ShowsTasksAndFeeds = setting.HasDashboard;
+            (o.ShowsTasksAndFeeds, o.IsMissed) = (true, setting.IsMissed);
+            (o.SecretKey, o.Sinks) = (setting.Migration.SecretKey, CaptureRoot.Sinks);
+            if (setting is { Work: NodeWork.Migration, Feeds: { } feeds })
+            {
+                (o.Orchestrator, o.Twin) = (migration, (feeds.Cluster, CapturePath));
+            }
         });
         switch (setting)
         {
-            case { Feeds: { } feeds }:
+            case { Work: NodeWork.Capture, Feeds: { } feeds }:
                 services.AddChangeCapture(feeds.Cluster, o => o.AddKafka().Configure(Name));
                 break;
+            case { Work: NodeWork.Migration, Feeds: { } feeds }:
+                services.AddActorOrchestrator(migration, o => Name(AddMigration(o, setting, address)));
+                services.AddChangeCapture(feeds.Cluster, capture => capture.AddKafka().Configure(o =>
+                {
+                    Name(o);
+                    o.Address = address + CapturePath;
+                }));
+                break;
             case { Work: NodeWork.Migration }:
-                services.AddActorOrchestrator("migration", o => Name(AddMigration(o, setting, address)));
+                services.AddActorOrchestrator(migration, o => Name(AddMigration(o, setting, address)));
                 break;
             case { Work: NodeWork.Counters }:
                 services.AddActorOrchestrator("demo", o => Name(CounterJobs.AddTo(o)));
@@ -109,7 +133,8 @@ internal sealed class NodeHost : IAsyncDisposable
                 break;
         }
 
-        services.AddHealthChecks().AddActorOrchestrator();
+        services.AddSingleton<AlertWatch>().AddHostedService(provider => provider.GetRequiredService<AlertWatch>());
+        services.AddHealthChecks().AddActorOrchestrator().AddCheck<AlertWatch>("alerts");
 
         void Name(OrchestratorOptions o) =>
             (o.Address, o.MemberId, o.AskTimeout) = (address, setting.Name, Limits.NodeAnswer);
@@ -117,7 +142,7 @@ internal sealed class NodeHost : IAsyncDisposable
 
     private static KeyPrefix RootOf(NodeSetting setting) => setting switch
     {
-        { Feeds: { } feeds } => feeds.Root,
+        { Work: NodeWork.Capture, Feeds: { } feeds } => feeds.Root,
         { Work: NodeWork.Migration } => DmKeys.Of(setting.Migration.Cluster).Root,
         { Work: NodeWork.Counters } => CounterJobs.Root,
         _ => WorkKeys.Prefix,
@@ -146,13 +171,13 @@ internal sealed class NodeHost : IAsyncDisposable
             nameof(Worker), WorkKeys.Prefix, () => new Worker(setting.Name), ReactorScope.Member,
             worker => worker.TickInterval = setting.Pace);
 
-    private async Task ListenAsync()
+    private async Task ListenAsync(IOrchestrator orchestrator, HandOver handOver)
     {
         try
         {
-            await foreach (OrchestratorEvent happened in Own.EventsAsync(_over.Token))
+            await foreach (OrchestratorEvent happened in orchestrator.EventsAsync(_over.Token))
             {
-                HandOver.Take(happened);
+                handOver.Take(happened);
             }
         }
         catch (OperationCanceledException) when (_over.IsCancellationRequested)

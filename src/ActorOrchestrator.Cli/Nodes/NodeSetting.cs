@@ -16,8 +16,10 @@ internal sealed record NodeSetting
     /// <summary>The URL at which others reach it; null for the one that it listens on.</summary>
     public string? Advertise { get; init; }
 
-    /// <summary>Whether callers on its own machine need the token too.</summary>
-    public bool RequiresToken { get; init; }
+    public WebSecurity Security { get; init; } = new();
+
+    /// <summary>Whether it is an alert if it goes without a drain.</summary>
+    public bool IsMissed { get; init; } = true;
 
     /// <summary>What it does.</summary>
     public NodeWork Work { get; init; } = NodeWork.Migration;
@@ -25,7 +27,7 @@ internal sealed record NodeSetting
     /// <summary>The migration cluster that it belongs to.</summary>
     public MigrationOptions Migration { get; init; } = new();
 
-    /// <summary>The cluster of captures that it belongs to; null unless it is a capture.</summary>
+    /// <summary>The cluster of captures that it belongs to; null if it runs no feeds.</summary>
     public FeedKeys? Feeds { get; init; }
 
     /// <summary>Whether it can lead a migration.</summary>
@@ -62,7 +64,7 @@ internal sealed record NodeSetting
 /// <summary>What a member does.</summary>
 internal enum NodeWork
 {
-    /// <summary>It moves data.</summary>
+    /// <summary>It moves data; and runs feeds too, if <see cref="NodeSetting.Feeds"/> is set.</summary>
     Migration,
 
     /// <summary>It runs feeds.</summary>

@@ -3,11 +3,15 @@ using System.Net.Sockets;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Dashboard;
+using ActorOrchestrator.EtcdServer.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Http;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Console;
 
@@ -19,7 +23,7 @@ internal static class WebHosts
     /// <summary>Takes the port, and begins a host on it. Its container still needs an <see cref="IEtcdClient"/>.
     /// </summary>
     /// <param name="listen">Port 0 takes a free one.</param>
-    /// <param name="requiresToken">See <see cref="Callers.RequiresToken"/>.</param>
+    /// <param name="security">Token and TLS.</param>
     /// <param name="root">Below which the cluster keeps its token.</param>
     /// <param name="level">What is logged.</param>
     /// <param name="logsJson">Whether each event is a line of JSON.</param>
@@ -27,7 +31,7 @@ internal static class WebHosts
     /// <returns>The host, and the address at which others reach it.</returns>
     /// <exception cref="SocketException">The port is taken.</exception>
     public static (WebApplicationBuilder Builder, string Address) Begin(
-        IPEndPoint listen, bool requiresToken, KeyPrefix root, LogLevel level, bool logsJson, TimeProvider time)
+        IPEndPoint listen, WebSecurity security, KeyPrefix root, LogLevel level, bool logsJson, TimeProvider time)
     {
         // Others read the address in the member key, which is written before the server of the host is started. So the
         // port is taken here, and who calls too early waits instead of being refused.
@@ -40,7 +44,8 @@ internal static class WebHosts
         // The other builders read appsettings.json, and watch all folders below the working folder for it.
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(
             new WebApplicationOptions { EnvironmentName = Environments.Production });
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(bound));
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(bound, port =>
+            Secure(port, security.Tls, time)));
         builder.Services.AddRoutingCore();
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.CreateBoundListenSocket = _ => socket);
         AddLogging(builder.Logging, level, logsJson);
@@ -49,11 +54,15 @@ internal static class WebHosts
         builder.Services.AddSingleton(provider =>
             new Callers(provider.GetRequiredService<ApiToken>(), listen.Address, time)
             {
-                RequiresToken = requiresToken,
+                RequiresToken = security.RequiresToken,
             });
         builder.Services.AddHttpClient(DashboardOptions.HttpClientName)
             .AddHttpMessageHandler(provider => new TokenHandler(provider.GetRequiredService<ApiToken>()));
-        return (builder, $"http://{(isEverywhere ? $"{Environment.MachineName}:{bound.Port}" : bound)}");
+        builder.Services.PostConfigure<HttpClientFactoryOptions>(
+            DashboardOptions.HttpClientName, client => client.HttpMessageHandlerBuilderActions.Add(handlers =>
+                MemberTrust.AddTo((SocketsHttpHandler)handlers.PrimaryHandler, security.CaFile)));
+        string scheme = security.Tls is null ? "http" : "https";
+        return (builder, $"{scheme}://{(isEverywhere ? $"{Environment.MachineName}:{bound.Port}" : bound)}");
     }
 
     /// <summary>Reads the value of <c>--listen</c>.</summary>
@@ -68,6 +77,16 @@ internal static class WebHosts
         && url is { Scheme: "http" or "https", UserInfo: "", Query: "", Fragment: "", Host: not ("0.0.0.0" or "[::]") }
             ? url.AbsoluteUri.TrimEnd('/')
             : throw new FormatException("--advertise needs a URL that others can reach, such as http://n1:7000.");
+
+    private static void Secure(ListenOptions port, ServerTlsFiles? files, TimeProvider time)
+    {
+        if (files is not null)
+        {
+            var certificates = new ServerCertificates(
+                files, time, port.ApplicationServices.GetRequiredService<ILogger<ServerCertificates>>());
+            port.UseHttps(new TlsHandshakeCallbackOptions { OnConnection = _ => new(certificates.Current()) });
+        }
+    }
 
     private static void AddLogging(ILoggingBuilder logging, LogLevel level, bool isJson)
     {

@@ -1,3 +1,5 @@
+using System.Buffers;
+using System.IO.Pipelines;
 using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.Dashboard.Views;
 using Microsoft.AspNetCore.Http;
@@ -18,6 +20,17 @@ internal sealed record ClusterCall(DashboardHost Host, ClusterObserver Observer,
     /// <exception cref="ApiException">None is shown, or it cannot be read.</exception>
     public async Task<MigrationLook> MigrationAsync() =>
         (await LookAsync()).Migration.Fresh ?? throw ApiException.Missing("migration cluster", "in this dashboard");
+
+    /// <exception cref="ApiException">It is larger than 1 MiB.</exception>
+    public async Task<byte[]> BodyAsync()
+    {
+        PipeReader body = Http.Request.BodyReader;
+        ReadResult read = await body.ReadAtLeastAsync(Limits.ValuePutBytes + 1, Aborted());
+        byte[]? value = read.Buffer.Length > Limits.ValuePutBytes ? null : read.Buffer.ToArray();
+        body.AdvanceTo(read.Buffer.End);
+        return value ?? throw new ApiException(
+            "AO-API-9504", "The value is larger than 1 MiB.", StatusCodes.Status413PayloadTooLarge);
+    }
 
     /// <summary>Finds something by a name from a path.</summary>
     /// <exception cref="ApiException">There is none.</exception>

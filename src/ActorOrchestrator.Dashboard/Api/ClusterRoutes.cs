@@ -45,19 +45,22 @@ internal static class ClusterRoutes
         return new ClusterInfo(
             subject.Root.Text, subject.Own?.Name, call.Host.Time.GetUtcNow(), look.Members.ReadAt,
             look.Members.Failure?.Text, look.Pause, look.Revision, await Access.MayChangeAsync(call.Http, options),
-            call.Observer.Tenures.Current, look.Members.Value, Concerns.Of(look),
+            call.Observer.Tenures.Current, look.Members.Value, Alerts.Of(look),
             subject.Migration is null ? null : new MigrationCounts(
                 migration?.Sources.Length ?? 0, migration?.Picture.View.Workers.Length ?? 0,
                 migration?.Tasks.Length ?? 0, migration?.Locks.Length ?? 0),
-            subject.FeedCluster is null ? null : look.Feeds.Value.Length, look.Jobs.Value.Jobs.Length);
+            subject.FeedCluster is null ? null : look.Feeds.Value.Length, look.Jobs.Value.Jobs.Length, look.Lost);
     }
 
     private static async Task<NodeAnswer> CommandAsync(
         [AsParameters] ClusterCall call, MemberClient client, string member, Word<MemberOrder> order, string? reactor,
-        string? what, bool? dryRun)
+        string? what, string? root, bool? dryRun)
     {
-        ClusterMember target =
-            ClusterCall.Find((await call.LookAsync()).Members.Value, one => one.Member, member, "member");
+        Subject subject = await call.SubjectAsync();
+        ClusterMember target = ClusterCall.Find(
+            (await call.LookAsync()).Members.Value
+                .Where(one => root is null || root.Equals(one.Root, StringComparison.Ordinal)),
+            one => one.Member, member, "member");
         var command = new MemberCommand(order.Value, reactor ?? "", what);
         if (command.NeedsReactor)
         {
@@ -68,8 +71,8 @@ internal static class ClusterRoutes
 
         // A preview is never passed on: an older member does not know dryRun, and would do it.
         return dryRun is true ? NodeAnswer.Preview(command.Preview(target.Member))
-            : (await call.SubjectAsync()).Own is { } own && own.Name.Equals(target.Member, StringComparison.Ordinal)
+            : subject.Own is { } own && (own.Name, subject.Root.Text) == (target.Member, target.Root)
                 ? await own.DoAsync(command, call.Http.Response, call.Aborted())
-                : await client.DoAsync(target, command, call.Aborted());
+                : await client.DoAsync(target, command.Path, call.Aborted());
     }
 }

@@ -27,11 +27,14 @@ internal static class DashboardApi
         api.AddEndpointFilter((context, next) => AnswerAsync(context, next, options));
         if (options.Root is null)
         {
-            RouteGroupBuilder own = api.MapGroup("").WithTags("This member").WithMetadata(new OfOwnMember());
-            own.AddEndpointFilter(Addressee.RefuseOthersAsync);
-            StatusRoutes.Map(own);
-            LeaderRoutes.Map(own);
-            TreeRoutes.Map(own);
+            MapMember(api.MapGroup(""));
+        }
+
+        if (options.Twin is var (_, path))
+        {
+            RouteGroupBuilder twin = all.MapGroup(path + Root)
+                .WithMetadata(((IEndpointRouteBuilder)all).ServiceProvider.GetRequiredService<OwnMember>().Twin!);
+            MapMember(twin.AddEndpointFilter((context, next) => AnswerAsync(context, next, options)));
         }
 
         if (!options.IsMemberOnly)
@@ -40,8 +43,11 @@ internal static class DashboardApi
             KeyRoutes.Map(api.MapGroup("/keys").WithTags("Keys"));
             JobRoutes.Map(api.MapGroup("/jobs").WithTags("Jobs"));
             MigrationRoutes.Map(api.MapGroup("").WithTags("Migration"));
+            TaskRoutes.Map(api.MapGroup("/tasks").WithTags("Migration"));
             MigrationCommandRoutes.Map(api.MapGroup("").WithTags("Migration"));
+            MigrationFileRoutes.Map(api.MapGroup("").WithTags("Migration"));
             FeedRoutes.Map(api.MapGroup("/changefeeds").WithTags("Changefeeds"));
+            FeedFileRoutes.Map(api.MapGroup("/changefeeds").WithTags("Changefeeds"), options);
             StoreRoutes.Map(api.MapGroup("/store").WithTags("Store"));
             PageRoutes.Map(all);
         }
@@ -51,6 +57,14 @@ internal static class DashboardApi
 
     /// <summary>A name from a path. The server leaves an escaped slash as it is.</summary>
     public static string Name(string segment) => segment.Replace("%2F", "/", StringComparison.OrdinalIgnoreCase);
+
+    private static void MapMember(RouteGroupBuilder own)
+    {
+        own.WithTags("This member").WithMetadata(new OfOwnMember()).AddEndpointFilter(Addressee.RefuseOthersAsync);
+        StatusRoutes.Map(own);
+        LeaderRoutes.Map(own);
+        TreeRoutes.Map(own);
+    }
 
     private static async ValueTask<object?> AnswerAsync(
         EndpointFilterInvocationContext context, EndpointFilterDelegate next, DashboardOptions options)
@@ -104,7 +118,9 @@ internal static class DashboardApi
         }
         catch (FeedException refused)
         {
-            return Answers.Problem(refused.Code, refused.Message);
+            return Answers.Problem(
+                refused.Code, refused.Message,
+                refused.Details.IsEmpty ? StatusCodes.Status409Conflict : StatusCodes.Status400BadRequest);
         }
         catch (JobException refused)
         {

@@ -11,7 +11,9 @@ internal static class FeedRoutes
 {
     public static void Map(RouteGroupBuilder feeds)
     {
-        feeds.MapGet("", async ([AsParameters] ClusterCall call) => (await call.LookAsync()).Feeds.Fresh)
+        feeds.MapGet("", async ([AsParameters] ClusterCall call, [AsParameters] Paging page) => page.Of(
+                (await call.LookAsync()).Feeds.Fresh, one => [one.Feed, one.State, one.Health, one.Capture],
+                one => (int)one.Health))
             .WithSummary("All changefeeds and their status.");
         feeds.MapPost("/{feed}/{order}", CommandAsync).WithSummary("Pauses, resumes or removes a changefeed.");
     }

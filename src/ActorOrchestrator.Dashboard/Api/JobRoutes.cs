@@ -20,11 +20,13 @@ internal static class JobRoutes
     private static async Task<JobList> ListAsync(
         [AsParameters] ClusterCall call, string? kind, Word<JobState>? state, string? member, string? search)
     {
-        JobsLook all = (await call.LookAsync()).Jobs.Fresh;
+        Look look = await call.LookAsync();
+        JobsLook all = look.Jobs.Fresh;
         JobStatus[] found =
             [.. all.Jobs.Matching(kind, state?.Value, member).Where(job => search is null || job.Mentions(search))];
         return new JobList(
-            [.. found.Take(MaxListed).Select(JobInfo.Of)], found.Length, all.States, all.Kinds, all.Members);
+            [.. found.Take(MaxListed).Select(job => JobInfo.Of(job, !look.Members.Value.IsEmpty))], found.Length,
+            all.States, all.Kinds, all.Members);
     }
 
     private static async Task<JobDetail> ShowAsync([AsParameters] ClusterCall call, string kind, string id)
@@ -32,8 +34,8 @@ internal static class JobRoutes
         JobClient client = (await call.SubjectAsync()).Jobs();
         JobStatus job = await FindAsync(client, kind, id, call.Aborted());
         return new JobDetail(
-            JobInfo.Of(job), KeyValues.OfJob(job.Value), KeyValues.OfJob(job.Checkpoint),
-            await client.ListMembersAsync(kind, id, call.Aborted()));
+            JobInfo.Of(job, !(await call.LookAsync()).Members.Value.IsEmpty), KeyValues.OfJob(job.Value),
+            KeyValues.OfJob(job.Checkpoint), await client.ListMembersAsync(kind, id, call.Aborted()));
     }
 
     private static async Task<NodeAnswer> CommandAsync(

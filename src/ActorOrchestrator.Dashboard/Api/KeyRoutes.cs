@@ -1,4 +1,3 @@
-using System.IO.Pipelines;
 using ActorOrchestrator.Dashboard.Api.Describing;
 using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.Dashboard.Views;
@@ -23,7 +22,8 @@ internal static class KeyRoutes
             .WithSummary("The current and previous values of a key, 20 at a time.");
         keys.MapPut("/value", async ([AsParameters] ClusterCall call, string key, long? expect, bool? dryRun) =>
             await (await StoreAsync(call)).ChangeAsync(
-                KeyText.Parse(key), await BodyAsync(call), expect, dryRun is true, call.Aborted()))
+                KeyText.Parse(key), UnsafeByteOperations.UnsafeWrap(await call.BodyAsync()), expect, dryRun is true,
+                call.Aborted()))
             .WithSummary("Puts the body of the request, up to 1 MiB, as the value. The key keeps its lease.")
             .WithMetadata(new OpenApiDocument.TakesBytes());
         keys.MapDelete("/value", async ([AsParameters] ClusterCall call, string key, long? expect, bool? dryRun) =>
@@ -33,15 +33,4 @@ internal static class KeyRoutes
     }
 
     private static async Task<KeyStore> StoreAsync(ClusterCall call) => new(await call.SubjectAsync());
-
-    private static async Task<ByteString> BodyAsync(ClusterCall call)
-    {
-        PipeReader body = call.Http.Request.BodyReader;
-        ReadResult read = await body.ReadAtLeastAsync(Limits.ValuePutBytes + 1, call.Aborted());
-        ByteString? value = read.Buffer.Length > Limits.ValuePutBytes ? null
-            : UnsafeByteOperations.UnsafeWrap(System.Buffers.BuffersExtensions.ToArray(read.Buffer));
-        body.AdvanceTo(read.Buffer.End);
-        return value ?? throw new ApiException(
-            "AO-API-9504", "The value is larger than 1 MiB.", StatusCodes.Status413PayloadTooLarge);
-    }
 }

@@ -92,7 +92,9 @@ internal static class MigrationCommandRoutes
             $"{wait.Table} of {wait.Source} {(isExecuted ? "executes" : "skips")} {string.Join("; ", wait.Ddls)}.");
     }
 
-    private static async Task<NodeAnswer> AskAsync(
+    /// <summary>Asks the leader, or says what it would answer.</summary>
+    /// <exception cref="ApiException">It refuses.</exception>
+    public static async Task<NodeAnswer> AskAsync(
         ClusterCall call, bool? dryRun, MigrationCommand command, string effect)
     {
         MigrationLook now = await call.MigrationAsync();
@@ -120,7 +122,7 @@ internal static class MigrationCommandRoutes
         };
     }
 
-    private static string Lines(string first, ImmutableArray<string> more) => string.Join('\n', [first, .. more]);
+    public static string Lines(string first, ImmutableArray<string> more) => string.Join('\n', [first, .. more]);
 
     private enum WorkerOrder
     {

@@ -13,20 +13,24 @@ internal static class MigrationRoutes
 {
     public static void Map(RouteGroupBuilder api)
     {
-        api.MapGet("/sources", async ([AsParameters] ClusterCall call) => (await call.MigrationAsync()).Sources)
+        api.MapGet("/sources", async ([AsParameters] ClusterCall call, [AsParameters] Paging page) => page.Of(
+                (await call.MigrationAsync()).Sources,
+                one => [one.Source, one.State, one.Worker, one.Reason ?? one.LastMove?.Cause, .. one.Tasks],
+                one => one.State is SourceState.Served or SourceState.Disabled ? 1 : 0))
             .WithSummary("All sources, and their workers.");
+        api.MapGet("/sources/{source}", async ([AsParameters] ClusterCall call, string source) =>
+            ClusterCall.Find((await call.MigrationAsync()).Sources, one => one.Source, source, "source"))
+            .WithSummary("One source.");
         api.MapGet("/sources/{source}/placement", PlacementAsync)
             .WithSummary("Which workers may serve a source, and why others may not.");
-        api.MapGet("/workers", async ([AsParameters] ClusterCall call) =>
-            (await call.MigrationAsync()).Picture.View.Workers.Select(MigrationViews.Of).ToImmutableArray())
+        api.MapGet("/workers", async ([AsParameters] ClusterCall call, [AsParameters] Paging page) => page.Of(
+                (await call.MigrationAsync()).Picture.View.Workers.Select(MigrationViews.Of),
+                one => [one.Worker, one.Stage, .. one.Sources], one => one.Stage is WorkerStage.Offline ? 0 : 1))
             .WithSummary("All workers, and what they serve.");
         api.MapGet("/rebalance", RebalanceAsync).WithSummary("The moves that would even out the load on workers.");
-        api.MapGet("/tasks", async ([AsParameters] ClusterCall call) => (await call.MigrationAsync()).Tasks)
-            .WithSummary("All tasks, with their subtasks.");
-        api.MapGet("/tasks/{task}/subtasks", async ([AsParameters] ClusterCall call, string task) =>
-            ClusterCall.Find((await call.MigrationAsync()).Tasks, one => one.Task, task, "task").Subtasks)
-            .WithSummary("The progress of one task on each source.");
-        api.MapGet("/locks", async ([AsParameters] ClusterCall call) => (await call.MigrationAsync()).Locks)
+        api.MapGet("/locks", async ([AsParameters] ClusterCall call, [AsParameters] Paging page) => page.Of(
+                (await call.MigrationAsync()).Locks, one => [one.Lock, .. one.Waits.SelectMany(wait => wait.Ddls)],
+                one => one.IsStuck || one.HasConflict ? 0 : 1))
             .WithSummary("Schema changes that wait, with their steps or their columns.");
         api.MapGet("/operations", OperationsAsync).WithSummary("Commands that take several steps.");
         api.MapGet("/journal", JournalAsync).WithSummary("The last 1,000 decisions of leaders, oldest first.");

@@ -19,7 +19,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
         typeof(WordConverter<ReactorScope>), typeof(WordConverter<WaitReason>), typeof(WordConverter<TenureEnding>),
         typeof(WordConverter<Severity>), typeof(WordConverter<Area>),
         typeof(WordConverter<SourceState>), typeof(WordConverter<Stage>), typeof(WordConverter<WorkerStage>),
-        typeof(WordConverter<SubtaskHealth>),
+        typeof(WordConverter<HealthState>),
         typeof(WordConverter<TaskState>), typeof(WordConverter<TaskMode>), typeof(WordConverter<ShardMode>),
         typeof(WordConverter<OperationState>), typeof(WordConverter<StepState>), typeof(WordConverter<CellMark>),
         typeof(WordConverter<StoreRole>), typeof(WordConverter<FeedState>), typeof(WordConverter<JobState>),
@@ -47,6 +47,10 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 [JsonSerializable(typeof(ImmutableArray<JournalEntry>))]
 [JsonSerializable(typeof(ImmutableArray<LockInfo>))]
 [JsonSerializable(typeof(ImmutableArray<ChangefeedInfo>))]
+[JsonSerializable(typeof(ImmutableArray<Concern>))]
+[JsonSerializable(typeof(SourceInfo))]
+[JsonSerializable(typeof(TaskDetail))]
+[JsonSerializable(typeof(TaskTables))]
 [JsonSerializable(typeof(JobList))]
 [JsonSerializable(typeof(JobDetail))]
 [JsonSerializable(typeof(StoreInfo))]

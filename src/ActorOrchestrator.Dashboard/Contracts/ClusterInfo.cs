@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using ActorOrchestrator.DataMigration.Keys;
 
 namespace ActorOrchestrator.Dashboard.Contracts;
 
@@ -13,11 +14,20 @@ internal sealed record ClusterInfo(
     long Revision,
     bool AllowsCommands,
     [Description("The current tenure; null if there is no leader.")] Tenure? Leader,
+    [Description("Those of this root first; then those that run its tasks or feeds below another.")]
     ImmutableArray<ClusterMember> Members,
     [Description("Current problems, most severe first.")] ImmutableArray<Concern> Concerns,
     [Description("Null if no migration cluster is shown.")] MigrationCounts? Migration,
     [Description("The number of changefeeds; null if none are shown.")] int? Changefeeds,
-    [Description("The number of jobs.")] int Jobs);
+    [Description("The number of jobs.")] int Jobs,
+    [Description("Members whose session has ended without a drain.")] ImmutableArray<LostMember> Lost);
+
+/// <summary>A member that went without a drain.</summary>
+internal sealed record LostMember(
+    string Member,
+    [Description("The key prefix of its cluster.")] string Root,
+    string Address,
+    [Description("When its session began.")] DateTimeOffset StartedAt);
 
 /// <summary>How much a migration cluster has.</summary>
 internal sealed record MigrationCounts(int Sources, int Workers, int Tasks, int Locks);
@@ -31,6 +41,11 @@ internal sealed record ClusterMember(
     [Description("0 for the leader, 1 for the next in line; null if it is not campaigning.")] int? Place,
     [Description("Its session's lease, in hex.")] string Lease)
 {
+    [Description("The key prefix of its cluster. A process that runs tasks and feeds is a member of two.")]
+    public string Root { get; init; } = "";
+
+    public HealthState Health => Views.Health.Of(this);
+
     [Description("Null if etcd did not report it.")]
     public TimeSpan? LeaseRemaining { get; init; }
 

@@ -30,9 +30,14 @@ internal sealed record JobInfo(
     [Description("The member that it was moved to by hand.")] string? PinnedTo,
     int Weight)
 {
-    public static JobInfo Of(JobStatus job) => new(
+    public DataMigration.Keys.HealthState Health { get; init; }
+
+    public static JobInfo Of(JobStatus job, bool hasMembers) => new(
         job.Kind, job.Id, job.State, job.Member, job.Since, job.Token, job.Reason, job.Restarts, job.LastError,
-        job.FailedAt, job.NextTry, job.PinnedTo, job.Weight);
+        job.FailedAt, job.NextTry, job.PinnedTo, job.Weight)
+    {
+        Health = Views.Health.Of(job, hasMembers),
+    };
 }
 
 /// <summary>All of one job.</summary>

@@ -47,7 +47,22 @@ internal sealed record TaskInfo(
     ShardMode ShardMode,
     [Description("The address of the target server, or its directory.")] string Target,
     ImmutableArray<SubtaskInfo> Subtasks,
-    [Description("That of its worst subtask.")] SubtaskHealth Health);
+    [Description("That of its worst subtask.")] HealthState Health,
+    [Description("How many subtasks it has, also those that a limit leaves out.")] int Sources,
+    [Description("The mean of its subtasks, 0 to 100.")] double? Percent,
+    [Description("The highest of its subtasks.")] TimeSpan? Delay,
+    long Rows,
+    double RowsPerSecond);
+
+/// <summary>What a task was started with, and what has gone wrong since.</summary>
+internal sealed record TaskDetail(
+    [Description("Its configuration as JSON, with secrets replaced by asterisks.")] string File,
+    [Description("Its last 100 failures and recoveries, oldest first.")] ImmutableArray<JournalEntry> Errors);
+
+/// <summary>The tables that a task moves.</summary>
+internal sealed record TaskTables(
+    [Description("A heading, and source → target for up to 50 targets; empty for event logs.")]
+    ImmutableArray<string> Lines);
 
 /// <summary>The part of a task on one source.</summary>
 internal sealed record SubtaskInfo(
@@ -65,7 +80,7 @@ internal sealed record SubtaskInfo(
     [Description("Why it makes no progress.")] string? Reason,
     [Description("The lock that it waits for.")] string? Lock,
     ImmutableArray<string> Warnings,
-    SubtaskHealth Health,
+    HealthState Health,
     [Description("Since when it fails, or waits for a lock.")] DateTimeOffset? Since,
     [Description("When it is tried again; null unless it is retrying.")] DateTimeOffset? NextTry);
 

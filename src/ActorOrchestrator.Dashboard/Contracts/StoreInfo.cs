@@ -93,5 +93,5 @@ internal sealed record ChangefeedInfo(
     ImmutableArray<string> Notes,
     [Description("The database server that it reads or has read last.")] string? Host)
 {
-    internal bool NeedsOperator { get; init; }
+    public DataMigration.Keys.HealthState Health { get; init; }
 }

@@ -69,8 +69,9 @@ public static class DashboardExtensions
             .ConfigurePrimaryHttpMessageHandler(() =>
                 new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, UseCookies = false })
             .RemoveAllLoggers();
-        services.AddSingleton(provider =>
-            new MemberClient(provider.GetRequiredService<IHttpClientFactory>(), DashboardDefaults.ClockOf(provider)));
+        services.AddSingleton(provider => new MemberClient(
+            () => provider.GetRequiredService<IHttpClientFactory>().CreateClient(DashboardOptions.HttpClientName),
+            DashboardDefaults.ClockOf(provider)));
         services.AddSingleton(provider => Subjects.OwnOf(provider, OptionsOf(provider)));
         services.AddSingleton(provider =>
             new ClusterObserver(DashboardDefaults.ClockOf(provider), OptionsOf(provider).AlwaysPoll));

@@ -15,6 +15,8 @@ internal sealed class DashboardHost(IServiceProvider services, IOptions<Dashboar
     private readonly CancellationTokenSource _stop = new();
     private readonly ILogger _log = logs.CreateLogger(DashboardDefaults.LogName);
     private readonly List<Task> _running = [];
+    private readonly CancellationTokenSource _leaving = new();
+    private readonly List<Task> _rosters = [];
 
     public TimeProvider Time { get; } = DashboardDefaults.ClockOf(services);
 
@@ -24,7 +26,7 @@ internal sealed class DashboardHost(IServiceProvider services, IOptions<Dashboar
     /// <summary>Listens before the orchestrator starts, so that its first events are not missed.</summary>
     public Task StartingAsync(CancellationToken cancellationToken)
     {
-        if (Own() is { Orchestrator: not OrchestratorOfSystem } own)
+        foreach (OwnMember own in Own().Where(own => own.Orchestrator is not OrchestratorOfSystem))
         {
             Run(stop => ListenAsync(own, stop));
         }
@@ -38,9 +40,17 @@ internal sealed class DashboardHost(IServiceProvider services, IOptions<Dashboar
     {
         Subject subject = Subjects.Of(services, options.Value);
         _subject.SetResult(subject);
-        if (Own() is { Orchestrator: OrchestratorOfSystem } own)
+        foreach (OwnMember own in Own().Where(own => own.Orchestrator is OrchestratorOfSystem))
         {
             Run(stop => ListenAsync(own, stop));
+        }
+
+        foreach ((OwnMember own, Subject? of) in Own().Zip([subject, subject.Companion]))
+        {
+            if (options.Value.IsMissed && of is not null)
+            {
+                _rosters.Add(KeepInRosterAsync(of, own));
+            }
         }
 
         if (!options.Value.IsMemberOnly)
@@ -55,7 +65,7 @@ internal sealed class DashboardHost(IServiceProvider services, IOptions<Dashboar
         return Task.CompletedTask;
     }
 
-    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StoppingAsync(CancellationToken cancellationToken) => LeaveAsync();
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
@@ -64,14 +74,36 @@ internal sealed class DashboardHost(IServiceProvider services, IOptions<Dashboar
     /// <summary>The container may call it twice: this is a hosted service and a singleton.</summary>
     public async ValueTask DisposeAsync() => await EndAsync();
 
+    private async Task LeaveAsync()
+    {
+        await _leaving.CancelAsync();
+        await Task.WhenAll(_rosters);
+    }
+
+    private async Task KeepInRosterAsync(Subject subject, OwnMember own)
+    {
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(_leaving.Token, own.Draining);
+        try
+        {
+            await new RosterKeeper(subject, own, Time, _log).RunAsync(either.Token);
+        }
+        catch (Exception failed)
+        {
+            // The application must not fall with its dashboard.
+            _log.RosterFailed("AO-API-9509", failed.Message);
+        }
+    }
+
     private async Task EndAsync()
     {
+        await LeaveAsync();
         await _stop.CancelAsync();
         _subject.TrySetCanceled(_stop.Token);
         await Task.WhenAll(_running);
     }
 
-    private OwnMember? Own() => options.Value.Root is null ? services.GetRequiredService<OwnMember>() : null;
+    private ImmutableArray<OwnMember> Own() =>
+        options.Value.Root is null ? services.GetRequiredService<OwnMember>().WithTwin : [];
 
     private void Run(Func<CancellationToken, Task> work)
     {

@@ -1,3 +1,5 @@
+using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.DataMigration;
 
 namespace ActorOrchestrator.Dashboard;
@@ -69,6 +71,18 @@ public sealed class DashboardOptions
     /// <summary>Tasks and feeds of one name are one cluster, whichever of them the root is of: <c>ao node</c>. An
     /// application may have no right to read beside its root.</summary>
     internal bool ShowsTasksAndFeeds { get; set; }
+
+    /// <summary>A second orchestrator of this process, and the path of its member routes: <c>ao node</c>.</summary>
+    internal (string Orchestrator, string Path)? Twin { get; set; }
+
+    /// <summary>Whether the own member enters the <see cref="Reading.Roster"/>.</summary>
+    internal bool IsMissed { get; set; } = true;
+
+    /// <summary>For the passwords of a migration cluster that <see cref="Migration"/> does not name.</summary>
+    internal SecretKey? SecretKey { get; set; }
+
+    /// <summary>The sinks that a check of a feed can try.</summary>
+    internal ImmutableDictionary<string, Func<SinkContext, IChangeSink>> Sinks { get; set; } = CaptureScope.BuiltIn;
 
     /// <summary>The own member takes commands of programs whatever <see cref="AllowCommands"/> is: <c>ao node</c>.
     /// </summary>

@@ -16,18 +16,31 @@ internal static class Subjects
     /// <summary>The member of this process. Its orchestrator need not have started.</summary>
     public static OwnMember OwnOf(IServiceProvider services, DashboardOptions options)
     {
-        OrchestratorDirectory directory = services.GetRequiredService<OrchestratorDirectory>();
-        string? name = NameOf(directory, options);
-        IOrchestrator orchestrator = name is not null && directory.Names.Contains(name, StringComparer.Ordinal)
-            ? services.GetRequiredKeyedService<IOrchestrator>(name)
-            : new OrchestratorOfSystem(name, directory);
+        OwnMember own = OwnOf(services, NameOf(services.GetRequiredService<OrchestratorDirectory>(), options));
+        if (options.Twin is var (name, _))
+        {
+            own.Twin = OwnOf(services, name);
+            own.Twin.Twin = own;
+        }
 
-        // The first events of an orchestrator can come before the directory lists it.
-        return new OwnMember(
-            orchestrator,
-            () => (orchestrator as Orchestrator ?? directory.Require(name)).Setting.MemberId,
-            services.GetRequiredService<IHostApplicationLifetime>().StopApplication);
+        return own;
     }
+
+    /// <summary>A cluster with the default options of its members, as <c>ao</c> sees it from outside.</summary>
+    /// <param name="etcd">It is not disposed of.</param>
+    /// <param name="root">Of the cluster.</param>
+    /// <param name="showsTasksAndFeeds">See <see cref="DashboardOptions.ShowsTasksAndFeeds"/>.</param>
+    public static Subject Of(IEtcdClient etcd, KeyPrefix root, bool showsTasksAndFeeds) =>
+        Of(etcd, root, new OrchestratorOptions(), new DashboardOptions { ShowsTasksAndFeeds = showsTasksAndFeeds });
+
+    /// <summary><c>/cdc/NAME/</c> for <c>/dm/NAME/</c>, and the reverse; null for other roots.</summary>
+    public static KeyPrefix? CompanionOf(KeyPrefix root) =>
+        (ClusterOf(root, "/dm/"), ClusterOf(root, FeedKeys.Above)) switch
+        {
+            ({ } name, _) => new FeedKeys(name).Root,
+            (_, { } name) => DmKeys.Of(name).Root,
+            _ => null,
+        };
 
     /// <summary>The cluster. An orchestrator has to have started.</summary>
     public static Subject Of(IServiceProvider services, DashboardOptions options)
@@ -46,6 +59,20 @@ internal static class Subjects
         };
     }
 
+    private static OwnMember OwnOf(IServiceProvider services, string? name)
+    {
+        OrchestratorDirectory directory = services.GetRequiredService<OrchestratorDirectory>();
+        IOrchestrator orchestrator = name is not null && directory.Names.Contains(name, StringComparer.Ordinal)
+            ? services.GetRequiredKeyedService<IOrchestrator>(name)
+            : new OrchestratorOfSystem(name, directory);
+
+        // The first events of an orchestrator can come before the directory lists it.
+        return new OwnMember(
+            orchestrator,
+            () => (orchestrator as Orchestrator ?? directory.Require(name)).Setting.MemberId,
+            services.GetRequiredService<IHostApplicationLifetime>().StopApplication);
+    }
+
     private static string? NameOf(OrchestratorDirectory directory, DashboardOptions options) =>
         options.Orchestrator ?? directory.Names.FirstOrDefault();
 
@@ -58,8 +85,8 @@ internal static class Subjects
             ofTasks = ofFeeds = ofTasks ?? ofFeeds;
         }
 
-        MigrationOptions? migration =
-            options.Migration ?? (ofTasks is null ? null : new MigrationOptions { Cluster = ofTasks });
+        MigrationOptions? migration = options.Migration
+            ?? (ofTasks is null ? null : new MigrationOptions { Cluster = ofTasks, SecretKey = options.SecretKey });
         string? feeds = options.FeedCluster ?? ofFeeds;
         string?[] wanted =
         [
@@ -79,6 +106,9 @@ internal static class Subjects
             Codec = members.MemberCodec,
             Migration = migration,
             FeedCluster = feeds,
+            Companion = options.ShowsTasksAndFeeds && CompanionOf(root) is { } other
+                ? Of(etcd, other, showsTasksAndFeeds: false)
+                : null,
             KeyPrefixes =
             [
                 .. prefixes.Where((prefix, index) =>

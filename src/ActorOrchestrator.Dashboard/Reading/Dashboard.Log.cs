@@ -13,4 +13,7 @@ internal static partial class DashboardLog
 
     [LoggerMessage(9503, LogLevel.Error, "{Code} The dashboard cannot read a part of the cluster.")]
     public static partial void ReadFailed(this ILogger log, string code, Exception failure);
+
+    [LoggerMessage(9504, LogLevel.Warning, "{Code} The list of lost members may be wrong about this one: {Reason}")]
+    public static partial void RosterFailed(this ILogger log, string code, string reason);
 }

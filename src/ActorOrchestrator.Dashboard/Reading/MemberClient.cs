@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -7,66 +8,137 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorOrchestrator.Dashboard.Reading;
 
-/// <summary>Calls the API of other members.</summary>
-/// <param name="clients">Has the client <see cref="DashboardOptions.HttpClientName"/>.</param>
+/// <summary>Calls the API of members, for dashboards and for <c>ao</c>. Thread-safe.</summary>
+/// <param name="connect">Makes a client for one call.</param>
 /// <param name="time">The clock.</param>
-internal sealed class MemberClient(IHttpClientFactory clients, TimeProvider time)
+internal sealed class MemberClient(Func<HttpClient> connect, TimeProvider time)
 {
-    /// <summary>Where the members have mapped the dashboard; empty for the root.</summary>
+    public const string SilentCode = "AO-API-9505";
+
+    /// <summary>The root of the member that a request is for, whose token a handler may show.</summary>
+    public static readonly HttpRequestOptionsKey<string> RootOfRequest = new("ActorOrchestrator.Root");
+
+    /// <summary>Where <c>ao node</c> has its routes, and where applications have them by default.</summary>
+    private static readonly ImmutableArray<string> UsualPaths = ["", "/ao"];
+
+    private readonly ConcurrentDictionary<string, string> _pathAt = new(StringComparer.Ordinal);
+
+    /// <summary>Where the members have mapped the dashboard, which is tried first; empty for the root.</summary>
     public string Path { get; set; } = "";
 
-    /// <exception cref="ApiException">It does not answer, or refuses.</exception>
-    public Task<T> GetAsync<T>(ClusterMember member, string route, JsonTypeInfo<T> contract, CancellationToken stop) =>
-        SendAsync(member, HttpMethod.Get, route, contract, Limits.StatusWait, stop);
+    public TimeSpan ReadTimeout { get; init; } = Limits.StatusWait;
 
-    /// <exception cref="ApiException">It does not answer, or refuses.</exception>
-    public Task<NodeAnswer> DoAsync(ClusterMember member, MemberCommand command, CancellationToken stop) =>
-        SendAsync(member, HttpMethod.Post, command.Path, ApiJson.Default.NodeAnswer, Limits.CommandWait, stop);
+    public TimeSpan CommandTimeout { get; init; } = Limits.CommandWait;
 
-    private async Task<T> SendAsync<T>(
-        ClusterMember member, HttpMethod method, string route, JsonTypeInfo<T> contract, TimeSpan wait,
-        CancellationToken stop)
+    /// <summary>Reads a route, at the first path at which the member has the API.</summary>
+    /// <exception cref="ApiException">It does not answer, or refuses.</exception>
+    public async Task<T> GetAsync<T>(
+        ClusterMember member, string route, JsonTypeInfo<T> contract, CancellationToken stop)
     {
-        string url = member.Address.TrimEnd('/') + Path + DashboardApi.Root + route;
-        if (!Uri.TryCreate(url, UriKind.Absolute, out Uri? uri) || uri.Scheme is not ("http" or "https"))
+        string? firstFault = null;
+        foreach (string path in UsualPaths.Insert(0, Path).Insert(0, PathOf(member)).Distinct(StringComparer.Ordinal))
         {
-            throw Silent("it publishes no HTTP address");
+            try
+            {
+                T answer = await SendAsync(member, HttpMethod.Get, path + DashboardApi.Root + route, contract, stop);
+                Remember(member, path);
+                return answer;
+            }
+            catch (InvalidDataException noApi)
+            {
+                firstFault ??= noApi.Message;
+            }
         }
 
+        throw Silent(firstFault ?? "");
+    }
+
+    /// <summary>Sends a command once, to the path at which the member was last read.</summary>
+    /// <exception cref="ApiException">It does not answer, or refuses.</exception>
+    public async Task<NodeAnswer> DoAsync(ClusterMember member, string route, CancellationToken stop)
+    {
+        try
+        {
+            return await SendAsync(
+                member, HttpMethod.Post, PathOf(member) + DashboardApi.Root + route, ApiJson.Default.NodeAnswer, stop);
+        }
+        catch (InvalidDataException noApi)
+        {
+            throw Silent(noApi.Message);
+        }
+    }
+
+    private string PathOf(ClusterMember member) => _pathAt.GetValueOrDefault(member.Address, Path);
+
+    private void Remember(ClusterMember member, string path)
+    {
+        if (_pathAt.Count > 2 * Limits.Members)
+        {
+            _pathAt.Clear(); // Free ports make a new address at each restart.
+        }
+
+        _pathAt[member.Address] = path;
+    }
+
+    /// <exception cref="InvalidDataException">Something else than the API answers at this path.</exception>
+    private async Task<T> SendAsync<T>(
+        ClusterMember member, HttpMethod method, string path, JsonTypeInfo<T> contract, CancellationToken stop)
+    {
+        // On Unix a path alone is an absolute URI too, and a member of an Akka.Cluster publishes akka.tcp://.
+        if (!Uri.TryCreate(member.Address.TrimEnd('/') + path, UriKind.Absolute, out Uri? uri)
+            || uri.Scheme is not ("http" or "https"))
+        {
+            throw Silent(
+                "it publishes no API address; an application needs the dashboard and OrchestratorOptions.Address");
+        }
+
+        TimeSpan wait = method == HttpMethod.Get ? ReadTimeout : CommandTimeout;
         using var deadline = new CancellationTokenSource(wait, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, deadline.Token);
-        using HttpClient http = clients.CreateClient(DashboardOptions.HttpClientName);
+        using HttpClient http = connect();
         using var request = new HttpRequestMessage(method, uri);
+        request.Options.Set(RootOfRequest, member.Root);
         Addressee.Name(request, member.Member, member.Incarnation);
         try
         {
             using HttpResponseMessage response = await http.SendAsync(request, either.Token);
             return response.IsSuccessStatusCode
-                ? await response.Content.ReadFromJsonAsync(contract, either.Token)
-                    ?? throw Silent("its answer is empty")
+                ? Checked(member, await response.Content.ReadFromJsonAsync(contract, either.Token), uri)
                 : throw await RefusalAsync(response, uri, either.Token);
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
             throw Silent(FormattableString.Invariant($"no answer within {wait.TotalSeconds} s"));
         }
-        catch (JsonException)
+        catch (JsonException other)
         {
-            throw Silent($"{uri} is not the API of a member");
+            throw new InvalidDataException($"{uri} is not the API of a member", other);
         }
-        catch (Exception failure) when (failure is not (ApiException or OperationCanceledException))
+        catch (Exception failure)
+            when (failure is not (ApiException or InvalidDataException or OperationCanceledException or EtcdException))
         {
             // Handlers that the host adds to every client, such as those for resilience, throw types of their own.
-            throw Silent(failure.Message.TrimEnd('.'));
+            throw Silent((failure.InnerException as System.Security.Authentication.AuthenticationException ?? failure)
+                .Message.TrimEnd('.'));
         }
     }
 
-    private static async Task<ApiException> RefusalAsync(
-        HttpResponseMessage response, Uri uri, CancellationToken stop) =>
+    // Members of 0.2.0 answer whoever is meant, and so does a load balancer. Each command reads the status first.
+    private static T Checked<T>(ClusterMember member, T? answer, Uri uri) => answer switch
+    {
+        null or NodeStatus { Trees.IsDefault: true } =>
+            throw new InvalidDataException($"{uri} is not the API of a member"),
+        NodeStatus other when !member.Member.Equals(other.Member, StringComparison.Ordinal) =>
+            throw Silent($"{other.Member} answers there"),
+        _ => answer,
+    };
+
+    private static async Task<Exception> RefusalAsync(HttpResponseMessage response, Uri uri, CancellationToken stop) =>
         response.Content.Headers.ContentType?.MediaType is Answers.ProblemType
         && await response.Content.ReadFromJsonAsync(ApiJson.Default.NodeProblem, stop) is { Code: not null } problem
-            ? new ApiException(problem.Code, problem.Title)
-            : Silent(FormattableString.Invariant($"{uri} answers with status {(int)response.StatusCode}"));
+            ? new ApiException(problem.Code, problem.Title) { Problem = problem }
+            : new InvalidDataException(
+                FormattableString.Invariant($"{uri} answers with status {(int)response.StatusCode}"));
 
-    private static ApiException Silent(string why) => new("AO-API-9505", why, StatusCodes.Status502BadGateway);
+    private static ApiException Silent(string why) => new(SilentCode, why, StatusCodes.Status502BadGateway);
 }

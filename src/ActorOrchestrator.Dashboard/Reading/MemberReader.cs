@@ -10,10 +10,10 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
     private readonly ConcurrentDictionary<string, (int Process, long Id)> _seen = new(StringComparer.Ordinal);
 
     /// <summary>The members by their keys, without what they say themselves.</summary>
-    public async Task<(ImmutableArray<ClusterMember> Members, long Revision)> FindAsync(CancellationToken stop)
+    public async Task<FoundMembers> FindAsync(CancellationToken stop)
     {
         var call = new CallOptions { Deadline = Limits.ReadWait };
-        TxnResponse read = await Txn.Of(Some(subject.Members), Some(subject.Election))
+        TxnResponse read = await Txn.Of(Some(subject.Members), Some(subject.Election), subject.Roster.Read())
             .CommitAsync(subject.Etcd.Kv, call, stop);
         long[] queue =
             [.. read.Responses[1].ResponseRange.Kvs.OrderBy(one => one.CreateRevision).Select(one => one.Lease)];
@@ -26,24 +26,31 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
                 info.Id ?? KeyText.Of(pair.Key), info.Address ?? "", info.Version ?? "", info.StartedAt,
                 Array.IndexOf(queue, pair.Lease) is >= 0 and var place ? place : null, KeyText.Hex(pair.Lease) ?? "")
             {
+                Root = subject.Root.Text,
                 Incarnation = info.Incarnation ?? "",
                 LeaseRemaining = lease.TTL < 0 ? null : TimeSpan.FromSeconds(lease.TTL),
                 LeaseTtl = lease.TTL < 0 ? null : TimeSpan.FromSeconds(lease.GrantedTTL),
             };
         }));
         IEnumerable<ClusterMember> distinct = members.DistinctBy(one => one.Member, StringComparer.Ordinal);
-        return ([.. distinct.OrderBy(one => one.Member, StringComparer.Ordinal)], read.Header.Revision);
+        IEnumerable<LostMember> lost =
+            from copy in Roster.Lost(read.Responses[2].ResponseRange, read.Responses[0].ResponseRange)
+            let info = subject.MemberOf(copy)
+            select new LostMember(
+                info.Id ?? KeyText.Of(copy.Key), subject.Root.Text, info.Address ?? "", info.StartedAt);
+        return new([.. distinct.OrderBy(one => one.Member, StringComparer.Ordinal)], [.. lost], read.Header.Revision);
 
         static RequestOp Some(KeyRange range) =>
             Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, Limit = Limits.Members });
     }
 
-    /// <summary>Asks them, all at once. One that does not answer keeps what it last said.</summary>
+    /// <summary>Asks those of its cluster, all at once. One that does not answer keeps what it last said.</summary>
     /// <returns>Them, and the events that they have not told before.</returns>
     public async Task<(ImmutableArray<ClusterMember> Members, ImmutableArray<NodeEvent> Events)> AskAsync(
         ImmutableArray<ClusterMember> members, ImmutableArray<ClusterMember> before, CancellationToken stop)
     {
-        var old = before.ToDictionary(one => one.Member, StringComparer.Ordinal);
+        members = [.. members.Where(IsOfSubject)];
+        var old = before.Where(IsOfSubject).ToDictionary(one => one.Member, StringComparer.Ordinal);
         foreach (string gone in _seen.Keys.Except(members.Select(one => one.Member), StringComparer.Ordinal))
         {
             _seen.TryRemove(gone, out _);
@@ -65,6 +72,8 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
         return ([.. told.Select(one => one.Member)], [.. told.SelectMany(one => one.Events).OrderBy(one => one.At)]);
     }
 
+    private bool IsOfSubject(ClusterMember member) => member.Root.Equals(subject.Root.Text, StringComparison.Ordinal);
+
     private async Task<(ClusterMember, ImmutableArray<NodeEvent>)> AskAsync(
         ClusterMember member, CancellationToken stop)
     {
@@ -73,12 +82,6 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
             ? await client.GetAsync(member, "/status", ApiJson.Default.NodeStatus, stop)
             : await own.StatusAsync(stop).WaitAsync(Limits.StatusWait, time, stop);
         DateTimeOffset at = time.GetUtcNow();
-
-        // Behind a load balancer, or on the port of a member that has died, another one answers.
-        if (!member.Member.Equals(status.Member, StringComparison.Ordinal) || status.Trees.IsDefault)
-        {
-            throw new ApiException("AO-API-9505", $"{status.Member ?? "another program"} answers at its address");
-        }
 
         ImmutableArray<NodeQuarantine> aside = status.Trees.All(tree => tree.Quarantined == 0) ? []
             : own is null
@@ -93,3 +96,7 @@ internal sealed class MemberReader(Subject subject, MemberClient client, TimePro
         return (member with { Status = status, StatusAt = at, Silence = null, Quarantine = aside }, events);
     }
 }
+
+/// <summary>The members of a cluster at one revision, and those that it has lost.</summary>
+internal sealed record FoundMembers(
+    ImmutableArray<ClusterMember> Members, ImmutableArray<LostMember> Lost, long Revision);

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Dashboard.Streaming;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Dashboard.Reading;
@@ -8,9 +9,18 @@ namespace ActorOrchestrator.Dashboard.Reading;
 /// <param name="orchestrator">Its orchestrator.</param>
 /// <param name="name">Tells its name, once it has started.</param>
 /// <param name="stopHost">Ends the process.</param>
-internal sealed class OwnMember(IOrchestrator orchestrator, Func<string> name, Action stopHost)
+internal sealed class OwnMember(IOrchestrator orchestrator, Func<string> name, Action stopHost) : IDisposable
 {
+    private readonly CancellationTokenSource _draining = new();
     private long _conflicts;
+
+    /// <summary>The member of the other cluster, if the process runs tasks and feeds.</summary>
+    public OwnMember? Twin { get; set; }
+
+    public ImmutableArray<OwnMember> WithTwin => Twin is null ? [this] : [this, Twin];
+
+    /// <summary>Fires when it begins to hand its work over.</summary>
+    public CancellationToken Draining => _draining.Token;
 
     public IOrchestrator Orchestrator => orchestrator;
 
@@ -18,9 +28,28 @@ internal sealed class OwnMember(IOrchestrator orchestrator, Func<string> name, A
 
     public EventLog Log { get; } = new();
 
+    /// <summary>Gives a route's handler the member that its group is for.</summary>
+    public static ValueTask<OwnMember?> BindAsync(HttpContext http) => new(Of(http));
+
+    public static OwnMember Of(HttpContext http) =>
+        http.GetEndpoint()?.Metadata.GetMetadata<OwnMember>() ?? http.RequestServices.GetRequiredService<OwnMember>();
+
+    public void Dispose()
+    {
+        foreach (OwnMember member in WithTwin)
+        {
+            member._draining.Dispose();
+        }
+    }
+
     /// <summary>Takes in what has happened.</summary>
     public void Take(OrchestratorEvent happened)
     {
+        if (happened is OrchestratorEvent.DrainProgressed)
+        {
+            _draining.Cancel();
+        }
+
         if (happened is OrchestratorEvent.GroupSettled { Group.Outcome: GroupOutcome.Committed committed })
         {
             Interlocked.Add(ref _conflicts, committed.Attempts - 1);
@@ -81,12 +110,13 @@ internal sealed class OwnMember(IOrchestrator orchestrator, Func<string> name, A
     // A drained member does nothing any more, so its process ends.
     private async Task<object> DrainAsync(HttpResponse response)
     {
-        IDrainReply reply = await orchestrator.AskAsync(new Drain());
+        IDrainReply[] replies =
+            await Task.WhenAll(WithTwin.Select(member => member.Orchestrator.AskAsync(new Drain()).AsTask()));
         response.OnCompleted(() =>
         {
             stopHost();
             return Task.CompletedTask;
         });
-        return reply;
+        return Array.Find(replies, reply => reply is not Drained { Report.HasLosses: false }) ?? replies[0];
     }
 }

@@ -34,10 +34,15 @@ internal sealed record Subject
     /// <summary>Null if no feeds are shown.</summary>
     public string? FeedCluster { get; init; }
 
+    /// <summary>The cluster that runs the feeds of this one's tasks, or the reverse; null if it is not shown.</summary>
+    public Subject? Companion { get; init; }
+
     /// <summary>Below which keys may be read.</summary>
     public required ImmutableArray<ByteString> KeyPrefixes { get; init; }
 
     public KeyRange Members => KeyRange.Prefix(MembersPath + "/");
+
+    public Roster Roster => new(Etcd, Root, ReservedPath);
 
     public JobClient Jobs() => new(Etcd, Root, ReservedPath);
 

@@ -12,6 +12,8 @@ internal sealed record Look(DateTimeOffset At)
     /// <summary>In the order of their names.</summary>
     public Part<ImmutableArray<ClusterMember>> Members { get; init; } = new([]);
 
+    public ImmutableArray<LostMember> Lost { get; init; } = [];
+
     public Part<StoreInfo> Store { get; init; } = new(new StoreInfo([], []));
 
     /// <summary>Its value is null if no migration cluster is shown, or before it was read.</summary>
@@ -25,7 +27,7 @@ internal sealed record Look(DateTimeOffset At)
     public TimeSpan Pause { get; init; }
 
     /// <summary>After a long pause: the next look has nothing to be compared with.</summary>
-    public Look Forgotten() => new(At) { Members = new(Members.Value) };
+    public Look Forgotten() => new(At) { Members = new(Members.Value), Lost = Lost };
 
     public IEnumerable<SubtaskInfo> Subtasks => Migration.Value?.Tasks.SelectMany(task => task.Subtasks) ?? [];
 }

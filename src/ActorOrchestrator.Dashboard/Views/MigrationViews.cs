@@ -1,13 +1,20 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Master;
 using ActorOrchestrator.DataMigration.Scheduling;
 using ActorOrchestrator.DataMigration.Scheduling.Placing;
 
 namespace ActorOrchestrator.Dashboard.Views;
 
-/// <summary>What the control planes know, as the API says it: without configurations, which hold passwords.</summary>
+/// <summary>What the control planes know, as the API says it: without passwords.</summary>
 internal static class MigrationViews
 {
+    private const int MaxErrors = 100;
+
     /// <param name="picture">The cluster now.</param>
     /// <param name="before">The look before, for the times of locks' steps; null for none.</param>
     public static MigrationLook Of(MigrationPicture picture, MigrationLook? before)
@@ -15,7 +22,7 @@ internal static class MigrationViews
         ImmutableArray<TaskView> tasks = picture.Tasks;
         return new MigrationLook(
             picture, [.. picture.Sources.Select(Of)], [.. tasks.Select(Of)], LockViews.Of(picture, before?.Locks),
-            [.. Concerns.OfTasks(tasks)]);
+            [.. Alerts.OfTasks(tasks)]);
     }
 
     public static WorkerInfo Of(WorkerView worker) => new(
@@ -37,22 +44,59 @@ internal static class MigrationViews
         feed.ChangesPerSecond, feed.Position, FormattableString.Invariant($"{feed.CheckpointTs}"),
         FormattableString.Invariant($"{feed.ResolvedTs}"), feed.Snapshot, feed.Notes, feed.Host)
     {
-        NeedsOperator = feed.NeedsOperator,
+        Health = Health.Of(feed),
     };
+
+    public static TaskDetail DetailOf(MigrationPicture picture, TaskView task) => new(
+        KeyValues.WithoutSecrets(FileOf(task.Record.Config)),
+        [
+            .. JournalView.Of(picture.View.Keys, picture.View.Snapshot)
+                .Where(entry => entry.Component is FailureJournal.Name
+                    && entry.Subject.Equals($"task:{task.Name}", StringComparison.Ordinal))
+                .TakeLast(MaxErrors).Select(Of),
+        ]);
 
     /// <summary>The store has empty texts where the API has null.</summary>
     public static string? Some(string text) => text is "" ? null : text;
+
+    // Without what nobody has written: the versions of records, and empty fields.
+    private static string FileOf(TaskConfig task)
+    {
+        JsonNode file = JsonSerializer.SerializeToNode(task, DmJson.Default.TaskConfig)!;
+        Prune(file);
+        return file.ToJsonString();
+
+        static void Prune(JsonNode? node)
+        {
+            foreach (JsonNode? item in node as JsonArray ?? [])
+            {
+                Prune(item);
+            }
+
+            foreach ((string name, JsonNode? value) in (node as JsonObject)?.ToArray() ?? [])
+            {
+                Prune(value);
+                if ((name is "v" && value is JsonValue) || value?.ToJsonString() is null or "\"\"" or "[]" or "{}")
+                {
+                    node!.AsObject().Remove(name);
+                }
+            }
+        }
+    }
 
     private static SourceInfo Of(SourceStatus one) => new(
         one.Source.Id, one.Source.Config.Flavor,
         one.Source.Config.From.Server?.Address ?? one.Source.Config.From.Directory, one.State, Some(one.Reason),
         one.Source.Bound?.Worker.Name, one.Tasks, one.Relay, one.LastMove is { } move ? Of(move) : null);
 
-    private static TaskInfo Of(TaskView task) => new(
+    public static TaskInfo Of(TaskView task) => new(
         task.Name, task.Record.State, task.Summary, task.HasError, task.Record.Config.TaskMode,
         task.Record.Config.ShardMode,
         task.Record.Config.TargetDatabase.Server?.Address ?? task.Record.Config.TargetDatabase.Directory,
-        [.. task.Subtasks.Select(Of)], task.Health);
+        [.. task.Subtasks.Select(Of)], task.Health, task.Subtasks.Length,
+        task.Subtasks.Any(one => one.Percent is not null) ? task.Subtasks.Average(one => one.Percent ?? 0) : null,
+        task.Subtasks.Max(one => one.Delay), task.Subtasks.Sum(one => one.Rows),
+        task.Subtasks.Sum(one => one.Figures.RowsPerSecond));
 
     private static SubtaskInfo Of(SubtaskView one) => new(
         one.Config.Task, one.Config.Source, Some(one.Worker), one.Stage, Some(one.Unit), Some(one.Position),

@@ -1,3 +1,6 @@
+using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Keys;
+
 namespace ActorOrchestrator.Dashboard.Views;
 
 /// <summary>The difference between two looks, as events.</summary>
@@ -8,7 +11,8 @@ internal static class News
         NodeEvent[] all =
         [
             .. OfStore(before, now),
-            .. Compare(before.Members, now.Members, members => members, one => one.Member, OfMember),
+            .. Compare(before.Members, now.Members, members => members, one => (one.Root, one.Member), OfMember)
+                .Distinct(),
             .. Compare(before.Migration, now.Migration, dm => dm?.Sources ?? [], one => one.Source, OfSource),
             .. Compare(
                 before.Migration, now.Migration, dm => dm?.Tasks.SelectMany(task => task.Subtasks) ?? [],
@@ -88,11 +92,22 @@ internal static class News
     private static NodeEvent? OfSubtask(SubtaskInfo? old, SubtaskInfo? now) => (old, now) switch
     {
         ({ } one, null) => Told("subtask", "", $"Task {one.Task} is removed from {one.Source}."),
-        (_, { } one) when (old?.Stage, old?.Code) != (one.Stage, one.Code) => Told(
+        (_, { } one) when KeyOf(old) != KeyOf(one) => Told(
             "subtask", one.Worker ?? "",
-            $"Task {one.Task} is {Word(one.Stage)} on {one.Source}{(one.Code is null ? "." : $": {one.Reason}")}") with
+            $"Task {one.Task} {StateOf(one)} on {one.Source}{(one.Code is null ? "." : $": {one.Reason}")}") with
         { Code = one.Code },
         _ => null,
+    };
+
+    private static (Stage?, string?, bool) KeyOf(SubtaskInfo? subtask) =>
+        (subtask?.Stage, subtask?.Code, subtask?.Health is HealthState.Failed);
+
+    private static string StateOf(SubtaskInfo subtask) => subtask.Health switch
+    {
+        HealthState.Failed => "has failed",
+        HealthState.Retrying => "is retrying",
+        HealthState.NoWorker => "has no worker",
+        _ => $"is {Word(subtask.Stage)}",
     };
 
     private static NodeEvent? OfLock(LockInfo? old, LockInfo? now) => (old, now) switch

@@ -16,7 +16,7 @@ internal sealed class Series
             new Sample(
                 now.At, Rate(before, now, tree => tree.Ticks), Rate(before, now, tree => tree.Commits),
                 Answering(now).SelectMany(status => status.Trees).Where(tree => tree.Phase is TreePhase.Ready)
-                    .Max(tree => (long?)tree.Lag),
+                    .Max(tree => (long?)LagOf(tree)),
                 hasRevisions ? Math.Round(Math.Max(0, now.Revision - before.Revision) / seconds, 2) : null,
                 Rows: null, TaskDelay: null, Changes: null, FeedDelay: null),
             [
@@ -68,6 +68,13 @@ internal sealed class Series
         return chosen is [] ? (null, null)
             : (Math.Round(chosen.Sum(flow => flow.PerSecond), 2), chosen.Max(flow => flow.Delay));
     }
+
+    // The store's revision also grows by writes to other keys, of which a watch hears only now and then. That is no
+    // lag: a reactor is behind if it has a trouble, or if it waits long for its own commit.
+    private static long LagOf(TreeStatus tree) =>
+        tree is { Troubles.IsEmpty: false } or { Waits: WaitReason.Barrier, WaitsSince.TotalSeconds: >= 1 }
+            ? tree.Lag
+            : 0;
 
     private static IEnumerable<NodeStatus> Answering(Look look) =>
         look.Members.Value.Where(member => member.Silence is null).Select(member => member.Status).OfType<NodeStatus>();

@@ -14,7 +14,7 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     public string Worker { get; init; } = "";
 
     /// <summary>Whether it gets on, and if not, whether it will by itself.</summary>
-    public SubtaskHealth Health { get; init; } = SubtaskHealth.Waiting;
+    public HealthState Health { get; init; } = HealthState.Waiting;
 
     /// <summary>Since when it fails, or waits for a lock; null if it does neither, or that is not known.</summary>
     public DateTimeOffset? Since { get; init; }
@@ -87,11 +87,11 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     /// <summary>What is wrong and what to do about it, as status and page say it; null if nothing is.</summary>
     public string? Alert => Health switch
     {
-        SubtaskHealth.Failed when IsStarved =>
+        HealthState.Failed when IsStarved =>
             $"On {Config.Source}: its relay does not run. Type `ao dm relay resume {Config.Source}`.",
-        SubtaskHealth.Failed => $"On {Config.Source}: {Reason}",
-        SubtaskHealth.Retrying => $"On {Config.Source}, retrying: {Reason}",
-        SubtaskHealth.NoWorker => $"On {Config.Source}: there is no worker ({Reason}). Start one with `ao node`.",
+        HealthState.Failed => $"On {Config.Source}: {Reason}",
+        HealthState.Retrying => $"On {Config.Source}, retrying: {Reason}",
+        HealthState.NoWorker => $"On {Config.Source}: there is no worker ({Reason}). Start one with `ao node`.",
         _ => null,
     };
 
@@ -183,21 +183,21 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
             return subtask.WithoutWorker(last, isDisabled: source is { Config.Enable: false });
         }
 
-        return subtask is { IsStarved: true } ? subtask with { Health = SubtaskHealth.Failed } : subtask;
+        return subtask is { IsStarved: true } ? subtask with { Health = HealthState.Failed } : subtask;
     }
 
     private SubtaskView WithoutWorker(ProgressRecord? last, bool isDisabled)
     {
         if (last is { IsFinished: true })
         {
-            return this with { Stage = Stage.Finished, Health = SubtaskHealth.Finished, Reason = "" };
+            return this with { Stage = Stage.Finished, Health = HealthState.Finished, Reason = "" };
         }
 
         // Not its last stage: a script that looks for "running" must not find it.
         return this with
         {
             Stage = last is null && Worker is "" ? Stage.New : Stage.Paused,
-            Health = isDisabled || Wanted is not Stage.Running ? SubtaskHealth.Paused : SubtaskHealth.NoWorker,
+            Health = isDisabled || Wanted is not Stage.Running ? HealthState.Paused : HealthState.NoWorker,
             Reason = Worker is "" ? Reason : $"{Worker} is offline",
         };
     }

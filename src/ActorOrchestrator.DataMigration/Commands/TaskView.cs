@@ -13,10 +13,10 @@ internal sealed record TaskView(string Name, TaskRecord Record, string Summary)
     public bool HasError => Subtasks.Any(subtask => HasFailed(subtask) || subtask.IsStarved);
 
     /// <summary>That of its worst subtask.</summary>
-    public SubtaskHealth Health => Subtasks.IsEmpty ? SubtaskHealth.Waiting : Subtasks.Min(subtask => subtask.Health);
+    public HealthState Health => Subtasks.IsEmpty ? HealthState.Waiting : Subtasks.Min(subtask => subtask.Health);
 
     /// <summary>Whether it does not move data although it should: the exit code of a look at it.</summary>
-    public bool IsUnhealthy => Health is SubtaskHealth.Failed or SubtaskHealth.NoWorker or SubtaskHealth.Retrying;
+    public bool IsUnhealthy => Health is HealthState.Failed or HealthState.NoWorker or HealthState.Retrying;
 
     /// <summary>Whether it runs, and has no error.</summary>
     public bool IsRunning => !HasError && !IsUnhealthy && StageOf(Subtasks) is Stage.Running;
@@ -43,7 +43,7 @@ internal sealed record TaskView(string Name, TaskRecord Record, string Summary)
         _ when subtasks.Any(HasFailed) => "Error – some error occurred in subtask",
         _ when subtasks.FirstOrDefault(subtask => subtask.IsStarved) is { HeldRelay: { } relay } =>
             $"Error – relay status is {relay}",
-        _ when subtasks.Any(subtask => subtask.Health is SubtaskHealth.NoWorker) => "No worker",
+        _ when subtasks.Any(subtask => subtask.Health is HealthState.NoWorker) => "No worker",
         _ => $"{StageOf(subtasks)}",
     };
 

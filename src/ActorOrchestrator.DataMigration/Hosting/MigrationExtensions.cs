@@ -56,7 +56,7 @@ public static class MigrationExtensions
             new WorkerFolder(worker.Folder).Upgrade();
             ConnectorSet connectors = StoredSecrets.Decrypting(worker.Connectors, options?.SecretKey);
             var runners = new RunnerFactory(new Downstreams(time), new FolderFiles(), connectors);
-            var maker = new RunnerMaker(runners, new FolderFiles(), worker.Folder, time);
+            var maker = new RunnerMaker(runners, new FolderFiles(), worker.Folder, time) { OnDdl = desk.LogDdl };
             if (services?.GetService<ILoggerFactory>() is { } logs)
             {
                 desk.LogTo(logs.CreateLogger<WorkerReactor>());

@@ -46,7 +46,11 @@ internal static class MigrationReactors
         orchestrator.Root ??= keys.Root; // Else it would stand beside the others, below what it watches.
         orchestrator.AddReactor(
             WorkerReactor.Name, keys.Work, () => new WorkerReactor(keys, setting, desk), ReactorScope.Member,
-            Configure);
+            reactor =>
+            {
+                Configure(reactor);
+                reactor.ReportTrouble(() => desk.Refusal);
+            });
         orchestrator.AddReactor(
             ReportReactor.Name, keys.ReportsOf(setting.Name), () => new ReportReactor(keys, setting.Name),
             ReactorScope.Member, Configure);

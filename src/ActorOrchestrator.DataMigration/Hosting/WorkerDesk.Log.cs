@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers.Reporting;
 using Microsoft.Extensions.Logging;
@@ -8,23 +9,32 @@ namespace ActorOrchestrator.DataMigration.Hosting;
 /// <content>Log events 4200 to 4299.</content>
 internal sealed partial class WorkerDesk
 {
+    private const int MaxLoggedSql = 1_000;
+
     private ILogger _log = NullLogger.Instance;
 
     /// <summary>Where to log, once there is a container.</summary>
     public void LogTo(ILogger log) => _log = log;
+
+    /// <summary>Called by runners, on their threads.</summary>
+    public void LogDdl(SubtaskConfig subtask, DdlChange ddl)
+    {
+        string sql = ddl.Sql.Length > MaxLoggedSql ? $"{ddl.Sql[..MaxLoggedSql]}…" : ddl.Sql;
+        DdlDone(subtask.Task, subtask.Source, ddl.IsSkipped ? "skipped" : "applied", ddl.Position, sql);
+    }
 
     private void Log(SubtaskChange change)
     {
         (string task, string source) = (change.Id.IsRelay ? "(relay)" : change.Id.Task, change.Id.Source);
         switch (change.Health)
         {
-            case SubtaskHealth.Failed:
+            case HealthState.Failed:
                 Failed(change.Code, task, source, change.Position, change.Reason);
                 break;
-            case SubtaskHealth.Retrying:
+            case HealthState.Retrying:
                 Retrying(change.Code, task, source, change.Reason);
                 break;
-            case SubtaskHealth.Waiting:
+            case HealthState.Waiting:
                 Waiting(task, source, change.Reason);
                 break;
             case null:
@@ -44,7 +54,7 @@ internal sealed partial class WorkerDesk
     [LoggerMessage(
         4202, LogLevel.Information, "Task {Task} on {Source} is {State}: unit {Unit}, position {Position}.",
         EventName = "SubtaskChanged")]
-    private partial void Changed(string task, string source, SubtaskHealth state, string unit, string position);
+    private partial void Changed(string task, string source, HealthState state, string unit, string position);
 
     [LoggerMessage(4203, LogLevel.Information, "Task {Task} on {Source} waits: {Reason}", EventName = "SubtaskWaiting")]
     private partial void Waiting(string task, string source, string reason);
@@ -60,4 +70,9 @@ internal sealed partial class WorkerDesk
 
     [LoggerMessage(4206, LogLevel.Information, "Task {Task} on {Source} has ended here.", EventName = "SubtaskGone")]
     private partial void Gone(string task, string source);
+
+    [LoggerMessage(
+        4207, LogLevel.Information, "Task {Task} on {Source} has {Outcome} the DDL at {Position}: {Sql}",
+        EventName = "SubtaskDdl")]
+    private partial void DdlDone(string task, string source, string outcome, LogPosition position, string sql);
 }

@@ -11,6 +11,10 @@ internal sealed partial class WorkerDesk : IWorkerDesk
     private readonly SubtaskChanges _changes = new();
     private CrewOrders? _last;
     private IActorRef? _actor;
+    private volatile Trouble? _refusal;
+
+    /// <inheritdoc/>
+    public Trouble? Refusal => _refusal;
 
     /// <inheritdoc/>
     public void Take(CrewOrders orders)
@@ -33,7 +37,14 @@ internal sealed partial class WorkerDesk : IWorkerDesk
     }
 
     /// <inheritdoc/>
-    public void NoteRefusal(string code, string reason) => Refused(code, reason);
+    public void NoteRefusal(string code, string reason)
+    {
+        _refusal = new Trouble(code, $"the leader refuses this worker: {reason}", IsFatal: true, TimeSpan.Zero);
+        Refused(code, reason);
+    }
+
+    /// <inheritdoc/>
+    public void NoteAcceptance() => _refusal = null;
 
     /// <summary>Sends all orders to this actor from now on, beginning with the last ones.</summary>
     public void Attach(IActorRef actor)

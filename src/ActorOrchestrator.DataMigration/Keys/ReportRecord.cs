@@ -61,12 +61,12 @@ internal sealed record ReportRecord(string Worker, long Epoch, Stage Stage, stri
     public ImmutableArray<string> Parked { get => field.IsDefault ? [] : field; init; }
 
     /// <summary>The one rule by which status, page, metrics and log judge a report.</summary>
-    public SubtaskHealth Health() => this switch
+    public HealthState Health() => this switch
     {
-        { Code: not "" } => RetriesAt == 0 ? SubtaskHealth.Failed : SubtaskHealth.Retrying,
-        { Stage: Stage.Paused } => SubtaskHealth.Paused,
-        { Stage: Stage.Finished } => SubtaskHealth.Finished,
-        { Stage: Stage.Running, Error: "", WaitsFor: "", Parked: [] } => SubtaskHealth.Normal,
-        _ => SubtaskHealth.Waiting,
+        { Code: not "" } => RetriesAt == 0 ? HealthState.Failed : HealthState.Retrying,
+        { Stage: Stage.Paused } => HealthState.Paused,
+        { Stage: Stage.Finished } => HealthState.Finished,
+        { Stage: Stage.Running, Error: "", WaitsFor: "", Parked: [] } => HealthState.Normal,
+        _ => HealthState.Waiting,
     };
 }

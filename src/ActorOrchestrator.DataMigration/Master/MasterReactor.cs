@@ -24,6 +24,7 @@ internal sealed class MasterReactor : IReactor, IDisposable
     private readonly CommandDesk _desk;
     private readonly MasterPatience _patience;
     private readonly ProgressKeeper _progress;
+    private readonly FailureJournal _failures;
     private long _firstRevision;
     private TimeSpan _began;
     private int _started;
@@ -40,6 +41,7 @@ internal sealed class MasterReactor : IReactor, IDisposable
         _desk = new CommandDesk(keys);
         _patience = new MasterPatience(options.StartTimeout);
         _progress = new ProgressKeeper(keys);
+        _failures = new FailureJournal(keys);
     }
 
     /// <inheritdoc/>
@@ -60,7 +62,7 @@ internal sealed class MasterReactor : IReactor, IDisposable
 
         _started = Math.Min(_started + 1, _slots.Length);
         ImmutableArray<ComponentSlot> running = _slots[.._started];
-        ImmutableArray<MasterTick> ticks = [.. running.Select(slot => TickOf(slot, snapshot, context))];
+        ImmutableArray<MasterTick> ticks = [.. running.Select(slot => TickOf(slot.Name, snapshot, context))];
         var groups = ImmutableArray.CreateBuilder<PatchGroup>();
         ImmutableHashSet<string> touched = [];
         if (_started == _slots.Length)
@@ -80,6 +82,7 @@ internal sealed class MasterReactor : IReactor, IDisposable
         (ImmutableArray<PatchGroup> progress, TimeSpan? nextSweep) = _progress.Keep(snapshot, context.Elapsed);
         groups.AddRange(progress);
         again = Sooner(again, nextSweep);
+        groups.AddRange(_failures.Note(TickOf(FailureJournal.Name, snapshot, context)));
         groups.AddRange(Housekeeping.Trim(_keys, snapshot, context));
         ImmutableArray<Effect> effects = _watch.Observe(snapshot, _slots, isReady: !isStarting);
         return new TickResult.Continue(groups.DrainToImmutable()) { RequeueAfter = again, Effects = effects };
@@ -91,10 +94,10 @@ internal sealed class MasterReactor : IReactor, IDisposable
     private static TimeSpan? Sooner(TimeSpan? one, TimeSpan? other) =>
         one is null ? other : other is null || one < other ? one : other;
 
-    private MasterTick TickOf(ComponentSlot slot, Snapshot snapshot, TickContext context)
+    private MasterTick TickOf(string component, Snapshot snapshot, TickContext context)
     {
-        string prefix = $"{slot.Name}/";
-        return new MasterTick(slot.Name, _keys, snapshot, _options)
+        string prefix = $"{component}/";
+        return new MasterTick(component, _keys, snapshot, _options)
         {
             Now = context.Now,
             Term = context.Fence?.CreateRevision ?? 0,

@@ -40,4 +40,7 @@ internal sealed partial class MasterWatch
     [LoggerMessage(
         4304, LogLevel.Information, "Component {Component} has recovered.", EventName = "ComponentRecovered")]
     private partial void Recovered(string component);
+
+    [LoggerMessage(4305, LogLevel.Information, "{Subject}: {Cause}", EventName = "MasterDecided")]
+    private partial void Decided(string subject, string cause);
 }

@@ -43,6 +43,7 @@ internal sealed partial class MasterWatch : IDisposable
             }
         }
 
+        news.AddRange(NewDecisions(snapshot).Select(entry => new Effect(() => Decided(entry.Subject, entry.Cause))));
         return news.DrainToImmutable();
     }
 
@@ -55,6 +56,19 @@ internal sealed partial class MasterWatch : IDisposable
 
     private static Measurement<long> Count(long count, params ReadOnlySpan<(string Name, string Value)> tags) =>
         new(count, [.. tags.ToArray().Select(tag => KeyValuePair.Create(tag.Name, (object?)tag.Value))]);
+
+    // Workers log their own failures.
+    private IEnumerable<JournalRecord> NewDecisions(Snapshot snapshot)
+    {
+        foreach (KeyChange change in snapshot.Changes)
+        {
+            if (!change.IsInitial && _keys.Journal.TryParse(change.Key, out string? id)
+                && snapshot.ValueOf(_keys.Journal, id) is { Component: not FailureJournal.Name } entry)
+            {
+                yield return entry;
+            }
+        }
+    }
 
     private IEnumerable<Measurement<long>> Sources()
     {

@@ -24,6 +24,7 @@ internal sealed class Enrolment(DmKeys keys, WorkerSetting setting, string incar
         if (work.Snapshot.Get(keys.Alive, setting.Name) is not Lookup<AliveRecord>.Found found
             || !work.IsOurs(found.Value))
         {
+            work.Effects.Add(new Effect(desk.NoteAcceptance));
             var alive = new AliveRecord(setting.Name, work.Now.ToUnixTimeMilliseconds(), incarnation);
             work.Write(PatchGroup.Named("alive").Mutate(
                 keys.Alive, setting.Name, _ => Patch.Set(alive, LeaseBinding.Session)));

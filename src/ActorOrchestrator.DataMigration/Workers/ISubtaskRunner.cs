@@ -58,6 +58,9 @@ internal sealed record RunnerSetting(SubtaskConfig Config, long Epoch, string Fo
 
     /// <summary>Schemas that an operator has set. They count from the next event on, each of them once.</summary>
     public ImmutableArray<ForcedSchema> Forced { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>Is told of each DDL that the target has committed.</summary>
+    public Action<SubtaskConfig, DdlChange>? OnDdl { get; init; }
 }
 
 /// <summary>What an operator says that an upstream table looks like.</summary>

@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
 using ActorOrchestrator.DataMigration.Workers.Relaying;
@@ -14,6 +15,9 @@ internal sealed class RunnerMaker(
 {
     private readonly WorkerFolder _folder = new(folder);
 
+    /// <inheritdoc cref="RunnerSetting.OnDdl"/>
+    public Action<SubtaskConfig, DdlChange>? OnDdl { get; init; }
+
     public ISubtaskRunner Make(SubtaskOrder order)
     {
         string source = order.Config.Source;
@@ -29,6 +33,7 @@ internal sealed class RunnerMaker(
         {
             LogCopy = order.Relay is RelayUse.Read ? copy : "",
             Forced = order.Forced,
+            OnDdl = OnDdl,
         };
         return factory.Create(
             order.Statements is { } statements ? setting with { Replaced = statements.Replaced } : setting);

@@ -125,4 +125,12 @@ internal interface IWorkerDesk
 
     /// <summary>Tells people that the leader does not take the worker; it is tried again.</summary>
     void NoteRefusal(string code, string reason);
+
+    /// <summary>The leader knows this worker as it is.</summary>
+    void NoteAcceptance()
+    {
+    }
+
+    /// <summary>Why the leader refuses this worker; null if it does not.</summary>
+    Trouble? Refusal => null;
 }

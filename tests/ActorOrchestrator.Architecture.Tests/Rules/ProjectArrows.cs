@@ -24,7 +24,10 @@ internal static class ProjectArrows
         ["ActorOrchestrator.DataMigration"] = ["ActorOrchestrator", "ActorOrchestrator.MySql"],
         ["ActorOrchestrator.DataMigration.MySql"] = ["ActorOrchestrator.DataMigration", "ActorOrchestrator.MySql"],
         ["ActorOrchestrator.Dashboard"] =
-            ["ActorOrchestrator", "ActorOrchestrator.ChangeCapture", "ActorOrchestrator.DataMigration"],
+        [
+            "ActorOrchestrator", "ActorOrchestrator.ChangeCapture", "ActorOrchestrator.DataMigration",
+            "ActorOrchestrator.DataMigration.MySql",
+        ],
         ["ActorOrchestrator.Cli"] =
         [
             "ActorOrchestrator", "ActorOrchestrator.ChangeCapture", "ActorOrchestrator.Dashboard",

@@ -29,6 +29,17 @@ public sealed class FeedApplyTests : IDisposable
         Assert.Contains("Repeat the command for f2 and the rest.", result.Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Waiting_for_a_feed_that_nobody_runs_ends_with_the_reason()
+    {
+        var ao = new AoOnModel { Folder = _folder.FullName, Width = 200 };
+
+        AoOnModel.Result result = ao.Run(["feed", "apply", .. Files(1), "--wait", "-o", "plain"]);
+
+        Assert.Equal((ExitCodes.StillGoing, "f1\tcreated\n"), (result.Exit, result.Out));
+        Assert.Contains("f1 (pending): No capture is running.", result.Error, StringComparison.Ordinal);
+    }
+
     public void Dispose() => _folder.Delete(recursive: true);
 
     private IEnumerable<string> Files(int count, string prefix = "/shop/")

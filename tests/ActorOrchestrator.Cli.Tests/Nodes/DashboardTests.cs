@@ -13,6 +13,8 @@ namespace ActorOrchestrator.Cli.Tests.Nodes;
 /// </summary>
 public sealed class DashboardTests : IAsyncLifetime
 {
+    private const string Feed = "name: f\nsource: { type: etcd, prefix: /a/ }\nsink: { type: file, folder: ";
+
     private static readonly EtcdClientOptions Client = new() { Endpoints = { EtcdEndpoint.Parse("http://here:2379") } };
 
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
@@ -113,6 +115,96 @@ public sealed class DashboardTests : IAsyncLifetime
 
         Assert.Equal(200, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/tasks"));
         Assert.Equal(200, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/changefeeds"));
+    }
+
+    [Theory]
+    [InlineData("POST sources", "source-id: s\nfrom: { directory: /logs }", "200 Source s is added")]
+    [InlineData("POST sources?dryRun=true", "source-id: s\nfrom: { directory: /logs }", "200 preview")]
+    [InlineData("POST sources", "source-id: s\nfrom: { directory: logs }", "400 is relative")]
+    [InlineData("PUT sources/t", "source-id: s\nfrom: { directory: /logs }", "400 The path names t")]
+    [InlineData("POST sources", "source-id: s\nfrom: { host: h, user: u, password-env: PATH }", "400 no variables")]
+    [InlineData(
+        "POST sources", "source-id: s\nfrom: { host: h, user: u, password-file: /etc/hostname }", "400 no files")]
+    [InlineData("POST tasks", "name: t\ntask-mode: everything", "400 task-mode")]
+    [InlineData("POST changefeeds?check=false", Feed + "/out }", "200 Feed f is created")]
+    [InlineData("POST changefeeds?check=false", Feed + "out }", "400 It is relative")]
+    [InlineData("PUT changefeeds/f?check=false", Feed + "/out }", "404 no changefeed f")]
+    public async Task Files_are_taken_through_the_API_unless_they_lean_on_this_process(
+        string request, string file, string answer)
+    {
+        await using NodeHost node = await StartMigrationAsync(allowsCommands: true);
+
+        string found = await SendAsync(node, request, file);
+
+        Assert.StartsWith(answer[..4], found, StringComparison.Ordinal);
+        Assert.Contains(answer[4..], found, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Files_need_the_right_to_command()
+    {
+        await using NodeHost node = await StartMigrationAsync(allowsCommands: false);
+
+        Assert.StartsWith(
+            "403", await SendAsync(node, "POST changefeeds?dryRun=true", Feed + "/out }"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_list_is_searched_and_cut_by_the_server()
+    {
+        await using NodeHost node = await StartMigrationAsync(allowsCommands: true);
+        foreach (string id in (string[])["a1", "b1", "b2", "b3"])
+        {
+            await SendAsync(node, "POST sources", $"source-id: {id}\nfrom: {{ directory: /logs/{id} }}");
+        }
+
+        using HttpResponseMessage page =
+            await _http.GetAsync($"{node.Address}/api/v1/sources?search=1&offset=1&limit=1");
+
+        Assert.Equal("2", Assert.Single(page.Headers.GetValues("X-Total-Count")));
+        Assert.Equal(
+            "b1", $"{Assert.Single(JsonNode.Parse(await page.Content.ReadAsStringAsync())!.AsArray())!["source"]}");
+        Assert.Equal(400, await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/sources?limit=0"));
+    }
+
+    [Fact]
+    public async Task A_worker_that_the_leader_refuses_is_alive_but_not_ready_until_it_is_accepted()
+    {
+        const string Alive = "/dm/default/work/worker/alive/w";
+        DirectoryInfo data = Directory.CreateTempSubdirectory("ao-refused-");
+        await using var etcd = new EtcdClient(Client, _etcd.OpenTransport());
+        await using NodeHost leader = await StartMigrationAsync(allowsCommands: false);
+        await etcd.Kv.PutAsync("/dm/default/work/worker/register/w", """{"name":"w","address":"elsewhere"}""");
+        await etcd.Kv.PutAsync(Alive, """{"name":"w","join-time":1,"incarnation":"x"}""");
+        await using (NodeHost worker = await NodeHost.StartAsync(
+            new NodeSetting { Name = "w", IsMaster = false, Data = data.FullName },
+            _ => new EtcdClient(Client, _etcd.OpenTransport()), Client.Time, default))
+        {
+            string said = "";
+            await RealTime.UntilAsync(
+                async () => (said = await SendAsync(worker, "GET ../../readyz?verbose", "")).Contains("AO-SCH-4003"),
+                () => said);
+            Assert.StartsWith("503", said, StringComparison.Ordinal);
+            Assert.Equal(200, await StatusAsync(HttpMethod.Get, $"{worker.Address}/livez"));
+
+            await etcd.Kv.DeleteAsync(Alive);
+            await RealTime.UntilAsync(async () => await StatusAsync(HttpMethod.Get, $"{worker.Address}/readyz") is 200);
+        }
+
+        data.Delete(recursive: true);
+    }
+
+    private Task<NodeHost> StartMigrationAsync(bool allowsCommands) => NodeHost.StartAsync(
+        new NodeSetting { Name = "n", HasDashboard = true, AllowsCommands = allowsCommands, IsWorker = false },
+        _ => new EtcdClient(Client, _etcd.OpenTransport()), Client.Time, default);
+
+    private async Task<string> SendAsync(NodeHost node, string request, string body)
+    {
+        using var message = new HttpRequestMessage(
+            new HttpMethod(request.Split(' ')[0]), $"{node.Address}/api/v1/{request.Split(' ')[1]}");
+        message.Content = new StringContent(body);
+        using HttpResponseMessage response = await _http.SendAsync(message);
+        return $"{(int)response.StatusCode} {await response.Content.ReadAsStringAsync()}";
     }
 
     /// <summary>The first member, at the first look of the dashboard at which it answers.</summary>

@@ -34,7 +34,8 @@ internal sealed class NodeApiHost : IAsyncDisposable
     public OwnMember Own => _app.Services.GetRequiredService<OwnMember>();
 
     public static async Task<NodeApiHost> StartAsync(
-        Func<object, object> answer, Action<IHealthChecksBuilder>? checks = null, Callers? callers = null)
+        Func<object, object> answer, Action<IHealthChecksBuilder>? checks = null, Callers? callers = null,
+        string path = "")
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
@@ -49,7 +50,7 @@ internal sealed class NodeApiHost : IAsyncDisposable
         checks?.Invoke(health);
         WebApplication app = builder.Build();
         app.Urls.Add("http://127.0.0.1:0");
-        NodeApi.Map(app);
+        NodeApi.Map(app.MapGroup(path));
         HealthRoutes.Map(app);
         await app.StartAsync();
         return new NodeApiHost(app);

@@ -81,7 +81,8 @@ public sealed class ClusterTests : IAsyncLifetime
 
         await a.UntilAsync(
             "cluster", all => all["members"].Rows("silence"),
-            "-, it publishes no HTTP address, The member a answers at the address of c, "
+            "-, it publishes no API address; an application needs the dashboard and OrchestratorOptions.Address, "
+            + "The member a answers at the address of c, "
             + $"{d.Address}/other/ao/api/v1/status answers with status 404");
         Assert.Equal("c, d", (await a.GetAsync("cluster"))["concerns"].Rows("subject"));
     }

@@ -36,7 +36,7 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
             [.. document["paths"]!.AsObject().Where(path => path.Value!["get"] is not null)
                 .Select(path => (path.Key, path.Value!["get"]!))];
 
-        Assert.Equal(27, reads.Length);
+        Assert.Equal(30, reads.Length);
         foreach ((string path, JsonNode get) in reads)
         {
             string filled =
@@ -60,7 +60,8 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
         Assert.All(
             operations.Where(one => one.Key is not "get"), one => one.Value!["parameters"].Where("name", "dryRun"));
         Assert.Equal(
-            "member path true, order path true, reactor query false, what query false, dryRun query false",
+            "member path true, order path true, reactor query false, what query false, root query false, "
+            + "dryRun query false",
             document["paths"]!["/api/v1/cluster/members/{member}/{order}"]!["post"]!["parameters"].Rows(
                 "name", "in", "required"));
     }

@@ -27,7 +27,7 @@ public sealed partial class ContentTests
         };
         await using Tab tab = await browser.OpenAsync(cluster.App, "api");
         ILocator routes = tab.Page.Locator("details.route");
-        await Assertions.Expect(routes).ToHaveCountAsync(49);
+        await Assertions.Expect(routes).ToHaveCountAsync(58);
 
         List<string> refused = [];
         foreach (ILocator route in await routes.AllAsync())
@@ -46,8 +46,14 @@ public sealed partial class ContentTests
                 : [string.Join(' ', answer.Split("/api/v1/")[1].Split('\n').Take(2))]);
         }
 
-        // There is no operation to cancel.
-        Assert.Equal(["operations/none/cancel?dryRun=true 409"], refused);
+        // There is no operation to cancel, and an empty body is no file.
+        Assert.Equal(
+            [
+                "changefeeds/audit?dryRun=true 400", "changefeeds?dryRun=true 400",
+                "operations/none/cancel?dryRun=true 409", "sources/east?dryRun=true 400", "sources?dryRun=true 400",
+                "tasks/orders?dryRun=true 400", "tasks?dryRun=true 400",
+            ],
+            refused.Order(StringComparer.Ordinal));
         Assert.Equal("n1, n2", (await cluster.App.GetAsync("cluster/tenures")).Rows("member"));
     }
 }

@@ -17,11 +17,11 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
         await using Tab tab = await browser.OpenAsync(cluster.App, "");
 
         await Expect(tab.Page.Locator(".tile"))
-            .ToContainTextAsync(["Leadern2for", "Members32 tasks · 2 feeds", "2 warnings"]);
-        await Expect(tab.Rows("Members")).ToContainTextAsync(["n1place 2 in line", "n2leads", "n3next in line"]);
+            .ToContainTextAsync(["2 warnings", "Members32 tasks · 2 feeds", "Leadern2for"]);
+        await Expect(tab.Rows("Members")).ToContainTextAsync(["n1 place 2 in line", "n2 leads", "n3 next in line"]);
         await Expect(tab.Rows("Members").Nth(1)).ToContainTextAsync("dm-master Nothing has changed.");
-        await Expect(tab.Rows("Tasks")).ToContainTextAsync(["customerswaiting100 %30", "orderswaiting"]);
-        await Expect(tab.Rows("Changefeeds")).ToContainTextAsync(["auditnormal", "searchpending"]);
+        await Expect(tab.Rows("Tasks")).ToContainTextAsync(["customerswaiting100 %", "orderswaiting"]);
+        await Expect(tab.Rows("Changefeeds")).ToContainTextAsync(["searchpending", "auditnormal"]);
         await Expect(tab.Rows("Events")).ToHaveCountAsync(8);
         await Expect(tab.Page.Locator(".chart .line").First).Not.ToHaveAttributeAsync("d", "");
         await tab.Button("AO-CAP-8303").First.ClickAsync();

@@ -87,5 +87,7 @@ public abstract class WorkerPlay
         public void Tell(CrewReports reports) => (Last, Reports) = (reports, reports.Subtasks);
 
         public void NoteRefusal(string code, string reason) => Refusal = code;
+
+        public void NoteAcceptance() => Refusal = "";
     }
 }

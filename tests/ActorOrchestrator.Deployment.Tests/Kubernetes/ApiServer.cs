@@ -58,6 +58,14 @@ internal sealed class ApiServer : IAsyncDisposable
         return answer.StatusCode is HttpStatusCode.Created or HttpStatusCode.Conflict;
     }
 
+    /// <summary>Has it validate a manifest, unknown fields too, without storing it.</summary>
+    public async Task ValidateAsync(string route, string yaml)
+    {
+        using var body = new StringContent(yaml, null, "application/yaml");
+        using HttpResponseMessage answer = await _http.PostAsync($"{route}?dryRun=All&fieldValidation=Strict", body);
+        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+    }
+
     /// <summary>All names, in pages of one revision, and that revision.</summary>
     public async Task<(List<string> Names, string Version)> ListAsync()
     {

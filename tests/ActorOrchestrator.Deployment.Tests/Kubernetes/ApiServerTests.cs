@@ -9,6 +9,25 @@ public sealed class ApiServerTests
     private const string Last = "z-last";
 
     [Fact]
+    public async Task The_manifests_of_docs_operate_are_valid()
+    {
+        await using ServerCluster etcd = await ServerCluster.StartAsync(ServerProcessOptions.ThreeEmbedded);
+        await using var kube = new ApiServer(etcd.Address);
+        await kube.ReadyAsync();
+        string[] manifests = Checkout.Read("docs/operate/kubernetes.yaml").Split("\n---\n");
+
+        Assert.Equal(7, manifests.Length);
+        foreach (string manifest in manifests)
+        {
+            string[] head = [.. manifest.Split('\n').Where(line => line is not ['#', ..]).Take(2)];
+            (string version, string kind) = (head[0].Split(' ')[1], head[1].Split(' ')[1].ToLowerInvariant());
+            string plural = kind is "networkpolicy" ? "networkpolicies" : $"{kind}s";
+            await kube.ValidateAsync(
+                $"/{(version is "v1" ? "api" : "apis")}/{version}/namespaces/default/{plural}", manifest);
+        }
+    }
+
+    [Fact]
     public async Task Every_object_is_listed_and_watched_once_although_the_leader_is_killed()
     {
         await using ServerCluster etcd = await ServerCluster.StartAsync(ServerProcessOptions.ThreeEmbedded with

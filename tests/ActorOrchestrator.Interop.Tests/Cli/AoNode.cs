@@ -9,7 +9,7 @@ internal sealed class AoNode : IAsyncDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    private readonly NodeClient _client = new(RealTime.Patience);
+    private readonly NodeClient _client = new(RealTime.Patience, new EtcdClientOptions().Time);
 
     private AoNode(string name, ToolProcess process, MemberInfo member) =>
         (Name, Process, Member) = (name, process, member);
@@ -44,7 +44,7 @@ internal sealed class AoNode : IAsyncDisposable
             Ao, ["node", "--name", name, "--endpoints", $"{etcd}", "--output", "plain", .. options],
             environment);
         string line = await process.LineAsync(
-            one => one.StartsWith($"{name}\thttp://", StringComparison.Ordinal), $"{name} had its address");
+            one => one.StartsWith($"{name}\thttp", StringComparison.Ordinal), $"{name} had its address");
         return new AoNode(name, process, new MemberInfo(name, line.Split('\t')[1], "", "", default));
     }
 

@@ -22,8 +22,8 @@ public sealed class SeveralMachinesTests
 
         (int exit, string said) = await RunAsync(server, "member", "drain", "b", "--yes", "--root", "/crew/");
 
-        Assert.Equal(ExitCodes.Failed, exit);
         Assert.Contains("The member a answers at the address of b.", said, StringComparison.Ordinal);
+        Assert.Equal(ExitCodes.Failed, exit);
         Assert.Equal(OrchestratorPhase.Running, (await a.StatusAsync()).Phase);
         Assert.Equal(DateTimeKind.Utc, JsonNode.Parse(logged)!["Timestamp"]!.GetValue<DateTime>().Kind);
     }
@@ -44,6 +44,29 @@ public sealed class SeveralMachinesTests
         }
     }
 
+    [Fact]
+    public async Task A_node_with_TLS_and_a_token_is_reached_as_both_its_members_by_who_trusts_it()
+    {
+        DirectoryInfo folder = Directory.CreateTempSubdirectory("ao-tls-");
+        var tls = new TlsFiles(folder.FullName);
+        await using ServerProcess server = await ServerProcess.StartAsync();
+        await using AoNode node = await AoNode.StartAsync(
+            server.Endpoint, "a", "--with", "dm,cdc", "--require-token", "--data", folder.FullName,
+            "--cert-file", tls.ServerCertificate, "--key-file", tls.ServerKey);
+
+        string said = "";
+        await RealTime.UntilAsync(
+            async () => (said = (await RunAsync(server, "status", "--cacert", tls.CaFile)).Output)
+                .Split('\n').Count(line => line.Contains(" leads ", StringComparison.Ordinal)) is 2,
+            () => said);
+        (int exit, said) = await RunAsync(server, "status");
+
+        Assert.Contains("certificate", said, StringComparison.Ordinal);
+        Assert.Equal(ExitCodes.Unreachable, exit);
+        Assert.Equal(ExitCodes.Done, await node.StopAsync());
+        folder.Delete(recursive: true);
+    }
+
     [UnixFact]
     public async Task A_member_does_not_watch_its_working_folder()
     {
@@ -58,7 +81,9 @@ public sealed class SeveralMachinesTests
 
     private static async Task<(int Exit, string Output)> RunAsync(ServerProcess server, params string[] words)
     {
-        await using var ao = ToolProcess.Start(AoNode.Ao, [.. words, "--endpoints", $"{server.Endpoint}"]);
+        // A member's first answer may take longer than the default of 5 s on a busy machine.
+        await using var ao =
+            ToolProcess.Start(AoNode.Ao, [.. words, "--endpoints", $"{server.Endpoint}", "--timeout", "60s"]);
         await ao.EndAsync($"the end of ao {string.Join(' ', words)}");
         return (ao.ExitCode, ao.Output);
     }

@@ -28,6 +28,7 @@ internal sealed class LogWindow
     private readonly List<QualifiedName> _snapshots = [];
     private List<Change> _changes = [];
     private ImmutableArray<Finding> _notes = [];
+    private ImmutableArray<string> _ddls = [];
     private ChangeOrigin? _origin;
     private GtidSet? _formerUntil;
     private TableStep.Created? _created;
@@ -150,8 +151,8 @@ internal sealed class LogWindow
 
     private Piece Cut(Cursor? after)
     {
-        var piece = new Piece(_changes, after, _origin!.Time) { Notes = _notes };
-        (_changes, _notes, _bytes) = ([], [], 0);
+        var piece = new Piece(_changes, after, _origin!.Time) { Notes = _notes, Ddls = _ddls };
+        (_changes, _notes, _ddls, _bytes) = ([], [], [], 0);
         return piece;
     }
 
@@ -226,9 +227,13 @@ internal sealed class LogWindow
             && !steps.OfType<TableStep.Renamed>().Any(rename => _spec.Filter.Passes(rename.To))
             && !steps.Any(step => _spec.Filter.Passes(step.Table));
         Chunk = head.MovesNothing || isOutside || Chunk?.Table.Table is null ? Chunk : null;
-        if (_spec.SendsDdl && head.Kind is not null && own is [var first, ..])
+        if (head.Kind is not null && own is [var first, ..])
         {
-            Add(ChangeKind.Ddl, new ChangeTable(first.Schema, first.Table, [], []), null, null, query.Sql);
+            _ddls = _ddls.Add($"{head.Kind} of {first.Schema}.{first.Table}");
+            if (_spec.SendsDdl)
+            {
+                Add(ChangeKind.Ddl, new ChangeTable(first.Schema, first.Table, [], []), null, null, query.Sql);
+            }
         }
 
         var moved = new MovedRows(_spec, steps);

@@ -12,7 +12,8 @@ internal sealed class DashboardVerb : Verb
         "--listen", "The address to listen on; 127.0.0.1:7070, or a free port, by default.", "ADDRESS:PORT");
 
     private readonly Option<bool> _commands = AllowCommands();
-    private readonly Option<bool> _token = RequireToken();
+    private readonly WebOptions _web = new();
+    private readonly SecretKeyOption _secretKey = new();
 
     private readonly Option<string[]> _keys = new("--keys")
     {
@@ -26,15 +27,11 @@ internal sealed class DashboardVerb : Verb
     public DashboardVerb()
         : base(
             "dashboard", "Serves the web page of a running cluster until Ctrl+C.", "ao dashboard --allow-commands") =>
-        Array.ForEach<Option>([_listen, _commands, _token, _keys, _memberPath], Add);
+        Array.ForEach<Option>([_listen, _commands, .. _web.All, _keys, _memberPath, _secretKey], Add);
 
     /// <summary>The flag of all verbs that serve the page.</summary>
     public static Option<bool> AllowCommands() =>
         Flag("--allow-commands", "Lets the web page and its API change things; by default they only read.");
-
-    /// <summary>The flag of the verbs that may be put behind a proxy.</summary>
-    public static Option<bool> RequireToken() =>
-        Flag("--require-token", "Requires the cluster's token from callers on this machine too, such as a proxy.");
 
     /// <summary>Says how to get the page, if this build has none.</summary>
     public static void TellOfAbsence(Call call)
@@ -72,8 +69,9 @@ internal sealed class DashboardVerb : Verb
             {
                 Listen = call.Arguments.GetValue(_listen) is { } listen ? WebHosts.ParseListen(listen) : null,
                 AllowsCommands = call.Arguments.GetValue(_commands),
-                RequiresToken = call.Arguments.GetValue(_token),
-                FeedCluster = call.Settings.IsRootGiven ? null : "default", // As ao feed has it.
+                Security = _web.Read(call),
+                SecretKey = _secretKey.Read(call),
+                ShowsTasksAndFeeds = !call.Settings.IsRootGiven,
                 KeyPrefixes = [.. call.Arguments.GetValue(_keys) ?? []],
                 MemberPath = call.Arguments.GetValue(_memberPath) is { } path ? $"/{path.Trim('/')}" : null,
             };

@@ -26,7 +26,7 @@ internal sealed class EventsVerb : Verb
     {
         DateTimeOffset from = Since(call);
         bool watch = call.Arguments.GetValue(_watch);
-        await using ClusterClient cluster = call.ConnectCluster();
+        await using ClusterClient cluster = call.ConnectCluster(withCaptures: true);
         Printer.RowStream lines = call.Printer.Begin("at", "member", "kind", "text");
         var seen = new Dictionary<string, long>(StringComparer.Ordinal);
         do

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Net.Sockets;
+using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Grammar;
 using ActorOrchestrator.Cli.Nodes;
@@ -7,7 +8,6 @@ using ActorOrchestrator.Cli.Nodes.Telemetry;
 using ActorOrchestrator.Cli.Output;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Cli.Commands.Cluster;
 
@@ -32,8 +32,8 @@ internal sealed class NodeVerb : Verb
         Value<string?>("--data", "The folder for its local files; ./ao-data by default.", "DIR");
 
     private readonly Option<string?> _with = Value<string?>(
-        "--with", "dm moves data; cdc runs feeds; jobs runs twenty jobs that count; work shares work by two reactors.",
-        "dm|cdc|jobs|work");
+        "--with", "dm moves data, cdc runs feeds, dm,cdc does both; jobs and work are demos of jobs and of reactors.",
+        "dm|cdc|dm,cdc|jobs|work");
 
     private readonly Option<string?> _pace = Value<string?>(
         "--pace", "Pause between steps of its jobs; 50ms by default.", "TIME");
@@ -45,7 +45,7 @@ internal sealed class NodeVerb : Verb
         Value<string?>("--log-format", "The form of its log; text by default.", "text|json");
 
     private readonly Option<bool> _commands = DashboardVerb.AllowCommands();
-    private readonly Option<bool> _token = DashboardVerb.RequireToken();
+    private readonly WebOptions _web = new();
     private readonly Option<bool> _verbose = Flag("--verbose", "Logs everything.");
     private readonly SecretKeyOption _secretKey = new();
 
@@ -55,7 +55,7 @@ internal sealed class NodeVerb : Verb
         Array.ForEach<Option>(
             [
                 _name, _listen, _advertise, _roles, _capacity, _data, _secretKey, _with, _pace, _dashboard, _commands,
-                _token, _verbose, _logFormat,
+                .. _web.All, _verbose, _logFormat,
             ],
             Add);
     }
@@ -98,9 +98,9 @@ internal sealed class NodeVerb : Verb
         }
 
         // The API answers until the work is handed over. Whoever was drained already answers at once.
-        IDrainReply reply = await node.Own.AskAsync(new Drain(), CancellationToken.None);
+        int drained = await node.DrainAsync();
         return Environment.ExitCode is not ExitCodes.Done and var failed ? failed // The orchestrator could not go on.
-            : node.HandOver.ExitOf(reply);
+            : drained;
     }
 
     private static async Task<NodeHost> StartAsync(NodeSetting setting, Call call, CancellationToken stop)
@@ -128,13 +128,14 @@ internal sealed class NodeVerb : Verb
         try
         {
             (bool isMaster, bool isWorker) = Roles(arguments.GetValue(_roles));
+            bool isBoth = arguments.GetValue(_with) is "dm,cdc" or "cdc,dm";
             NodeWork work = arguments.GetValue(_with) switch
             {
-                null or "dm" => NodeWork.Migration,
+                null or "dm" or "dm,cdc" or "cdc,dm" => NodeWork.Migration,
                 "cdc" => NodeWork.Capture,
                 "jobs" => NodeWork.Counters,
                 "work" => NodeWork.Jobs,
-                var other => throw new FormatException($"'{other}' is not dm, cdc, jobs or work."),
+                var other => throw new FormatException($"'{other}' is not dm, cdc, 'dm,cdc', jobs or work."),
             };
             if (work is NodeWork.Counters)
             {
@@ -146,12 +147,14 @@ internal sealed class NodeVerb : Verb
                 Name = arguments.GetValue(_name) ?? setting.Name,
                 Listen = arguments.GetValue(_listen) is { } listen ? WebHosts.ParseListen(listen) : setting.Listen,
                 Advertise = arguments.GetValue(_advertise) is { } url ? WebHosts.ParseAdvertise(url) : null,
-                RequiresToken = arguments.GetValue(_token),
+                Security = _web.Read(call),
                 Work = work,
                 Migration = work is NodeWork.Migration
                     ? MigrationRoot.Required(call.Settings.Root) with { SecretKey = _secretKey.Read(call) }
                     : setting.Migration, // The sample's keys have a place of their own.
-                Feeds = work is NodeWork.Capture ? CaptureRoot.Required(call.Settings) : null,
+                Feeds = isBoth ? FeedsBeside(call.Settings.Root)
+                    : work is NodeWork.Capture ? CaptureRoot.Required(call.Settings)
+                    : null,
                 IsMaster = isMaster,
                 IsWorker = isWorker,
                 Capacity = arguments.GetResult(_capacity) is null ? 1
@@ -175,6 +178,12 @@ internal sealed class NodeVerb : Verb
                 "AO-CLI-9003", wrong.Message, "For example `--listen 127.0.0.1:7000 --roles owner,worker`.");
         }
     }
+
+    private static FeedKeys FeedsBeside(KeyPrefix root) => MigrationRoot.Required(root).Cluster switch
+    {
+        ['-', ..] => throw new FormatException("The name of a cluster with feeds cannot begin with -."),
+        var name => new FeedKeys(name),
+    };
 
     private static bool IsJson(string? format) => format switch
     {

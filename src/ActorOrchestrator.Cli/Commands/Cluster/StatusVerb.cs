@@ -1,43 +1,114 @@
+using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Connecting;
-using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.Dashboard.Views;
 
 namespace ActorOrchestrator.Cli.Commands.Cluster;
 
-/// <summary><c>ao status</c>.</summary>
+/// <summary><c>ao status</c>: the members, and the alerts that the page shows.</summary>
 internal sealed class StatusVerb : Verb
 {
+    private readonly Option<bool> _alerts = Flag("--alerts", "Shows only the alerts, as rows.");
+
     public StatusVerb()
-        : base("status", "Shows the status of each member.", "ao status")
-    {
-    }
+        : base("status", "Shows each member and all alerts; exits with 5 if one is an error.", "ao status") =>
+        Add(_alerts);
 
     /// <inheritdoc/>
     public override async Task<int> RunAsync(Call call, CancellationToken stop)
     {
-        await using ClusterClient cluster = call.ConnectCluster();
-        ImmutableArray<Said<NodeStatus>> said = await cluster.StatusAsync(name: null, stop);
-        call.Print(MemberRows.Of(said));
-        return said.All(IsWell) ? ExitCodes.Done : ExitCodes.Unhealthy;
+        await using ClusterClient cluster = call.ConnectCluster(withCaptures: true);
+        ImmutableArray<Said<NodeStatus>> said = [];
+        CliException? nobody = null;
+        try
+        {
+            said = await cluster.AskAsync(
+                await cluster.FindAsync(name: null, stop), "/status", ApiJson.Default.NodeStatus, stop);
+            nobody = said.Any(one => one.Value is not null) ? null : new CliException(said[0].Fault!);
+        }
+        catch (CliException none) when (none.Fault.Code is ClusterClient.NoMember)
+        {
+            nobody = none;
+        }
+
+        Look look = await cluster.LookAsync(stop);
+        ImmutableArray<(Said<NodeStatus> Said, ClusterMember Member)> members =
+            [.. said.Select(one => (one, MemberOf(one, cluster.RootOf(one.Member).Text, look)))];
+        ImmutableArray<Concern> alerts =
+            Alerts.Of(look with { Members = look.Members with { Value = [.. members.Select(one => one.Member)] } });
+        if (call.Arguments.GetValue(_alerts))
+        {
+            call.Print(RowsOf(alerts));
+        }
+        else if (nobody is not null)
+        {
+            // What stands because of it; that nobody answers is the error itself.
+            throw new CliException(nobody.Fault with
+            {
+                Details = [.. alerts.Where(one => one.Area is not Area.Election).Select(LineOf)],
+            });
+        }
+        else
+        {
+            int width = call.Shell.Screen.Width ?? int.MaxValue;
+            call.Print(MemberRows.Of(members) with
+            {
+                Lines = alerts.IsEmpty ? [] : ["", .. alerts.SelectMany(one => Wrapping.Lines(LineOf(one), width))],
+            });
+        }
+
+        bool isWell = said.All(one => one.Value is not null) && alerts.All(one => one.Severity is not Severity.Error);
+        return nobody?.Fault.Exit ?? (isWell ? ExitCodes.Done : ExitCodes.Unhealthy);
     }
 
-    private static bool IsWell(Said<NodeStatus> said) =>
-        said.Value is { } status && !status.Trees.SelectMany(tree => tree.Troubles).Any(trouble => trouble.IsFatal);
+    private static ClusterMember MemberOf(Said<NodeStatus> said, string root, Look look)
+    {
+        MemberInfo info = said.Member;
+        int? place = look.Members.Value.FirstOrDefault(one => (one.Root, one.Member) == (root, info.Id))?.Place;
+        return new ClusterMember(info.Id, info.Address, info.Version, info.StartedAt, place, Lease: "")
+        {
+            Root = root,
+            Status = said.Value,
+            StatusAt = said.Value is null ? null : look.At,
+            Silence = said.Fault?.Message.Split(": ", 2)[^1].TrimEnd('.'),
+        };
+    }
+
+    private static string LineOf(Concern alert) =>
+        $"{alert.Severity}, {Alerts.TitleOf(alert)}: {alert.Text}{(alert.Code is null ? "" : $" ({alert.Code})")}";
+
+    private static Report RowsOf(ImmutableArray<Concern> alerts) => new(
+        ["severity", "area", "subject", "code", new("text", IsLong: true), "since"],
+        [
+            .. alerts.Select(one =>
+                new Row(Values.Word(one.Severity), Values.Word(one.Area), one.Subject, one.Code, one.Text, one.Since)),
+        ])
+    {
+        Note = alerts.IsEmpty ? "There are no alerts." : null,
+    };
 }
 
 /// <summary>Members as rows.</summary>
 internal static class MemberRows
 {
     /// <summary>Those that answer, and those that do not.</summary>
-    public static Report Of(ImmutableArray<Said<NodeStatus>> said) => new(
-        ["member", "state", "leader", new("session", "s"), "ticks", "commits", "lag", new("troubles", IsLong: true)],
-        [.. said.Select(Row)])
+    public static Report Of(ImmutableArray<(Said<NodeStatus> Said, ClusterMember Member)> members)
     {
-        Document = new JsonArray([.. said.Select(Document)]),
-        Note = said.Any(one => one.Value is { IsLeader: true }) ? null : "There is no leader.",
-    };
+        // Scripts count the columns of plain output, so the root goes to the end.
+        bool hasRoots = members.DistinctBy(one => one.Member.Root, StringComparer.Ordinal).Skip(1).Any();
+        return new(
+            [
+                "member", "state", "leader", new("session", "s"), "ticks", "commits", "lag",
+                new("troubles", IsLong: true), .. hasRoots ? (ImmutableArray<Column>)["root"] : [],
+            ],
+            [.. members.Select(one => hasRoots ? new Row([.. Row(one.Said).Values, one.Member.Root]) : Row(one.Said))])
+        {
+            Document = new JsonArray([.. members.Select(one => Document(one.Said, one.Member))]),
+            Note = members.Any(one => one.Said.Value is { IsLeader: true }) ? null : "There is no leader.",
+        };
+    }
 
     private static Row Row(Said<NodeStatus> said)
     {
@@ -59,7 +130,12 @@ internal static class MemberRows
             troubles is [] ? null : string.Join("; ", troubles));
     }
 
-    private static JsonNode? Document(Said<NodeStatus> said) => said.Value is { } status
-        ? JsonSerializer.SerializeToNode(status, ApiJson.Default.NodeStatus)
-        : new JsonObject { ["member"] = said.Member.Id, ["code"] = said.Fault!.Code, ["message"] = said.Fault.Message };
+    private static JsonNode Document(Said<NodeStatus> said, ClusterMember member)
+    {
+        JsonNode document = said.Fault is { } fault
+            ? new JsonObject { ["member"] = said.Member.Id, ["code"] = fault.Code, ["message"] = fault.Message }
+            : JsonSerializer.SerializeToNode(said.Value!, ApiJson.Default.NodeStatus)!;
+        (document["root"], document["health"]) = (member.Root, Values.Word(member.Health));
+        return document;
+    }
 }

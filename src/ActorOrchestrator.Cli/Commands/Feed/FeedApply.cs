@@ -16,9 +16,14 @@ internal sealed class FeedApply : FeedVerb
     private readonly Argument<string[]> _files =
         new("FILE") { Description = "The feeds.", Arity = ArgumentArity.OneOrMore };
 
+    private readonly Option<bool> _wait = Flag("--wait", "Waits until each feed runs with its file, up to --timeout.");
+
     public FeedApply()
-        : base("apply", "Creates feeds, or changes them after showing the difference.", "ao feed apply shop.yaml") =>
+        : base("apply", "Creates feeds, or changes them after showing the difference.", "ao feed apply shop.yaml")
+    {
         Add(_files);
+        Add(_wait);
+    }
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop)
@@ -52,12 +57,54 @@ internal sealed class FeedApply : FeedVerb
             return ExitCodes.Done;
         }
 
-        return await ApplyAsync(call, client, plans.Select(plan => (plan.Feed, plan.IsNew)), stop);
+        await ApplyAsync(call, client, plans.Select(plan => (plan.Feed, plan.IsNew)), stop);
+        if (call.Arguments.GetValue(_wait))
+        {
+            await WaitAsync(call, client, [.. feeds.Select(feed => feed.Name)], stop);
+        }
+
+        return ExitCodes.Done;
+    }
+
+    /// <summary>A feed is pending until a capture has reported on its newest file; a paused one stays paused.</summary>
+    private static async Task WaitAsync(Call call, FeedClient client, HashSet<string> names, CancellationToken stop)
+    {
+        long began = call.Shell.Time.GetTimestamp();
+        while (true)
+        {
+            FeedView[] behind =
+            [
+                .. (await client.ListAsync(stop)).Where(feed =>
+                    names.Contains(feed.Name) && feed.State is not (FeedState.Normal or FeedState.Stopped)),
+            ];
+            if (behind is [])
+            {
+                return;
+            }
+
+            ImmutableArray<string> details =
+                [.. behind.Select(feed => $"{feed.Name} ({Values.Word(feed.State)}): {feed.Reason ?? "It connects."}")];
+            if (Array.Find(behind, feed => feed.State is FeedState.Failed) is { } failed)
+            {
+                throw new CliException(
+                    failed.Code ?? "AO-CAP-8302", $"The feed {failed.Name} is applied, and has failed.",
+                    details: details);
+            }
+
+            if (call.Shell.Time.GetElapsedTime(began) > call.Settings.Timeout)
+            {
+                throw new CliException(
+                    "AO-CLI-9205", "All feeds are applied, but not all of them run yet.",
+                    "Check `ao feed list`, or wait longer with --timeout.", ExitCodes.StillGoing, details);
+            }
+
+            await Task.Delay(Limits.EffectPause, call.Shell.Time, stop);
+        }
     }
 
     /// <summary>Each feed has a transaction of its own, so a failure must not hide those that were applied before it.
     /// </summary>
-    private static async Task<int> ApplyAsync(
+    private static async Task ApplyAsync(
         Call call, FeedClient client, IEnumerable<(FeedDefinition Feed, bool IsNew)> plans, CancellationToken stop)
     {
         List<Row> results = [];
@@ -84,7 +131,7 @@ internal sealed class FeedApply : FeedVerb
             }
         }
 
-        return call.Print(new Report(["feed", "result"], [.. results]) { Note = "`ao feed list` shows their status." });
+        call.Print(new Report(["feed", "result"], [.. results]) { Note = "`ao feed list` shows their status." });
     }
 
     /// <summary>The source and its secrets need only be within reach of the captures, so this refuses nothing.

@@ -1,7 +1,9 @@
 using System.CommandLine;
+using System.Text.Json.Nodes;
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.Dashboard.Views;
 
 namespace ActorOrchestrator.Cli.Commands.Feed;
 
@@ -14,7 +16,7 @@ internal sealed class FeedList()
     {
         await using IEtcdClient etcd = call.Connect();
         ImmutableArray<FeedView> feeds = await new FeedClient(etcd, keys.Cluster, call.Shell.Time).ListAsync(stop);
-        call.Print(new Report(
+        var report = new Report(
             ["feed", "state", new("delay", "s"), "perSecond", "capture", "snapshot", new("reason", IsLong: true)],
             [
                 .. feeds.Select(feed => new Row(
@@ -24,7 +26,14 @@ internal sealed class FeedList()
         {
             Note = feeds.IsEmpty ? $"There are no feeds under {keys.Root}. Create one with `ao feed apply FILE`."
                 : null,
-        });
+        };
+        JsonNode document = JsonText.Document(report);
+        foreach ((int row, FeedView feed) in feeds.Index())
+        {
+            document[row]!["health"] = Values.Word(Health.Of(feed));
+        }
+
+        call.Print(report with { Document = document });
         return feeds.Any(feed => feed.NeedsOperator) ? ExitCodes.Unhealthy : ExitCodes.Done;
     }
 }
@@ -54,7 +63,7 @@ internal sealed class FeedShow : FeedVerb
             ("resolvedTs", $"{feed.ResolvedTs}"),
             ("snapshot", feed.Snapshot is not { } under ? "done" : under.Table ?? "waits"),
             ("snapshotRows", feed.Snapshot?.Rows), ("tablesLeft", feed.Snapshot?.TablesLeft), ("capture", feed.Capture),
-            ("host", feed.Host),
+            ("host", feed.Host), ("health", Values.Word(Health.Of(feed))),
         ];
         bool isForPeople = call.Settings.Output is OutputFormat.Table;
         call.Print(

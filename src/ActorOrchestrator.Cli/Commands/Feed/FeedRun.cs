@@ -71,10 +71,8 @@ internal sealed class FeedRun : FeedVerb
             // An end that is away is no reason not to start: the feed waits for it.
             foreach (FeedDefinition feed in feeds)
             {
-                ImmutableArray<Finding> found = await ProbeAsync(call, keys, feed, probe => probe.CheckAsync(stop));
-                bool follows = found.Any(one => one.IsUnmatchedRule) && await client.FollowsRulesAsync(feed, stop);
-                bool Passes(Finding one) => one.IsWarning || one.IsPassing || (follows && one.IsUnmatchedRule);
-                Require(call, feed, found.ToLookup(Passes));
+                Require(call, feed, await ProbeAsync(
+                    call, keys, feed, probe => probe.JudgeAsync(client, feed, mayBeAway: true, stop)));
             }
 
             foreach (FeedDefinition feed in feeds)
@@ -88,6 +86,7 @@ internal sealed class FeedRun : FeedVerb
             Name = call.Arguments.GetValue(_name) ?? "",
             Work = NodeWork.Capture,
             Feeds = keys,
+            IsMissed = call.Arguments.GetValue(_name) is not null,
             Telemetry = call.Shell.VariablesOf("OTEL_").ToImmutableDictionary(StringComparer.Ordinal),
         };
         return await NodeVerb.RunAsync(setting, call, stop);

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Files;
-using ActorOrchestrator.ChangeCapture.Kafka;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.Cli.Connecting;
@@ -41,10 +40,7 @@ internal abstract class FeedVerb(string name, string what, string example) : Ver
         FeedSpec spec = feed.Resolve(call.Shell.Variable);
         await using IEtcdClient etcd = call.Connect();
         using var meters = new FeedMeters(keys.Cluster);
-        var scope = new CaptureScope(keys, etcd, call.Shell.Time, meters)
-        {
-            Sinks = CaptureScope.BuiltIn.Add(SinkSpec.Kafka, context => new KafkaSink(context)),
-        };
+        var scope = new CaptureScope(keys, etcd, call.Shell.Time, meters) { Sinks = CaptureRoot.Sinks };
         return await use(new FeedProbe(scope, spec));
     }
 

@@ -16,6 +16,9 @@ internal sealed class MemberDrain : MemberCommand
     protected override string Asks => "hands its work over to the others, and its process exits";
 
     /// <inheritdoc/>
+    protected override bool IsAboutProcess => true;
+
+    /// <inheritdoc/>
     protected override IEnumerable<Said<NodeStatus>> Choose(
         ImmutableArray<Said<NodeStatus>> all, ParseResult arguments) =>
         MemberChoice.Named(all, arguments.GetRequiredValue(_member));

@@ -14,13 +14,19 @@ internal sealed class MemberList : Verb
     /// <inheritdoc/>
     public override async Task<int> RunAsync(Call call, CancellationToken stop)
     {
-        await using ClusterClient cluster = call.ConnectCluster();
+        await using ClusterClient cluster = call.ConnectCluster(withCaptures: true);
         ImmutableArray<MemberInfo> members = await cluster.FindAsync(name: null, stop);
+        string[] lost =
+            [.. (await cluster.LookAsync(stop)).Lost.Select(one => one.Member).Distinct(StringComparer.Ordinal)];
         return call.Print(new Report(
-            ["member", "address", "started", "version", "incarnation"],
+            ["member", "address", "started", "version", "incarnation", "root"],
             [
                 .. members.Select(member => new Row(
-                    member.Id, member.Address, member.StartedAt, member.Version, member.Incarnation)),
-            ]));
+                    member.Id, member.Address, member.StartedAt, member.Version, member.Incarnation,
+                    cluster.RootOf(member).Text)),
+            ])
+        {
+            Note = lost is [] ? null : $"Gone without a drain: {string.Join(", ", lost)}.",
+        });
     }
 }

@@ -17,10 +17,15 @@ internal sealed class MemberShow : Verb
     /// <inheritdoc/>
     public override async Task<int> RunAsync(Call call, CancellationToken stop)
     {
-        await using ClusterClient cluster = call.ConnectCluster();
+        await using ClusterClient cluster = call.ConnectCluster(withCaptures: true);
         ImmutableArray<Said<NodeStatus>> said =
             await cluster.StatusAsync(call.Arguments.GetRequiredValue(_member), stop);
         NodeStatus status = said[0].Value!;
+        IEnumerable<string> reactors =
+            from same in said
+            where same.Value?.ProcessId == status.ProcessId
+            from tree in same.Value!.Trees
+            select $"{tree.Reactor} {Values.Word(tree.Phase)}";
         return call.Print(Report.One(
             ("member", status.Member),
             ("processId", $"{status.ProcessId}"),
@@ -30,7 +35,7 @@ internal sealed class MemberShow : Verb
             ("evicted", status.IsEvicted),
             (new("session", "s"), status.SessionRemaining),
             ("conflicts", status.Conflicts),
-            ("reactors", string.Join(", ", status.Trees.Select(tree => $"{tree.Reactor} {Values.Word(tree.Phase)}"))))
+            ("reactors", string.Join(", ", reactors)))
             with
         {
             Document = JsonSerializer.SerializeToNode(status, ApiJson.Default.NodeStatus),

@@ -64,12 +64,13 @@ internal sealed class MigrationStatusVerb : LookVerb
     private ImmutableArray<TaskView> Choose(MigrationPicture picture, ParseResult arguments) =>
         arguments.GetValue(_task) is { } name ? [picture.Task(name)] : picture.Tasks;
 
-    // With the code, which a narrow table leaves out; without the reason, which the table has.
+    // With the code, which a narrow table leaves out, and the way to the whole reason, which it cuts.
     private static string VerdictOf(TaskView task) => task.Subtasks.MinBy(subtask => subtask.Health) switch
     {
-        { Health: SubtaskHealth.Failed, Code: not "" } one =>
-            $"failed on {one.Config.Source} with {one.Code}. It does not go on by itself; see `ao error {one.Code}`.",
-        { Health: SubtaskHealth.Retrying } one =>
+        { Health: HealthState.Failed, Code: not "" } one =>
+            $"failed on {one.Config.Source} with {one.Code}. It does not go on by itself; "
+                + $"`ao dm task show {task.Name}` has the whole error.",
+        { Health: HealthState.Retrying } one =>
             $"retrying on {one.Config.Source} after {one.Code}. It goes on by itself when the cause is gone.",
         { Alert: { } alert } => alert,
         _ => task.Summary,

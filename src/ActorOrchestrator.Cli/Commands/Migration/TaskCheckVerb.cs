@@ -5,6 +5,7 @@ using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Rules;
 using ActorOrchestrator.DataMigration.Configuration.Secrets;
+using ActorOrchestrator.DataMigration.MySql.Checking;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -29,6 +30,13 @@ internal sealed class TaskCheckVerb : MigrationVerb
         return task.ResolvedAgainst(folder);
     }
 
+    /// <returns>What will move, and the warnings.</returns>
+    /// <exception cref="CliException">AO-CHK-4800, with all findings.</exception>
+    public static ImmutableArray<string> Passed(TaskConfig task, CheckVerdict verdict) => verdict.HasPassed
+        ? verdict.Lines
+        : throw new CliException(
+            CheckVerdict.FailedCode, $"Task {task.Name} has not passed the check.", details: verdict.Lines);
+
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, MigrationStore store, CancellationToken stop)
     {
@@ -42,7 +50,7 @@ internal sealed class TaskCheckVerb : MigrationVerb
         [
             .. TaskWarnings.Of(task, source => picture.View.Source(source)?.Config),
             .. StoredSecrets.Warnings(start, picture.Options.SecretKey),
-            .. await ServerCheck.RunAsync(picture, start, stop),
+            .. Passed(task, await CommandCheck.RunAsync(picture, start, stop)),
         ];
 
         // Notes are printed only under tables, and a script's log needs these too.

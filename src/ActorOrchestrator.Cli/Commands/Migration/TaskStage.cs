@@ -2,6 +2,7 @@ using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Keys;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -48,19 +49,51 @@ internal sealed class TaskStage : ChangeVerb
             new(command, $"task {task}{where}", _effect)
             {
                 Asks = _stage is not Stage.Running,
-                WaitsFor = later => MissingOf(later, task, sources),
+                WaitsFor = later => MissingOf(picture, later, task, sources),
             },
         ];
     }
 
-    private string? MissingOf(MigrationPicture picture, string task, ImmutableArray<string> sources)
+    private string? MissingOf(
+        MigrationPicture before, MigrationPicture picture, string task, ImmutableArray<string> sources)
     {
         // A task that has stopped is gone.
-        SubtaskView? slow = picture.Tasks
-            .Where(one => one.Name.Equals(task, StringComparison.Ordinal))
-            .SelectMany(one => one.Subtasks)
-            .Where(one => sources.IsEmpty || sources.Contains(one.Config.Source, StringComparer.Ordinal))
-            .FirstOrDefault(one => one.Stage != _stage && one.Stage is not Stage.Finished);
-        return slow is null ? null : $"Task {task} is still {Values.Word(slow.Stage)} on {slow.Config.Source}.";
+        SubtaskView[] subtasks =
+        [
+            .. picture.Tasks.Where(one => one.Name.Equals(task, StringComparison.Ordinal))
+                .SelectMany(one => one.Subtasks)
+                .Where(one => sources.IsEmpty || sources.Contains(one.Config.Source, StringComparer.Ordinal)),
+        ];
+        string? stuck =
+            _stage is Stage.Running && subtasks is not [] ? NotPastError(before.Task(task), subtasks) : null;
+        return Array.Find(subtasks, one => one.Stage != _stage && one.Stage is not Stage.Finished) is { } slow
+            ? $"Task {task} is still {Values.Word(slow.Stage)} on {slow.Config.Source}."
+            : stuck;
+    }
+
+    /// <summary>A subtask that meets its error again runs for a moment first, so running does not tell yet.</summary>
+    /// <exception cref="CliException">One has failed again.</exception>
+    private static string? NotPastError(TaskView before, SubtaskView[] subtasks)
+    {
+        string? missing = null;
+        foreach ((SubtaskView old, SubtaskView now) in before.Subtasks.Where(one => one.Health is HealthState.Failed)
+            .Join(
+                subtasks, one => one.Config.Source, one => one.Config.Source, (old, now) => (old, now),
+                StringComparer.Ordinal))
+        {
+            // Until its worker acts, its report still has the failure that it was resumed from.
+            if (now is { Health: HealthState.Failed, Code: not "" } && now.Since != old.Since)
+            {
+                throw new CliException(
+                    Refusal.Of(now.Code, now.Reason, [$"It has failed again on source {now.Config.Source}."]));
+            }
+
+            if (now is { Health: HealthState.Normal, Unit: "sync", Percent: not 100 } && now.Events <= old.Events)
+            {
+                missing = $"Task {before.Name} is not past its error on {now.Config.Source} yet.";
+            }
+        }
+
+        return missing;
     }
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.MySql.Checking;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -62,9 +63,11 @@ internal sealed class TaskStart : ChangeVerb
         MigrationPicture picture, Call call, Change change, CancellationToken stop) => change.Command switch
         {
             MigrationCommand.StartTask when call.Arguments.GetValue(_unchecked) => [],
-            MigrationCommand.StartTask start => await ServerCheck.RunAsync(picture, start, stop),
-            MigrationCommand.UpdateTask update =>
-                await ServerCheck.RunAsync(picture, update, !call.Arguments.GetValue(_unchecked), stop),
+            MigrationCommand.StartTask start =>
+                TaskCheckVerb.Passed(start.Config, await CommandCheck.RunAsync(picture, start, stop)),
+            MigrationCommand.UpdateTask update => TaskCheckVerb.Passed(
+                update.Config,
+                await CommandCheck.RunAsync(picture, update, !call.Arguments.GetValue(_unchecked), stop)),
             var other => throw new InvalidOperationException($"Unexpected command {other.GetType().Name}."),
         };
 

@@ -27,6 +27,9 @@ internal sealed class Callers(ApiToken token, IPAddress listen, TimeProvider tim
     /// </summary>
     public bool RequiresToken { get; init; }
 
+    /// <summary>The same rules, with the token of another cluster.</summary>
+    public Callers Below(KeyPrefix root) => new(token.Below(root), listen, time) { RequiresToken = RequiresToken };
+
     /// <summary>Looks at a request.</summary>
     /// <returns>Why it is refused; null if it is not.</returns>
     public async ValueTask<IResult?> RefuseAsync(HttpContext http, CancellationToken stop)

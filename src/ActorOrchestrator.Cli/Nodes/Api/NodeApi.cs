@@ -1,5 +1,6 @@
 using ActorOrchestrator.Dashboard;
 using ActorOrchestrator.Dashboard.Api;
+using ActorOrchestrator.Dashboard.Reading;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -11,17 +12,20 @@ namespace ActorOrchestrator.Cli.Nodes.Api;
 /// <see cref="Callers"/> lets in.</summary>
 internal static class NodeApi
 {
-    /// <summary>Adds them.</summary>
-    public static void Map(IEndpointRouteBuilder app) =>
-        app.MapActorOrchestratorDashboard("").AllowAnonymous().AddEndpointFilter(RefuseStrangersAsync);
-
-    private static async ValueTask<object?> RefuseStrangersAsync(
-        EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+    /// <param name="app">The host.</param>
+    /// <param name="captures">The root whose token opens the routes of a second member; null if there is none.</param>
+    public static void Map(IEndpointRouteBuilder app, KeyPrefix? captures = null)
     {
-        HttpContext http = context.HttpContext;
-        return http.GetEndpoint()?.Metadata.GetMetadata<PageRoutes.HasNoData>() is not null
-            ? await next(context)
-            : await http.RequestServices.GetRequiredService<Callers>().RefuseAsync(http, http.RequestAborted)
-                ?? await next(context);
+        Callers own = app.ServiceProvider.GetRequiredService<Callers>();
+        Callers twin = captures is { } root ? own.Below(root) : own;
+        app.MapActorOrchestratorDashboard("").AllowAnonymous().AddEndpointFilter(async (context, next) =>
+        {
+            HttpContext http = context.HttpContext;
+            EndpointMetadataCollection? route = http.GetEndpoint()?.Metadata;
+            Callers callers = route?.GetMetadata<OwnMember>() is null ? own : twin;
+            return route?.GetMetadata<PageRoutes.HasNoData>() is not null
+                ? await next(context)
+                : await callers.RefuseAsync(http, http.RequestAborted) ?? await next(context);
+        });
     }
 }

@@ -1,6 +1,5 @@
 using ActorOrchestrator.Dashboard.Reading;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Dashboard.Api.Member;
@@ -24,7 +23,7 @@ internal static class Addressee
         EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
         HttpContext http = context.HttpContext;
-        OwnMember own = http.RequestServices.GetRequiredService<OwnMember>();
+        var own = OwnMember.Of(http);
         if (Header(MemberHeader) is not "" and var member && !member.Equals(own.Name, StringComparison.Ordinal))
         {
             throw Misdirected($"The member {own.Name} answers at the address of {member}.");

@@ -12,6 +12,11 @@ internal sealed record FileContext(string Folder = ".")
     /// <summary>For passwords that dmctl has encrypted.</summary>
     public SecretKey? Key { get; init; }
 
+    /// <summary>Whether the text came over the network: its author may not read the files of this process.</summary>
+    public bool IsRemote { get; init; }
+
     /// <inheritdoc cref="SecretReferences.ReadFile"/>
-    public string ReadText(string path) => SecretReferences.ReadFile(path, Folder, Limits.NamedFileLength);
+    public string ReadText(string path) => IsRemote
+        ? throw new IOException("The API reads no files. Write the value itself, or use the field with -base64.")
+        : SecretReferences.ReadFile(path, Folder, Limits.NamedFileLength);
 }

@@ -71,7 +71,9 @@ internal static class ServerFields
             // The name is not quoted: a password may have been written in its place.
             fields.Refuse(
                 name, "AO-CFG-4132", "names a variable that is empty or not set.",
-                "Export it where this command runs.");
+                context.IsRemote
+                    ? "The API reads no variables; write the value itself."
+                    : "Export it where this command runs.");
         }
 
         return value;

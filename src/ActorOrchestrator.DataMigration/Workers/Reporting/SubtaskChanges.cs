@@ -6,7 +6,7 @@ namespace ActorOrchestrator.DataMigration.Workers.Reporting;
 internal sealed class SubtaskChanges
 {
     // Without the reason: it may hold a duration or a position, and would then be news at each try.
-    private readonly Dictionary<SubtaskId, (SubtaskHealth Health, string Unit, string Code, string Lock)> _told = [];
+    private readonly Dictionary<SubtaskId, (HealthState Health, string Unit, string Code, string Lock)> _told = [];
 
     public List<SubtaskChange> Take(CrewReports reports)
     {
@@ -19,9 +19,9 @@ internal sealed class SubtaskChanges
 
         foreach ((SubtaskId id, ReportRecord report) in reports.Subtasks)
         {
-            SubtaskHealth state = report.Health();
+            HealthState state = report.Health();
             var now = (state, report.Unit, report.Code, report.WaitsFor);
-            bool isInTransit = state is SubtaskHealth.Waiting && report.Stage is not Stage.Running;
+            bool isInTransit = state is HealthState.Waiting && report.Stage is not Stage.Running;
             if (!isInTransit && !(_told.TryGetValue(id, out var before) && before == now))
             {
                 _told[id] = now;
@@ -43,4 +43,4 @@ internal sealed class SubtaskChanges
 
 /// <summary>A line of log. Without a health, the subtask does not run on this worker any more.</summary>
 internal sealed record SubtaskChange(
-    SubtaskId Id, SubtaskHealth? Health, string Unit = "", string Position = "", string Code = "", string Reason = "");
+    SubtaskId Id, HealthState? Health, string Unit = "", string Position = "", string Code = "", string Reason = "");

@@ -46,6 +46,10 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
         await SettleAsync().ConfigureAwait(false);
         _commit = CommitAsync(NextBatch(step.State) with { Ddls = step.Ddls }, step.State, isWarningDue: true, stop);
         await SettleAsync().ConfigureAwait(false);
+        foreach (DdlChange ddl in step.Ddls)
+        {
+            setting.OnDdl?.Invoke(setting.Config, ddl);
+        }
     }
 
     /// <summary>Commits rows, unless nothing is new. If the target allows it, the commit is still under way afterwards.

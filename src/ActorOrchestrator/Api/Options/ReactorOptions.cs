@@ -155,6 +155,21 @@ public sealed class ReactorOptions
 
     /// <summary>Where the values came from.</summary>
     internal OptionSources Sources { get; } = new();
+
+    internal Func<Trouble?>? OwnTrouble { get; private set; }
+
+    /// <summary>Adds a problem that only the application knows of to the status of the running reactor, and so to the
+    /// health checks and the dashboard. While it is fatal the process is not ready; it stays alive.</summary>
+    /// <param name="current">Returns the problem, or null while there is none. It is called on another thread than the
+    /// reactor's for each status, and must return at once.</param>
+    /// <example><code>
+    /// reactor.ReportTrouble(() => billing.IsDown ? new("SHOP-1", "billing is down", false, billing.DownFor) : null);
+    /// </code></example>
+    public void ReportTrouble(Func<Trouble?> current)
+    {
+        ArgumentNullException.ThrowIfNull(current);
+        OwnTrouble = current;
+    }
 }
 
 /// <summary>What happens when a reactor keeps throwing.</summary>

@@ -104,7 +104,25 @@ internal sealed class StatusCollector(
             IsSilent = true,
             Troubles = [new Trouble("AO-ORC-0105", "the tree has not answered", IsFatal: true, Patience)],
         };
+        if (OwnTrouble(slot) is { } own)
+        {
+            known = known with { Troubles = known.Troubles.Add(own) };
+        }
+
         return slot.IsEnding ? known with { Phase = TreePhase.Finishing } : known;
+    }
+
+    private static Trouble? OwnTrouble(TreeSlot slot)
+    {
+        try
+        {
+            return slot.Reactor.Options.OwnTrouble?.Invoke();
+        }
+        catch (Exception thrown)
+        {
+            // The application's code must not take the root actor down.
+            return new Trouble("AO-REA-2502", $"ReportTrouble has thrown: {thrown.Message}", false, TimeSpan.Zero);
+        }
     }
 
     private sealed record RepliesLate : IInnerMessage;

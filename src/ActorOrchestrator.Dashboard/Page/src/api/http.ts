@@ -45,9 +45,11 @@ export async function send(url: string, init: RequestInit = {}) {
 }
 
 /** Calls a route below api/v1; throws an ApiError unless it succeeds. */
-export async function call<T>(route: string, init: RequestInit = {}): Promise<T> {
+export const call = async <T>(route: string, init: RequestInit = {}): Promise<T> => (await succeed(route, init)).json()
+
+async function succeed(route: string, init: RequestInit) {
   const response = await send(`api/v1/${route}`, init)
-  if (response.ok) return response.json()
+  if (response.ok) return response
   if (response.headers.get('Content-Type')?.startsWith('application/problem+json')) {
     const problem: NodeProblem = await response.json()
     throw new ApiError(problem.title, problem)
@@ -60,3 +62,10 @@ export async function call<T>(route: string, init: RequestInit = {}): Promise<T>
 }
 
 export const read = <T>(route: string) => call<T>(route, { signal: AbortSignal.timeout(readTimeout) })
+
+/** A page of a list, and how many items the whole list has. */
+export async function readPage<T>(route: string) {
+  const response = await succeed(route, { signal: AbortSignal.timeout(readTimeout) })
+  const items: T[] = await response.json()
+  return { items, total: Number(response.headers.get('X-Total-Count') ?? items.length) }
+}

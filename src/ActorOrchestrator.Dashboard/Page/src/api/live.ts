@@ -54,7 +54,7 @@ export function follow<T>(load: (last?: T) => Promise<T>, show: (live: Live<T>) 
   }
 }
 
-function useFollowed<T>(key: string, load: (last?: T) => Promise<T>, pause?: number): Live<T> {
+export function useFollowed<T>(key: string, load: (last?: T) => Promise<T>, pause?: number): Live<T> {
   const [state, setState] = useState<{ key: string; live: Live<T> }>()
   useEffect(() => follow(load, (live) => setState({ key, live }), pause), [key])
   return state?.key === key ? state.live : {}

@@ -114,6 +114,8 @@ export interface Tenure {
   ending: TenureEnding | null
 }
 
+export type HealthState = 'failed' | 'noWorker' | 'retrying' | 'paused' | 'waiting' | 'normal' | 'finished'
+
 export interface ClusterMember {
   member: string
   address: string
@@ -121,6 +123,8 @@ export interface ClusterMember {
   startedAt: string
   place: number | null
   lease: string
+  root: string
+  health: HealthState
   leaseRemaining: number | null
   leaseTtl: number | null
   status: NodeStatus | null
@@ -149,6 +153,13 @@ export interface MigrationCounts {
   locks: number
 }
 
+export interface LostMember {
+  member: string
+  root: string
+  address: string
+  startedAt: string
+}
+
 export interface ClusterInfo {
   root: string
   servedBy: string | null
@@ -164,6 +175,7 @@ export interface ClusterInfo {
   migration: MigrationCounts | null
   changefeeds: number | null
   jobs: number
+  lost: LostMember[]
 }
 
 export interface Sample {
@@ -242,6 +254,7 @@ export interface JobInfo {
   nextTry: string | null
   pinnedTo: string | null
   weight: number
+  health: HealthState
 }
 
 export interface JobCount {
@@ -320,45 +333,7 @@ export interface MoveInfo {
   to: string
 }
 
-export type TaskState = 'adding' | 'ready' | 'removing'
-
-export type TaskMode = 'all' | 'full' | 'incremental' | 'dump'
-
 export type ShardMode = 'none' | 'pessimistic' | 'optimistic'
-
-export type SubtaskHealth = 'failed' | 'noWorker' | 'retrying' | 'paused' | 'waiting' | 'normal' | 'finished'
-
-export interface SubtaskInfo {
-  task: string
-  source: string
-  worker: string | null
-  stage: Stage
-  unit: string | null
-  position: string | null
-  percent: number | null
-  delay: number | null
-  rows: number
-  rowsPerSecond: number
-  code: string | null
-  reason: string | null
-  lock: string | null
-  warnings: string[]
-  health: SubtaskHealth
-  since: string | null
-  nextTry: string | null
-}
-
-export interface TaskInfo {
-  task: string
-  state: TaskState
-  summary: string
-  hasError: boolean
-  mode: TaskMode
-  shardMode: ShardMode
-  target: string
-  subtasks: SubtaskInfo[]
-  health: SubtaskHealth
-}
 
 export interface LockWait {
   source: string | null
@@ -437,6 +412,56 @@ export interface OperationInfo {
   result: string | null
 }
 
+export type TaskState = 'adding' | 'ready' | 'removing'
+
+export type TaskMode = 'all' | 'full' | 'incremental' | 'dump'
+
+export interface SubtaskInfo {
+  task: string
+  source: string
+  worker: string | null
+  stage: Stage
+  unit: string | null
+  position: string | null
+  percent: number | null
+  delay: number | null
+  rows: number
+  rowsPerSecond: number
+  code: string | null
+  reason: string | null
+  lock: string | null
+  warnings: string[]
+  health: HealthState
+  since: string | null
+  nextTry: string | null
+}
+
+export interface TaskInfo {
+  task: string
+  state: TaskState
+  summary: string
+  hasError: boolean
+  mode: TaskMode
+  shardMode: ShardMode
+  target: string
+  subtasks: SubtaskInfo[]
+  health: HealthState
+  sources: number
+  percent: number | null
+  delay: number | null
+  rows: number
+  rowsPerSecond: number
+}
+
+export interface TaskDetail {
+  file: string
+  errors: JournalEntry[]
+}
+
+export interface TaskTables {
+  lines: string[]
+}
+
 export type FeedState = 'pending' | 'normal' | 'warning' | 'stopped' | 'failed'
 
 export interface SnapshotProgress {
@@ -462,6 +487,7 @@ export interface ChangefeedInfo {
   snapshot: SnapshotProgress | null
   notes: string[]
   host: string | null
+  health: HealthState
 }
 
 export type StoreRole = 'leader' | 'follower' | 'learner'

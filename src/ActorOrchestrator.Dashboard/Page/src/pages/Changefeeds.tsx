@@ -1,36 +1,44 @@
 import { path } from '../api/http'
-import { useLive, useSeries } from '../api/live'
+import { useSeries } from '../api/live'
 import type { ChangefeedInfo } from '../api/types'
-import { Card, Empty, Facts, Loaded } from '../parts/Card'
+import { Card, Empty, Facts } from '../parts/Card'
 import { Charts } from '../parts/Chart'
 import { Command } from '../parts/Command'
 import { ErrorCode, Workaround } from '../parts/ErrorCode'
-import { count, duration, number } from '../parts/format'
+import { count, duration, number, utc } from '../parts/format'
+import { Paged } from '../parts/Paged'
 import { Age } from '../parts/Time'
 import { FeedMark } from '../parts/work'
-import { linkTo, parameter, passes } from '../shell/route'
+import { linkTo, parameter } from '../shell/route'
 
 export function Changefeeds() {
-  const feeds = useLive<ChangefeedInfo[]>('changefeeds')
-  const samples = useSeries({ feed: feeds.data?.find((one) => one.feed === parameter('q'))?.feed })
   return (
-    <>
-      <Charts samples={samples} show={['changes', 'feedDelay']} />
-      <Loaded live={feeds}>
-        {(all) =>
-          all.length ? (
-            all
-              .filter((one) => passes(one.feed, one.state, one.capture))
-              .map((one) => <Feed key={one.feed} feed={one} />)
-          ) : (
+    <Paged<ChangefeedInfo> route="changefeeds">
+      {(feeds) => (
+        <>
+          <FeedCharts feed={feeds.find((one) => one.feed === parameter('q'))?.feed} />
+          {feeds.map((one) => (
+            <Feed key={one.feed} feed={one} />
+          ))}
+          {!feeds.length && (
             <Empty>
               There are no feeds. Create one with <code>ao feed apply FILE</code>.
             </Empty>
-          )
-        }
-      </Loaded>
-    </>
+          )}
+        </>
+      )}
+    </Paged>
   )
+}
+
+const FeedCharts = ({ feed }: { feed?: string }) => (
+  <Charts samples={useSeries({ feed })} show={['changes', 'feedDelay']} />
+)
+
+// A ts of MySQL is milliseconds with a counter of 18 bits below them; one of etcd is a revision, and far smaller.
+function Ts({ of }: { of: string }) {
+  const time = Number(BigInt(of) >> 18n)
+  return time > Date.UTC(2000, 0) && time < Date.UTC(3000, 0) ? <span title={of}>{utc(time)}</span> : <code>{of}</code>
 }
 
 function Feed({ feed }: { feed: ChangefeedInfo }) {
@@ -64,7 +72,7 @@ function Feed({ feed }: { feed: ChangefeedInfo }) {
       }
     >
       {feed.reason && (
-        <p class={`notice ${state === 'failed' ? 'bad' : 'warn'}`}>
+        <p class={`notice ${state === 'failed' || feed.health === 'noWorker' ? 'bad' : 'warn'}`}>
           {feed.reason} <ErrorCode code={feed.code} />
           {feed.code && <Workaround code={feed.code} after={feed.reason} />}
         </p>
@@ -85,8 +93,8 @@ function Feed({ feed }: { feed: ChangefeedInfo }) {
             snapshot &&
             `${snapshot.table ?? 'waiting'}: ${count(snapshot.rows, 'row')}, ${count(snapshot.tablesLeft, 'table')} left`,
           'Next try in': feed.nextTry && <Age of={feed.nextTry} />,
-          'Read up to': feed.position && <code>{feed.resolvedTs}</code>,
-          'Durable up to': feed.position && <code>{feed.checkpointTs}</code>,
+          'Read up to': feed.position && <Ts of={feed.resolvedTs} />,
+          'Durable up to': feed.position && <Ts of={feed.checkpointTs} />,
           Position: feed.position && <code>{feed.position}</code>,
         }}
       />

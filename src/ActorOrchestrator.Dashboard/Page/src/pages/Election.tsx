@@ -32,10 +32,12 @@ export function Election({ info }: { info: ClusterInfo }) {
   return (
     <>
       <Card title="Leader history" actions={choices}>
-        <Loaded live={tenures}>{(all) => <Timeline tenures={all} members={info.members} />}</Loaded>
+        <Loaded live={tenures}>
+          {(all) => <Timeline tenures={all} members={info.members.filter((one) => one.root === info.root)} />}
+        </Loaded>
       </Card>
       <Card title="Queue">
-        <Queue members={info.members} />
+        <Queue members={info.members.filter((one) => one.root === info.root)} />
       </Card>
       <Card title="Tenures">{tenures.data && <Tenures tenures={tenures.data} />}</Card>
     </>

@@ -1,40 +1,32 @@
 import { path, withQuery } from '../api/http'
-import { useLive } from '../api/live'
 import type { LockGrid, LockInfo, LockWait } from '../api/types'
-import { Card, Empty, Loaded } from '../parts/Card'
+import { Card, Empty } from '../parts/Card'
 import { Command } from '../parts/Command'
 import { Diff, type Line } from '../parts/Diff'
 import { count } from '../parts/format'
 import { Mark } from '../parts/Mark'
+import { Paged } from '../parts/Paged'
 import { Prose } from '../parts/Prose'
 import { Age, Clock } from '../parts/Time'
 import { lockStateOf, State } from '../parts/work'
-import { passes } from '../shell/route'
 
 const locksShown = 20
 const sourcesShown = 10
 const namesShown = 3
 
 export const Locks = () => (
-  <Loaded live={useLive<LockInfo[]>('locks')}>
-    {(all) => {
-      const locks = all.filter((one) => passes(one.lock, ...one.waits.flatMap((wait) => wait.ddls)))
-      return (
-        <>
-          {locks.slice(0, locksShown).map((lock) => (
-            <Lock key={lock.lock} lock={lock} />
-          ))}
-          {locks.length > locksShown && <Empty>{count(locks.length - locksShown, 'more lock')}: use the filter.</Empty>}
-          {!locks.length && (
-            <Empty>
-              {all.length ? 'No lock matches the filter.' : 'No schema change is waiting.'} A lock appears when one
-              shard of a merged table is altered before the others; <code>ao dm journal</code> has the past ones.
-            </Empty>
-          )}
-        </>
+  <Paged<LockInfo> route="locks" limit={locksShown}>
+    {(locks) =>
+      locks.length ? (
+        locks.map((lock) => <Lock key={lock.lock} lock={lock} />)
+      ) : (
+        <Empty>
+          No schema change is waiting. A lock appears when one shard of a merged table is altered before the others;{' '}
+          <code>ao dm journal</code> has the past ones.
+        </Empty>
       )
-    }}
-  </Loaded>
+    }
+  </Paged>
 )
 
 const Lock = ({ lock }: { lock: LockInfo }) => (

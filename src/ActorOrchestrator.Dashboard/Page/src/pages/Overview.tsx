@@ -1,34 +1,37 @@
 import { useLive, useSeries } from '../api/live'
-import type { ChangefeedInfo, ClusterInfo, ClusterMember, Concern, LockInfo, TaskInfo } from '../api/types'
-import { Card, Loaded } from '../parts/Card'
+import type { ChangefeedInfo, ClusterInfo, ClusterMember, Concern, JobList, LockInfo, TaskInfo } from '../api/types'
+import { Card, Facts, Loaded } from '../parts/Card'
 import { Charts } from '../parts/Chart'
 import { ErrorCode } from '../parts/ErrorCode'
 import { Events } from '../parts/Events'
 import { count, duration, number } from '../parts/format'
 import { Mark } from '../parts/Mark'
 import { Lease, Role, roleOf, whyNoTick, whyUnknown } from '../parts/members'
+import { Paged } from '../parts/Paged'
 import { Prose } from '../parts/Prose'
 import { Table } from '../parts/Table'
 import { Age } from '../parts/Time'
-import { FeedMark, lockStateOf, Progress, percentOf, State, stateOf, sum } from '../parts/work'
+import { FeedMark, feedStateOf, lockStateOf, Progress, State, stateOf } from '../parts/work'
 import { linkTo } from '../shell/route'
+
+const rowsShown = 10
 
 export function Overview({ info }: { info: ClusterInfo }) {
   const samples = useSeries()
+  const hasTasks = !!info.migration && (info.migration.tasks > 0 || !info.changefeeds)
   return (
     <>
       <Summary info={info} />
       {info.concerns.length > 0 && <Concerns concerns={info.concerns} />}
+      {hasTasks && <Tasks />}
+      {!!info.changefeeds && <Feeds />}
+      {info.jobs > 0 && <Jobs />}
+      {!!info.migration?.locks && <Locks />}
+      <Members info={info} />
       <Charts
         samples={samples}
-        show={['ticks', 'commits', 'lag', info.migration ? 'rows' : info.changefeeds ? 'changes' : 'writes']}
+        show={[hasTasks ? 'rows' : info.changefeeds ? 'changes' : 'writes', 'ticks', 'commits', 'lag']}
       />
-      <Members members={info.members} />
-      <div class="columns">
-        {info.migration && <Tasks />}
-        {!!info.changefeeds && <Feeds />}
-      </div>
-      {!!info.migration?.locks && <Locks />}
       <Card title="Last events" actions={<a href={linkTo('journal')}>All events</a>}>
         <Events last={8} />
       </Card>
@@ -36,12 +39,32 @@ export function Overview({ info }: { info: ClusterInfo }) {
   )
 }
 
-function Summary({ info: { leader, members, concerns, revision, migration, changefeeds } }: { info: ClusterInfo }) {
-  const silent = members.filter((member) => member.silence && member.address).length
+const namesOf = (members: { member: string }[]) => new Set(members.map((one) => one.member)).size
+
+function Summary({ info }: { info: ClusterInfo }) {
+  const { leader, members, lost, concerns, migration, changefeeds, jobs } = info
+  const silent = namesOf(members.filter((member) => member.silence && member.address))
   const errors = concerns.filter((one) => one.severity === 'error').length
-  const work = [migration && count(migration.tasks, 'task'), changefeeds !== null && count(changefeeds, 'feed')]
+  const work = [
+    migration?.tasks && count(migration.tasks, 'task'),
+    changefeeds && count(changefeeds, 'feed'),
+    jobs && count(jobs, 'job'),
+  ]
+  const missing = [silent && `${silent} not answering`, lost.length && `${namesOf(lost)} lost`]
   return (
     <div class="tiles">
+      <div class={`tile ${errors ? 'bad' : concerns.length ? 'warn' : 'good'}`}>
+        <span>Health</span>
+        <b>{errors ? count(errors, 'error') : concerns.length ? count(concerns.length, 'warning') : 'All well'}</b>
+        <span>
+          {errors ? 'action required' : concerns.length ? 'may resolve by itself' : 'nothing needs attention'}
+        </span>
+      </div>
+      <a class="tile" href={linkTo('trees')}>
+        <span>Members</span>
+        <b>{namesOf(members)}</b>
+        <span>{missing.filter(Boolean).join(' · ') || work.filter(Boolean).join(' · ') || 'registered in etcd'}</span>
+      </a>
       <a class="tile" href={linkTo('election')}>
         <span>Leader</span>
         <b>{leader?.member ?? 'None'}</b>
@@ -51,25 +74,8 @@ function Summary({ info: { leader, members, concerns, revision, migration, chang
               for <Age of={leader.since} /> ·{' '}
             </>
           )}
-          {leader ? `term ${leader.term}` : 'no member is campaigning'}
+          {leader ? `term ${leader.term}` : `no member of ${info.root} is campaigning`}
         </span>
-      </a>
-      <a class="tile" href={linkTo('trees')}>
-        <span>Members</span>
-        <b>{members.length}</b>
-        <span>{silent ? `${silent} not answering` : work.filter(Boolean).join(' · ') || 'registered in etcd'}</span>
-      </a>
-      <div class={`tile ${errors ? 'bad' : concerns.length ? 'warn' : 'good'}`}>
-        <span>Health</span>
-        <b>{errors ? count(errors, 'error') : concerns.length ? count(concerns.length, 'warning') : 'All well'}</b>
-        <span>
-          {errors ? 'action required' : concerns.length ? 'may resolve by itself' : 'nothing needs attention'}
-        </span>
-      </div>
-      <a class="tile" href={linkTo('store')}>
-        <span>Revision</span>
-        <b>{number(revision)}</b>
-        <span>of etcd</span>
       </a>
     </div>
   )
@@ -106,12 +112,12 @@ const Concerns = ({ concerns }: { concerns: Concern[] }) => (
 const treesOf = (member: ClusterMember) =>
   member.silence ? undefined : member.status?.trees.filter((tree) => tree.phase !== 'idle')
 
-const Members = ({ members }: { members: ClusterMember[] }) => (
-  <Card title="Members">
+const Members = ({ info: { members, lost, root, revision } }: { info: ClusterInfo }) => (
+  <Card title="Members" note={<span class="muted">at revision {number(revision)}</span>}>
     <Table
       label="Members"
       rows={members}
-      id={(member) => member.member}
+      id={(member) => member.root + member.member}
       empty={
         <>
           No member is running. Start one with <code>ao node</code>.
@@ -121,7 +127,12 @@ const Members = ({ members }: { members: ClusterMember[] }) => (
         {
           name: 'Member',
           value: (one) => one.member,
-          cell: (one) => <a href={linkTo('trees', { q: one.member })}>{one.member}</a>,
+          cell: (one) => (
+            <>
+              <a href={linkTo('trees', { q: one.member })}>{one.member}</a>{' '}
+              {one.root !== root && <code class="muted">{one.root}</code>}
+            </>
+          ),
         },
         { name: 'Role', value: (one) => roleOf(one)[1], cell: (one) => <Role member={one} /> },
         { name: 'Lease', value: (one) => one.leaseRemaining, cell: (one) => <Lease member={one} /> },
@@ -145,12 +156,17 @@ const Members = ({ members }: { members: ClusterMember[] }) => (
         },
       ]}
     />
+    {lost.length > 0 && (
+      <p>
+        <Mark tone="warn">lost</Mark> {[...new Set(lost.map((one) => one.member))].join(', ')}
+      </p>
+    )}
   </Card>
 )
 
 const Tasks = () => (
   <Card title="Tasks">
-    <Loaded live={useLive<TaskInfo[]>('tasks')}>
+    <Paged<TaskInfo> route="tasks" limit={rowsShown}>
       {(tasks) => (
         <Table
           label="Tasks"
@@ -170,20 +186,27 @@ const Tasks = () => (
             { name: 'State', value: (one) => stateOf(one)[1], cell: (one) => <State of={stateOf(one)} /> },
             {
               name: 'Progress',
-              value: (one) => percentOf(one.subtasks),
-              cell: (one) => <Progress percent={percentOf(one.subtasks)} />,
+              value: (one) => one.percent,
+              cell: (one) => <Progress percent={one.percent} />,
             },
-            { name: 'Rows', kind: 'figure', value: (one) => sum(one.subtasks, (subtask) => subtask.rows) },
+            {
+              name: 'Delay',
+              kind: 'figure',
+              value: (one) => one.delay,
+              cell: (one) => one.delay !== null && duration(one.delay),
+            },
+            { name: 'Rows/s', kind: 'figure', value: (one) => one.rowsPerSecond },
+            { name: 'Rows', kind: 'figure', value: (one) => one.rows },
           ]}
         />
       )}
-    </Loaded>
+    </Paged>
   </Card>
 )
 
 const Feeds = () => (
   <Card title="Changefeeds">
-    <Loaded live={useLive<ChangefeedInfo[]>('changefeeds')}>
+    <Paged<ChangefeedInfo> route="changefeeds" limit={rowsShown}>
       {(feeds) => (
         <Table
           label="Changefeeds"
@@ -196,19 +219,28 @@ const Feeds = () => (
               value: (one) => one.feed,
               cell: (one) => <a href={linkTo('changefeeds', { q: one.feed })}>{one.feed}</a>,
             },
-            { name: 'State', value: (one) => one.state, cell: (one) => <FeedMark feed={one} /> },
+            { name: 'State', value: (one) => feedStateOf(one)[1], cell: (one) => <FeedMark feed={one} /> },
             { name: 'Delay', kind: 'figure', value: (one) => one.delay, cell: (one) => duration(one.delay) },
+            { name: 'Changes/s', kind: 'figure', value: (one) => one.changesPerSecond },
             { name: 'Changes', kind: 'figure', value: (one) => one.changes },
           ]}
         />
       )}
+    </Paged>
+  </Card>
+)
+
+const Jobs = () => (
+  <Card title="Jobs" actions={<a href={linkTo('jobs')}>All jobs</a>}>
+    <Loaded live={useLive<JobList>('jobs', 2000)}>
+      {({ states }) => <Facts of={Object.fromEntries(states.map((one) => [one.name, number(one.jobs)]))} />}
     </Loaded>
   </Card>
 )
 
 const Locks = () => (
   <Card title="Schema locks">
-    <Loaded live={useLive<LockInfo[]>('locks')}>
+    <Paged<LockInfo> route="locks" limit={rowsShown}>
       {(locks) => (
         <Table
           label="Schema locks"
@@ -230,6 +262,6 @@ const Locks = () => (
           ]}
         />
       )}
-    </Loaded>
+    </Paged>
   </Card>
 )

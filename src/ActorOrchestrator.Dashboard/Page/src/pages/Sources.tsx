@@ -5,22 +5,27 @@ import { Card, Loaded } from '../parts/Card'
 import { Command } from '../parts/Command'
 import { Bar, Mark } from '../parts/Mark'
 import { Lease } from '../parts/members'
+import { Paged } from '../parts/Paged'
 import { Table } from '../parts/Table'
 import { Ago } from '../parts/Time'
 import { linkTo, linkWith, parameter } from '../shell/route'
 
 export function Sources({ info }: { info: ClusterInfo }) {
-  const sources = useLive<SourceInfo[]>('sources')
-  const chosen = sources.data?.find((one) => one.source === parameter('source'))
+  const chosen = parameter('source')
   return (
     <>
       <Card title="Sources" actions={info.allowsCommands && <Rebalance />}>
-        <Loaded live={sources}>{(all) => <SourceTable sources={all} />}</Loaded>
+        <Paged<SourceInfo> route="sources">{(all) => <SourceTable sources={all} />}</Paged>
       </Card>
-      {chosen && <Placement key={chosen.source} source={chosen} />}
+      {chosen && <Chosen key={chosen} name={chosen} />}
       <Workers info={info} />
     </>
   )
+}
+
+function Chosen({ name }: { name: string }) {
+  const source = useLive<SourceInfo>(path`sources/${name}`).data
+  return source ? <Placement source={source} /> : null
 }
 
 const SourceTable = ({ sources }: { sources: SourceInfo[] }) => (
@@ -132,7 +137,7 @@ function Workers({ info }: { info: ClusterInfo }) {
   const memberOf = (worker: WorkerInfo) => info.members.find((one) => one.member === worker.worker)
   return (
     <Card title="Workers">
-      <Loaded live={useLive<WorkerInfo[]>('workers')}>
+      <Paged<WorkerInfo> route="workers">
         {(workers) => (
           <Table
             label="Workers"
@@ -179,7 +184,7 @@ function Workers({ info }: { info: ClusterInfo }) {
             }
           />
         )}
-      </Loaded>
+      </Paged>
     </Card>
   )
 }

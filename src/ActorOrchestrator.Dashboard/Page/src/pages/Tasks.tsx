@@ -1,44 +1,52 @@
 import { path } from '../api/http'
 import { useLive, useSeries } from '../api/live'
 import type { OperationInfo, SubtaskInfo, TaskInfo } from '../api/types'
-import { Card, Empty, Loaded } from '../parts/Card'
+import { Card, Empty } from '../parts/Card'
 import { Charts } from '../parts/Chart'
 import { Command } from '../parts/Command'
 import { ErrorCode, Workaround } from '../parts/ErrorCode'
-import { duration } from '../parts/format'
+import { count, duration } from '../parts/format'
 import { Mark } from '../parts/Mark'
+import { Paged } from '../parts/Paged'
 import { Prose } from '../parts/Prose'
 import { Table } from '../parts/Table'
-import { Ago } from '../parts/Time'
+import { Age, Ago } from '../parts/Time'
 import { Progress, State, stageOf, stateOf } from '../parts/work'
-import { linkTo, parameter, passes } from '../shell/route'
+import { linkTo, parameter } from '../shell/route'
+import { TaskDetails } from './TaskDetails'
 
 export function Tasks() {
-  const tasks = useLive<TaskInfo[]>('tasks')
   const operations = useLive<OperationInfo[]>('operations').data
-  const samples = useSeries({ task: tasks.data?.find((one) => one.task === parameter('q'))?.task })
   return (
     <>
-      <Charts samples={samples} show={['rows', 'taskDelay']} />
-      <Loaded live={tasks}>
-        {(all) =>
-          all.length ? (
-            all
-              .filter((one) => passes(one.task, ...one.subtasks.flatMap((part) => [part.source, part.worker])))
-              .map((task) => <Task key={task.task} task={task} />)
-          ) : (
-            <Empty>
-              There are no tasks. Start one with <code>ao dm task start FILE</code>.
-            </Empty>
-          )
-        }
-      </Loaded>
+      <Paged<TaskInfo> route="tasks" limit={10}>
+        {(tasks) => <TaskList tasks={tasks} />}
+      </Paged>
       {!!operations?.length && <Operations operations={operations} />}
     </>
   )
 }
 
-function Task({ task }: { task: TaskInfo }) {
+/** A filter that is the name of a task makes this its page. */
+function TaskList({ tasks }: { tasks: TaskInfo[] }) {
+  const chosen = tasks.find((one) => one.task === parameter('q'))
+  return (
+    <>
+      <Charts samples={useSeries({ task: chosen?.task })} show={['rows', 'taskDelay']} />
+      {(chosen ? [chosen] : tasks).map((task) => (
+        <Task key={task.task} task={task} isChosen={task === chosen} />
+      ))}
+      {chosen && <TaskDetails key={chosen.task} task={chosen.task} />}
+      {!tasks.length && (
+        <Empty>
+          There are no tasks. Start one with <code>ao dm task start FILE</code>.
+        </Empty>
+      )}
+    </>
+  )
+}
+
+function Task({ task, isChosen }: { task: TaskInfo; isChosen: boolean }) {
   const order = (label: string) => (
     <Command
       label={label}
@@ -47,7 +55,7 @@ function Task({ task }: { task: TaskInfo }) {
       isFinal={label === 'Stop'}
     />
   )
-  const has = (stage: string) => task.subtasks.some((one) => one.stage === stage)
+  const has = (stage: string) => task.sources > task.subtasks.length || task.subtasks.some((one) => one.stage === stage)
   return (
     <Card
       title={<a href={linkTo('tasks', { q: task.task })}>{task.task}</a>}
@@ -68,37 +76,54 @@ function Task({ task }: { task: TaskInfo }) {
         </>
       }
     >
-      <Table
-        label={`Subtasks of ${task.task}`}
-        rows={task.subtasks.toSorted((a, b) => Number(!a.code) - Number(!b.code))}
-        id={(subtask) => subtask.source}
-        empty="It has no subtasks."
-        columns={[
-          { name: 'Subtask', value: (one) => `${one.task}/${one.source}`, cell: (one) => one.source },
-          { name: 'Stage', value: (one) => stageOf(one)[1], cell: (one) => <State of={stageOf(one)} /> },
-          { name: 'Worker', value: (one) => one.worker },
-          { name: 'Progress', value: (one) => one.percent, cell: (one) => <Progress percent={one.percent} /> },
-          { name: 'Rows', kind: 'figure', value: (one) => one.rows },
-          { name: 'Rows/s', kind: 'figure', value: (one) => one.rowsPerSecond },
-          {
-            name: 'Delay',
-            kind: 'figure',
-            value: (one) => one.delay,
-            cell: (one) => one.delay !== null && duration(one.delay),
-          },
-          {
-            name: 'Where',
-            kind: 'prose',
-            value: (one) => [one.unit, one.position, one.reason, ...one.warnings].filter(Boolean).join(' '),
-            cell: (one) => <Where subtask={one} />,
-          },
-        ]}
-      />
+      {isChosen ? (
+        <Paged<SubtaskInfo> route={path`tasks/${task.task}/subtasks`}>
+          {(subtasks) => <Subtasks task={task.task} subtasks={subtasks} />}
+        </Paged>
+      ) : (
+        <Subtasks task={task.task} subtasks={task.subtasks} />
+      )}
+      {!isChosen && task.sources > task.subtasks.length && (
+        <a href={linkTo('tasks', { q: task.task })}>All {count(task.sources, 'subtask')}</a>
+      )}
     </Card>
   )
 }
 
-const Where = ({ subtask: { unit, position, lock, code, reason, warnings } }: { subtask: SubtaskInfo }) => (
+const Subtasks = ({ task, subtasks }: { task: string; subtasks: SubtaskInfo[] }) => (
+  <Table
+    label={`Subtasks of ${task}`}
+    rows={subtasks}
+    id={(subtask) => subtask.source}
+    empty="It has no subtasks."
+    columns={[
+      { name: 'Subtask', value: (one) => `${one.task}/${one.source}`, cell: (one) => one.source },
+      { name: 'Stage', value: (one) => stageOf(one)[1], cell: (one) => <State of={stageOf(one)} /> },
+      { name: 'Worker', value: (one) => one.worker },
+      { name: 'Progress', value: (one) => one.percent, cell: (one) => <Progress percent={one.percent} /> },
+      { name: 'Rows', kind: 'figure', value: (one) => one.rows },
+      { name: 'Rows/s', kind: 'figure', value: (one) => one.rowsPerSecond },
+      {
+        name: 'Delay',
+        kind: 'figure',
+        value: (one) => one.delay,
+        cell: (one) => one.delay !== null && duration(one.delay),
+      },
+      {
+        name: 'Where',
+        kind: 'prose',
+        value: (one) => [one.unit, one.position, one.reason, ...one.warnings].filter(Boolean).join(' '),
+        cell: (one) => <Where subtask={one} />,
+      },
+    ]}
+  />
+)
+
+const Where = ({
+  subtask: { unit, position, lock, code, reason, warnings, since, nextTry },
+}: {
+  subtask: SubtaskInfo
+}) => (
   <>
     {unit} <code class="muted">{position}</code>
     {reason && (
@@ -110,7 +135,17 @@ const Where = ({ subtask: { unit, position, lock, code, reason, warnings } }: { 
         ) : (
           <Prose text={reason} />
         )}{' '}
-        <ErrorCode code={code} />
+        <ErrorCode code={code} />{' '}
+        {since && (
+          <div class="muted">
+            for <Age of={since} />
+            {nextTry && (
+              <>
+                , next try in <Age of={nextTry} />
+              </>
+            )}
+          </div>
+        )}
         {code && <Workaround code={code} after={reason} />}
       </div>
     )}

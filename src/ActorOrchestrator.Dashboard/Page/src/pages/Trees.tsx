@@ -1,3 +1,4 @@
+import { cluster } from '../api/cluster'
 import { path, withQuery } from '../api/http'
 import type { ClusterInfo, ClusterMember, TreeStatus, Trouble, WaitReason } from '../api/types'
 import { Card, Empty } from '../parts/Card'
@@ -30,7 +31,7 @@ export function Trees({ info }: { info: ClusterInfo }) {
   return members.length ? (
     <div class="columns wide">
       {members.map((member) => (
-        <Member key={member.member} member={member} />
+        <Member key={member.root + member.member} member={member} />
       ))}
     </div>
   ) : (
@@ -44,7 +45,15 @@ export function Trees({ info }: { info: ClusterInfo }) {
 function Member({ member }: { member: ClusterMember }) {
   const { status, statusAt, silence } = member
   return (
-    <Card title={member.member} note={<Role member={member} />}>
+    <Card
+      title={member.member}
+      note={
+        <>
+          <Role member={member} />
+          {member.root !== cluster.value.data?.root && <code class="muted">{member.root}</code>}
+        </>
+      }
+    >
       {silence && (
         <p class={member.address ? 'notice warn' : 'muted'}>
           {statusAt && (
@@ -101,6 +110,7 @@ function Tree({ member, tree }: { member: ClusterMember; tree: TreeStatus }) {
         label={label}
         of={`${what ?? tree.reactor} at ${member.member}`}
         route={withQuery(path`cluster/members/${member.member}/${label.toLowerCase()}`, {
+          root: member.root,
           reactor: tree.reactor,
           what,
         })}

@@ -45,6 +45,7 @@ function Confirmation({ order }: { order: Order }) {
 
   return (
     <>
+      {isPreview && !error && <p class="muted">Nothing is done yet. If you confirm:</p>}
       <div role="status">
         {error ? (
           <p class="notice bad">

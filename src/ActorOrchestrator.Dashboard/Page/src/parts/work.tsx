@@ -1,10 +1,10 @@
-import type { ChangefeedInfo, FeedState, LockInfo, SubtaskHealth, SubtaskInfo, TaskInfo } from '../api/types'
+import type { ChangefeedInfo, FeedState, HealthState, LockInfo, SubtaskInfo, TaskInfo } from '../api/types'
 import { number, words } from './format'
 import { Bar, Mark, type Tone } from './Mark'
 
 export const sum = <T,>(items: T[], of: (item: T) => number) => items.reduce((all, item) => all + of(item), 0)
 
-const troubles: Partial<Record<SubtaskHealth, [Tone, string]>> = {
+const troubles: Partial<Record<HealthState, [Tone, string]>> = {
   failed: ['bad', 'failed'],
   noWorker: ['bad', 'no worker'],
   retrying: ['warn', 'retrying'],
@@ -30,10 +30,6 @@ export function stateOf(task: TaskInfo): [Tone, string] {
 
 export const State = ({ of: [tone, word] }: { of: [Tone, string] }) => <Mark tone={tone}>{word}</Mark>
 
-/** The mean of subtasks; one that knows nothing counts as not begun. */
-export const percentOf = (subtasks: SubtaskInfo[]) =>
-  subtasks.some((one) => one.percent !== null) ? sum(subtasks, (one) => one.percent ?? 0) / subtasks.length : null
-
 export const Progress = ({ percent }: { percent: number | null }) =>
   percent === null ? (
     <span class="muted">unknown</span>
@@ -49,7 +45,10 @@ const feedTones: Record<FeedState, Tone> = {
   stopped: 'idle',
 }
 
-export const FeedMark = ({ feed }: { feed: ChangefeedInfo }) => <Mark tone={feedTones[feed.state]}>{feed.state}</Mark>
+export const feedStateOf = (feed: ChangefeedInfo): [Tone, string] =>
+  troubles[feed.health] ?? [feedTones[feed.state], feed.state]
+
+export const FeedMark = ({ feed }: { feed: ChangefeedInfo }) => <State of={feedStateOf(feed)} />
 
 export function lockStateOf(lock: LockInfo): [Tone, string] {
   const word = lock.hasConflict ? 'conflict' : lock.state === 'none' ? 'open' : words(lock.state)

@@ -4,31 +4,39 @@ using ActorOrchestrator.DataMigration.Keys;
 
 namespace ActorOrchestrator.Dashboard.Views;
 
-/// <summary>What is not well in a cluster.</summary>
-internal static class Concerns
+/// <summary>What is not well in a cluster. The page, <c>ao status</c>, <c>/healthz</c>, the gauge of alerts and the log
+/// all show this one list. Pure.</summary>
+internal static class Alerts
 {
     /// <summary>The worst first.</summary>
     public static ImmutableArray<Concern> Of(Look look) =>
     [
         .. OfStore(look).Concat(OfElection(look)).Concat(look.Members.Value.SelectMany(OfMember))
             .Concat(OfMigration(look)).Concat(OfFeeds(look)).Concat(look.Jobs.Value.Concerns)
-            .OrderBy(concern => concern.Severity).Take(Limits.Concerns),
+            .Concat(look.Lost.Select(OfLost)).DistinctBy(alert => alert with { Since = null })
+            .OrderBy(alert => alert.Severity).Take(Limits.Concerns),
     ];
 
-    /// <summary>What is being retried is a warning; what will not heal by itself is an error.</summary>
     public static IEnumerable<Concern> OfTasks(IEnumerable<TaskView> tasks) =>
         from task in tasks
         from subtask in task.Subtasks
         let alert = subtask.Alert
         where alert is not null
-        select new Concern(
-            subtask.Health is SubtaskHealth.Retrying ? Severity.Warning : Severity.Error, Area.Task, task.Name, alert)
+        select new Concern(Health.SeverityOf(subtask.Health), Area.Task, task.Name, alert)
         {
             Code = MigrationViews.Some(subtask.Code),
             Since = subtask.Since,
         };
 
-    private static IEnumerable<Concern> OfStore(Look look) =>
+    /// <summary>Such as "task orders".</summary>
+    public static string TitleOf(Concern alert) =>
+        alert.Area is Area.Election ? "election" : $"{alert.Area.ToString().ToLowerInvariant()} {alert.Subject}";
+
+    public static Concern NoLeader(string root) => new(
+        Severity.Error, Area.Election, "Election",
+        $"There is no leader below {root}, and no member is campaigning. Type `ao explain`.");
+
+    public static IEnumerable<Concern> OfStore(Look look) =>
     [
         .. from failure in new[] { look.Members.Failure, look.Migration.Failure, look.Feeds.Failure, look.Jobs.Failure }
                .OfType<Failure>().DistinctBy(failure => failure.Code, StringComparer.Ordinal)
@@ -36,18 +44,29 @@ internal static class Concerns
         .. from endpoint in look.Store.Value.Endpoints
            where endpoint.Failure is not null && look.Members.Failure is null
            select new Concern(Severity.Warning, Area.Store, endpoint.Endpoint, $"No answer: {endpoint.Failure}"),
-        .. from endpoint in look.Store.Value.Endpoints
-           from error in endpoint.Status?.Errors ?? []
-           select new Concern(Severity.Error, Area.Store, endpoint.Endpoint, error),
+        .. look.Store.Value.Endpoints.SelectMany(endpoint => endpoint.Status?.Errors ?? [])
+            .Distinct(StringComparer.Ordinal)
+            .Select(error => new Concern(
+                Severity.Error, Area.Store, "etcd",
+                $"{error.Trim().TrimEnd('.')}. Type `ao store alarm list` and `ao endpoint status`.")),
     ];
 
     private static IEnumerable<Concern> OfElection(Look look) => look.Members switch
     {
         { Failure: not null } => [],
-        { Value: [] } => [new(Severity.Error, Area.Election, "Election", "No member is running.")],
-        { Value: var members } when members.All(member => member.Place is null) =>
-            [new(Severity.Error, Area.Election, "Election", "There is no leader, and no member is campaigning.")],
-        _ => [],
+        { Value: [] } => [new(Severity.Error, Area.Election, "Election", "No member is running. Start one.")],
+        { Value: var members } =>
+            from cluster in members.GroupBy(member => member.Root, StringComparer.Ordinal)
+            where cluster.All(member => member.Place is null)
+            select NoLeader(cluster.Key),
+    };
+
+    // A warning: its work has moved, or has an alert of its own.
+    private static Concern OfLost(LostMember lost) => new(
+        Severity.Warning, Area.Member, lost.Member,
+        $"It went without a drain. Start it again, or type `ao member forget {lost.Member}`.")
+    {
+        Code = "AO-API-9513",
     };
 
     private static IEnumerable<Concern> OfMember(ClusterMember member)
@@ -55,7 +74,7 @@ internal static class Concerns
         if (member is not { Silence: null, Status: { } status })
         {
             // A member without an address cannot be asked, which says nothing about its health.
-            return member.Address is "" ? [] :
+            return member is { Address: "" } or { Silence: null } ? [] :
             [
                 new(Severity.Warning, Area.Member, member.Member, $"It does not answer: {member.Silence}.")
                 {
@@ -104,8 +123,10 @@ internal static class Concerns
         from feed in look.Feeds.Value
         where feed.State is FeedState.Failed or FeedState.Warning or FeedState.Pending
         select new Concern(
-            feed.NeedsOperator ? Severity.Error : Severity.Warning, Area.Changefeed, feed.Feed,
-            feed.Reason ?? "It is connecting.")
+            Health.SeverityOf(feed.Health), Area.Changefeed, feed.Feed,
+            feed.Health is HealthState.NoWorker
+                ? "There is no worker. Start one with `ao node --with cdc`."
+                : feed.Reason ?? "It is connecting.")
         {
             Code = feed.Code,
             Since = feed.Since,

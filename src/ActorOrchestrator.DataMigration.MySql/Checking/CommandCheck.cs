@@ -1,26 +1,22 @@
-using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration;
-using ActorOrchestrator.DataMigration.MySql.Checking;
 using ActorOrchestrator.DataMigration.Workers.Running;
 
-namespace ActorOrchestrator.Cli.Commands.Migration;
+namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
-/// <summary>Checks the database servers of a task, from where ao runs.</summary>
-internal static class ServerCheck
+/// <summary>Checks the database servers that a command is about, from where <c>ao</c> or the dashboard runs.</summary>
+internal static class CommandCheck
 {
-    /// <returns>What will move, and the warnings.</returns>
-    /// <exception cref="CliException">AO-CHK-4800, with all findings.</exception>
-    public static async Task<ImmutableArray<string>> RunAsync(
+    public static async Task<CheckVerdict> RunAsync(
         MigrationPicture picture, MigrationCommand.StartTask start, CancellationToken stop) =>
-        LinesOf(start.Config, await ReportAsync(picture, start, [], stop));
+        VerdictOf(start.Config, await ReportAsync(picture, start, [], stop).ConfigureAwait(false));
 
     /// <summary>The same for an update, with the tables that it adds without their rows.</summary>
     /// <param name="picture">The cluster before the update.</param>
     /// <param name="update">The command.</param>
     /// <param name="connects">False asks no server.</param>
     /// <param name="stop">Gives up.</param>
-    public static async Task<ImmutableArray<string>> RunAsync(
+    public static async Task<CheckVerdict> RunAsync(
         MigrationPicture picture, MigrationCommand.UpdateTask update, bool connects, CancellationToken stop)
     {
         // A dump that was paused starts over, with all tables.
@@ -33,6 +29,7 @@ internal static class ServerCheck
         ];
         CheckReport report = connects
             ? await ReportAsync(picture, new(update.Config) { Sources = update.Sources }, replaced, stop)
+                .ConfigureAwait(false)
             : new CheckReport([]);
         foreach (SubtaskConfig next in TaskSplitter.Split(update.Config, id => picture.View.Source(id)?.Config))
         {
@@ -46,7 +43,24 @@ internal static class ServerCheck
             }
         }
 
-        return LinesOf(update.Config, report);
+        return VerdictOf(update.Config, report);
+    }
+
+    /// <summary>The tables that the sources of a running task have now, and where they go.</summary>
+    public static async Task<CheckVerdict> TablesAsync(MigrationPicture picture, TaskView task, CancellationToken stop)
+    {
+        // Without its ignore-checking-items, which may leave the sources unvisited.
+        var start = new MigrationCommand.StartTask(task.Record.Config with { Unknown = null })
+        {
+            Sources = task.Record.Sources,
+        };
+        CheckReport report = await ReportAsync(picture, start, [], stop).ConfigureAwait(false);
+        bool isWhole = task.Subtasks.All(
+            subtask => subtask.Config.From.Server is null || report.Sources.ContainsKey(subtask.Config.Source));
+        return isWhole
+            ? new CheckVerdict(HasPassed: true, MoveList.Of(task.Name, report.Sources.Values))
+            : new CheckVerdict(
+                HasPassed: false, [.. report.Findings.Where(one => one.IsError).Select(one => $"{one}")]);
     }
 
     private static bool MayAdd(SubtaskConfig old, SubtaskConfig next) => !old.Routes.SequenceEqual(next.Routes)
@@ -70,14 +84,18 @@ internal static class ServerCheck
         return check.ReportAsync(start.Config, picture.View.Sources.Select(source => source.Config), stop);
     }
 
-    private static ImmutableArray<string> LinesOf(TaskConfig task, CheckReport report)
+    private static CheckVerdict VerdictOf(TaskConfig task, CheckReport report)
     {
         ImmutableArray<string> lines = [.. report.Findings.Select(finding => $"{finding}")];
-        if (report.Findings.Any(finding => finding.IsError))
-        {
-            throw new CliException("AO-CHK-4800", $"Task {task.Name} has not passed the check.", details: lines);
-        }
-
-        return [.. MoveList.Of(task.Name, report.Sources.Values), .. lines];
+        return report.Findings.Any(finding => finding.IsError)
+            ? new CheckVerdict(HasPassed: false, lines)
+            : new CheckVerdict(HasPassed: true, [.. MoveList.Of(task.Name, report.Sources.Values), .. lines]);
     }
+}
+
+/// <param name="HasPassed">Whether there is no error.</param>
+/// <param name="Lines">What will move and the warnings; or all findings.</param>
+internal sealed record CheckVerdict(bool HasPassed, ImmutableArray<string> Lines)
+{
+    public const string FailedCode = "AO-CHK-4800";
 }

@@ -1,0 +1,31 @@
+using System.Globalization;
+using Microsoft.AspNetCore.Http;
+
+namespace ActorOrchestrator.Dashboard.Api;
+
+/// <summary>The part of a list that a request asks for. Without parameters that is all of it, in its own order.
+/// </summary>
+internal sealed record Paging(HttpContext Http, string? Search, int? Offset, int? Limit)
+{
+    private const string TotalHeader = "X-Total-Count";
+
+    /// <param name="all">The list.</param>
+    /// <param name="textsOf">What is searched in an item.</param>
+    /// <param name="rankOf">Orders a list that is cut, so that what is wrong stands on its first page.</param>
+    /// <exception cref="ApiException">A parameter is out of bounds.</exception>
+    public ImmutableArray<T> Of<T>(IEnumerable<T> all, Func<T, IEnumerable<object?>> textsOf, Func<T, int> rankOf)
+    {
+        if (Offset < 0 || Limit < 1)
+        {
+            throw ApiException.Invalid("offset must be at least 0, and limit at least 1.");
+        }
+
+        T[] matches = [.. all.Where(item => Search is null || Matches(textsOf(item)))];
+        Http.Response.Headers[TotalHeader] = matches.Length.ToString(CultureInfo.InvariantCulture);
+        IEnumerable<T> ordered = Limit is null ? matches : matches.OrderBy(rankOf);
+        return [.. ordered.Skip(Offset ?? 0).Take(Limit ?? int.MaxValue)];
+    }
+
+    public bool Matches(IEnumerable<object?> texts) =>
+        texts.Any(text => $"{text}".Contains(Search ?? "", StringComparison.OrdinalIgnoreCase));
+}
