@@ -138,6 +138,9 @@ internal static class Limits
     /// <summary>The time that a subtask's rate is averaged over: several batches.</summary>
     public static readonly TimeSpan RateWindow = TimeSpan.FromSeconds(5);
 
+    /// <summary>A call of a runner that takes longer is reported as a wait. It is not given up.</summary>
+    public static readonly TimeSpan SlowAnswer = TimeSpan.FromSeconds(10);
+
     /// <summary>A rate that is older counts as 0: its subtask is stuck.</summary>
     public static readonly TimeSpan RateAge = TimeSpan.FromSeconds(15);
 

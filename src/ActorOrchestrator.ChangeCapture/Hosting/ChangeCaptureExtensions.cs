@@ -54,8 +54,9 @@ public static class ChangeCaptureExtensions
         CaptureScope ScopeOf(IServiceProvider provider)
         {
             OrchestratorSetting setting = SettingOf(provider, cluster);
-            return new CaptureScope(keys, setting.Etcd, setting.Time, DeskOf(provider).Meters)
+            return new CaptureScope(keys, setting.Etcd, setting.Time)
             {
+                Meters = DeskOf(provider).Meters,
                 Sinks = options.Sinks.ToImmutableDictionary(
                     sink => sink.Key,
                     sink => (Func<SinkContext, IChangeSink>)(context => sink.Value(provider, context)),

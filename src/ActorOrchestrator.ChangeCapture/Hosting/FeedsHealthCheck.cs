@@ -8,9 +8,21 @@ namespace ActorOrchestrator.ChangeCapture.Hosting;
 internal sealed class FeedsHealthCheck(FeedMeters meters) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(
-        HealthCheckContext context, CancellationToken cancellationToken = default) => Task.FromResult(
-        meters.Feeds.Where(feed => feed.State is FeedState.Warning or FeedState.Failed).MaxBy(feed => feed.State) is
-        { } worst
-            ? HealthCheckResult.Degraded($"{worst.Code}  Feed {worst.Name}: {worst.Reason}")
-            : HealthCheckResult.Healthy());
+        HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        FeedView? worst =
+            meters.Feeds.Where(feed => feed.State is FeedState.Warning or FeedState.Failed).MaxBy(feed => feed.State);
+        if (worst is null)
+        {
+            return Task.FromResult(HealthCheckResult.Healthy());
+        }
+
+        var data = new Dictionary<string, object?>(StringComparer.Ordinal)
+        {
+            ["code"] = worst.Code,
+            ["since"] = worst.Since,
+        };
+        return Task.FromResult(
+            HealthCheckResult.Degraded($"{worst.Code}  Feed {worst.Name}: {worst.Reason}", data: data!));
+    }
 }

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace ActorOrchestrator.ChangeCapture.Running;
 
 /// <summary>What all feeds of a capture share.</summary>
-internal sealed record CaptureScope(FeedKeys Keys, IEtcdClient Etcd, TimeProvider Time, FeedMeters Meters)
+internal sealed record CaptureScope(FeedKeys Keys, IEtcdClient Etcd, TimeProvider Time)
 {
     /// <summary>Those that every capture has.</summary>
     public static ImmutableDictionary<string, Func<SinkContext, IChangeSink>> BuiltIn { get; } =
@@ -16,6 +16,10 @@ internal sealed record CaptureScope(FeedKeys Keys, IEtcdClient Etcd, TimeProvide
             .Add(SinkSpec.Http, context => new HookSink(context, context.Spec.Sink.Hook!));
 
     public ImmutableDictionary<string, Func<SinkContext, IChangeSink>> Sinks { get; init; } = BuiltIn;
+
+    /// <summary>Null for a check. It must not make its own: when a meter ends, OpenTelemetry drops the series of all
+    /// meters of that name.</summary>
+    public FeedMeters? Meters { get; init; }
 
     public TimeSpan SessionTtl { get; init; } = new OrchestratorOptions().SessionTtl;
 

@@ -144,7 +144,7 @@ internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink
                 feed.RequireSession();
                 await sink.WriteAsync(batch, cut).ConfigureAwait(false);
                 board.Written(after, batch.Length);
-                scope.Meters.Written(feed.Feed, batch.Length, scope.Time.GetElapsedTime(began));
+                scope.Meters?.Written(feed.Feed, batch.Length, scope.Time.GetElapsedTime(began));
                 return;
             }
             catch (Exception failure) when (!cut.IsCancellationRequested)

@@ -11,7 +11,7 @@ internal sealed class FeedJournal(CaptureScope scope, string feed)
 
     public void Tell(StatusRecord status, DateTimeOffset now)
     {
-        scope.Meters.Show(FeedView.Of(feed, status, now));
+        scope.Meters?.Show(FeedView.Of(feed, status, now));
         if (status.State != _last?.State && status.State is FeedState.Normal or FeedState.Stopped)
         {
             string state = FeedMeters.Word(status.State);

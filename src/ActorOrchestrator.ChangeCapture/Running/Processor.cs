@@ -41,7 +41,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         CaptureScope.Cancel(MayAct ? ending : cut);
         await working.ConfigureAwait(false);
         await StoreAsync(board, cut.Token).ConfigureAwait(false);
-        scope.Meters.Forget(order.Name);
+        scope.Meters?.Forget(order.Name);
     }
 
     private static Task Never => new TaskCompletionSource().Task;

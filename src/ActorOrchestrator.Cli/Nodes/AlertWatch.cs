@@ -21,6 +21,7 @@ internal sealed partial class AlertWatch(DashboardHost host, MemberClient client
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
     private static readonly CallOptions Call = new() { Deadline = Interval };
+    private static readonly Concern Unknown = new(Severity.Warning, Area.Store, "alerts", "") { Code = "AO-API-9509" };
 
     private readonly AlertBook _book = new();
     private volatile Concern[] _shown = [];
@@ -62,10 +63,20 @@ internal sealed partial class AlertWatch(DashboardHost host, MemberClient client
             {
                 await PollAsync(subject, reader, stoppingToken);
             }
-            catch (Exception failed) when (failed is EtcdException or TimeoutException or JsonException)
+            catch (Exception failed) when (failed is EtcdException or TimeoutException)
             {
                 // The orchestrator logs what keeps it from etcd, and its own checks show it.
                 NotPolled(failed.Message);
+            }
+            catch (Exception failed) when (!stoppingToken.IsCancellationRequested)
+            {
+                // What a background service throws ends the host, and with it the tasks and feeds.
+                if (!_shown.Contains(Unknown))
+                {
+                    log.ReadFailed(Unknown.Code!, failed);
+                }
+
+                _shown = [Unknown];
             }
         }
     }
@@ -85,15 +96,24 @@ internal sealed partial class AlertWatch(DashboardHost host, MemberClient client
         }
 
         (_last, _exported) = (null, []);
-        StoreInfo store = await new StoreReader(subject.Etcd, host.Time).ReadAsync(new([], []), stop);
-        bool hasLeader = (await subject.Own.StatusAsync(stop)).Leader is not null;
-        _book.Take(
-        [
-            .. Alerts.OfStore(new Look(host.Time.GetUtcNow()) { Store = new(store) }),
-            .. hasLeader ? [] : new[] { Alerts.NoLeader(subject.Root.Text) },
-        ]);
-        KeyValue? stored = hasLeader ? await subject.Etcd.Kv.GetAsync(KeyOf(subject), Call, stop) : null;
-        _shown = [.. _book.Raised.Concat(Read(stored)).DistinctBy(AlertBook.IdOf).OrderBy(alert => alert.Severity)];
+        var look = new Look(host.Time.GetUtcNow())
+        {
+            Store = new(await new StoreReader(subject.Etcd, host.Time).ReadAsync(new([], []), stop)),
+        };
+        ImmutableArray<Concern> ofLeader = [];
+        try
+        {
+            ofLeader = Read(await subject.Etcd.Kv.GetAsync(KeyOf(subject), Call, stop));
+        }
+        catch (EtcdException failed)
+        {
+            look = look with { Members = look.Members with { Failure = Failure.Of(failed) } };
+        }
+
+        // Without etcd nobody knows of a leader, and it is etcd that has to be named.
+        bool lacksLeader = look.Members.Failure is null && (await subject.Own.StatusAsync(stop)).Leader is null;
+        _book.Take([.. Alerts.OfStore(look), .. lacksLeader ? new[] { Alerts.NoLeader(subject.Root.Text) } : []]);
+        _shown = [.. _book.Raised.Concat(ofLeader).DistinctBy(AlertBook.IdOf).OrderBy(alert => alert.Severity)];
     }
 
     private async Task LeadAsync(Subject subject, ClusterReader reader, CancellationToken stop)
@@ -147,8 +167,19 @@ internal sealed partial class AlertWatch(DashboardHost host, MemberClient client
             Call, stop);
     }
 
-    private static ImmutableArray<Concern> Read(KeyValue? stored) =>
-        stored is null ? [] : JsonSerializer.Deserialize(stored.Value.Span, ApiJson.Default.ImmutableArrayConcern);
+    private static ImmutableArray<Concern> Read(KeyValue? stored)
+    {
+        try
+        {
+            return stored is null
+                ? []
+                : JsonSerializer.Deserialize(stored.Value.Span, ApiJson.Default.ImmutableArrayConcern);
+        }
+        catch (JsonException)
+        {
+            return [Unknown]; // A later release has written it. A leader replaces it.
+        }
+    }
 
     [LoggerMessage(9300, LogLevel.Error, "Alert about {Area} {Subject}: {Text} ({Code})", EventName = "ErrorRaised")]
     private partial void ErrorRaised(Area area, string subject, string text, string code);

@@ -104,7 +104,7 @@ internal static class DashboardApi
 
             // Filters run also when a parameter could not be bound; the handler then does not.
             return context.HttpContext.Response.StatusCode is StatusCodes.Status400BadRequest
-                ? throw ApiException.Invalid("A parameter is missing or has the wrong type.")
+                ? throw ApiException.Invalid(Parameters.FaultOf(context.HttpContext))
                 : await next(context) switch
                 {
                     IResult result => result,

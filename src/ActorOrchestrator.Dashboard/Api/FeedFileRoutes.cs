@@ -45,15 +45,12 @@ internal static class FeedFileRoutes
         ImmutableArray<string> found = [];
         if (check is not false)
         {
-            using var meters = new FeedMeters(cluster);
-            var scope = new CaptureScope(new FeedKeys(cluster), subject.Etcd, call.Host.Time, meters)
-            {
-                Sinks = options.Sinks,
-            };
+            var scope = new CaptureScope(new FeedKeys(cluster), subject.Etcd, call.Host.Time) { Sinks = options.Sinks };
             found = await CheckAsync(scope, client, feed, call.Aborted());
         }
 
-        string text = MigrationCommandRoutes.Lines($"Feed {feed.Name} is {(exists ? "changed" : "created")}.", found);
+        string text = MigrationCommandRoutes.Lines(
+            MigrationFileRoutes.Effect($"Feed {feed.Name}", exists ? "changed" : "created", dryRun), found);
         if (dryRun is true)
         {
             return NodeAnswer.Preview(text);

@@ -19,10 +19,13 @@ internal static class MigrationFileRoutes
 {
     private const string Body = "body";
 
+    private static readonly CheckVerdict Unchecked = new(HasPassed: true, []);
+
     public static void Map(RouteGroupBuilder api)
     {
         api.WithMetadata(new OpenApiDocument.TakesBytes());
-        api.MapPost("/sources", AddSourceAsync).WithSummary("Adds the source that the body has, as YAML or JSON.");
+        api.MapPost("/sources", AddSourceAsync)
+            .WithSummary("Logs in to the source that the body has, as YAML or JSON, and adds it.");
         api.MapPut("/sources/{source}", UpdateSourceAsync)
             .WithSummary("Replaces the file of a source whose tasks are paused.");
         api.MapPost("/tasks", StartTaskAsync)
@@ -30,20 +33,30 @@ internal static class MigrationFileRoutes
         api.MapPut("/tasks/{task}", UpdateTaskAsync).WithSummary("Checks and replaces the file of a paused task.");
     }
 
-    private static async Task<NodeAnswer> AddSourceAsync([AsParameters] ClusterCall call, string? worker, bool? dryRun)
+    /// <summary>Such as "Source east is added.", which a dry run must not say.</summary>
+    public static string Effect(string subject, string done, bool? dryRun) =>
+        $"{subject} {(dryRun is true ? "would be" : "is")} {done}.";
+
+    private static async Task<NodeAnswer> AddSourceAsync(
+        [AsParameters] ClusterCall call, string? worker, bool? check, bool? dryRun)
     {
         SourceConfig config = await ReadSourceAsync(call);
+        CheckVerdict verdict = check is false ? Unchecked : await CommandCheck.RunAsync(config, call.Aborted());
         return await AskAsync(
-            call, dryRun, new MigrationCommand.AddSource(config, worker ?? ""), $"Source {config.SourceId} is added.");
+            call, dryRun, new MigrationCommand.AddSource(config, worker ?? ""),
+            Passed($"Source {config.SourceId}", "added", dryRun, verdict));
     }
 
     private static async Task<NodeAnswer> UpdateSourceAsync(
-        [AsParameters] ClusterCall call, string source, bool? dryRun)
+        [AsParameters] ClusterCall call, string source, bool? check, bool? dryRun)
     {
         SourceConfig config = await ReadSourceAsync(call);
         RequireName(source, config.SourceId);
+        ClusterCall.Find((await call.MigrationAsync()).Sources, one => one.Source, source, "source");
+        CheckVerdict verdict = check is false ? Unchecked : await CommandCheck.RunAsync(config, call.Aborted());
         return await AskAsync(
-            call, dryRun, new MigrationCommand.UpdateSource(config), $"Source {config.SourceId} is updated.");
+            call, dryRun, new MigrationCommand.UpdateSource(config),
+            Passed($"Source {config.SourceId}", "updated", dryRun, verdict));
     }
 
     private static async Task<NodeAnswer> StartTaskAsync(
@@ -54,10 +67,8 @@ internal static class MigrationFileRoutes
         {
             Sources = [.. source],
         };
-        CheckVerdict verdict = check is false
-            ? new CheckVerdict(HasPassed: true, [])
-            : await CommandCheck.RunAsync(now, start, call.Aborted());
-        return await AskAsync(call, dryRun, start, Passed(start.Config, "starts", verdict));
+        CheckVerdict verdict = check is false ? Unchecked : await CommandCheck.RunAsync(now, start, call.Aborted());
+        return await AskAsync(call, dryRun, start, Passed($"Task {start.Config.Name}", "started", dryRun, verdict));
     }
 
     private static async Task<NodeAnswer> UpdateTaskAsync(
@@ -66,14 +77,14 @@ internal static class MigrationFileRoutes
         MigrationPicture now = (await call.MigrationAsync()).Picture;
         var update = new MigrationCommand.UpdateTask(await ReadTaskAsync(call, now)) { Sources = [.. source] };
         RequireName(task, update.Config.Name);
+        ClusterCall.Find(now.Tasks, one => one.Name, task, "task");
         CheckVerdict verdict = await CommandCheck.RunAsync(now, update, check is not false, call.Aborted());
-        return await AskAsync(call, dryRun, update, Passed(update.Config, "is updated", verdict));
+        return await AskAsync(call, dryRun, update, Passed($"Task {update.Config.Name}", "updated", dryRun, verdict));
     }
 
-    private static string Passed(TaskConfig task, string effect, CheckVerdict verdict) => verdict.HasPassed
-        ? Lines($"Task {task.Name} {effect}.", verdict.Lines)
-        : throw new ApiException(
-            CheckVerdict.FailedCode, Lines($"Task {task.Name} has not passed the check.", verdict.Lines));
+    private static string Passed(string subject, string done, bool? dryRun, CheckVerdict verdict) => verdict.HasPassed
+        ? Lines(Effect(subject, done, dryRun), verdict.Lines)
+        : throw new ApiException(CheckVerdict.FailedCode, Lines($"{subject} has not passed the check.", verdict.Lines));
 
     private static async Task<SourceConfig> ReadSourceAsync(ClusterCall call)
     {

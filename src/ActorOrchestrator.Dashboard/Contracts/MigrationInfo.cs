@@ -56,7 +56,7 @@ internal sealed record TaskInfo(
 
 /// <summary>What a task was started with, and what has gone wrong since.</summary>
 internal sealed record TaskDetail(
-    [Description("Its configuration as JSON, with secrets replaced by asterisks.")] string File,
+    [Description("Its file as JSON. Fill in the secrets, which are asterisks, and PUT takes it.")] string File,
     [Description("Its last 100 failures and recoveries, oldest first.")] ImmutableArray<JournalEntry> Errors);
 
 /// <summary>The tables that a task moves.</summary>
@@ -81,7 +81,7 @@ internal sealed record SubtaskInfo(
     [Description("The lock that it waits for.")] string? Lock,
     ImmutableArray<string> Warnings,
     HealthState Health,
-    [Description("Since when it fails, or waits for a lock.")] DateTimeOffset? Since,
+    [Description("Since when it fails or waits.")] DateTimeOffset? Since,
     [Description("When it is tried again; null unless it is retrying.")] DateTimeOffset? NextTry);
 
 /// <summary>A command of several steps.</summary>

@@ -128,7 +128,7 @@ internal sealed class ClusterReader(
         }
         catch (EtcdException failed)
         {
-            return before with { Failure = new Failure(failed.Code, $"etcd cannot be read: {failed.Message}") };
+            return before with { Failure = Failure.Of(failed) };
         }
         catch (JobException failed)
         {

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Json;
+using System.Security.Authentication;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using ActorOrchestrator.Dashboard.Api;
@@ -114,12 +115,15 @@ internal sealed class MemberClient(Func<HttpClient> connect, TimeProvider time)
         {
             throw new InvalidDataException($"{uri} is not the API of a member", other);
         }
+        catch (HttpRequestException failure) when (failure.InnerException is AuthenticationException untrusted)
+        {
+            throw Silent($"{untrusted.Message.TrimEnd('.')}. For a private authority, `ao` has --cacert");
+        }
         catch (Exception failure)
             when (failure is not (ApiException or InvalidDataException or OperationCanceledException or EtcdException))
         {
             // Handlers that the host adds to every client, such as those for resilience, throw types of their own.
-            throw Silent((failure.InnerException as System.Security.Authentication.AuthenticationException ?? failure)
-                .Message.TrimEnd('.'));
+            throw Silent(failure.Message.TrimEnd('.'));
         }
     }
 

@@ -12,14 +12,17 @@ internal static class Alerts
     public static ImmutableArray<Concern> Of(Look look) =>
     [
         .. OfStore(look).Concat(OfElection(look)).Concat(look.Members.Value.SelectMany(OfMember))
-            .Concat(OfMigration(look)).Concat(OfFeeds(look)).Concat(look.Jobs.Value.Concerns)
+            .Concat(OfMigration(look)).Concat(OfFeeds(look)).Concat(OfJobs(look))
             .Concat(look.Lost.Select(OfLost)).DistinctBy(alert => alert with { Since = null })
             .OrderBy(alert => alert.Severity).Take(Limits.Concerns),
     ];
 
     public static IEnumerable<Concern> OfTasks(IEnumerable<TaskView> tasks) =>
         from task in tasks
-        from subtask in task.Subtasks
+        let waiting = task.Subtasks.Where(one => one is { Health: HealthState.Waiting, Alert: not null })
+
+        // A thousand shards can wait for one lock, so the first stands for all that wait.
+        from subtask in task.Subtasks.Where(one => one.Health is not HealthState.Waiting).Concat(waiting.Take(1))
         let alert = subtask.Alert
         where alert is not null
         select new Concern(Health.SeverityOf(subtask.Health), Area.Task, task.Name, alert)
@@ -40,16 +43,33 @@ internal static class Alerts
     [
         .. from failure in new[] { look.Members.Failure, look.Migration.Failure, look.Feeds.Failure, look.Jobs.Failure }
                .OfType<Failure>().DistinctBy(failure => failure.Code, StringComparer.Ordinal)
-           select new Concern(Severity.Error, Area.Store, "etcd", failure.Text) { Code = failure.Code },
+           select new Concern(Severity.Error, Area.Store, "etcd", $"{failure.Text} Type `ao endpoint status`.")
+           {
+               Code = failure.Code,
+           },
         .. from endpoint in look.Store.Value.Endpoints
            where endpoint.Failure is not null && look.Members.Failure is null
            select new Concern(Severity.Warning, Area.Store, endpoint.Endpoint, $"No answer: {endpoint.Failure}"),
-        .. look.Store.Value.Endpoints.SelectMany(endpoint => endpoint.Status?.Errors ?? [])
-            .Distinct(StringComparer.Ordinal)
-            .Select(error => new Concern(
-                Severity.Error, Area.Store, "etcd",
-                $"{error.Trim().TrimEnd('.')}. Type `ao store alarm list` and `ao endpoint status`.")),
+        .. look.Store.Value.Endpoints.SelectMany(endpoint => endpoint.Status?.Errors ?? []).Select(OfStatus).Distinct(),
     ];
+
+    // The status of an endpoint has its errors only as texts, such as "memberID:7 alarm:NOSPACE ".
+    private static Concern OfStatus(string error)
+    {
+        (string? code, string text) = error.Trim().Split(' ') switch
+        {
+            [_, "alarm:NOSPACE"] => ("AO-ETC-0522",
+                "It is full, and refuses writes. Compact and defragment it, then type `ao store alarm disarm`."),
+            [_, "alarm:CORRUPT"] => ("AO-ETC-0594", "The data of its members differs. Type `ao store alarm list`."),
+            [_, "no", "leader"] => ("AO-ETC-0580", "A member has no leader. Type `ao endpoint status`."),
+            _ => (null, $"{error.Trim().TrimEnd('.')}. Type `ao endpoint status`."),
+        };
+        return new Concern(Severity.Error, Area.Store, "etcd", text) { Code = code };
+    }
+
+    private static IEnumerable<Concern> OfJobs(Look look) => look.Members.Value.IsEmpty
+        ? look.Jobs.Value.Concerns.Select(alert => alert with { Severity = Health.SeverityOf(HealthState.NoWorker) })
+        : look.Jobs.Value.Concerns;
 
     private static IEnumerable<Concern> OfElection(Look look) => look.Members switch
     {

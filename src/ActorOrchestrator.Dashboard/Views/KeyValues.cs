@@ -53,9 +53,6 @@ internal static class KeyValues
         return new JobText(whole[..length], IsCut: length < whole.Length, IsMasked: masked is not null);
     }
 
-    public static string WithoutSecrets(string json) =>
-        Masked(Encoding.UTF8.GetBytes(json), SecretWords) is { } masked ? Encoding.UTF8.GetString(masked) : json;
-
     /// <summary>Replaces all texts below properties with such names; every other byte stays.</summary>
     /// <returns>Null if there is nothing to replace.</returns>
     private static byte[]? Masked(ReadOnlySpan<byte> json, ImmutableArray<string> words)

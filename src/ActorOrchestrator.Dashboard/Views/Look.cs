@@ -44,7 +44,13 @@ internal sealed record Part<T>(T Value, DateTimeOffset? ReadAt = null, Failure? 
 }
 
 /// <summary>Why something could not be read.</summary>
-internal sealed record Failure(string Code, string Text);
+internal sealed record Failure(string Code, string Text)
+{
+    // Not its message, which takes a transaction of reads for a write that may have been applied.
+    public static Failure Of(EtcdException failed) => new(
+        failed.Code,
+        $"etcd cannot be read{(failed.Endpoint is { } at ? $" at {at}" : "")}: {failed.Text.TrimEnd('.')}.");
+}
 
 /// <summary>A migration cluster at one moment.</summary>
 internal sealed record MigrationLook(

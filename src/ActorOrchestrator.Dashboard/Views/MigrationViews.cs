@@ -1,8 +1,7 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
 using ActorOrchestrator.DataMigration.Scheduling;
@@ -48,7 +47,7 @@ internal static class MigrationViews
     };
 
     public static TaskDetail DetailOf(MigrationPicture picture, TaskView task) => new(
-        KeyValues.WithoutSecrets(FileOf(task.Record.Config)),
+        TaskFileWriter.Write(task.Record.Config).ToJsonString(),
         [
             .. JournalView.Of(picture.View.Keys, picture.View.Snapshot)
                 .Where(entry => entry.Component is FailureJournal.Name
@@ -58,31 +57,6 @@ internal static class MigrationViews
 
     /// <summary>The store has empty texts where the API has null.</summary>
     public static string? Some(string text) => text is "" ? null : text;
-
-    // Without what nobody has written: the versions of records, and empty fields.
-    private static string FileOf(TaskConfig task)
-    {
-        JsonNode file = JsonSerializer.SerializeToNode(task, DmJson.Default.TaskConfig)!;
-        Prune(file);
-        return file.ToJsonString();
-
-        static void Prune(JsonNode? node)
-        {
-            foreach (JsonNode? item in node as JsonArray ?? [])
-            {
-                Prune(item);
-            }
-
-            foreach ((string name, JsonNode? value) in (node as JsonObject)?.ToArray() ?? [])
-            {
-                Prune(value);
-                if ((name is "v" && value is JsonValue) || value?.ToJsonString() is null or "\"\"" or "[]" or "{}")
-                {
-                    node!.AsObject().Remove(name);
-                }
-            }
-        }
-    }
 
     private static SourceInfo Of(SourceStatus one) => new(
         one.Source.Id, one.Source.Config.Flavor,

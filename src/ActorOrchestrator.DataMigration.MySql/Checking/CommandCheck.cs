@@ -46,6 +46,19 @@ internal static class CommandCheck
         return VerdictOf(update.Config, report);
     }
 
+    /// <summary>Logs in to a source. What its log and its account must have depends on each task.</summary>
+    public static async Task<CheckVerdict> RunAsync(SourceConfig source, CancellationToken stop)
+    {
+        var report = new CheckReport([]);
+        if (source.From.Server is { } login)
+        {
+            await CheckedServer.VisitAsync($"Source {source.SourceId}", login, report, _ => Task.CompletedTask, stop)
+                .ConfigureAwait(false);
+        }
+
+        return new CheckVerdict(!report.Findings.Any(one => one.IsError), [.. report.Findings.Select(one => $"{one}")]);
+    }
+
     /// <summary>The tables that the sources of a running task have now, and where they go.</summary>
     public static async Task<CheckVerdict> TablesAsync(MigrationPicture picture, TaskView task, CancellationToken stop)
     {

@@ -39,6 +39,9 @@ internal static class SourceLimits
     /// <summary>Warnings kept for the status, which shows no more.</summary>
     public const int WarningsMax = 10;
 
+    /// <summary>A server that does not tell its status for so long is reported as not answering.</summary>
+    public static readonly TimeSpan Silence = TimeSpan.FromSeconds(5);
+
     /// <summary>How long a call waits for the server or the copy before it returns with nothing.</summary>
     public static readonly TimeSpan CallWait = TimeSpan.FromMilliseconds(50);
 }

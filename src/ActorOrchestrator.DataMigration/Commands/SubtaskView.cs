@@ -16,11 +16,14 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     /// <summary>Whether it gets on, and if not, whether it will by itself.</summary>
     public HealthState Health { get; init; } = HealthState.Waiting;
 
-    /// <summary>Since when it fails, or waits for a lock; null if it does neither, or that is not known.</summary>
+    /// <summary>Since when it fails or waits; null if it does neither, or that is not known.</summary>
     public DateTimeOffset? Since { get; init; }
 
     /// <summary>When it is tried again; null unless it is retrying.</summary>
     public DateTimeOffset? NextTry { get; init; }
+
+    /// <summary>Whether its worker has it, and reports what it waits for.</summary>
+    public bool IsBlocked { get; init; }
 
     /// <summary>What is wanted of it.</summary>
     public Stage Wanted { get; init; }
@@ -92,6 +95,9 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
         HealthState.Failed => $"On {Config.Source}: {Reason}",
         HealthState.Retrying => $"On {Config.Source}, retrying: {Reason}",
         HealthState.NoWorker => $"On {Config.Source}: there is no worker ({Reason}). Start one with `ao node`.",
+        HealthState.Waiting when IsBlocked && (WaitsFor is not "" || !Parked.IsEmpty) =>
+            $"On {Config.Source}: {Reason.TrimEnd('.')}. Type `ao lock list`.",
+        HealthState.Waiting when IsBlocked => $"On {Config.Source}: {Reason}",
         _ => null,
     };
 
@@ -126,6 +132,7 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
         {
             Worker = worker,
             Health = report.Health(),
+            IsBlocked = isWaiting || report.Error is not "" || !report.Parked.IsEmpty,
             Since = TimeOf(report.FailsSince) ?? TimeOf(report.WaitsSince),
             NextTry = TimeOf(report.RetriesAt),
             Unit = report.Unit,

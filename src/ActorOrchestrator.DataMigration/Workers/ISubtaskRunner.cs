@@ -12,6 +12,9 @@ internal interface ISubtaskRunner : IAsyncDisposable
     /// <summary>Where it is. Immutable, and readable from any thread at any time.</summary>
     RunnerStatus Status { get; }
 
+    /// <summary>What the call that is under way waits for, for people. Readable from any thread.</summary>
+    string Awaited => "its source";
+
     /// <summary>Takes the downstream over for its epoch, and continues from the checkpoint there, if there is one.
     /// Afterwards <see cref="Status"/> has all tables, and the DDL that was executed but not acknowledged.</summary>
     ValueTask<StepOutcome> OpenAsync(CancellationToken stop);

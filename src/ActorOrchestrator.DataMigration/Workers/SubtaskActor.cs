@@ -13,6 +13,8 @@ namespace ActorOrchestrator.DataMigration.Workers;
 /// </remarks>
 internal sealed class SubtaskActor : ReceiveActor, IWithTimers
 {
+    private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(2);
+
     private readonly SubtaskId _id;
     private readonly ISubtaskRunner _runner;
     private readonly RunnerClient _client;
@@ -33,6 +35,11 @@ internal sealed class SubtaskActor : ReceiveActor, IWithTimers
         });
         Receive<Finish>(OnFinish);
         Receive<Rested>(_ => Work());
+        Receive<Watched>(_ =>
+        {
+            Tell();
+            WatchCall();
+        });
         Receive<Ended>(OnEnded);
     }
 
@@ -94,10 +101,20 @@ internal sealed class SubtaskActor : ReceiveActor, IWithTimers
             Task<StepOutcome> calling = Task.Run(() => _client.MakeAsync(call, _stop.Token));
             _calling = calling;
             _ = calling.PipeTo(Self, success: outcome => new Ended(call, outcome));
+            WatchCall();
         }
         else if (_drive.Rest is { } rest)
         {
             Timers.StartSingleTimer(nameof(Rested), new Rested(), rest);
+        }
+    }
+
+    // The status changes by itself when a call is overdue.
+    private void WatchCall()
+    {
+        if (_calling is not null && !Timers.IsTimerActive(nameof(Watched)))
+        {
+            Timers.StartSingleTimer(nameof(Watched), new Watched(), WatchInterval);
         }
     }
 
@@ -119,6 +136,8 @@ internal sealed class SubtaskActor : ReceiveActor, IWithTimers
     }
 
     private sealed record Rested : ILocalMessage;
+
+    private sealed record Watched : ILocalMessage;
 
     private sealed record Ended(RunnerCall Call, StepOutcome Outcome) : ILocalMessage;
 }

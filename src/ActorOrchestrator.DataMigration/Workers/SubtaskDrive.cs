@@ -10,6 +10,7 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
     private TimeSpan _pause = FirstPause;
     private TimeSpan _lastPause;
     private TimeSpan _notBefore;
+    private (TimeSpan At, DateTimeOffset Time)? _called;
     private int _failures;
     private int _idles;
     private bool _isOpen;
@@ -21,7 +22,7 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
     public SubtaskOrder Order { get; private set; } = order;
 
     /// <summary>What it does.</summary>
-    public SubtaskStatus Status => new(Order.Epoch, Stage, runner.Status)
+    public SubtaskStatus Status => new(Order.Epoch, Stage, IsOverdue ? Overdue() : runner.Status)
     {
         IsOpen = _isOpen,
         Wanted = Order.Wanted,
@@ -37,6 +38,8 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
     public TimeSpan? Rest { get; private set; }
 
     private TimeSpan Now => time.GetElapsedTime(0);
+
+    private bool IsOverdue => Now - _called?.At >= Limits.SlowAnswer;
 
     private Stage Stage => _failed is { IsPassing: false } ? Stage.Paused
         : _isFinished ? Stage.Finished
@@ -69,12 +72,19 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
         bool mayRest = next is RunnerCall.Step || _failed is not null;
         TimeSpan left = _notBefore - Now;
         Rest = next is not null && mayRest && left > TimeSpan.Zero ? left : null;
-        return Rest is null ? next : null;
+        if (next is null || Rest is not null)
+        {
+            return null;
+        }
+
+        _called = (Now, time.GetUtcNow());
+        return next;
     }
 
     /// <summary>Learns what a call has come to.</summary>
     public void Ended(RunnerCall call, StepOutcome outcome)
     {
+        _called = null;
         if (outcome is StepOutcome.Failed failed)
         {
             _failures = _failed is null ? 1 : _failures + 1;
@@ -91,6 +101,20 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
         _isOpen = true;
         _isFlushed = call is RunnerCall.Flush;
         _isFinished |= outcome is StepOutcome.Finished;
+    }
+
+    /// <summary>A runner renews its status between calls, so in one that hangs it would go on saying "no delay".
+    /// </summary>
+    private RunnerStatus Overdue()
+    {
+        RunnerStatus last = runner.Status;
+        bool wasCaughtUp = last.Figures.IsCaughtUp is true;
+        return last with
+        {
+            Hindrance = $"It waits for {runner.Awaited}.",
+            LastEventAt = wasCaughtUp ? _called!.Value.Time.ToUnixTimeMilliseconds() : last.LastEventAt,
+            Figures = wasCaughtUp ? last.Figures with { IsCaughtUp = false } : last.Figures,
+        };
     }
 
     /// <summary>The first answer that the runner has not carried out, as far as its status tells.</summary>

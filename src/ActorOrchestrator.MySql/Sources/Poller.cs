@@ -8,7 +8,11 @@ internal sealed class Poller<T>(TimeProvider time, TimeSpan interval) : IAsyncDi
 {
     private readonly CancellationTokenSource _stop = new();
     private long _answeredAt = time.GetTimestamp();
+    private long _askedAt;
     private Task<T>? _pending;
+
+    /// <summary>For how long the question that is under way has had no answer.</summary>
+    public TimeSpan Unanswered => _pending is { IsCompleted: false } ? time.GetElapsedTime(_askedAt) : TimeSpan.Zero;
 
     /// <summary>Asks if that is due, and takes an answer that has come; a failure is thrown here.</summary>
     /// <returns>Null while there is no new answer.</returns>
@@ -16,6 +20,7 @@ internal sealed class Poller<T>(TimeProvider time, TimeSpan interval) : IAsyncDi
     {
         if (_pending is null && time.GetElapsedTime(_answeredAt) >= interval)
         {
+            _askedAt = time.GetTimestamp();
             _pending = ask(state, _stop.Token);
         }
 

@@ -43,6 +43,9 @@ internal sealed class SourceMonitor : IAsyncDisposable
 
     public ServerProfile Server => State.Server;
 
+    /// <summary>For how long the server has not answered the last poll; zero if it has.</summary>
+    public TimeSpan Silence => _poller.Unanswered;
+
     /// <summary>The same array until they change.</summary>
     public ImmutableArray<SourceFinding> Findings { get; private set; }
 

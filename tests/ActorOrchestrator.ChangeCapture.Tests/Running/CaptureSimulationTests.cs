@@ -182,8 +182,9 @@ public sealed class CaptureSimulationTests
             void Obey(CaptureProtocol.Obey orders)
             {
                 var process = member().Process;
-                processors ??= new ProcessorSet(new CaptureScope(_keys, process.Etcd, process.Setting.Time, _meters)
+                processors ??= new ProcessorSet(new CaptureScope(_keys, process.Etcd, process.Setting.Time)
                 {
+                    Meters = _meters,
                     Sinks = CaptureScope.BuiltIn.Add(
                         "memory", context => new ProcessSink(this, context, process.Setting.Time)),
                 });

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes;
@@ -119,9 +120,12 @@ public sealed class DashboardTests : IAsyncLifetime
 
     [Theory]
     [InlineData("POST sources", "source-id: s\nfrom: { directory: /logs }", "200 Source s is added")]
-    [InlineData("POST sources?dryRun=true", "source-id: s\nfrom: { directory: /logs }", "200 preview")]
+    [InlineData("POST sources?dryRun=true", "source-id: s\nfrom: { directory: /logs }", "200 would be added")]
     [InlineData("POST sources", "source-id: s\nfrom: { directory: logs }", "400 is relative")]
     [InlineData("PUT sources/t", "source-id: s\nfrom: { directory: /logs }", "400 The path names t")]
+    [InlineData("PUT sources/s", "source-id: s\nfrom: { directory: /logs }", "404 no source s")]
+    [InlineData("POST sources?check=yes", "", "400 The parameter check must be true or false")]
+    [InlineData("POST tasks/t/restart", "", "400 The parameter order must be one of pause, resume, stop")]
     [InlineData("POST sources", "source-id: s\nfrom: { host: h, user: u, password-env: PATH }", "400 no variables")]
     [InlineData(
         "POST sources", "source-id: s\nfrom: { host: h, user: u, password-file: /etc/hostname }", "400 no files")]
@@ -138,6 +142,59 @@ public sealed class DashboardTests : IAsyncLifetime
 
         Assert.StartsWith(answer[..4], found, StringComparison.Ordinal);
         Assert.Contains(answer[4..], found, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("dryRun=true", "409")]
+    [InlineData("check=false", "200")]
+    public async Task A_source_that_does_not_answer_is_refused_unless_the_check_is_left_out(string query, string status)
+    {
+        await using NodeHost node = await StartMigrationAsync(allowsCommands: true);
+        using var closed = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        closed.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        int port = ((IPEndPoint)closed.LocalEndPoint!).Port;
+
+        string found = await SendAsync(
+            node, $"POST sources?{query}", $"source-id: s\nfrom: {{ host: 127.0.0.1, port: {port}, user: u }}");
+
+        Assert.StartsWith(status, found, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_check_of_a_feed_leaves_the_metrics_of_the_running_ones()
+    {
+        DirectoryInfo folder = Directory.CreateTempSubdirectory("ao-checked-");
+        var setting = new NodeSetting
+        {
+            Work = NodeWork.Capture,
+            Feeds = CaptureRoot.Default,
+            HasDashboard = true,
+            AllowsCommands = true,
+        };
+        await using (NodeHost node = await NodeHost.StartAsync(
+            setting, _ => new EtcdClient(Client, _etcd.OpenTransport()), Client.Time, default))
+        {
+            string file = $"{Feed}'{folder.FullName}' }}";
+            Assert.StartsWith("200", await SendAsync(node, "POST changefeeds", file), StringComparison.Ordinal);
+            await UntilMetricAsync(node, "state=\"normal\"");
+
+            string said = await SendAsync(node, "PUT changefeeds/f?dryRun=true", file);
+            Assert.StartsWith("200", said, StringComparison.Ordinal);
+
+            // An instrument that has ended is collected once more, so it takes a series that is new after that.
+            await SendAsync(node, "GET ../../metrics", "");
+            await SendAsync(node, "POST changefeeds?check=false", file.Replace("name: f", "name: g"));
+            await UntilMetricAsync(node, "feed=\"g\"");
+        }
+
+        folder.Delete(recursive: true);
+
+        async Task UntilMetricAsync(NodeHost node, string label)
+        {
+            string all = "";
+            await RealTime.UntilAsync(
+                async () => (all = await SendAsync(node, "GET ../../metrics", "")).Contains(label), () => all);
+        }
     }
 
     [Fact]

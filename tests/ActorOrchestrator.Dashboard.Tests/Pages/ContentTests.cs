@@ -17,7 +17,7 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
         await using Tab tab = await browser.OpenAsync(cluster.App, "");
 
         await Expect(tab.Page.Locator(".tile"))
-            .ToContainTextAsync(["2 warnings", "Members32 tasks · 2 feeds", "Leadern2for"]);
+            .ToContainTextAsync(["4 warnings", "Members32 tasks · 2 feeds", "Leadern2for"]);
         await Expect(tab.Rows("Members")).ToContainTextAsync(["n1 place 2 in line", "n2 leads", "n3 next in line"]);
         await Expect(tab.Rows("Members").Nth(1)).ToContainTextAsync("dm-master Nothing has changed.");
         await Expect(tab.Rows("Tasks")).ToContainTextAsync(["customerswaiting100 %", "orderswaiting"]);

@@ -30,6 +30,45 @@ public sealed class AlertsTests
         Assert.Equal(severity, string.Join(' ', Alerts.OfTasks([task]).Select(concern => concern.Severity)));
     }
 
+    [Fact]
+    public void Shards_that_wait_for_a_lock_are_one_warning()
+    {
+        var report = new ReportRecord("w", 1, Stage.Running, "sync") { WaitsFor = "t-`a`.`b`" };
+        var task = new TaskView("t", new TaskRecord(new TaskConfig("t")), "")
+        {
+            Subtasks = [.. "xy".Select(id => SubtaskView.Of(new SubtaskConfig("t", $"{id}"), "w", report, default))],
+        };
+
+        Concern alert = Assert.Single(Alerts.OfTasks([task]));
+
+        Assert.Equal(
+            (Severity.Warning, "On x: waiting for lock t-`a`.`b`. Type `ao lock list`."), (alert.Severity, alert.Text));
+    }
+
+    [Theory]
+    [InlineData("memberID:7 alarm:NOSPACE ", "AO-ETC-0522")]
+    [InlineData("memberID:7 alarm:CORRUPT ", "AO-ETC-0594")]
+    [InlineData("etcdserver: no leader", "AO-ETC-0580")]
+    [InlineData("something new", null)]
+    public void An_error_in_the_status_of_etcd_has_its_code_and_says_what_to_type(string error, string? code)
+    {
+        var status = new StoreStatus("7", null, "3.5.0", 1, 1, 1, 1, 1, 1, default, [error]);
+        var store = new StoreInfo([], [new("a", status, null), new("b", status, null)]);
+
+        Concern alert = Assert.Single(Alerts.OfStore(new Look(default) { Store = new(store) }));
+
+        Assert.Equal((Severity.Error, code), (alert.Severity, alert.Code));
+        Assert.Contains("`ao ", alert.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Jobs_without_any_member_need_a_person()
+    {
+        var look = new Look(default) { Jobs = new(new JobsLook([new JobStatus("k", "1", JobState.Waiting)])) };
+
+        Assert.Equal(Severity.Error, Assert.Single(Alerts.Of(look), alert => alert.Area is Area.Job).Severity);
+    }
+
     [Theory]
     [InlineData(JobState.Stuck, true, "Failed")]
     [InlineData(JobState.Waiting, true, "Waiting")]

@@ -1,14 +1,18 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Reading;
 using ActorOrchestrator.DataMigration.Configuration.Rules;
+using ActorOrchestrator.DataMigration.Keys;
 
 namespace ActorOrchestrator.DataMigration.Tests.Configuration;
 
 /// <summary>
-/// Goal: the files that users of DM have are read unchanged.
+/// Goal: the files that users of DM have are read unchanged, and a task is shown as a file that means the same.
 /// Method: all of DM's own tests, with placeholders filled as its scripts do; the refused ones are listed with reasons.
 /// </summary>
 public sealed partial class DmFilesTests : IDisposable
@@ -67,6 +71,33 @@ public sealed partial class DmFilesTests : IDisposable
 
     private static SourceConfig Server(string id) => new(id, "mysql") { From = new() { Server = new("db") } };
 
+    private static void AssertIsReadAsWritten(TaskConfig task)
+    {
+        JsonObject file = TaskFileWriter.Write(task);
+        DatabaseServer server = task.TargetDatabase.Server!;
+        if (server.Password is { } password)
+        {
+            Assert.Contains(
+                TaskFile.Read($"{file}", "shown", new FileContext { IsRemote = true }).Errors,
+                error => error.Code is "AO-CFG-4132");
+            file["target-database"]!["password"] = password.Reveal();
+        }
+
+        if (server.Security?.Key is { } key)
+        {
+            Assert.DoesNotContain("PRIVATE KEY", $"{file}", StringComparison.Ordinal);
+            file["target-database"]!["security"]!["ssl-key-base64"] =
+                Convert.ToBase64String(Encoding.UTF8.GetBytes(key.Reveal()));
+        }
+
+        Parsed<TaskConfig> again = TaskFile.Read($"{file}", "shown");
+        Assert.Empty(again.Errors);
+        Assert.Equal(MeaningOf(task), MeaningOf(again.Value!));
+
+        static string MeaningOf(TaskConfig one) => string.Concat(TaskSplitter.Split(one, Server)
+            .Select(subtask => JsonSerializer.Serialize(subtask, DmJson.Default.SubtaskConfig)));
+    }
+
     private ImmutableArray<ConfigError> Read(string file, List<string> warnings)
     {
         string text = Placeholder.Replace(File.ReadAllText(file), found =>
@@ -86,6 +117,7 @@ public sealed partial class DmFilesTests : IDisposable
             return task.Errors;
         }
 
+        AssertIsReadAsWritten(task.Value);
         Assert.All(TaskSplitter.Split(task.Value, Server), subtask => Assert.NotNull(subtask.To.Server));
         warnings.AddRange(TaskWarnings.Of(task.Value, Server));
         return TaskCheck.Run(task.Value, Server);

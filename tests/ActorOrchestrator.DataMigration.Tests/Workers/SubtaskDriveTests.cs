@@ -44,6 +44,26 @@ public sealed class SubtaskDriveTests
         }
     }
 
+    [Fact]
+    public void A_call_that_hangs_is_a_wait_whose_delay_counts_from_its_beginning()
+    {
+        var runner = new Silent { Status = new() { Figures = new() { IsCaughtUp = true } } };
+        var drive = new SubtaskDrive(runner, new SubtaskOrder(1, new SubtaskConfig("t", "s"), IsPaused: false), _clock);
+        long began = _clock.GetUtcNow().ToUnixTimeMilliseconds();
+        RunnerCall call = drive.Next()!;
+
+        _clock.Advance(Limits.SlowAnswer - Pause);
+        Assert.Same(runner.Status, drive.Status.Runner);
+
+        _clock.Advance(Pause);
+        RunnerStatus hung = drive.Status.Runner;
+        Assert.Equal(
+            ("It waits for its source.", false, began), (hung.Hindrance, hung.Figures.IsCaughtUp, hung.LastEventAt));
+
+        drive.Ended(call, new StepOutcome.Advanced(0));
+        Assert.Same(runner.Status, drive.Status.Runner);
+    }
+
     private TimeSpan RestAfter(SubtaskDrive drive)
     {
         drive.Ended(Assert.IsType<RunnerCall.Step>(drive.Next()), new StepOutcome.Idle(Pause));
@@ -55,7 +75,7 @@ public sealed class SubtaskDriveTests
 
     private sealed class Silent : ISubtaskRunner
     {
-        public RunnerStatus Status { get; } = new();
+        public RunnerStatus Status { get; init; } = new();
 
         public ValueTask<StepOutcome> OpenAsync(CancellationToken stop) => throw new NotSupportedException();
 

@@ -9,8 +9,8 @@ namespace ActorOrchestrator.Deployment.Tests.Outages;
 /// </summary>
 public sealed class OutageTests
 {
-    private const string TaskRetries = "warning task orders";
-    private const string FeedRetries = "warning changefeed shop";
+    private const string TaskWarns = "warning task orders";
+    private const string FeedWarns = "warning changefeed shop";
 
     [Fact]
     public async Task All_surfaces_agree_in_every_outage_and_every_rule_and_panel_has_seen_one()
@@ -25,6 +25,7 @@ public sealed class OutageTests
             fired.UnionWith(outage.Rules);
         }
 
+        await site.UntilHealthNamesAsync("error: store etcd");
         Assert.Empty(Prometheus.Rules.Except(fired, StringComparer.Ordinal));
         foreach (JsonNode? panel in JsonNode.Parse(Checkout.Read("docs/operate/grafana.json"))!["panels"]!.AsArray())
         {
@@ -41,15 +42,20 @@ public sealed class OutageTests
     private static Outage[] OfWork(Site site) =>
     [
         new("none", () => site.Source.ExecuteAsync("INSERT east.t VALUES (1)"), [], 0, "Healthy", [], "unit sync"),
-        new("source down", site.Source.KillAsync, [FeedRetries, TaskRetries], 0, "Degraded",
+        new("source frozen", () => FreezeSourceAsync(site), [FeedWarns, TaskWarns], 0, "Degraded", [],
+            $"waits: {site.Source.Host}:{site.Source.Port} does not answer"),
+        new("source down", site.Source.KillAsync, [FeedWarns, TaskWarns], 0, "Degraded",
             ["AoTaskRetries", "AoFeedRetries"], "on east is retrying"),
         new("source back", () => site.Source.RestartAsync(), [], 0, "Healthy", [], "Task orders has ended ("),
-        new("target and sink down", () => LoseEndsAsync(site), [FeedRetries, TaskRetries], 0, "Degraded",
+        new("target frozen", () => FreezeTargetAsync(site), [TaskWarns], 0, "Degraded", ["AoTaskBehind"],
+            "It waits for the target to commit."),
+        new("target and sink down", () => LoseEndsAsync(site), [FeedWarns, TaskWarns], 0, "Degraded",
             ["AoTaskRetries", "AoTaskBehind", "AoFeedRetries", "AoFeedBehind"], "AO-CAP-8203"),
         new("duplicate key, and the sink refuses", () => ConflictAsync(site),
             ["error changefeed shop", "error task orders"], 5, "Degraded",
             ["AoTaskStands", "AoFeedFailed", "AoNeedsAction"], "AO-TGT-4710 Task orders on east has failed"),
-        new("lock", () => RepairAndAlterAsync(site), [], 0, "Healthy", ["AoLockWaits"], "on east waits: for the lock"),
+        new("lock", () => RepairAndAlterAsync(site), [TaskWarns], 0, "Degraded", ["AoLockWaits"],
+            "on east waits: for the lock"),
         new("lock resolved", () => site.Source.ExecuteAsync("ALTER TABLE west.t ADD c INT"), [], 0, "Healthy", [],
             "has applied the DDL", "has read a DDL, AlterTable of east.t", "lock:orders"),
     ];
@@ -68,6 +74,20 @@ public sealed class OutageTests
         new("etcd down", site.Stores[1].KillAsync, ["error store etcd"], 3, "Unhealthy",
             ["AoStoreDown", "AoStoreNoLeader"], "AO-SES-1501"),
     ];
+
+    private static async Task FreezeSourceAsync(Site site)
+    {
+        // The dumps give up 15 s after their last event, and the wait is to be seen before that.
+        await site.Source.ExecuteAsync("INSERT west.t VALUES (-1)");
+        await RealTime.UntilAsync(async () => await site.Target.ScalarAsync("SELECT MIN(id) FROM shop.t") is "-1");
+        Signals.Send(site.Source.ProcessId!.Value, Signals.Stop);
+    }
+
+    private static Task FreezeTargetAsync(Site site)
+    {
+        Signals.Send(site.Target.ProcessId!.Value, Signals.Stop);
+        return site.Source.ExecuteAsync("INSERT west.t VALUES (-2)");
+    }
 
     private static async Task LoseEndsAsync(Site site)
     {
@@ -98,6 +118,7 @@ public sealed class OutageTests
         await site.Target.ExecuteAsync("DELETE FROM shop.t WHERE id = 3");
         await site.DoAsync("task", "resume", "orders", "--wait");
         await site.DoAsync("feed", "resume", "shop");
+        await site.DoAsync("feed", "apply", site.FeedFile, "--wait");
         await site.Source.ExecuteAsync("ALTER TABLE east.t ADD c INT");
     }
 

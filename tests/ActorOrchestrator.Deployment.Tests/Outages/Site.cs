@@ -32,6 +32,8 @@ internal sealed class Site : IAsyncDisposable
 
     public string Page => $"http://127.0.0.1:{_ports[6]}";
 
+    public string FeedFile => Path.Combine(_folder, "shop.yaml");
+
     /// <summary>Of all nodes that have run.</summary>
     public string Log => string.Concat(_nodes.Select(node => node.Output));
 
@@ -104,6 +106,20 @@ internal sealed class Site : IAsyncDisposable
         return words.Count is 0 ? "none" : string.Join(" and ", words);
     }
 
+    /// <summary>Waits for a text in the checks of the first node.</summary>
+    public async Task UntilHealthNamesAsync(string text)
+    {
+        string checks = "";
+        await RealTime.UntilAsync(
+            async () =>
+            {
+                using HttpResponseMessage answer =
+                    await _http.GetAsync($"http://127.0.0.1:{_ports[4]}/healthz?verbose");
+                return (checks = await answer.Content.ReadAsStringAsync()).Contains(text, StringComparison.Ordinal);
+            },
+            () => checks);
+    }
+
     public async Task FillStoreAsync()
     {
         await using var etcd = EtcdClient.Connect(Endpoints);
@@ -146,12 +162,13 @@ internal sealed class Site : IAsyncDisposable
             routes: { all: { schema-pattern: "*st", target-schema: shop } }
             block-allow-list: { east: { do-dbs: [east] }, west: { do-dbs: [west] } }
             """);
-        await PostAsync("changefeeds", $$"""
+        await File.WriteAllTextAsync(FeedFile, $$"""
             name: shop
             source: { type: mysql, hosts: "{{Source.Host}}:{{Source.Port}}", user: root, password: "${env:DB}" }
             tables: [east.t]
             sink: { type: http, url: "http://127.0.0.1:{{_ports[7]}}/" }
             """);
+        await PostAsync("changefeeds", await File.ReadAllTextAsync(FeedFile));
     }
 
     private async Task PostAsync(string route, string file)

@@ -61,7 +61,7 @@ public sealed class SeveralMachinesTests
             () => said);
         (int exit, said) = await RunAsync(server, "status");
 
-        Assert.Contains("certificate", said, StringComparison.Ordinal);
+        Assert.Contains("--cacert", said, StringComparison.Ordinal);
         Assert.Equal(ExitCodes.Unreachable, exit);
         Assert.Equal(ExitCodes.Done, await node.StopAsync());
         folder.Delete(recursive: true);

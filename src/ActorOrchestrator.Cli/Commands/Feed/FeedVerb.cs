@@ -39,8 +39,7 @@ internal abstract class FeedVerb(string name, string what, string example) : Ver
     {
         FeedSpec spec = feed.Resolve(call.Shell.Variable);
         await using IEtcdClient etcd = call.Connect();
-        using var meters = new FeedMeters(keys.Cluster);
-        var scope = new CaptureScope(keys, etcd, call.Shell.Time, meters) { Sinks = CaptureRoot.Sinks };
+        var scope = new CaptureScope(keys, etcd, call.Shell.Time) { Sinks = CaptureRoot.Sinks };
         return await use(new FeedProbe(scope, spec));
     }
 

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.Text.Json.Nodes;
+using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Views;
 
@@ -35,7 +37,7 @@ internal sealed class JobListVerb : JobVerb
         ImmutableArray<JobStatus> all = await ReadAsync(call, etcd, jobs, stop);
         JobStatus[] found = [.. all.Matching(kind: null, state, call.Arguments.GetValue(_member)).WorstFirst()];
         int shown = (int)Math.Min(found.Length, LimitOf(call));
-        call.Print(new Report(
+        var report = new Report(
             ["kind", "id", "state", "member", "since", "restarts", new("reason", IsLong: true)],
             [
                 .. found.Take(shown).Select(job => new Row(
@@ -44,7 +46,16 @@ internal sealed class JobListVerb : JobVerb
             ])
         {
             Note = all.IsEmpty ? $"There are no jobs under {call.Settings.Root}." : Summary(all, found, shown),
-        });
+        };
+        bool hasMembers = all.Any(job => job.Member is not null)
+            || !(await MemberDirectory.ReadAsync(etcd, call.Settings.Root, stop)).IsEmpty;
+        JsonNode document = JsonText.Document(report);
+        foreach ((int row, JobStatus job) in found.Take(shown).Index())
+        {
+            document[row]!["health"] = Values.Word(Health.Of(job, hasMembers));
+        }
+
+        call.Print(report with { Document = document });
         return found.Any(job => job.NeedsAttention()) ? ExitCodes.Unhealthy : ExitCodes.Done;
     }
 

@@ -1,4 +1,6 @@
+using System.Globalization;
 using System.Text.Json;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Routing;
 
@@ -14,6 +16,26 @@ internal static class Parameters
         where parameter.HasTryParse || type == typeof(string) || type == typeof(string[])
         let name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name)
         select (name, type, route.RoutePattern.GetParameter(name) is null, !parameter.IsOptional && !type.IsArray);
+
+    /// <summary>Names the parameter of a request that could not be bound, which ASP.NET Core does not tell.</summary>
+    public static string FaultOf(HttpContext http)
+    {
+        foreach ((string name, Type type, bool isInQuery, bool isRequired) in Of((RouteEndpoint)http.GetEndpoint()!))
+        {
+            string? text = isInQuery ? http.Request.Query[name] : http.GetRouteValue(name) as string;
+            if (text is null && isRequired)
+            {
+                return $"The parameter {name} is missing.";
+            }
+
+            if (text is not null && Expected(Nullable.GetUnderlyingType(type) ?? type, text) is { } expected)
+            {
+                return $"The parameter {name} must be {expected}.";
+            }
+        }
+
+        return "A parameter has the wrong type.";
+    }
 
     /// <returns>Null for an unknown name.</returns>
     public static string? Meaning(string name) => name switch
@@ -57,4 +79,25 @@ internal static class Parameters
         "worker" => "The name of a worker.",
         _ => null,
     };
+
+    /// <returns>Null if the text is of the type.</returns>
+    private static string? Expected(Type type, string text)
+    {
+        if (type.GenericTypeArguments is [{ IsEnum: true } choice])
+        {
+            string[] words = [.. Enum.GetValuesAsUnderlyingType(choice).Cast<object>()
+                .Select(value => Words.Of(Enum.ToObject(choice, value)))];
+            return words.Contains(text, StringComparer.OrdinalIgnoreCase) ? null : $"one of {string.Join(", ", words)}";
+        }
+
+        return Type.GetTypeCode(type) switch
+        {
+            TypeCode.Boolean when !bool.TryParse(text, out _) => "true or false",
+            TypeCode.Int32 when !int.TryParse(text, CultureInfo.InvariantCulture, out _) => "a whole number",
+            TypeCode.Int64 when !long.TryParse(text, CultureInfo.InvariantCulture, out _) => "a whole number",
+            _ when type == typeof(DateTimeOffset) && !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out _)
+                => "a time such as 2030-01-31T12:00:00Z",
+            _ => null,
+        };
+    }
 }

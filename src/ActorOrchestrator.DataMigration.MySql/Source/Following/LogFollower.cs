@@ -35,7 +35,14 @@ internal sealed class LogFollower : IAsyncDisposable
         _log = new SettledLog(new SubtaskLogScope(scope, server.Id), watch.Source, from);
     }
 
-    public string Hindrance => _log.Hindrance is "" ? _watch.Hindrance : _log.Hindrance;
+    // A frozen server looks like the end of the log, for up to 45 s while the dump is still finding its start.
+    public string Hindrance => this switch
+    {
+        { _log.IsIdle: true } when _watch.Source.Silence >= SourceLimits.Silence =>
+            $"{_scope.Server.Address} does not answer. Check the server and the network.",
+        { _log.Hindrance: not "" and var prepared } => prepared,
+        _ => _watch.Hindrance,
+    };
 
     public static async Task<LogFollower> OpenAsync(SourceScope scope, LogPosition start, CancellationToken stop)
     {

@@ -17,6 +17,6 @@ internal sealed record FileContext(string Folder = ".")
 
     /// <inheritdoc cref="SecretReferences.ReadFile"/>
     public string ReadText(string path) => IsRemote
-        ? throw new IOException("The API reads no files. Write the value itself, or use the field with -base64.")
+        ? throw new IOException("The API reads no files.")
         : SecretReferences.ReadFile(path, Folder, Limits.NamedFileLength);
 }

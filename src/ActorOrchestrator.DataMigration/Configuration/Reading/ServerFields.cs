@@ -44,6 +44,10 @@ internal static class ServerFields
                 return "";
             case { Kind: not SecretKind.Text } named:
                 return ValueOf(fields, named.Name, named.Kind, named.Value, context);
+            case { Value: Secret.Mask } when context.IsRemote:
+                fields.Refuse(
+                    "password", "AO-CFG-4132", "is the mask that is shown in its place.", "Write the password itself.");
+                return "";
             case { Value: var text } when SecretReferences.IsShellVariable(text):
                 fields.Refuse("password", "AO-CFG-4132", "looks like a shell's variable.", SecretReferences.HowToWrite);
                 return "";
@@ -147,7 +151,9 @@ internal static class ServerFields
             string why = file.Contains("-----", StringComparison.Ordinal) ? "It is not a path." : failure.Message;
             fields.Refuse(
                 name, "AO-CFG-4132", $"cannot be read: {why}",
-                "Name a readable file; a relative path starts in the folder of this file.");
+                context.IsRemote
+                    ? "Write the value itself, or use the field with -base64."
+                    : "Name a readable file; a relative path starts in the folder of this file.");
             return "";
         }
     }

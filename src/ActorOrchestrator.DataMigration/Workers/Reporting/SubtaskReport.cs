@@ -9,6 +9,7 @@ internal sealed class SubtaskReport
 {
     private DateTimeOffset _waitsSince;
     private string _waitsFor = "";
+    private DateTimeOffset? _hinderedSince;
     private DateTimeOffset? _failsSince;
     private DateTimeOffset? _retriesAt;
     private int _failures;
@@ -29,6 +30,7 @@ internal sealed class SubtaskReport
 
         (string Code, string Error)? refusal = Refusal(work, id, runner);
         (string code, string error) = refusal ?? (status.Code, status.Error);
+        _hinderedSince = runner.Hindrance is "" ? null : _hinderedSince ?? work.Now;
         _failsSince = code is "" ? null : _failsSince ?? work.Now;
         return new ReportRecord(work.Worker, status.Epoch, code is "" ? status.Stage : Stage.Paused, runner.Unit)
         {
@@ -49,7 +51,7 @@ internal sealed class SubtaskReport
             Figures = runner.Figures,
             Warnings = runner.Warnings,
             WaitsFor = waitsFor,
-            WaitsSince = waitsFor is "" ? 0 : _waitsSince.ToUnixTimeMilliseconds(),
+            WaitsSince = (waitsFor is "" ? _hinderedSince : _waitsSince)?.ToUnixTimeMilliseconds() ?? 0,
             Parked = [.. runner.Parked.Select(parked => $"{parked.Key} {parked.Value}")],
         };
     }

@@ -12,6 +12,10 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
     private SyncState? _durable;
     private long _number;
     private long _warnedAt;
+    private volatile string? _awaited;
+
+    /// <summary>What the target is doing, for people; null while it is not asked. Readable from any thread.</summary>
+    public string? Awaited => _awaited;
 
     public BatchOptions Batching { get; private set; } = new();
 
@@ -33,7 +37,9 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
     /// <summary>What was written last; null for nothing.</summary>
     public async ValueTask<SyncState?> ReadAsync(CancellationToken stop)
     {
+        _awaited = "the target to answer";
         Checkpoint last = await target.ReadCheckpointAsync(stop).ConfigureAwait(false);
+        _awaited = null;
         (Sent, _number, Batching) = (SyncNotes.Read(last.Notes), last.Number, target.Batching);
         return Sent is not null && last.SafeModeUntil is { } until && until > Sent.SafeUntil
             ? Sent with { SafeUntil = until }
@@ -99,6 +105,7 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
 
     private async Task CommitAsync(DownstreamBatch batch, SyncState state, bool isWarningDue, CancellationToken stop)
     {
+        _awaited = batch.Ddls.IsDefaultOrEmpty ? "the target to commit" : "the target to execute a DDL";
         await target.CommitAsync(batch, stop).ConfigureAwait(false);
         if (isWarningDue)
         {
@@ -107,6 +114,8 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
             Warnings = await target.GetWarningsAsync(tables, stop).ConfigureAwait(false);
             _warnedAt = setting.Time.GetTimestamp();
         }
+
+        _awaited = null;
     }
 
     private DownstreamBatch NextBatch(SyncState state)

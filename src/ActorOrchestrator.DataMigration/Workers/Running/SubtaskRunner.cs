@@ -20,6 +20,8 @@ internal sealed class SubtaskRunner(
 
     public RunnerStatus Status => _board.Status;
 
+    public string Awaited => _writer?.Awaited ?? "its source";
+
     private SyncState State => _tracker.State;
 
     public async ValueTask<StepOutcome> OpenAsync(CancellationToken stop)

@@ -61,7 +61,9 @@ public sealed class SubtaskLogTests : WorkerPlay
     [Fact]
     public void A_wait_says_what_it_is_for()
     {
+        Worker.Clock.Advance(TimeSpan.FromSeconds(1));
         Say(Stage.Running, new() { Hindrance = "The replica stands." });
+        Assert.Equal(Worker.Clock.GetUtcNow().ToUnixTimeMilliseconds(), Told().WaitsSince);
         Say(Stage.Running, new() { Ddl = new DdlWait("a", Target, Table) });
 
         Assert.Equal(
