@@ -187,13 +187,16 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
 
         if (report is null && worker is not { IsOnline: true })
         {
-            return subtask.WithoutWorker(last, isDisabled: source is { Config.Enable: false });
+            // The leader may have died before it could keep any progress. The worker's own marker is older than that.
+            bool hasBegun = last is not null
+                || snapshot.ValueOf(keys.ShardSources, new ShardId(id.Task, id.Source)) is not null;
+            return subtask.WithoutWorker(last, hasBegun, isDisabled: source is { Config.Enable: false });
         }
 
         return subtask is { IsStarved: true } ? subtask with { Health = HealthState.Failed } : subtask;
     }
 
-    private SubtaskView WithoutWorker(ProgressRecord? last, bool isDisabled)
+    private SubtaskView WithoutWorker(ProgressRecord? last, bool hasBegun, bool isDisabled)
     {
         if (last is { IsFinished: true })
         {
@@ -203,7 +206,7 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
         // Not its last stage: a script that looks for "running" must not find it.
         return this with
         {
-            Stage = last is null && Worker is "" ? Stage.New : Stage.Paused,
+            Stage = !hasBegun && Worker is "" ? Stage.New : Stage.Paused,
             Health = isDisabled || Wanted is not Stage.Running ? HealthState.Paused : HealthState.NoWorker,
             Reason = Worker is "" ? Reason : $"{Worker} is offline",
         };

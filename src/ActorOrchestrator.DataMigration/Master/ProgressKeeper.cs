@@ -5,7 +5,8 @@ namespace ActorOrchestrator.DataMigration.Master;
 /// <summary>Copies the progress in workers' reports to keys without a lease, so that a subtask whose worker is gone is
 /// not shown as one that has never begun.</summary>
 /// <remarks>The leader may die with the worker, so it cannot wait for a report to vanish. Reports change every second;
-/// one sweep in ten seconds adds a tenth to their writes, and an idle cluster has none.</remarks>
+/// one sweep in ten seconds adds a tenth to their writes, and an idle cluster has none. A new phase is kept at once.
+/// </remarks>
 internal sealed class ProgressKeeper(DmKeys keys)
 {
     private const int KeysOfGroup = 50;
@@ -27,28 +28,36 @@ internal sealed class ProgressKeeper(DmKeys keys)
         TimeSpan left = _sweptAt.Value + Interval - now;
         if (left > TimeSpan.Zero)
         {
-            return ([], left);
+            return (GroupsOf(NewPhases(snapshot)), left);
         }
 
         (_sweptAt, _sweptRevision) = (now, snapshot.Revision);
-        return ([.. Differences(snapshot).Chunk(KeysOfGroup).Select(GroupOf)], null);
+        return (GroupsOf(Differences(snapshot)), null);
+    }
+
+    // Runs in every tick, so it looks only at the reports that have changed.
+    private IEnumerable<(SubtaskId Id, ProgressRecord? Progress)> NewPhases(Snapshot snapshot)
+    {
+        foreach (KeyChange change in snapshot.Changes)
+        {
+            if (keys.Reports.TryParse(change.Key, out ReportId report) && !report.Subtask.IsRelay
+                && snapshot.ValueOf(keys.Serving, report.Subtask.Source)?.Worker == report.Worker
+                && Reported(snapshot, report.Subtask) is { } now
+                && (keys.ProgressOf(snapshot, report.Subtask) is not { } kept
+                    || (kept.Unit, kept.IsFinished) != (now.Unit, now.IsFinished)))
+            {
+                yield return (report.Subtask, now);
+            }
+        }
     }
 
     private IEnumerable<(SubtaskId Id, ProgressRecord? Progress)> Differences(Snapshot snapshot)
     {
         foreach (SubtaskId id in snapshot.All(keys.Subtasks).Select(subtask => subtask.Key))
         {
-            // Without a unit the runner has not read its checkpoint yet, and its zeros say nothing.
-            if (snapshot.ValueOf(keys.Serving, id.Source) is { } serving
-                && keys.ReportOf(snapshot, serving.Worker, id) is { Unit: not "" } report)
+            if (Reported(snapshot, id) is { } progress && progress != snapshot.ValueOf(keys.Progress, id))
             {
-                var progress = new ProgressRecord(
-                    keys.MadeAt(snapshot, id), report.Unit, report.Position, report.Events, report.Rows,
-                    report.Stage is Stage.Finished);
-                if (progress != snapshot.ValueOf(keys.Progress, id))
-                {
-                    yield return (id, progress);
-                }
+                yield return (id, progress);
             }
         }
 
@@ -60,6 +69,18 @@ internal sealed class ProgressKeeper(DmKeys keys)
             }
         }
     }
+
+    // Without a unit the runner has not read its checkpoint yet, and its zeros say nothing.
+    private ProgressRecord? Reported(Snapshot snapshot, SubtaskId id) =>
+        snapshot.ValueOf(keys.Serving, id.Source) is { } serving
+        && keys.ReportOf(snapshot, serving.Worker, id) is { Unit: not "" } report
+            ? new ProgressRecord(
+                keys.MadeAt(snapshot, id), report.Unit, report.Position, report.Events, report.Rows,
+                report.Stage is Stage.Finished)
+            : null;
+
+    private ImmutableArray<PatchGroup> GroupsOf(IEnumerable<(SubtaskId Id, ProgressRecord? Progress)> changes) =>
+        [.. changes.Chunk(KeysOfGroup).Select(GroupOf)];
 
     private PatchGroup GroupOf((SubtaskId Id, ProgressRecord? Progress)[] changes, int index) => changes.Aggregate(
         PatchGroup.Named($"progress/{index}"),

@@ -67,6 +67,15 @@ public sealed class SubtaskHealthTests
     }
 
     [Fact]
+    public void A_subtask_that_has_registered_its_tables_is_not_new_although_no_progress_was_kept()
+    {
+        Pictures store = new Pictures().Source("s1").Subtask("t", "s1");
+        store.Put(store.Keys.ShardSources, new ShardId("t", "s1"), new ShardSourceRecord(1));
+
+        Assert.Equal(Stage.Paused, Of(store).Subtasks[0].Stage);
+    }
+
+    [Fact]
     public void A_paused_subtask_keeps_its_progress_when_its_worker_restarts()
     {
         Pictures store = new Pictures().Source("s1", "w1").Subtask("t", "s1", new ReportRecord("w1", 1, Stage.Paused));

@@ -49,6 +49,15 @@ public sealed class ProgressKeeperTests
     }
 
     [Fact]
+    public void A_new_phase_is_kept_at_once()
+    {
+        Report("load", rows: 7);
+        Tick(TimeSpan.Zero);
+
+        Assert.Equal(7, Rows);
+    }
+
+    [Fact]
     public void A_runner_that_has_not_read_its_checkpoint_does_not_erase_it()
     {
         Report("", rows: 0);
