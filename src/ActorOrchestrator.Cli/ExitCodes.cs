@@ -24,6 +24,12 @@ internal static class ExitCodes
     /// <summary>What was waited for goes on, and the time is over.</summary>
     public const int StillGoing = 6;
 
+    /// <summary>Source and target differ.</summary>
+    public const int Differs = 7;
+
+    /// <summary>Nothing is known to differ, but not all was compared.</summary>
+    public const int Incomplete = 8;
+
     /// <summary>Ctrl+C.</summary>
     public const int Interrupted = 130;
 

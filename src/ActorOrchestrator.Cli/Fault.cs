@@ -1,5 +1,6 @@
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.EtcdServer;
 
 namespace ActorOrchestrator.Cli;
@@ -52,6 +53,7 @@ internal sealed record Fault(string Code, string Message, string Cause, string W
         EtcdException failed => Of(failed),
         ServerException stopped => Of(stopped),
         JobException refused => new CliException(refused.Code, refused.Reason()).Fault,
+        RunnerException failed => new CliException(failed.Code, failed.Reason).Fault,
         FeedException refused => new CliException(
             refused.Code, refused.Reason, details: refused.Details,
             exit: !refused.Details.IsEmpty ? ExitCodes.Usage

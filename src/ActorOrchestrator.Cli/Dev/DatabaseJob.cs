@@ -1,4 +1,7 @@
+using ActorOrchestrator.Cli.Commands.Migration;
 using ActorOrchestrator.Cli.LocalServers;
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
 using MySqlConnector;
 
 namespace ActorOrchestrator.Cli.Dev;
@@ -10,6 +13,7 @@ internal sealed class DatabaseJob(DevDatabases databases, string folder, DevSett
 {
     private readonly ShopWorkload _workload = new(setting.Rows);
     private volatile bool _isFed;
+    private IEtcdClient? _etcd;
 
     public string Subject => "two MariaDB servers into a third";
 
@@ -22,6 +26,7 @@ internal sealed class DatabaseJob(DevDatabases databases, string folder, DevSett
 
     public async Task StartAsync(IEtcdClient etcd, CancellationToken stop)
     {
+        _etcd = etcd;
         Directory.CreateDirectory(folder);
         foreach ((int shop, (string id, LocalServer server)) in databases.Sources.Index())
         {
@@ -69,40 +74,24 @@ internal sealed class DatabaseJob(DevDatabases databases, string folder, DevSett
         _isFed = true;
     }
 
+    /// <summary>By <c>ao task verify</c>.</summary>
     public async Task<(int Rows, ImmutableArray<string> Faults)> CompareAsync(CancellationToken stop)
     {
-        List<string> faults = [];
-        int count = 0;
-        foreach ((string table, _) in ShopWorkload.Tables)
+        List<TableResult> tables = [];
+        foreach ((string name, _) in ShopWorkload.Tables)
         {
-            string select = $"SELECT * FROM shop.{table}";
-            List<string?[]> expected = [];
-            foreach ((_, LocalServer server) in databases.Sources)
-            {
-                expected.AddRange(await server.QueryAsync(select, stop));
-            }
-
-            count += expected.Count;
-            IReadOnlyList<string?[]> merged = await databases.Target.QueryAsync(select, stop);
-            faults.AddRange(Differences(table, expected, merged).Take(Limits.FaultsShown - faults.Count));
+            await using ConnectedTask task = await ConnectedTask.OpenAsync(_etcd!, setting.Migration, name, time, stop);
+            var job = new VerifyJob(task, new VerifyOptions { ShowsValues = true }, (_, _, _) => { });
+            await job.AllAsync(begun: null, stop);
+            tables.AddRange(job.Tables);
         }
 
-        return (count, [.. faults]);
-    }
-
-    /// <summary>Compares rows by their first column.</summary>
-    public static IEnumerable<string> Differences(
-        string table, IEnumerable<string?[]> expected, IEnumerable<string?[]> merged)
-    {
-        static string Shown(IEnumerable<string?[]> rows) => string.Join(" and ", rows
-            .Select(row => $"({string.Join(", ", row.Select(value => value is null ? "NULL" : $"'{value}'"))})")
-            .DefaultIfEmpty("absent"));
-
-        ILookup<string?, string?[]> wanted = expected.ToLookup(row => row[0], StringComparer.Ordinal);
-        ILookup<string?, string?[]> found = merged.ToLookup(row => row[0], StringComparer.Ordinal);
-        return from id in wanted.Concat(found).Select(rows => rows.Key).Distinct(StringComparer.Ordinal)
-               where !Shown(found[id]).Equals(Shown(wanted[id]), StringComparison.Ordinal)
-               select $"{table}: row {id} is {Shown(found[id])}, but should be {Shown(wanted[id])}.";
+        IEnumerable<string> faults =
+            from table in tables
+            where table.Verdict is not Verdict.Equal
+            from detail in VerifyText.Details(table)
+            select $"{table.Table}: {detail}";
+        return ((int)tables.Sum(table => table.Rows), [.. faults.Take(Limits.FaultsShown)]);
     }
 
     private async Task UntilMergedAsync(int step, CancellationToken stop)

@@ -52,7 +52,18 @@ internal sealed record TaskInfo(
     [Description("The mean of its subtasks, 0 to 100.")] double? Percent,
     [Description("The highest of its subtasks.")] TimeSpan? Delay,
     long Rows,
-    double RowsPerSecond);
+    double RowsPerSecond,
+    [Description("The last result of ao task verify; null if there is none.")] VerifyInfo? Verify);
+
+/// <summary>How the target of a task compared with its sources.</summary>
+internal sealed record VerifyInfo(
+    Verdict Result,
+    DateTimeOffset At,
+    long Rows,
+    int Tables,
+    [Description("Whether all tables of the task were asked for.")] bool IsWhole,
+    [Description("Up to 100 tables, by their names in the target.")] ImmutableArray<string> Differing,
+    [Description("The tables that were not compared completely.")] ImmutableArray<string> Incomplete);
 
 /// <summary>What a task was started with, and what has gone wrong since.</summary>
 internal sealed record TaskDetail(

@@ -17,7 +17,18 @@ internal static class Alerts
             .OrderBy(alert => alert.Severity).Take(Limits.Concerns),
     ];
 
-    public static IEnumerable<Concern> OfTasks(IEnumerable<TaskView> tasks) =>
+    public static IEnumerable<Concern> OfTasks(IReadOnlyCollection<TaskView> tasks) =>
+    [
+        .. OfSubtasks(tasks),
+        .. from task in tasks
+           where task.Difference is not null
+           select new Concern(Severity.Error, Area.Task, task.Name, task.Difference!)
+           {
+               Since = DateTimeOffset.FromUnixTimeMilliseconds(task.Verified!.EndedAt),
+           },
+    ];
+
+    private static IEnumerable<Concern> OfSubtasks(IEnumerable<TaskView> tasks) =>
         from task in tasks
         let waiting = task.Subtasks.Where(one => one is { Health: HealthState.Waiting, Alert: not null })
 

@@ -70,7 +70,12 @@ internal static class MigrationViews
         [.. task.Subtasks.Select(Of)], task.Health, task.Subtasks.Length,
         task.Subtasks.Any(one => one.Percent is not null) ? task.Subtasks.Average(one => one.Percent ?? 0) : null,
         task.Subtasks.Max(one => one.Delay), task.Subtasks.Sum(one => one.Rows),
-        task.Subtasks.Sum(one => one.Figures.RowsPerSecond));
+        task.Subtasks.Sum(one => one.Figures.RowsPerSecond), task.Verified is { } last ? Of(last) : null);
+
+    private static VerifyInfo Of(VerifyResult result) => new(
+        result.Verdict, DateTimeOffset.FromUnixTimeMilliseconds(result.EndedAt), result.Rows, result.Tables,
+        result.IsWhole, [.. result.Differing.Select(table => $"{table}")],
+        [.. result.Findings.Where(one => one.Verdict is Verdict.Incomplete).Select(one => $"{one.Table}")]);
 
     private static SubtaskInfo Of(SubtaskView one) => new(
         one.Config.Task, one.Config.Source, Some(one.Worker), one.Stage, Some(one.Unit), Some(one.Position),

@@ -96,7 +96,7 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
 
         IEnumerable<string> needs =
             from table in tables
-            from filter in table.FiltersOf(config)
+            from filter in config.ExpressionFiltersOf(table.Name)
             from text in new[] { filter.UpdateOldValueExpr, filter.UpdateNewValueExpr, filter.DeleteValueExpr }
             where text is not "" && SqlExpression.Parse(text).Columns
                 .Any(column => table.Schema.Key?.Columns.Any(part => part.Name.Is(column.Name)) is false)

@@ -68,10 +68,9 @@ internal static class CheckCatalogue
             "Alter the table, or correct block-allow-list."),
         new(
             "AO-CHK-4812",
-            "A table has a foreign key.",
-            "Target tables are created without foreign keys, and the binlog lacks the changes made by CASCADE and SET "
-                + "NULL.",
-            "Replace cascades by explicit statements, and add foreign keys after the migration."),
+            "The target cannot have a foreign key while the task runs.",
+            "Its parent is not moved, or tables are merged. The binlog lacks the changes made by CASCADE and SET NULL.",
+            "Do what the message says. A key that changes no rows can wait for the cut-over."),
         new(
             "AO-CHK-4813",
             "The tables to be merged are incompatible.",
@@ -81,7 +80,7 @@ internal static class CheckCatalogue
             "AO-CHK-4814",
             "Keys of merged tables can collide.",
             "Each shard generates its AUTO_INCREMENT values independently.",
-            "Give each shard its own range, or a key that includes the shard."),
+            "Give each shard its own range, or write extract-source or extract-table in the route."),
         new(
             "AO-CHK-4815",
             "An online schema change is under way.",
@@ -137,5 +136,20 @@ internal static class CheckCatalogue
             "An update adds tables without their rows.",
             "Only later changes of a table are moved when block-allow-list admits it, or its route changes.",
             "Give these tables a task of their own, or start the task again with --remove-meta."),
+        new(
+            "AO-CHK-4834",
+            "A table that exists in the target does not fit its source.",
+            "A column cannot hold all values, or a key is stricter than the source's or compares differently.",
+            "Alter the table in the target, or drop it: the task then creates it."),
+        new(
+            "AO-CHK-4840",
+            "Source and target cannot be compared.",
+            "One is not a server or does not answer, or the task's full copy is not loaded yet.",
+            "Remove the cause that the message names, and type the command again. A verify continues where it was."),
+        new(
+            "AO-CHK-4841",
+            "A cut-over is held up.",
+            "The task has an error, a lock or a difference, a source still takes writes, or an object is refused.",
+            "Do what each line says, and type ao task cutover again. The task has not been stopped."),
     ];
 }

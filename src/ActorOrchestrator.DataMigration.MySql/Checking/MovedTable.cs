@@ -1,5 +1,3 @@
-using ActorOrchestrator.DataMigration.Configuration;
-
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
 /// <summary>A table that a task moves.</summary>
@@ -12,9 +10,11 @@ internal sealed record MovedTable(string Source, TableName Name, TableName Targe
     /// <summary>The server's <c>auto_increment_increment</c> and <c>auto_increment_offset</c>.</summary>
     public (string Step, string Offset) Numbering { get; init; }
 
-    public IEnumerable<ExpressionFilter> FiltersOf(SubtaskConfig config) => config.ExpressionFilters.Where(filter =>
-        new NamePattern(filter.Schema, config.Matching).Matches(Name.Schema)
-        && new NamePattern(filter.Table, config.Matching).Matches(Name.Table));
+    /// <summary>Those that the target gets, with its names.</summary>
+    public ImmutableArray<ForeignKey> ForeignKeys { get; init; } = [];
+
+    /// <summary>The columns that its route adds.</summary>
+    public ImmutableArray<(string Name, string Value)> Shard { get; init; } = [];
 
     public override string ToString() => $"{Name} of {Source}";
 }

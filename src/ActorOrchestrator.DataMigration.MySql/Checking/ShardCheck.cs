@@ -12,6 +12,7 @@ internal static class ShardCheck
         {
             CheckSchemas(task.ShardMode, shards, report);
             CheckNumbers(shards, report);
+            CheckCascades(shards, report);
             if (task is { ShardMode: ShardMode.None, TaskMode: TaskMode.All or TaskMode.Incremental })
             {
                 report.Warn(
@@ -39,7 +40,25 @@ internal static class ShardCheck
                 report.Error(
                     "AO-CHK-4813", CheckItems.Shards,
                     $"{shard} cannot be merged with {first} into {first.Target}. {reason} Make them identical with "
-                    + "ALTER TABLE, or route them to different targets.");
+                    + "ALTER TABLE, or route them to different targets. If you create a table there that holds the "
+                    + "rows of all, ignore this item.");
+            }
+        }
+    }
+
+    /// <summary>A key of the merged table acts on the rows of all shards.</summary>
+    private static void CheckCascades(MovedTable[] shards, CheckReport report)
+    {
+        foreach (ForeignKey key in shards.SelectMany(shard => shard.ForeignKeys).Where(key => key.Cascades))
+        {
+            if (shards.FirstOrDefault(shard => !shard.ForeignKeys.Any(key.ActsLike)) is { } other)
+            {
+                report.Error(
+                    "AO-CHK-4812", CheckItems.Cascades,
+                    $"{other.Target} would get {key}, which would also change the rows of {other}, which has no such "
+                    + "key. Give all shards the same keys and merge their parents too, or route them to different "
+                    + "targets.");
+                return;
             }
         }
     }
@@ -49,9 +68,13 @@ internal static class ShardCheck
 
     private static void CheckNumbers(MovedTable[] shards, CheckReport report)
     {
+        // A column that says where a row is from keeps its shard apart from all that have another value there.
+        var marks = shards.CountBy(shard => string.Join('\0', shard.Shard), StringComparer.Ordinal)
+            .ToDictionary(StringComparer.Ordinal);
         MovedTable[] counting =
         [
-            .. shards.Where(shard => shard.Schema.Indexes.Any(index => index is { IsUnique: true, Columns: [var part] }
+            .. shards.Where(shard => marks[string.Join('\0', shard.Shard)] > 1)
+                .Where(shard => shard.Schema.Indexes.Any(index => index is { IsUnique: true, Columns: [var part] }
                 && shard.Schema.Column(part.Name) is { IsAutoIncrement: true })),
         ];
         if (counting is [var first, _, ..]
@@ -61,8 +84,8 @@ internal static class ShardCheck
             report.Warn(
                 "AO-CHK-4814", CheckItems.AutoIncrement,
                 $"{counting.Length} tables with an AUTO_INCREMENT key go to {first.Target}, where their numbers can "
-                + "collide. Give each its own range (auto_increment_increment and auto_increment_offset), or a key "
-                + "that includes the shard.");
+                + "collide. Give each its own range (auto_increment_increment and auto_increment_offset), or write "
+                + "extract-source or extract-table in their route.");
         }
     }
 }

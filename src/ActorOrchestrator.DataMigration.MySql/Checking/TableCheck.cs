@@ -1,8 +1,9 @@
-using System.Text.RegularExpressions;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.MySql.Source;
+using ActorOrchestrator.DataMigration.MySql.Target;
+using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.DataMigration.Values.Expressions;
-using ActorOrchestrator.MySql.Sources;
+using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
@@ -28,6 +29,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
             + "WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED') ORDER BY 1, 2", stop).ConfigureAwait(false);
         TableName[] names = [.. all.Select(row => new TableName(row[0], row[1]))];
         var source = new RoutedTables(config, [.. names]);
+        var keys = new KeyRules(config, source.TargetOf);
         var tables = new List<MovedTable>();
         foreach ((TableName name, string[] row) in names.Zip(all))
         {
@@ -36,8 +38,12 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
                 tables.Add(new MovedTable(config.Source, name, target, schema)
                 {
                     Numbering = (server["auto_increment_increment"], server["auto_increment_offset"]),
+                    ForeignKeys = [.. keys.Kept(name, schema.ForeignKeys)],
+                    Shard = ShardColumns.Of(config, name),
                 });
                 CheckTable(tables[^1], row[2]);
+                CheckForeignKeys(tables[^1], keys);
+                await CheckWhereAsync(name, stop).ConfigureAwait(false);
             }
         }
 
@@ -61,7 +67,6 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
             return null;
         }
 
-        CheckForeignKeys(name, sql);
         try
         {
             return TableSchema.Parse(sql);
@@ -75,19 +80,43 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
         }
     }
 
-    private void CheckForeignKeys(TableName name, string sql)
+    private void CheckForeignKeys(MovedTable table, KeyRules rules)
     {
-        foreach (Match found in SourceTables.ForeignKey.Matches(sql))
+        foreach (ForeignKey key in table.Schema.ForeignKeys.Where(key => rules.WhyNot(table.Name, key) is not null))
         {
-            GroupCollection key = found.Groups;
-            bool loses = Follows && !config.Settings.AllowCascades && !server.Profile.LogsCascades
-                && SourceTables.Cascades(found);
-            report.Add("AO-CHK-4812", loses, loses ? CheckItems.Cascades : CheckItems.Tables, loses
-                ? $"{server.Name}: {name} has a foreign key with{key["actions"]}, whose changes the binlog lacks. "
-                    + $"Type: ALTER TABLE {name} DROP FOREIGN KEY {key["name"]}; or accept the loss with "
-                    + $"{CheckItems.Field}: [{CheckItems.Cascades}]."
-                : $"{server.Name}: foreign key {key["name"]} of {name} is not created in the target. Add it there "
-                    + "after the migration.");
+            if (Follows && !config.Settings.AllowCascades && !server.Profile.LogsCascades
+                && rules.Loss(table.Name, key) is { } loss)
+            {
+                report.Error("AO-CHK-4812", CheckItems.Cascades, $"{server.Name}: {loss}");
+            }
+            else
+            {
+                report.Warn(
+                    "AO-CHK-4812", CheckItems.Tables,
+                    $"{server.Name}: foreign key {Quoted.Write(key.Name)} of {table.Name} is not created in the target "
+                    + "while the task runs. ao task objects shows what the cut-over does with it.");
+            }
+        }
+    }
+
+    private async Task CheckWhereAsync(TableName table, CancellationToken stop)
+    {
+        if (!Copies || config.Settings.Where is not { } condition)
+        {
+            return;
+        }
+
+        try
+        {
+            await server.TryQueryAsync($"SELECT 1 FROM {table} WHERE ({condition}) LIMIT 0", stop)
+                .ConfigureAwait(false);
+        }
+        catch (MySqlException wrong) when (ServerErrors.IsRefusal(wrong))
+        {
+            report.Error(
+                "AO-CHK-4811", CheckItems.Tables,
+                $"{server.Name}: where does not fit {table}: {ServerErrors.Quote(wrong.Message)}. It applies to every "
+                + "table; give the others a task of their own.");
         }
     }
 
@@ -117,7 +146,18 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
             report.Warn("AO-CHK-4811", CheckItems.Tables, $"{server.Name}: {warning}");
         }
 
-        IEnumerable<string> unknown = table.FiltersOf(config)
+        foreach ((string column, string value) in table.Shard)
+        {
+            if (table.Schema.Column(column) is not null || value is "")
+            {
+                report.Add(
+                    "AO-CHK-4811", isError: value is not "", CheckItems.Tables,
+                    $"{server.Name}: the route of {table.Name} is to add the column {Quoted.Write(column)}, but "
+                    + (value is "" ? "its expression finds nothing in the name." : "the table has it already."));
+            }
+        }
+
+        IEnumerable<string> unknown = config.ExpressionFiltersOf(table.Name)
             .SelectMany(one =>
                 new[] { one.InsertValueExpr, one.UpdateOldValueExpr, one.UpdateNewValueExpr, one.DeleteValueExpr })
             .Where(text => text is not "").SelectMany(text => SqlExpression.Parse(text).Columns)

@@ -23,7 +23,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
         return (rows ?? []).Where(row => row[0].Is(task.Name)).Select(row => row[1]);
     }
 
-    public void CheckAccess(IEnumerable<MovedTable> tables)
+    public void CheckAccess(IReadOnlyList<MovedTable> tables)
     {
         IEnumerable<TableName> written = tables.Select(table => table.Target).Append(new(task.MetaSchema, ""));
         foreach (IGrouping<string, TableName> schema in written.GroupBy(name => name.Schema, StringComparer.Ordinal))
@@ -38,6 +38,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
             }
         }
 
+        CheckReferences(tables);
         if (server["read_only"] is "ON")
         {
             report.Error(
@@ -77,6 +78,11 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
             CheckTriggersAreVisible(exists[true].Select(table => table.Target));
         }
 
+        if (isNew)
+        {
+            await CheckExistingAsync(tables, exists[true].Select(table => table.Target), stop).ConfigureAwait(false);
+        }
+
         List<string[]> collations = await server.QueryAsync(Collations.Query, stop).ConfigureAwait(false);
         CheckCollations(exists[false], Collations.Of(collations, Traits));
     }
@@ -85,7 +91,8 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
     public async Task CheckContentsAsync(IEnumerable<MovedTable> tables, CancellationToken stop)
     {
         bool copies = task.TaskMode is not TaskMode.Incremental;
-        foreach (TableName table in copies ? tables.Select(table => table.Target).Distinct() : [])
+        bool collides = copies && task.Instances.Any(one => one.Settings?.OnDuplicate is null or DuplicateRows.Error);
+        foreach (TableName table in collides ? tables.Select(table => table.Target).Distinct() : [])
         {
             if (await HasRowsAsync(table, stop).ConfigureAwait(false))
             {
@@ -106,6 +113,38 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
                 $"{server.Name} has a checkpoint of DM for this task, which is not read. Stop the task in DM, and "
                 + "write task-mode: incremental with the meta values from this query: SELECT id, binlog_name, "
                 + $"binlog_pos, binlog_gtid FROM {ofDm} WHERE is_global;");
+        }
+    }
+
+    private async Task CheckExistingAsync(
+        IEnumerable<MovedTable> tables, IEnumerable<TableName> existing, CancellationToken stop)
+    {
+        var check = new ExistingTableCheck(new ServerDialect(server.IsMariaDb, Traits.LacksVectors), report);
+        ILookup<TableName, MovedTable> shards = tables.ToLookup(table => table.Target);
+        foreach (TableName target in existing)
+        {
+            List<string[]>? shown =
+                await server.TryQueryAsync($"SHOW CREATE TABLE {target}", stop).ConfigureAwait(false);
+            foreach (MovedTable shard in shown is null ? [] : shards[target])
+            {
+                check.Run(shard, shown![0][1]);
+            }
+        }
+    }
+
+    /// <summary>MySQL lets only those create a foreign key who may refer to its parent.</summary>
+    private void CheckReferences(IEnumerable<MovedTable> tables)
+    {
+        IEnumerable<IGrouping<string, ForeignKey>> schemas = tables.SelectMany(table => table.ForeignKeys)
+            .Where(key => !server.IsMariaDb
+                && !server.Grants.Has("REFERENCES", Stored(key.Parent.Schema), Stored(key.Parent.Table)))
+            .GroupBy(key => key.Parent.Schema, StringComparer.Ordinal);
+        foreach (IGrouping<string, ForeignKey> keys in schemas)
+        {
+            report.Add(
+                "AO-CHK-4817", keys.Any(key => key.Cascades), CheckItems.TargetPrivilege,
+                $"{server.Name}: the account may not create foreign keys. Type: "
+                + server.Grant("REFERENCES", keys.Key));
         }
     }
 

@@ -35,9 +35,8 @@ internal sealed class LoggedStatement
     public bool ChangesTables => Kind is not (null or DdlKind.CreateSchema or DdlKind.AlterSchema)
         && !(Kind is DdlKind.CreateTable && Has("TABLE", "IF", "NOT"));
 
-    /// <summary>Whether it defines a foreign key that changes rows.</summary>
-    public bool HasCascade => Has("ON", "DELETE", "CASCADE") || Has("ON", "DELETE", "SET")
-        || Has("ON", "UPDATE", "CASCADE") || Has("ON", "UPDATE", "SET");
+    /// <summary>Whether it may define a foreign key.</summary>
+    public bool HasReferences => Enumerable.Range(0, _tokens.Count).Any(at => Is(at, "REFERENCES"));
 
     /// <summary>Letter case is ignored, as servers with lower_case_table_names do.</summary>
     public bool Touches(TableName table) => Tables.Any(named =>

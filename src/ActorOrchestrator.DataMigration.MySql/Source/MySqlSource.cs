@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Source.Copying;
 using ActorOrchestrator.DataMigration.MySql.Source.Following;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
 using ActorOrchestrator.EtcdServer.Storage;
 using ActorOrchestrator.MySql.Sources;
 using MySqlConnector;
@@ -20,6 +21,7 @@ internal sealed class MySqlSource(
     private CopyJob? _job;
     private CopyReader? _copy;
     private LogFollower? _log;
+    private Validator? _validator;
 
     public ImmutableArray<string> Databases => _scope.Databases;
 
@@ -29,7 +31,7 @@ internal sealed class MySqlSource(
     public SourceProgress GetProgress() => (_job?.Progress ?? _copy?.Progress ?? new SourceProgress()) with
     {
         Hindrance = _log?.Hindrance ?? "",
-        Warnings = _scope.Warnings.AddRange(_job?.Progress.Warnings ?? []),
+        Warnings = [.. _validator?.Warnings ?? [], .. _scope.Warnings, .. _job?.Progress.Warnings ?? []],
     };
 
     public ValueTask<LogPosition> FindStartAsync(CancellationToken cancellationToken) =>
@@ -50,7 +52,7 @@ internal sealed class MySqlSource(
     public async ValueTask<IReadOnlyDictionary<TableName, TableDefinition>> BeginCopyAsync(
         CancellationToken cancellationToken)
     {
-        await DisposeAsync().ConfigureAwait(false);
+        await CloseAsync().ConfigureAwait(false);
         if (_scope.FollowsLog)
         {
             await CheckedAsync(Task.FromResult, cancellationToken).ConfigureAwait(false);
@@ -76,7 +78,7 @@ internal sealed class MySqlSource(
 
     public async ValueTask SeekAsync(SourcePart part, LogPosition position, CancellationToken cancellationToken)
     {
-        await DisposeAsync().ConfigureAwait(false);
+        await CloseAsync().ConfigureAwait(false);
         if (part is SourcePart.Copy)
         {
             _copy = new CopyReader(Folder, position.Offset);
@@ -85,6 +87,10 @@ internal sealed class MySqlSource(
 
         _log = await ExplainAsync<LogFollower>(new(LogFollower.OpenAsync(_scope, position, cancellationToken)))
             .ConfigureAwait(false);
+        if (context.Config is { Settings.Validates: true, To.Server: not null })
+        {
+            _validator ??= new Validator(context.Config, position, context.Time);
+        }
     }
 
     public ValueTask<LogEvent?> ReadAsync(CancellationToken cancellationToken) =>
@@ -93,6 +99,16 @@ internal sealed class MySqlSource(
         : throw new InvalidOperationException("Seek before reading.");
 
     public async ValueTask DisposeAsync()
+    {
+        if (Interlocked.Exchange(ref _validator, null) is { } validator)
+        {
+            await validator.DisposeAsync().ConfigureAwait(false);
+        }
+
+        await CloseAsync().ConfigureAwait(false);
+    }
+
+    private async ValueTask CloseAsync()
     {
         await CloseCopyAsync().ConfigureAwait(false);
         if (Interlocked.Exchange(ref _log, null) is { } log)

@@ -58,7 +58,35 @@ internal sealed class ServerWatch : IAsyncDisposable
         Report();
     }
 
+    /// <summary>At the end of the log, each cascade of the server has to be a tracked one: version 0.2.0 has neither
+    /// tracked nor created foreign keys, and a session can add one without logging it.</summary>
+    public void CheckCascades(LogPosition end)
+    {
+        IEnumerable<TableName> untracked =
+            from table in Source.State.Tables
+            where table.Value.HasCascade && !Source.Server.LogsCascades && !_scope.Config.Settings.AllowCascades
+                && Tracked(table.Key, end)?.Schema.ForeignKeys.Any(key => key.Cascades) is false
+            select (TableName)table.Key;
+        _scope.CascadeWarning = untracked.Order().Take(1).ToArray() is [var first]
+            ? $"{first} has a foreign key with CASCADE or SET NULL that the task has not created in the target, so the "
+                + $"changes that it makes are not moved. To get them, {_scope.StartOver}"
+            : null;
+    }
+
     public ValueTask DisposeAsync() => Source.DisposeAsync();
+
+    private TableDefinition? Tracked(TableName table, LogPosition end)
+    {
+        try
+        {
+            return _scope.Tracker.Find(table, end);
+        }
+        catch (RunnerException untracked) when (untracked.Unknown is not null)
+        {
+            // Its statement is still to be read.
+            return null;
+        }
+    }
 
     private string Tell(SourceFinding finding) => $"{_scope.Server.Address}: {finding.Text}";
 
@@ -84,6 +112,7 @@ internal sealed class ServerWatch : IAsyncDisposable
         _reported = Source.Findings;
         _scope.Report(_reported
             .Where(one => one.Problem is not (SourceProblem.MissingPrivilege or SourceProblem.ReplicationStands))
+            .Where(one => one.Problem is not SourceProblem.Cascade || _scope.Config.Settings.AllowCascades)
             .Select(Tell));
         Hindrance = Source.Find(SourceProblem.ReplicationStands) is { } stands ? Tell(stands) : "";
     }

@@ -74,9 +74,9 @@ internal static class SourceCatalogue
             "If no moved table is affected, type `ao dm statement skip`. Otherwise make a new full copy."),
         new(
             "AO-SRC-4617",
-            "A moved table has a foreign key with CASCADE or SET NULL.",
-            "The binlog lacks the rows that such a key changes, so the target would keep their old state.",
-            "Exclude the table, or accept this with `ignore-checking-items: [foreign_key_cascade]`."),
+            "The target cannot have a foreign key with CASCADE or SET NULL.",
+            "Its parent is not moved, or tables are merged. The binlog lacks the rows that such a key changes.",
+            "Do what the message says, or accept the loss with `ignore-checking-items: [foreign_key_cascade]`."),
         new(
             "AO-SRC-4618",
             "A logged statement cannot be replayed as is.",

@@ -4,6 +4,7 @@ using System.Text;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
+using ActorOrchestrator.DataMigration.Schemas;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
@@ -29,13 +30,21 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
 
     public TimeProvider Time => context.Time;
 
-    public ImmutableArray<string> Warnings => [.. _findings, .. GapWarnings(), .. _warnings];
+    public ImmutableArray<string> Warnings =>
+        [.. _findings, .. new[] { CascadeWarning }.OfType<string>(), .. GapWarnings(), .. _warnings];
+
+    /// <summary>Null while the target has all foreign keys that change rows.</summary>
+    public string? CascadeWarning { get; set; }
 
     /// <summary>All that were seen since the copy. Only the reader of the source adds to them.</summary>
     public LogGaps Gaps { get; set; }
 
     /// <summary>The CREATE DATABASE statements of the last listing of tables.</summary>
     public ImmutableArray<string> Databases { get; set; } = [];
+
+    /// <summary>Whether the target can have a foreign key. Only <see cref="KeyRules.WhyNot"/> and what uses it may be
+    /// asked: the names of the target are not known here.</summary>
+    public KeyRules Keys => field ??= new KeyRules(Config, table => Moves(table) ? table : null);
 
     public bool FollowsLog => Config.Mode is TaskMode.All or TaskMode.Incremental;
 

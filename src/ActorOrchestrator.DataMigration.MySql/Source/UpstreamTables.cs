@@ -20,16 +20,11 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
 
     /// <summary>Before MySQL 9.6, InnoDB changes the rows of child tables without logging them.</summary>
     /// <exception cref="RunnerException">AO-SRC-4617.</exception>
-    public static void CheckCascade(SourceScope scope, TableName table)
+    public static void CheckCascades(SourceScope scope, TableName table, IEnumerable<ForeignKey> keys)
     {
-        string problem = $"{table} has a foreign key with CASCADE or SET NULL. The binlog lacks the rows that it "
-            + "changes, so the target keeps their old state.";
-        if (!scope.Config.Settings.AllowCascades)
+        if (LossOf(scope, table, keys) is { } loss)
         {
-            throw new RunnerException(
-                "AO-SRC-4617",
-                $"{problem} Exclude the table, or accept this with ignore-checking-items: [foreign_key_cascade] in "
-                + $"the task's file. Type ao task update <file>, then {scope.Resume}");
+            throw new RunnerException("AO-SRC-4617", $"{loss} Type ao task update <file>, then {scope.Resume}");
         }
     }
 
@@ -97,6 +92,11 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         return definitions;
     }
 
+    private static string? LossOf(SourceScope scope, TableName table, IEnumerable<ForeignKey> keys) =>
+        scope.Config.Settings.AllowCascades
+            ? null
+            : keys.Select(key => scope.Keys.Loss(table, key)).FirstOrDefault(loss => loss is not null);
+
     private void Forget(Dictionary<TableName, TableDefinition> definitions, LoggedStatement statement)
     {
         foreach (TableName table in definitions.Keys.Where(statement.Touches).ToArray())
@@ -123,18 +123,23 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
 
     private TableDefinition Parse(TableName table, string sql, DdlSession session, ServerProfile server)
     {
-        bool hasCascade = !server.LogsCascades && new LoggedStatement(sql, table.Schema).HasCascade;
-        CanBeFollowed &= !hasCascade || scope.Config.Settings.AllowCascades;
-        if (scope.FollowsLog && hasCascade)
+        TableDefinition definition = Parse(table, sql, session);
+        ImmutableArray<ForeignKey> keys = server.LogsCascades ? [] : definition.Schema.ForeignKeys;
+        CanBeFollowed &= LossOf(scope, table, keys) is null;
+        if (scope.FollowsLog)
         {
-            CheckCascade(scope, table);
+            CheckCascades(scope, table, keys);
         }
 
+        scope.Warn(ColumnWarnings.OfShown(table, definition.Schema));
+        return definition;
+    }
+
+    private TableDefinition Parse(TableName table, string sql, DdlSession session)
+    {
         try
         {
-            var definition = TableDefinition.Parse(sql, session);
-            scope.Warn(ColumnWarnings.OfShown(table, definition.Schema));
-            return definition;
+            return TableDefinition.Parse(sql, session);
         }
         catch (RunnerException wrong)
         {

@@ -123,17 +123,11 @@ internal sealed class BatchWriter(ConnectorContext context, Lanes lanes, Checkpo
 
     private async Task<Prepared> WriteAsync(DownstreamBatch batch, Way way, CancellationToken stop)
     {
-        // A copy has its tables in any order, and a repeated change must not cascade.
-        if (lanes[0].WantsForeignKeyChecks && batch is { IsLoad: false, IsSafeMode: false })
-        {
-            await lanes[0].ExecuteAsync("SET foreign_key_checks=1", stop).ConfigureAwait(false);
-        }
-
         IReadOnlyList<ShapedRow> rows =
             await _tables.ShapeAsync(lanes[0], batch.Rows, batch.IsSafeMode, stop).ConfigureAwait(false);
         if (way is Way.OneByOne or Way.Traced)
         {
-            var sender = new RowSender(lanes[0], batch.IsSafeMode);
+            var sender = new RowSender(lanes[0], batch);
             Task<long> sent = way is Way.Traced
                 ? sender.TraceAsync(rows, stop)
                 : sender.SendAsync(BatchPlanner.OneByOne(rows), stop);
@@ -163,7 +157,7 @@ internal sealed class BatchWriter(ConnectorContext context, Lanes lanes, Checkpo
             await _redo.WriteAsync(lanes[0], other, batch.Follows + 1, changes, stop).ConfigureAwait(false);
         }
 
-        return await new RowSender(lanes[lane], batch.IsSafeMode).SendAsync(plan[lane], stop).ConfigureAwait(false);
+        return await new RowSender(lanes[lane], batch).SendAsync(plan[lane], stop).ConfigureAwait(false);
     }
 
     /// <summary>A batch that only has to be committed.</summary>

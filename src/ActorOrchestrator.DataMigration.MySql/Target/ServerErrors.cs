@@ -58,8 +58,8 @@ internal static class ServerErrors
             Trouble.Unreachable => ("AO-TGT-4701", $"{target} has stopped answering: {said}. Retrying from the "
                 + "checkpoint. If this persists, check that the server runs and has disk space.", true),
             Trouble.Denied => ("AO-TGT-4703", $"{target} denies a privilege: {said}. Type GRANT SELECT, INSERT, "
-                + $"UPDATE, DELETE, CREATE, ALTER, DROP, INDEX ON <schema>.* TO {Quoted.Text(server.User)} there, "
-                + Resume, false),
+                + "UPDATE, DELETE, CREATE, ALTER, DROP, INDEX, REFERENCES ON <schema>.* TO "
+                + $"{Quoted.Text(server.User)} there, {Resume}", false),
             Trouble.Full => ("AO-TGT-4704", $"{target} is out of disk space: {said}. Free or add space there; the "
                 + "task then continues by itself.", true),
             Trouble.ReadOnly => ("AO-TGT-4705", $"{target} is read-only: {said}. If it is the right server, type SET "

@@ -41,6 +41,7 @@ internal sealed record ServerTraits(string VersionText, long PacketBytes)
         + (!IsTiDb && Profile.IsAtLeast(new Version(8, 0), new Version(10, 10))
             ? ",explicit_defaults_for_timestamp=1"
             : "")
+        + (!IsTiDb && !IsMariaDb && Profile.Version >= new Version(8, 4) ? ",restrict_fk_on_non_standard_key=0" : "")
         + ";SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
     private bool HasFractionMode => !IsTiDb && Profile.IsAtLeast(new Version(8, 0), new Version(10, 4));

@@ -71,6 +71,11 @@ internal static class TargetCatalogue
             "The table there lacks the upstream key, and the log has only a part of the old row.",
             "Give the table a unique key on those columns, and set binlog_row_image = FULL upstream."),
         new(
+            "AO-TGT-4716",
+            "A foreign key of the target refuses a change.",
+            "The target has a child row that the source has not, or lacks a parent row.",
+            "Correct these rows, or drop the key until the cut-over; then type ao task resume <task>."),
+        new(
             "AO-TGT-4720",
             "The target refuses a DDL.",
             "Its rows do not fit the change, or the server lacks a feature of the source.",

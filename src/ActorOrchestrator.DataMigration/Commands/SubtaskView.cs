@@ -121,9 +121,12 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
             return new SubtaskView(config, Stage.New)
             {
                 Worker = worker,
-                Reason = $"{worker} has not reported yet" + (config.Form is SubtaskConfig.ConnectorForm
-                    ? "; if it runs a release without connectors, upgrade it"
-                    : ""),
+                Reason = $"{worker} has not reported yet" + config.Form switch
+                {
+                    SubtaskConfig.ConnectorForm => "; if it runs a release without connectors, upgrade it",
+                    SubtaskConfig.RulesForm => "; if it runs a release before 0.3.0, upgrade it",
+                    _ => "",
+                },
             };
         }
 

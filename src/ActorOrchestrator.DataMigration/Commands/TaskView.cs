@@ -15,14 +15,29 @@ internal sealed record TaskView(string Name, TaskRecord Record, string Summary)
     /// <summary>That of its worst subtask.</summary>
     public HealthState Health => Subtasks.IsEmpty ? HealthState.Waiting : Subtasks.Min(subtask => subtask.Health);
 
-    /// <summary>Whether it does not move data although it should: the exit code of a look at it.</summary>
-    public bool IsUnhealthy => Health is HealthState.Failed or HealthState.NoWorker or HealthState.Retrying;
+    /// <summary>Whether it does not move data although it should, or is known to have wrong rows: the exit code of a
+    /// look at it.</summary>
+    public bool IsUnhealthy => IsHalted || Verified is { Verdict: Verdict.Differs };
+
+    /// <summary>What is stored of its comparisons; null for nothing.</summary>
+    public VerifyRecord? Verification { get; init; }
+
+    /// <summary>The last comparison that has ended; null for none.</summary>
+    public VerifyResult? Verified => Verification?.Last;
+
+    /// <summary>What that has found, and what to do; null unless tables differ.</summary>
+    public string? Difference => Verified?.Differing.ToArray() is [var first, .. var more]
+        ? $"The target differs from the source in {first}{(more is [] ? "" : $" and {more.Length} more")}. Type "
+            + $"`ao task verify {ShellWord.Of(Name)}{(Verified.Findings.Any(one => one.HasWrongRows) ? " --repair" : "")}`."
+        : null;
 
     /// <summary>Whether it runs, and has no error.</summary>
-    public bool IsRunning => !HasError && !IsUnhealthy && StageOf(Subtasks) is Stage.Running;
+    public bool IsRunning => !HasError && !IsHalted && StageOf(Subtasks) is Stage.Running;
 
     /// <summary>By source.</summary>
     public ImmutableArray<SubtaskView> Subtasks { get; init; } = [];
+
+    private bool IsHalted => Health is HealthState.Failed or HealthState.NoWorker or HealthState.Retrying;
 
     /// <summary>All tasks, by name.</summary>
     public static ImmutableArray<TaskView> Of(SchedulerView view, DateTimeOffset now)
@@ -33,9 +48,19 @@ internal sealed record TaskView(string Name, TaskRecord Record, string Summary)
         [
             .. from task in view.Snapshot.All(view.Keys.Tasks)
                let own = subtasks[task.Key].ToImmutableArray()
-               select new TaskView(task.Key, task.Value, SummaryOf(own)) { Subtasks = own },
+               let verification = view.Snapshot.ValueOf(view.Keys.Verifications, task.Key)
+               select new TaskView(task.Key, task.Value, SummaryOf(own))
+               {
+                   Subtasks = own,
+                   Verification = verification is null || verification.Made != MadeAt(view, own) ? null : verification,
+               },
         ];
     }
+
+    /// <summary>See <see cref="VerifyRecord.Made"/>.</summary>
+    public static long MadeAt(SchedulerView view, ImmutableArray<SubtaskView> subtasks) => subtasks
+        .Select(one => view.Keys.MadeAt(view.Snapshot, new SubtaskId(one.Config.Source, one.Config.Task)))
+        .DefaultIfEmpty().Max();
 
     /// <summary>One word for all stages, or what is wrong.</summary>
     public static string SummaryOf(ImmutableArray<SubtaskView> subtasks) => subtasks switch

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.DataMigration;
 /// <param name="SchemaPattern">Such as <c>shard_*</c>.</param>
 /// <param name="TablePattern">Such as <c>t_*</c>; empty for all tables, and for statements about the schema itself.
 /// </param>
-/// <param name="Action">Whether matching events are ignored, or all others are.</param>
+/// <param name="Action">Whether matching events are ignored, all others are, or they stop the task.</param>
 public sealed record EventFilter(
     string SchemaPattern, string TablePattern = "", FilterAction Action = FilterAction.Ignore) : Stored
 {
@@ -28,4 +28,7 @@ public enum FilterAction
 
     /// <summary>All others are left out.</summary>
     Do,
+
+    /// <summary>They stop the task, which waits for an operator (AO-DDL-5155).</summary>
+    Error,
 }

@@ -2,7 +2,7 @@ namespace ActorOrchestrator.DataMigration.Configuration;
 
 /// <summary>What an event of a log does, as filters name it.</summary>
 [Flags]
-internal enum EventKinds
+internal enum EventKinds : long
 {
     None = 0,
     Insert = 1,
@@ -20,6 +20,39 @@ internal enum EventKinds
     DropIndex = 1 << 12,
     CreateView = 1 << 13,
     DropView = 1 << 14,
+    AddTablePartition = 1L << 15,
+    DropTablePartition = 1L << 16,
+    TruncateTablePartition = 1L << 17,
+    ReorganizeTablePartition = 1L << 18,
+    CoalesceTablePartition = 1L << 19,
+    RebuildTablePartition = 1L << 20,
+    SplitTablePartition = 1L << 21,
+    ExchangeTablePartition = 1L << 22,
+    AddForeignKey = 1L << 23,
+    DropForeignKey = 1L << 24,
+    ValueRangeDecrease = 1L << 25,
+    PrecisionDecrease = 1L << 26,
+    ModifyColumn = 1L << 27,
+    RenameColumn = 1L << 28,
+    RenameIndex = 1L << 29,
+    DropColumn = 1L << 30,
+    DropPrimaryKey = 1L << 31,
+    DropUniqueKey = 1L << 32,
+    ModifyDefaultValue = 1L << 33,
+    ModifyConstraint = 1L << 34,
+    ModifyColumnsOrder = 1L << 35,
+    ModifyCharset = 1L << 36,
+    ModifyCollation = 1L << 37,
+    RemoveAutoIncrement = 1L << 38,
+    ModifyStorageEngine = 1L << 39,
+
+    /// <summary>DROP INDEX as a part of ALTER TABLE. Filters have no word for it.</summary>
+    DropOtherKey = 1L << 40,
+
+    /// <summary>All that tell the parts of an ALTER TABLE apart. Filters have no word for it.</summary>
+    Parts = (DropOtherKey << 1) - AddTablePartition,
+    IncompatibleDdlChanges = DropDatabase | DropTable | TruncateTable | RenameTable | DropIndex
+        | (Parts & ~(AddTablePartition | AddForeignKey | DropForeignKey)),
     AllDml = Insert | Update | Delete,
     AllDdl = CreateDatabase | AlterDatabase | DropDatabase | CreateTable | AlterTable | DropTable | TruncateTable
         | RenameTable,
@@ -30,9 +63,14 @@ internal enum EventKinds
 internal static class EventWords
 {
     private static readonly ImmutableSortedDictionary<string, EventKinds> Kinds = Enum.GetValues<EventKinds>()
+        .Where(kind => kind is not (EventKinds.DropOtherKey or EventKinds.Parts))
         .ToImmutableSortedDictionary(WordOf, kind => kind, StringComparer.OrdinalIgnoreCase);
 
     public static ImmutableArray<string> All { get; } = [.. Kinds.Keys];
+
+    /// <summary>All that some words name.</summary>
+    public static EventKinds Read(IEnumerable<string> words) =>
+        words.Aggregate(EventKinds.None, (kinds, word) => kinds | (Read(word) ?? EventKinds.None));
 
     /// <returns>Null for a word that means nothing.</returns>
     public static EventKinds? Read(string word) => Kinds.TryGetValue(word, out EventKinds kind) ? kind
@@ -41,6 +79,7 @@ internal static class EventWords
             "create schema" => EventKinds.CreateDatabase,
             "alter schema" => EventKinds.AlterDatabase,
             "drop schema" => EventKinds.DropDatabase,
+            "none ddl" or "none dml" => EventKinds.None,
             "truncate" => EventKinds.TruncateTable,
             _ => null,
         };

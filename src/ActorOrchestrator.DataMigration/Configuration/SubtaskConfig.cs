@@ -17,7 +17,10 @@ internal sealed record SubtaskConfig(
     /// would take any source for an event log, and any target for a folder.</summary>
     public const int ConnectorForm = 2;
 
-    internal override int NewestForm => ConnectorForm;
+    /// <summary>The form of subtasks with a rule that version 0.2.0 would pass over, and so write other rows.</summary>
+    public const int RulesForm = 3;
+
+    internal override int NewestForm => RulesForm;
 
     /// <summary>Grows when the task is to begin anew: a checkpoint of a smaller life is not continued. 0 continues any.
     /// </summary>
@@ -59,4 +62,9 @@ internal sealed record SubtaskConfig(
 
     /// <summary>Rows that are left out by their values.</summary>
     public ImmutableArray<ExpressionFilter> ExpressionFilters { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>Those of them that are about an upstream table.</summary>
+    public IEnumerable<ExpressionFilter> ExpressionFiltersOf(TableName table) => ExpressionFilters.Where(filter =>
+        new NamePattern(filter.Schema, Matching).Matches(table.Schema)
+        && new NamePattern(filter.Table, Matching).Matches(table.Table));
 }

@@ -37,8 +37,22 @@ public sealed record SubtaskSettings : Stored
     /// <value>The default is <see cref="DumpConsistency.Auto"/>.</value>
     public DumpConsistency Consistency { get; init; }
 
-    /// <summary>Whether tables are moved although foreign keys change their rows (<c>CASCADE</c>, <c>SET NULL</c>).
-    /// The binlog lacks those changes.</summary>
+    /// <summary>An SQL condition: the full copy takes only the rows of each table for which it is true.</summary>
+    /// <value>The default is null: all rows.</value>
+    public string? Where { get; init; }
+
+    /// <summary>What happens to a row of the full copy whose key the target has already.</summary>
+    /// <value>The default is <see cref="DuplicateRows.Error"/>.</value>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public DuplicateRows OnDuplicate { get; init; }
+
+    /// <summary>Whether the worker compares recently changed rows with the target, in the background.</summary>
+    /// <value>The default is false. In a file: a validator with the mode <c>fast</c> or <c>full</c>.</value>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Validates { get; init; }
+
+    /// <summary>Whether tables are moved although the target cannot have a foreign key that changes their rows
+    /// (<c>CASCADE</c>, <c>SET NULL</c>). The binlog lacks those changes.</summary>
     /// <value>The default is false. In a file: <c>ignore-checking-items: [foreign_key_cascade]</c>.</value>
     public bool AllowCascades { get; init; }
 
@@ -60,6 +74,20 @@ public sealed record SubtaskSettings : Stored
 /// <param name="BinlogPos">The offset in the file, in bytes; 4 at least.</param>
 /// <param name="BinlogGtid">The transactions before that place; empty if they are not known.</param>
 public sealed record BinlogMeta(string BinlogName = "", long BinlogPos = 4, string BinlogGtid = "") : Stored;
+
+/// <summary>What happens to a row of a full copy whose key the target has already.</summary>
+[JsonConverter(typeof(KebabEnum<DuplicateRows>))]
+public enum DuplicateRows
+{
+    /// <summary>It stops the task.</summary>
+    Error,
+
+    /// <summary>It takes the place of the target's row.</summary>
+    Replace,
+
+    /// <summary>It is left out. Only for a target that is a server.</summary>
+    Ignore,
+}
 
 /// <summary>How a full copy is matched with a position in the binlog.</summary>
 [JsonConverter(typeof(KebabEnum<DumpConsistency>))]

@@ -58,13 +58,12 @@ internal static class TaskCheck
         }
 
         KeptFields dumper = fields.Unit("mydumper");
-        if (dumper.IsSet("where")
-            || dumper.Text("extra-args").Split(' ', '=').Any(word => word is "--where" or "--no-data" or "-d"))
+        if (dumper.Text("extra-args").Split(' ', '=').Any(word => word is "--where" or "--no-data" or "-d"))
         {
             findings.Add(
-                dumper.PathOf(dumper.IsSet("where") ? "where" : "extra-args"), "AO-CFG-4131",
-                "leaves rows out of the full copy, which is not supported: all rows would be moved.",
-                "Remove it, or copy the rows yourself and use task-mode: incremental.");
+                dumper.PathOf("extra-args"), "AO-CFG-4131",
+                "leaves rows out of the full copy, which is not read there: all rows would be moved.",
+                "Write the condition as where: beside it; for no rows, where: 'FALSE'.");
         }
     }
 

@@ -98,7 +98,26 @@ public sealed record TaskInstance(string SourceId, string BlockAllowList = "") :
 /// <param name="TargetSchema">The schema downstream.</param>
 /// <param name="TargetTable">The table downstream; empty keeps its name.</param>
 public sealed record RouteRule(
-    string SchemaPattern, string TablePattern = "", string TargetSchema = "", string TargetTable = "") : Stored;
+    string SchemaPattern, string TablePattern = "", string TargetSchema = "", string TargetTable = "") : Stored
+{
+    /// <summary>A column of the target that gets a part of the upstream table's name.</summary>
+    /// <value>The default is null: none.</value>
+    public NameColumn? ExtractTable { get; init; }
+
+    /// <summary>The same for the name of the upstream schema.</summary>
+    /// <value>The default is null: none.</value>
+    public NameColumn? ExtractSchema { get; init; }
+
+    /// <summary>The same for the id of the source.</summary>
+    /// <value>The default is null: none.</value>
+    public NameColumn? ExtractSource { get; init; }
+}
+
+/// <summary>A column of a merged table that says where a row is from. A table that the task creates has it in each
+/// unique key, so shards may use the same ids.</summary>
+/// <param name="Regexp">Is matched against the name; the column gets the text of its groups, joined.</param>
+/// <param name="TargetColumn">The column's name; the upstream tables must not have it.</param>
+public sealed record NameColumn(string Regexp, string TargetColumn) : Stored;
 
 /// <summary>Selects what is migrated: first by schema, then by table. Names may be patterns.</summary>
 public sealed record BlockAllowList : Stored

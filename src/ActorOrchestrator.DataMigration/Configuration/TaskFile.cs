@@ -122,10 +122,27 @@ internal static class TaskFile
 
         var route = new RouteRule(
             fields.Text("schema-pattern"), fields.Text("table-pattern"), fields.Text("target-schema"),
-            fields.Text("target-table"));
-        RefuseColumns(fields, "extract-table", "extract-schema", "extract-source");
+            fields.Text("target-table"))
+        {
+            ExtractTable = Extract(fields, "table"),
+            ExtractSchema = Extract(fields, "schema"),
+            ExtractSource = Extract(fields, "source"),
+        };
         fields.End();
         return route;
+    }
+
+    private static NameColumn? Extract(Fields route, string what)
+    {
+        if (route.Object($"extract-{what}") is not { } fields)
+        {
+            return null;
+        }
+
+        // A task is shown with the name that it is stored under.
+        var column = new NameColumn(fields.Text($"{what}-regexp", fields.Text("regexp")), fields.Text("target-column"));
+        fields.End();
+        return column;
     }
 
     private static void RefuseColumns(Fields fields, params string[] names)
@@ -135,7 +152,7 @@ internal static class TaskFile
         {
             fields.Refuse(
                 name, "AO-CFG-4131", "is not supported: rows would lack the values that tell shards apart.",
-                "Store these values in a column of the source tables, and remove the field.");
+                "Write extract-source, extract-schema or extract-table in a route instead.");
         }
     }
 
@@ -147,18 +164,10 @@ internal static class TaskFile
             return new EventFilter("");
         }
 
-        if (fields.Is("action", "Error"))
-        {
-            fields.Refuse(
-                "action", "AO-CFG-4131", "is Error, which is not supported: what it forbids would be executed.",
-                "Write action: Ignore with an sql-pattern, or remove the filter.");
-            return new EventFilter("*") { Events = ["all"] };
-        }
-
-        string action = fields.Word("action", "AO-CFG-4110", "Ignore", "Do");
+        string action = fields.Word("action", "AO-CFG-4110", "Ignore", "Do", "Error");
         var filter = new EventFilter(
             fields.Text("schema-pattern"), fields.Text("table-pattern"),
-            action is "Do" ? FilterAction.Do : FilterAction.Ignore)
+            action is "" ? FilterAction.Ignore : Enum.Parse<FilterAction>(action))
         {
             Events = fields.Texts("events"),
             SqlPattern = fields.Texts("sql-pattern"),

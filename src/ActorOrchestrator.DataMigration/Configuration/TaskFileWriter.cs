@@ -39,7 +39,13 @@ internal static class TaskFileWriter
     {
         TaskInstance instance = task.Instances[index];
         SubtaskSettings? derived = new InstanceFields(task, index).Settings(new Findings("", ""));
-        return JsonNode.DeepEquals(JsonOf(instance), JsonOf(instance with { Settings = derived }))
+
+        // Version 0.2.0 has stored the fields of these settings without reading them.
+        SubtaskSettings? earlier = derived is null
+            ? null
+            : derived with { OnDuplicate = DuplicateRows.Error, Validates = false };
+        return instance.Settings is null || new[] { derived, earlier }.Any(
+            settings => JsonNode.DeepEquals(JsonOf(instance), JsonOf(instance with { Settings = settings })))
             ? instance with { Settings = null }
             : instance;
 

@@ -7,8 +7,19 @@ internal static class TaskSplitter
     /// <param name="task">Without errors by <see cref="TaskCheck"/>.</param>
     /// <param name="sourceOf">The configuration of a source.</param>
     public static ImmutableArray<SubtaskConfig> Split(TaskConfig task, Func<string, SourceConfig?> sourceOf) =>
-        [.. task.Instances.Select(instance => Subtask(task, instance, sourceOf(instance.SourceId)
-            ?? throw new ArgumentException($"Source \"{instance.SourceId}\" has no configuration.", nameof(task))))];
+    [
+        .. from instance in task.Instances
+           let source = sourceOf(instance.SourceId)
+               ?? throw new ArgumentException($"Source \"{instance.SourceId}\" has no configuration.", nameof(task))
+           let subtask = Subtask(task, instance, source)
+           select HasNewRules(subtask) ? subtask with { Form = SubtaskConfig.RulesForm } : subtask,
+    ];
+
+    private static bool HasNewRules(SubtaskConfig subtask) =>
+        subtask.Settings is { Where: not null } or { OnDuplicate: not DuplicateRows.Error }
+        || subtask.Routes.Any(rule => ShardColumns.Of(rule).Any())
+        || subtask.EventFilters.Any(filter => filter.Action is FilterAction.Error
+            || (EventWords.Read(filter.Events) & EventKinds.Parts) is not EventKinds.None);
 
     private static SubtaskConfig Subtask(TaskConfig task, TaskInstance instance, SourceConfig source) =>
         new(task.Name, source.SourceId, task.TaskMode, task.ShardMode, task.StrictOptimisticShardMode, task.MetaSchema)

@@ -27,6 +27,10 @@ public abstract record LogEvent(LogPosition Begin, LogPosition End, long Time)
 
         /// <summary>Whether the change may be in the full copy already. It is then written in safe mode.</summary>
         public bool NeedsSafeMode { get; init; }
+
+        /// <summary>Whether foreign keys acted on the change, and the log lacks what they did; null if the source
+        /// does not tell.</summary>
+        internal bool? ChecksKeys { get; init; }
     }
 
     /// <summary>A statement was executed. It ends an open transaction.</summary>

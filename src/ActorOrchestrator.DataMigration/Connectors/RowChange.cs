@@ -27,6 +27,18 @@ public sealed record RowKind(
 
     /// <summary>The upstream table when the rows were written. A subtask always sets it.</summary>
     public TableDefinition? Definition { get; init; }
+
+    /// <summary>See <see cref="LogEvent.Row.ChecksKeys"/>.</summary>
+    internal bool? ChecksKeys { get; init; }
+
+    /// <summary>Whether the target's foreign keys have to change the children of these rows.</summary>
+    internal bool Cascades { get; init; }
+
+    /// <summary>The same for all tables whose changes keep their order around a cascade; null for none.</summary>
+    internal string? KeyGroup { get; init; }
+
+    /// <summary>Whether a new row gives way to one that has its key.</summary>
+    internal bool GivesWay { get; init; }
 }
 
 /// <summary>An upstream table of a source.</summary>

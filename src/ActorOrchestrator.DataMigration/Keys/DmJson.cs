@@ -25,6 +25,7 @@ namespace ActorOrchestrator.DataMigration.Keys;
 [JsonSerializable(typeof(SubtaskConfig))]
 [JsonSerializable(typeof(ReportRecord))]
 [JsonSerializable(typeof(ProgressRecord))]
+[JsonSerializable(typeof(VerifyRecord))]
 [JsonSerializable(typeof(CopyRecord))]
 [JsonSerializable(typeof(LoadRecord))]
 [JsonSerializable(typeof(StatementRecord))]

@@ -44,6 +44,7 @@ internal sealed class DmKeys
         Reports = Paths<ReportId, ReportRecord>(
             "report/{path*}", DmJson.Default.ReportRecord, KeyScope.Shared);
         Progress = Paths<SubtaskId, ProgressRecord>("progress/{path*}", DmJson.Default.ProgressRecord);
+        Verifications = Family("verify/{task}", DmJson.Default.VerifyRecord, KeyScope.Shared);
         LoadTasks = Paths<ShardId, LoadRecord>("work/load-task/{path*}", DmJson.Default.LoadRecord, KeyScope.Shared);
         ShardSources = Paths<ShardId, ShardSourceRecord>(
             "work/shard/source/{path*}", DmJson.Default.ShardSourceRecord, KeyScope.Shared);
@@ -111,6 +112,8 @@ internal sealed class DmKeys
     public KeyFamily<ReportId, ReportRecord> Reports { get; }
 
     public KeyFamily<SubtaskId, ProgressRecord> Progress { get; }
+
+    public KeyFamily<string, VerifyRecord> Verifications { get; }
 
     public KeyFamily<ShardId, LoadRecord> LoadTasks { get; }
 

@@ -20,6 +20,7 @@ internal sealed partial class MasterWatch
         _meter.CreateObservableGauge(
             "actororchestrator.dm.lock.age", Ages, "s", "Age of the oldest lock, by mode.");
         SubtaskMeters.AddTo(_meter, SubtasksNow);
+        VerifyMeters.AddTo(_meter, VerifiedNow);
     }
 
     [LoggerMessage(

@@ -104,6 +104,10 @@ internal sealed partial class MasterWatch : IDisposable
     private ImmutableArray<SubtaskView> SubtasksNow() =>
         _last is { } last ? SubtaskView.Of(SchedulerView.Of(_keys, last), _time.GetUtcNow()) : [];
 
+    private ImmutableArray<TaskView> VerifiedNow() => _last is { } last && last.All(_keys.Verifications).Any()
+        ? TaskView.Of(SchedulerView.Of(_keys, last), _time.GetUtcNow())
+        : [];
+
     private IEnumerable<LockView> LocksNow() => _last is not { } last
         ? []
         : PessimistLocks.View(_keys, last, _options, _time.GetUtcNow())

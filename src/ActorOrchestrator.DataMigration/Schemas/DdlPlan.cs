@@ -17,16 +17,19 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
         "utc_time", "unix_timestamp", "localtime", "localtimestamp",
     ];
 
+    private ShardKeys Shards => new(step.Origin?.Shards ?? []);
+
     /// <exception cref="DdlException">The step does not fit the table.</exception>
     public string? For(string? shown)
     {
         DdlStatement[] parts = [.. Parts()];
-        return (parts[0], shown) switch
+        return (parts.FirstOrDefault(), shown) switch
         {
+            (null, _) => null,
             (SchemaStatement { Kind: DdlKind.AlterSchema, Charset.IsNone: true }, _) or (DropTable, null) => null,
             (SchemaStatement database, _) => ($"{(database with { Charset = Charset.None }).ToSql(step.Target)} "
                 + TableText.Of(dialect.Of(database.Charset))).TrimEnd(),
-            (CreateTable create, null) => TableText.Create($"{step.Target}", dialect.Of(create.Schema)),
+            (CreateTable create, null) => TableText.Create($"{step.Target}", dialect.Of(Shards.Extend(create.Schema))),
             (_, null) => throw new DdlException("AO-DDL-5205", "there is no such table."),
             (CreateTable or AlterTable, { } table) => Alter(Draft(table, parts), parts),
             _ => step.Sql[0],
@@ -51,13 +54,28 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
         return false;
     }
 
+    private IEnumerable<DdlStatement> Parts() => WrittenParts().Select(part => part switch
+    {
+        CreateTable create when step.DefersKeys => create with
+        {
+            Schema = create.Schema.WithForeignKeys(create.Schema.ForeignKeys.Where(key => key.Cascades)),
+        },
+        AddForeignKey { Key.Cascades: false } when step.DefersKeys => null,
+        DropForeignKey drop => drop with
+        {
+            Definition = step.Origin?.DroppedKeys.FirstOrDefault(
+                key => key.Name.Equals(drop.Name, StringComparison.OrdinalIgnoreCase)),
+        },
+        _ => part,
+    }).OfType<DdlStatement>();
+
     /// <summary>The written parts that the normal forms stand for: a lock may have left out others.</summary>
-    private IEnumerable<DdlStatement> Parts()
+    private IEnumerable<DdlStatement> WrittenParts()
     {
         List<string> wanted = [.. step.Sql];
         foreach (DdlStatement part in step.Origin?.Statements.SelectMany(written => written.Read()) ?? [])
         {
-            if (part is MoveColumn || wanted.Remove(part.ToSql(step.Target)))
+            if (part is MoveColumn || (part is not ForeignKeyChange && wanted.Remove(part.ToSql(step.Target))))
             {
                 yield return part;
             }
@@ -71,7 +89,9 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
 
     private TableDraft Draft(string shown, IEnumerable<DdlStatement> parts)
     {
-        var draft = new TableDraft(TableSchema.Parse(shown), dialect);
+        var table = TableSchema.Parse(shown);
+        var draft = new TableDraft(
+            table.WithForeignKeys(table.ForeignKeys.Select(key => key.In(step.Target.Schema))), dialect, Shards);
         foreach (DdlStatement part in parts)
         {
             if (part is CreateTable create)

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ActorOrchestrator.DataMigration.Schemas;
 
 /// <summary>Changes that a server makes by one statement.</summary>
@@ -12,6 +14,12 @@ internal sealed record DdlStep(
 {
     /// <summary>Of the source; null if it is not a server.</summary>
     public DdlSession? Session => Origin?.Statements[0].Session;
+
+    /// <summary>The position by which an operator can skip or replace it; empty if it is not in the log.</summary>
+    public string Statement => Origin is { IsUnlogged: true } ? "" : Position;
+
+    /// <summary>Whether foreign keys that change no row are left for the cut-over.</summary>
+    public bool DefersKeys { get; init; }
 
     /// <summary>The database that has to exist before; null for none.</summary>
     public string? Database => Kind switch
@@ -66,12 +74,15 @@ internal sealed record DdlStep(
         {
             throw new RunnerException(
                 "AO-WRK-4234",
-                $"{string.Join("; ", Sql)}{(Position is "" ? "" : $" at {Position}")} cannot be executed: "
-                + $"{wrong.Reason} Change the downstream table and type ao dm task resume <task>, or replace or skip "
-                + "the statement: ao dm statement replace|skip <task> -s <source>.",
+                Statement is ""
+                    ? $"{Target} in the target cannot take the rows of its source: {wrong.Reason} Alter or drop it "
+                        + "there, and type ao dm task resume <task>."
+                    : $"{string.Join("; ", Sql)} at {Position} cannot be executed: {wrong.Reason} Change the "
+                        + "downstream table and type ao dm task resume <task>, or replace or skip the statement: "
+                        + "ao dm statement replace|skip <task> -s <source>.",
                 cause: wrong)
             {
-                Statement = Position,
+                Statement = Statement,
             };
         }
     }
@@ -103,4 +114,16 @@ internal sealed record DdlStep(
 /// <summary>The statements that changes in normal form were made of.</summary>
 /// <param name="Statements">At least one. They may name another table, and have parts that are not executed.</param>
 /// <param name="IsSpread">Whether the source's rows were changed at different times: by shards, or by a copy.</param>
-internal sealed record DdlOrigin(ImmutableArray<WrittenDdl> Statements, bool IsSpread = false);
+internal sealed record DdlOrigin(ImmutableArray<WrittenDdl> Statements, bool IsSpread = false)
+{
+    /// <summary>The columns that the table's route adds.</summary>
+    public ImmutableArray<string> Shards { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>Whether it creates a table that the source has described: there is no statement to skip.</summary>
+    [JsonIgnore]
+    public bool IsUnlogged { get; init; }
+
+    /// <summary>What the foreign keys are that the changes drop. Shards have none, so they are never stored.</summary>
+    [JsonIgnore]
+    public ImmutableArray<ForeignKey> DroppedKeys { get => field.IsDefault ? [] : field; init; }
+}

@@ -9,6 +9,13 @@ public sealed record DdlSession
     /// <summary>The kind of server; null, the default, if it is not known.</summary>
     public ServerFlavor? Flavor { get; init; }
 
+    /// <summary>The release of the server; null, the default, if it is not known.</summary>
+    public Version? Version { get; init; }
+
+    /// <summary>Whether the statement's table has an engine that reads FOREIGN KEY and keeps nothing but the index,
+    /// such as MyISAM. The default is false.</summary>
+    public bool IgnoresForeignKeys { get; init; }
+
     /// <summary>The bits of <c>sql_mode</c>, as the binlog has them. The default is 0: no mode.</summary>
     public ulong SqlMode { get; init; }
 
@@ -37,6 +44,13 @@ public sealed record DdlSession
     /// <summary>What CURRENT_TIMESTAMP was, in microseconds since 1970 UTC; 0, the default, if it is not known.
     /// </summary>
     public long UnixMicroseconds { get; init; }
+
+    /// <summary>Whether REFERENCES beside a column makes a foreign key. Earlier releases read it, and ignore it.
+    /// </summary>
+    internal bool HasInlineKeys => Version >= (Flavor is ServerFlavor.MariaDb ? new Version(10, 5) : new Version(9, 0));
+
+    /// <summary>Whether the name behind FOREIGN KEY is that of the constraint too, and not only of its index.</summary>
+    internal bool NamesKeysByIndex => Flavor is ServerFlavor.MariaDb || Version < new Version(8, 0, 16);
 
     /// <summary>Whether a time loses digits by being cut, not rounded; null if that is not known.</summary>
     internal bool? TruncatesFractions => Flavor switch

@@ -4,11 +4,17 @@ namespace ActorOrchestrator.MySql.Schemas;
 internal readonly record struct TableDetails(
     string? Comment = null, string? RowFormat = null, string? Counter = null, string? Partitions = null)
 {
-    /// <summary>All but the partitions.</summary>
+    /// <summary>In the order in which they were added.</summary>
+    public ImmutableArray<ForeignKey> ForeignKeys { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>All but the partitions and the foreign keys.</summary>
     public IEnumerable<string> Options => new[] { Counter, RowFormat, Comment }.OfType<string>();
 
     /// <summary>With what a later statement sets.</summary>
     public TableDetails Then(TableDetails later) => new(
         later.Comment ?? Comment, later.RowFormat ?? RowFormat, later.Counter ?? Counter,
-        later.Partitions ?? Partitions);
+        later.Partitions ?? Partitions)
+    {
+        ForeignKeys = ForeignKeys.IsEmpty ? default : ForeignKeys,
+    };
 }

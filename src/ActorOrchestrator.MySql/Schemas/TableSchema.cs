@@ -48,6 +48,9 @@ internal sealed class TableSchema : IEquatable<TableSchema>
     /// <summary>What only a server needs. Not compared.</summary>
     public TableDetails Details { get; }
 
+    /// <summary>Not compared.</summary>
+    public ImmutableArray<ForeignKey> ForeignKeys => Details.ForeignKeys;
+
     /// <summary>What tells rows apart: the primary key, or else the first unique index whose columns are whole and
     /// never NULL; null if there is none.</summary>
     public IndexSchema? Key => Index(IndexSchema.Primary) ?? Indexes.FirstOrDefault(index => index.IsUnique
@@ -70,6 +73,13 @@ internal sealed class TableSchema : IEquatable<TableSchema>
     public TableSchema With(ImmutableArray<ColumnSchema> columns) => new(columns, Indexes, Charset, Details);
 
     public TableSchema With(TableDetails details) => new(Columns, Indexes, Charset, details);
+
+    /// <returns>Itself if it has these already.</returns>
+    public TableSchema WithForeignKeys(IEnumerable<ForeignKey> keys)
+    {
+        ImmutableArray<ForeignKey> all = [.. keys];
+        return all.SequenceEqual(ForeignKeys) ? this : With(Details with { ForeignKeys = all });
+    }
 
     /// <summary>With a column at another place.</summary>
     /// <param name="column">One of its own.</param>

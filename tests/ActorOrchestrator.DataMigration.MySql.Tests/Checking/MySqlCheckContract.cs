@@ -19,6 +19,7 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     private const string Child = $"{Table}c (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES a_b.t1 (id)";
     private const string Wider = $"{Table}t2 (id INT PRIMARY KEY, v INT, w INT)";
     private const string Trigger = "CREATE TRIGGER a_b.g AFTER INSERT ON";
+    private const string Sharded = "shard-mode: pessimistic";
     private const string Incremental = "task-mode: incremental";
 
     private string _from = CheckedServers.Login(servers.Source);
@@ -49,9 +50,10 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     [InlineData("CREATE DATABASE unlogged; CREATE TABLE unlogged.u (id INT PRIMARY KEY)", "", "E4808")]
     [InlineData("DROP TABLE a_b.t1", "", "W4811 W4830")]
     [InlineData($"{Table}`no``key` (v INT UNIQUE)", "", "W4811")]
-    [InlineData($"{Child})", "", "W4812")]
-    [InlineData($"{Child} ON DELETE CASCADE)", "", "E4812")]
-    [InlineData($"{Child} ON DELETE CASCADE)", "ignore-checking-items: [foreign_key_cascade]", "W4812")]
+    [InlineData($"{Child} ON DELETE CASCADE)", "", "")]
+    [InlineData($"{Child})", Sharded, "W4812")]
+    [InlineData($"{Child} ON DELETE CASCADE)", Sharded, "E4812")]
+    [InlineData($"{Child} ON DELETE CASCADE)", $"{Sharded}\nignore-checking-items: [foreign_key_cascade]", "W4812")]
     [InlineData($"{Table}t2 LIKE a_b.t1", "", "W4813")]
     [InlineData(Wider, "shard-mode: pessimistic", "E4813")]
     [InlineData(Wider, "shard-mode: optimistic", "")]
@@ -71,6 +73,9 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
     [InlineData($"CREATE DATABASE a_b; {Table}merged (v INT); {Trigger} a_b.merged FOR EACH ROW DO 0", "E4831")]
     [InlineData($"CREATE DATABASE a_b; {Table}t1 (v INT); {Trigger} a_b.t1 FOR EACH ROW DO 0", "")]
     [InlineData($"CREATE DATABASE a_b; {Table}merged (id INT); INSERT a_b.merged VALUES (1)", "W4818")]
+    [InlineData($"CREATE DATABASE a_b; {Table}merged (id BIGINT PRIMARY KEY, v DECIMAL(12,2), more INT)", "")]
+    [InlineData($"CREATE DATABASE a_b; {Table}merged (id INT PRIMARY KEY, v DATE)", "E4834")]
+    [InlineData($"CREATE DATABASE a_b; {Table}merged (id INT PRIMARY KEY, v INT UNIQUE)", "E4834")]
     [InlineData("CREATE DATABASE dm_meta; CREATE TABLE dm_meta.t_syncer_checkpoint SELECT 1 id", "E4819")]
     public async Task A_fault_of_the_target_is_found(string sql, string expected)
     {

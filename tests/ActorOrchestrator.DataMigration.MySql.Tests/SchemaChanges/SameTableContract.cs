@@ -15,7 +15,7 @@ public sealed class SameTableContract(ServerFixture fixture, ITestOutputHelper o
     /// <summary>What is not carried over, as docs/reference/schema-changes.md says.</summary>
     private static readonly string[] LeftOut =
     [
-        "foreign key", "myisam", "exchange partition", " directory",
+        "myisam", "exchange partition", " directory",
 
         // An index without a name that is like another one.
         "t3 add unique (id_gen)", "KEY(id, a), UNIQUE KEY(id, a)",

@@ -14,6 +14,9 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
     private const string Cascade = "CREATE TABLE c (id INT PRIMARY KEY, FOREIGN KEY (id) REFERENCES t (id) "
         + "ON DELETE CASCADE)";
 
+    private const string Orphaned = "CREATE TABLE noise.p (id INT PRIMARY KEY); CREATE TABLE c (id INT PRIMARY KEY, "
+        + "FOREIGN KEY (id) REFERENCES noise.p (id) ON DELETE CASCADE)";
+
     private const string Rds = "CREATE TABLE mysql.rds_configuration (name VARCHAR(100), value VARCHAR(100)); "
         + "INSERT mysql.rds_configuration VALUES ('binlog retention hours', NULL)";
 
@@ -22,7 +25,7 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
     [InlineData("--binlog-format=MIXED", "DO 0", "binlog_format is MIXED", "E4804 AO-SRC-4603 Failed AO-CAP-8101")]
     [InlineData("--binlog-do-db=other", "DO 0", "binlog-do-db=other", "E4808 warning Failed AO-CAP-8101")]
     [InlineData(FeedServer.Full, Rds, "binlog retention hours", "W4803 warning Normal AO-CAP-8110")]
-    [InlineData(FeedServer.Full, Cascade, "CASCADE", "E4812 AO-SRC-4617 Normal AO-CAP-8110")]
+    [InlineData(FeedServer.Full, Orphaned, "CASCADE", "E4812 AO-SRC-4617 Normal AO-CAP-8110")]
     public async Task A_bad_server_is_found_by_both(string flag, string sql, string words, string expected)
     {
         await using LocalServer server = await TestServers.StartAsync(FeedServer.Full, flag);

@@ -127,14 +127,20 @@ public sealed class SourceErrorsContract(SourceServers servers)
     [Theory]
     [InlineData("ON DELETE CASCADE", false)]
     [InlineData("ON UPDATE SET NULL", true)]
-    public async Task A_cascade_is_refused_until_the_task_accepts_it(string action, bool isLogged)
+    public async Task A_cascade_from_a_parent_that_is_not_moved_is_refused_until_the_task_accepts_it(
+        string action, bool isLogged)
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, $"{Table}; CREATE TABLE b "
             + "(id INT PRIMARY KEY COMMENT 'ON DELETE CASCADE', FOREIGN KEY (id) REFERENCES t (id))");
+        subtask.Config = subtask.Config with
+        {
+            Filter = subtask.Config.Filter with { IgnoreTables = [new TableRule(subtask.Name, "p")] },
+        };
+        await subtask.WriteAsync("CREATE TABLE p LIKE t");
         await (isLogged ? subtask.CatchUpAsync() : Task.CompletedTask);
 
         await subtask.WriteAsync(
-            $"CREATE TABLE c (id INT PRIMARY KEY, p INT, FOREIGN KEY (p) REFERENCES t (id) {action})");
+            $"CREATE TABLE c (id INT PRIMARY KEY, p INT, FOREIGN KEY (p) REFERENCES p (id) {action})");
 
         await subtask.FailsAsync("AO-SRC-4617", "`c` has a foreign key");
         subtask.Config = subtask.Config with { OwnSettings = new SubtaskSettings { AllowCascades = true } };

@@ -21,18 +21,6 @@ public sealed partial class DmFilesTests : IDisposable
     [
         // Its meta names no place; DM refuses it too.
         "dmctl_basic__conf__dm-task7 AO-CFG-4110",
-
-        // b'1111', -> and NOW() in row filters: without them, rows would be moved that are to be left out.
-        "expression_filter__conf__dm-task AO-CFG-4116",
-        "expression_filter__conf__dm-task2 AO-CFG-4116",
-
-        // extract-table and its like: rows would lack a part of their key.
-        "extend_column__conf__dm-task AO-CFG-4131",
-        "sequence_safe_mode__conf__dm-task AO-CFG-4131",
-
-        // action: Error: DDLs that are to stop the task would drop data.
-        "incompatible_ddl_changes__conf__dm-task AO-CFG-4131",
-        "incompatible_ddl_changes__conf__dm-task1 AO-CFG-4131",
     ];
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-dm-files-");

@@ -55,7 +55,7 @@ public sealed class ExpressionFilterFileTests
     [InlineData("{ schema: s, table: t, insert-expr: '1' }", "AO-CFG-4109", "insert-value-expr")]
     [InlineData("{ schema: s, table: t, insert-value-expr: 'id = ' }", "AO-CFG-4116", "At character 6 the")]
     [InlineData("{ schema: s, table: t, delete-value-expr: 'id == 1' }", "AO-CFG-4116", "At character 5 there")]
-    [InlineData("{ schema: s, table: t, update-new-value-expr: 'now() = 1' }", "AO-CFG-4116", "now is not supported")]
+    [InlineData("{ schema: s, table: t, update-new-value-expr: 'pi() = 1' }", "AO-CFG-4116", "pi is not supported")]
     [InlineData("{ schema: s, table: t, update-old-value-expr: \"a = 'x\" }", "AO-CFG-4116", "5 is not terminated")]
     public void A_mistake_is_told_with_its_place(string filter, string code, string says)
     {

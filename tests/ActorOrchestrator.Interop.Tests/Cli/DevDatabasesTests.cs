@@ -1,5 +1,4 @@
 using ActorOrchestrator.Cli;
-using ActorOrchestrator.Cli.Dev;
 
 namespace ActorOrchestrator.Interop.Tests.Cli;
 
@@ -29,16 +28,6 @@ public sealed class DevDatabasesTests : IDisposable
 
         Assert.Matches(@"(?s)AO-CLI-9105.*apt-get\s+install\s+mariadb-server", output);
     }
-
-    [Fact]
-    public void Missing_changed_doubled_and_extra_rows_are_differences() => Assert.Equal(
-        [
-            "t: row 2 is absent, but should be ('2').",
-            "t: row 3 is ('3', 'NULL'), but should be ('3', NULL).",
-            "t: row 4 is ('4') and ('4'), but should be ('4').",
-            "t: row 5 is ('5'), but should be absent.",
-        ],
-        DatabaseJob.Differences("t", [["1"], ["2"], ["3", null], ["4"]], [["1"], ["3", "NULL"], ["4"], ["4"], ["5"]]));
 
     public void Dispose() => _folder.Delete(recursive: true);
 

@@ -15,10 +15,11 @@ internal static class MySqlBenchmarks
         new("decode", "read a binlog and decode every value; peer: mariadb-binlog -v", _ => DecodeAsync()),
         new("apply", "a subtask applies a binlog; peer: MariaDB's replica, one thread", _ => ApplyAsync()),
         new("copy", "a subtask copies a table; peer: mariadb-dump | mariadb", _ => CopyAsync()),
+        new("verify", "compare a table; peer: pt-table-checksum. Runs only if named", _ => VerifyAsync()),
         new("memory", "peak working set of this process; runs only if named, best alone", _ => MemoryAsync()),
     ];
 
-    /// <summary>Runs the rows that are named; all but memory if none is.</summary>
+    /// <summary>Runs the rows that are named; all but verify and memory if none is.</summary>
     public static Task<int> RunAsync(string[] names) =>
         RowTable.RunAsync(Rows, names is [] ? ["decode", "apply", "copy"] : names, async () =>
         {
@@ -73,6 +74,34 @@ internal static class MySqlBenchmarks
             .AtLeast(rates[1]);
     }
 
+    private static async IAsyncEnumerable<Figure> VerifyAsync()
+    {
+        const int Changed = 1000;
+        int rows = Scaled(1_000_000);
+        await using ServerPair pair = await ServerPair.StartAsync();
+        await pair.InsertAsync(0, rows, 1000);
+        await pair.RateAsync(rows, () => Peers.ReplicateAsync(pair));
+        double[] rates = await MediansAsync(
+            () => Rounds.RateAsync(rows, () => Ours.VerifyAsync(pair, rows)),
+            () => Rounds.RateAsync(rows, () => Peers.VerifyAsync(pair)));
+        yield return new Figure($"{rows:N0} rows", rates[0], "rows/s") { Peer = rates[1] }.AtLeast(rates[1]);
+
+        (double memory, double outage) = await CostsAsync(rows);
+        yield return new Figure($"memory, {rows:N0} rows", memory, "MB");
+        yield return new Figure($"{Changed:N0} changes among them", outage, "ms");
+        await pair.InsertAsync(rows, 9 * rows, 1000);
+        (double Memory, double Outage) large = await CostsAsync(10 * rows);
+        yield return new Figure($"memory, {10 * rows:N0} rows", large.Memory, "MB").AtMost(memory * 1.5);
+        yield return new Figure($"{Changed:N0} changes among them", large.Outage, "ms").AtMost(outage * 2);
+
+        async Task<(double, double)> CostsAsync(int size)
+        {
+            await Peers.AwaitReplicaAsync(pair);
+            double peak = await PeakAsync(() => Ours.VerifyAsync(pair, size));
+            return (peak, (await MediansAsync(() => Ours.VerifyChangesAsync(pair, Changed, size)))[0]);
+        }
+    }
+
     private static async IAsyncEnumerable<Figure> MemoryAsync()
     {
         int rows = Scaled(1_000_000);
@@ -88,10 +117,13 @@ internal static class MySqlBenchmarks
             .AtMost(small * 1.5);
     }
 
-    private static async Task<double> PeakAsync(ServerPair pair, TaskMode mode, int rows)
+    private static Task<double> PeakAsync(ServerPair pair, TaskMode mode, int rows) =>
+        PeakAsync(() => pair.RateAsync(rows, () => Ours.MoveAsync(pair, mode, rows, 4)));
+
+    private static async Task<double> PeakAsync(Func<Task> work)
     {
         GC.Collect(2, GCCollectionMode.Aggressive, blocking: true, compacting: true);
-        Task moving = pair.RateAsync(rows, () => Ours.MoveAsync(pair, mode, rows, 4));
+        Task moving = work();
         long peak = 0;
         while (await Task.WhenAny(moving, Task.Delay(20)) != moving)
         {

@@ -2,8 +2,10 @@ using ActorOrchestrator.Cli.LocalServers;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.MySql.Source;
 using ActorOrchestrator.DataMigration.MySql.Target;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
 using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
@@ -18,6 +20,8 @@ namespace Benchmarks.MySql;
 /// <summary>The work by the replication client, and by the runner that a worker uses.</summary>
 internal static class Ours
 {
+    private static readonly TableName Orders = new("shop", "orders");
+
     public static async Task DecodeAsync(ServerPair pair, int rows)
     {
         var options = new BinlogOptions
@@ -52,11 +56,8 @@ internal static class Ours
 
     public static async Task MoveAsync(ServerPair pair, TaskMode mode, int rows, int connections)
     {
-        var config = new SubtaskConfig("task", "source", mode)
+        SubtaskConfig config = ConfigOf(pair, mode) with
         {
-            Flavor = "mariadb",
-            From = new Upstream { Server = Address(pair.Source) },
-            To = new TargetDatabase("mysql") { Server = Address(pair.Target) },
             Settings = new() { SyncThreads = connections, LoadThreads = connections, Meta = new(ServerPair.Log) },
         };
         ConnectorSet connectors = ConnectorSet.Default.WithTarget("mysql", context => new MySqlTarget(context))
@@ -80,6 +81,48 @@ internal static class Ours
             throw new InvalidOperationException($"{no.Code} {no.Message}");
         }
     }
+
+    /// <summary>What <c>ao task verify --max-load 100</c> does.</summary>
+    public static async Task VerifyAsync(ServerPair pair, int rows)
+    {
+        await using TaskServers servers = await TaskServers.OpenAsync([ConfigOf(pair, TaskMode.Full)], default);
+        Expect(await VerifierOf(servers).CompareAsync(Orders, begun: null, CancellationToken.None), rows);
+    }
+
+    /// <summary>What a cut-over does while the source is closed, after changes all over the table.</summary>
+    /// <returns>Its milliseconds.</returns>
+    public static async Task<double> VerifyChangesAsync(ServerPair pair, int changes, int rows)
+    {
+        await using TaskServers servers = await TaskServers.OpenAsync([ConfigOf(pair, TaskMode.All)], default);
+        var log = new LogChanges(servers);
+        ImmutableSortedDictionary<string, string> from = await log.EndsAsync(CancellationToken.None);
+        await pair.Source.ExecuteAsync("UPDATE shop.orders SET amount=amount+1 WHERE id IN "
+            + $"({string.Join(',', Enumerable.Range(1, changes).Select(at => at * (rows / changes)))})");
+        await Peers.AwaitReplicaAsync(pair);
+
+        long began = TimeProvider.System.GetTimestamp();
+        ChangedRows changed = await log.ReadAsync(from, await log.EndsAsync(default), [Orders], default);
+        Expect(await VerifierOf(servers).CompareAsync(Orders, [.. changed.Of(Orders)], default), changes);
+        return TimeProvider.System.GetElapsedTime(began).TotalMilliseconds;
+    }
+
+    private static Verifier VerifierOf(TaskServers servers) =>
+        new(servers, new TaskProgress(servers, TimeProvider.System), new VerifyOptions(), TimeProvider.System);
+
+    private static void Expect(TableResult result, int rows)
+    {
+        if (result.Verdict is not Verdict.Equal || result.Rows != rows)
+        {
+            throw new InvalidOperationException($"{rows} equal rows gave {result}.");
+        }
+    }
+
+    private static SubtaskConfig ConfigOf(ServerPair pair, TaskMode mode) => new("task", "source", mode)
+    {
+        Flavor = "mariadb",
+        From = new Upstream { Server = Address(pair.Source) },
+        To = new TargetDatabase("mysql") { Server = Address(pair.Target) },
+    };
 
     private static DatabaseServer Address(LocalServer server) =>
         new(server.Host, server.Port, server.User) { Password = new Secret(server.Password) };

@@ -3,7 +3,7 @@ using ActorOrchestrator.Cli.LocalServers;
 
 namespace Benchmarks.MySql;
 
-/// <summary>The same work by MariaDB's own programs.</summary>
+/// <summary>The same work by MariaDB's own programs, and by Percona's.</summary>
 internal static class Peers
 {
     public static Task DecodeAsync(ServerPair pair) => ShellAsync(
@@ -15,12 +15,33 @@ internal static class Peers
     public static async Task ReplicateAsync(ServerPair pair)
     {
         LocalServer source = pair.Source;
-        string?[] end = (await source.QueryAsync("SHOW MASTER STATUS"))[0];
         await pair.Target.ExecuteAsync(
             $"CHANGE MASTER TO MASTER_HOST='{source.Host}',MASTER_PORT={source.Port},MASTER_USER='{source.User}',"
             + $"MASTER_PASSWORD='{source.Password}',MASTER_LOG_FILE='{ServerPair.Log}',MASTER_LOG_POS=4,"
-            + $"MASTER_USE_GTID=no;START SLAVE;DO MASTER_POS_WAIT('{end[0]}',{end[1]},240)");
+            + "MASTER_USE_GTID=no;START SLAVE");
+        await AwaitReplicaAsync(pair);
     }
+
+    public static async Task AwaitReplicaAsync(ServerPair pair)
+    {
+        string?[] end = (await pair.Source.QueryAsync("SHOW MASTER STATUS"))[0];
+        await pair.Target.ExecuteAsync($"DO MASTER_POS_WAIT('{end[0]}',{end[1]},240)");
+    }
+
+    /// <summary>Of Debian's percona-toolkit. It ends when the replica has summed up its rows too.</summary>
+    public static async Task VerifyAsync(ServerPair pair)
+    {
+        await pair.Source.ExecuteAsync(
+            "CREATE DATABASE IF NOT EXISTS percona;CREATE TABLE IF NOT EXISTS percona.dsns (id INT PRIMARY KEY, "
+            + $"parent_id INT, dsn TEXT);REPLACE percona.dsns VALUES (1, NULL, '{Dsn(pair.Target)}')");
+        await ShellAsync(
+            pair,
+            "pt-table-checksum --no-version-check --no-check-binlog-format --databases shop --quiet "
+            + $"--recursion-method dsn={Dsn(pair.Source)},D=percona,t=dsns {Dsn(pair.Source)}");
+    }
+
+    private static string Dsn(LocalServer server) =>
+        $"h={server.Host},P={server.Port},u={server.User},p={server.Password}";
 
     private static string Login(LocalServer server) =>
         $"--no-defaults --protocol=tcp -h {server.Host} -P {server.Port} -u {server.User}";

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
@@ -37,6 +38,10 @@ internal sealed class MigrationStatusVerb : LookVerb
             .. tasks.Where(task => task.Subtasks.Any(subtask => subtask.Config.Matching is Matching.First))
                 .Select(task => $"{task.Name}: its filters and routes match as in the version that started it. To use "
                     + "the current rules, type `ao dm task pause`, `update FILE` and `resume`."),
+            .. from task in tasks
+               where task.Verified is not null
+               select Escapes.Controls(
+                   $"{task.Name}: {VerifyText.Dated(task.Verified!, picture.Now)}. {task.Difference}".TrimEnd()),
             .. from subtask in tasks.SelectMany(task => task.Subtasks)
                from warning in subtask.Warnings
                select $"{subtask.Config.Task} of {subtask.Config.Source}: {Escapes.Controls(warning)}",
@@ -47,10 +52,18 @@ internal sealed class MigrationStatusVerb : LookVerb
                where sources is [] || sources.Contains(subtask.Config.Source, StringComparer.Ordinal)
                select subtask,
         ];
+
+        // Programs get all there is.
+        JsonNode document = JsonText.Document(Table(subtasks, more: true));
+        var verified = tasks.ToDictionary(task => task.Name, task => task.Verified, StringComparer.Ordinal);
+        foreach ((int at, SubtaskView subtask) in subtasks.Index())
+        {
+            document[at]!["verify"] = VerifyText.Json(verified[subtask.Config.Task]);
+        }
+
         return Table(subtasks, more) with
         {
-            // Programs get all there is.
-            Document = JsonText.Document(Table(subtasks, more: true)),
+            Document = document,
             Note = tasks.IsEmpty
                 ? "There are no tasks. Start one with `ao dm task start FILE`."
                 : notes is [] ? null : string.Join('\n', notes),

@@ -9,13 +9,22 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class MigrationStore(Call call, MigrationOptions options) : IAsyncDisposable
 {
     private readonly IEtcdClient _etcd = call.Connect();
-    private readonly DmKeys _keys = DmKeys.Of(options.Cluster);
+
+    /// <summary>Connects to the database servers of a task.</summary>
+    public Task<ConnectedTask> ConnectAsync(string task, CancellationToken stop) =>
+        ConnectedTask.OpenAsync(_etcd, options, task, call.Shell.Time, stop);
 
     /// <summary>How the cluster is now.</summary>
-    public async Task<MigrationPicture> LookAsync(CancellationToken stop)
+    public Task<MigrationPicture> LookAsync(CancellationToken stop) =>
+        LookAsync(_etcd, options, call.Shell.Time, stop);
+
+    /// <inheritdoc cref="LookAsync(CancellationToken)"/>
+    public static async Task<MigrationPicture> LookAsync(
+        IEtcdClient etcd, MigrationOptions options, TimeProvider time, CancellationToken stop)
     {
-        Snapshot snapshot = await Snapshot.ReadAsync(_etcd, _keys.Root, stop);
-        return new MigrationPicture(SchedulerView.Of(_keys, snapshot), options, call.Shell.Time.GetUtcNow());
+        var keys = DmKeys.Of(options.Cluster);
+        Snapshot snapshot = await Snapshot.ReadAsync(etcd, keys.Root, stop);
+        return new MigrationPicture(SchedulerView.Of(keys, snapshot), options, time.GetUtcNow());
     }
 
     /// <summary>Has the leader do something.</summary>

@@ -46,6 +46,7 @@ internal sealed class TaskShow : MigrationVerb
         document["alerts"] = Values.Json(alerts);
         document["errors"] = new JsonArray(
             [.. detail.Errors.Select(one => new JsonObject { ["at"] = Values.Json(one.At), ["text"] = one.Cause })]);
+        document["verify"] = VerifyText.Json(task.Verified);
         document["tables"] = Values.Json(tables);
         document["file"] = JsonNode.Parse(detail.File);
         IEnumerable<string> lines =
@@ -53,6 +54,7 @@ internal sealed class TaskShow : MigrationVerb
             .. Section("Alerts", alerts),
             .. Section(
                 "Errors", detail.Errors.TakeLast(ErrorsShown).Select(one => $"{Values.Plain(one.At)}  {one.Cause}")),
+            .. Section("Verify", task.Verified is { } last ? [VerifyText.Dated(last, picture.Now)] : []),
             .. Section("Tables", tables),
         ];
         string file = call.Arguments.GetValue(_file) ? JsonText.Yaml(JsonNode.Parse(detail.File)!) : "";

@@ -44,6 +44,11 @@ internal static class CopyChecks
             : !facts.HasFullRows ? "binlog_row_image is not FULL"
             : tables.Where(table => table.Value.KeyNames.IsEmpty)
                 .Select(table => $"{table.Key} has no primary key").FirstOrDefault();
+
+        // A repeated delete that finds no parent does not cascade to the children that another connection has read.
+        why ??= tables.Where(table => !facts.LogsCascades && !scope.Config.Settings.AllowCascades
+                && table.Value.Schema.ForeignKeys.Any(key => key.Cascades))
+            .Select(table => $"a foreign key changes rows of {table.Key}").FirstOrDefault();
         if (why is not null)
         {
             throw obstacle is null

@@ -46,8 +46,11 @@ internal sealed class TableChunk(UpstreamTable table, TableSchema schema, string
     {
         ColumnCodec[] columns = [.. schema.Columns.Select(column => new ColumnCodec(scope, table.Name, column))];
         string list = ColumnCodec.SelectList(columns, flavor);
-        using var command = new MySqlCommand($"SELECT {list} FROM {table.Name}{condition}", connection);
-        using MySqlDataReader rows = await command.ExecuteReaderAsync(stop).ConfigureAwait(false);
+        string filter = scope.Config.Settings.Where is { } where
+            ? $" {(condition is "" ? "WHERE" : "AND")} ({where})"
+            : "";
+        using var command = new MySqlCommand($"SELECT {list} FROM {table.Name}{condition}{filter}", connection);
+        using MySqlDataReader rows = await ExecuteAsync(scope, command, stop).ConfigureAwait(false);
         using CancellationTokenRegistration once = stop.Register(command.Cancel);
         try
         {
@@ -66,6 +69,24 @@ internal sealed class TableChunk(UpstreamTable table, TableSchema schema, string
 
         stop.ThrowIfCancellationRequested();
         Written = writer.EndChunk();
+    }
+
+    /// <summary>An unknown column would otherwise be taken for a DDL, and the copy would start over for ever.</summary>
+    private async Task<MySqlDataReader> ExecuteAsync(SourceScope scope, MySqlCommand command, CancellationToken stop)
+    {
+        try
+        {
+            return await command.ExecuteReaderAsync(stop).ConfigureAwait(false);
+        }
+        catch (MySqlException wrong) when (scope.Config.Settings.Where is not null && wrong.ErrorCode
+            is MySqlErrorCode.BadFieldError or MySqlErrorCode.NoSuchTable or MySqlErrorCode.ParseError)
+        {
+            throw new RunnerException(
+                "AO-SRC-4605",
+                $"{table.Name} cannot be read with the task's where: {wrong.Message.TrimEnd('.')}. Correct it, type ao "
+                + $"task update <file>, then {scope.Resume}",
+                cause: wrong);
+        }
     }
 
     private void CopyRow(SourceScope scope, ColumnCodec[] columns, MySqlDataReader row, BlockWriter writer)

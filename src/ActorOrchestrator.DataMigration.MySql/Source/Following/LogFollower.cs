@@ -21,6 +21,7 @@ internal sealed class LogFollower : IAsyncDisposable
     private LogPosition _given;
     private long _time;
     private string? _xid;
+    private bool _checksKeys;
     private bool _hasBegun;
     private bool _hasMoved;
 
@@ -83,6 +84,7 @@ internal sealed class LogFollower : IAsyncDisposable
             if (_log.IsIdle)
             {
                 await _watch.PollAsync(stop).ConfigureAwait(false);
+                _watch.CheckCascades(_cursor.Position with { Step = long.MaxValue });
                 _hasMoved |= _cursor.NoteGaps();
                 return _hasMoved || _log.ExpectsMore || _cursor.Position.Step > 0 ? Heartbeat() : null;
             }
@@ -109,7 +111,7 @@ internal sealed class LogFollower : IAsyncDisposable
         while (_rows is ({ } reader, { } decoder) && reader.MoveNext())
         {
             (LogPosition begin, LogPosition end) = (_cursor.Position, _cursor.Advance());
-            if (end > _given && decoder.Decode(reader, begin, end, _time) is { } row)
+            if (end > _given && decoder.Decode(reader, begin, end, _time, _checksKeys) is { } row)
             {
                 return end.Transaction <= _safeTransactions ? row with { NeedsSafeMode = true } : row;
             }
@@ -167,6 +169,7 @@ internal sealed class LogFollower : IAsyncDisposable
             return null;
         }
 
+        _checksKeys = rows.ForeignKeyChecks && !_watch.Source.Server.LogsCascades;
         (_rows, _time) = ((rows.Read(decoder.Hints), decoder), rows.Timestamp.ToUnixTimeMilliseconds());
         return Interlocked.Exchange(ref _hasBegun, true)
             ? null

@@ -36,13 +36,19 @@ internal sealed class RowDecoder
     public IReadOnlyList<ColumnHint> Hints { get; }
 
     /// <returns>Null for an update that sets no visible column.</returns>
-    public LogEvent.Row? Decode(RowReader reader, LogPosition begin, LogPosition end, long time)
+    public LogEvent.Row? Decode(RowReader reader, LogPosition begin, LogPosition end, long time, bool checksKeys)
     {
         RowFields? before = Fields(reader.Before, [], end);
         RowFields? after = Fields(reader.After, reader.Before, end);
         return before is not null && after is { Names.IsEmpty: true }
             ? null
-            : new LogEvent.Row(begin, end, time, _table) { Key = before, Values = after, IsVerified = true };
+            : new LogEvent.Row(begin, end, time, _table)
+            {
+                Key = before,
+                Values = after,
+                IsVerified = true,
+                ChecksKeys = checksKeys,
+            };
     }
 
     /// <summary>Values that are the same in the image decoded just before share its texts.</summary>

@@ -34,11 +34,16 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
         bool isRead = statement.Kind is not null && statement.Tables.Any(Matters) && !scope.Tracker.IsReplaced(end);
         if (isRead)
         {
-            Check(query, statement, end);
+            CheckIsExact(query, statement, end);
         }
 
         var written = new WrittenDdl(
             query.Sql, query.Schema, await SessionAsync(query, stop).ConfigureAwait(false), Charset.Default.Word);
+        if (isRead && statement.HasReferences)
+        {
+            written = await CheckKeysAsync(written, statement.Tables[0], stop).ConfigureAwait(false);
+        }
+
         if (query is { TimeZone: not null, ChangesRows: false })
         {
             written = await _zone.ResolveAsync(written, isRead ? LocalTimesOf(written, statement, end) : null, stop)
@@ -74,13 +79,8 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
     private bool Matters(TableName table) =>
         scope.Moves(table) || (_online.IsOn && _online.RealOf(table) is { } real && scope.Moves(real));
 
-    private void Check(QueryEvent query, LoggedStatement statement, LogPosition end)
+    private void CheckIsExact(QueryEvent query, LoggedStatement statement, LogPosition end)
     {
-        if (statement.HasCascade && !server.LogsCascades)
-        {
-            UpstreamTables.CheckCascade(scope, statement.Tables[0]);
-        }
-
         if (query.ErrorCode is not 0 || !query.IsSqlExact)
         {
             string problem = query.IsSqlExact ? "failed halfway upstream" : "has bytes that are not text";
@@ -91,6 +91,40 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
             {
                 Statement = end.ToString(),
             };
+        }
+    }
+
+    /// <summary>The log does not tell the engine of a table, which decides whether it gets a foreign key.</summary>
+    private async Task<WrittenDdl> CheckKeysAsync(WrittenDdl written, TableName table, CancellationToken stop)
+    {
+        List<string[]> engine = await scope
+            .AskAsync($"SELECT ENGINE FROM information_schema.TABLES WHERE {Queries.About(table)}", stop)
+            .ConfigureAwait(false);
+        if (engine is [[not ("InnoDB" or "")]])
+        {
+            return written with { Session = written.Session! with { IgnoresForeignKeys = true } };
+        }
+
+        if (!server.LogsCascades)
+        {
+            UpstreamTables.CheckCascades(scope, table, KeysOf(written));
+        }
+
+        return written;
+    }
+
+    private static IEnumerable<ForeignKey> KeysOf(WrittenDdl written)
+    {
+        try
+        {
+            ImmutableArray<DdlStatement> parts = written.Read();
+            return parts.OfType<CreateTable>().SelectMany(create => create.Schema.ForeignKeys)
+                .Concat(parts.OfType<AddForeignKey>().Select(add => add.Key));
+        }
+        catch (DdlException)
+        {
+            // The subtask reports a statement that cannot be read.
+            return [];
         }
     }
 
@@ -143,6 +177,7 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
         return new DdlSession
         {
             Flavor = server.IsMariaDb ? ServerFlavor.MariaDb : ServerFlavor.MySql,
+            Version = server.Version,
             SqlMode = query.SqlMode ?? 0,
             ServerCollation = NameOf(query.ServerCollation) ?? "",
             Utf8Collation = NameOf(query.Utf8Collation)

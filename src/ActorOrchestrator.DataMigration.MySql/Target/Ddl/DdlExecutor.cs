@@ -89,12 +89,15 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
 
     private static RunnerException Refused(string code, DdlStep step, string sql, string why, Exception? cause) => new(
         code,
-        $"The target cannot execute {ServerErrors.Quote(sql)} at {step.Position}: {ServerErrors.Quote(why)}. Replace "
-        + "the statement with ao dm statement replace <task> -s <source>, or make the change on the target by hand, "
-        + ServerErrors.Resume,
+        step.Statement is ""
+            ? $"The target cannot execute {ServerErrors.Quote(sql)}: {ServerErrors.Quote(why)}. Create or alter the "
+                + $"table there by hand, {ServerErrors.Resume}"
+            : $"The target cannot execute {ServerErrors.Quote(sql)} at {step.Position}: {ServerErrors.Quote(why)}. "
+                + "Replace the statement with ao dm statement replace <task> -s <source>, or make the change on the "
+                + $"target by hand, {ServerErrors.Resume}",
         cause: cause)
     {
-        Statement = step.Position,
+        Statement = step.Statement,
     };
 
     /// <summary>The same whenever the statement is read, also from another server after a failover.</summary>
@@ -165,9 +168,16 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
             : _log.AddSql(id, step.Target, step.Position, sql, IntentLog.Intended, TableFingerprint.Of(table, sql));
         await store.HoldAsync(session, follows, stop).ConfigureAwait(false);
         long intent = await session.NumberAsync($"{add};COMMIT;SELECT LAST_INSERT_ID()", stop).ConfigureAwait(false);
-        if (sql is not null)
+        try
         {
-            await RunAsync(session, step, sql, intent, stop).ConfigureAwait(false);
+            await (sql is null ? Task.CompletedTask : RunAsync(session, step, sql, intent, stop)).ConfigureAwait(false);
+        }
+        catch (MySqlException denied) when (!step.DefersKeys && denied.ErrorCode is MySqlErrorCode.TableAccessDenied
+            && sql!.Contains(" REFERENCES ", StringComparison.Ordinal))
+        {
+            // MySQL wants the privilege REFERENCES, which a task needs only for cascades.
+            await session.ExecuteAsync(_log.ForgetSql(intent), stop).ConfigureAwait(false);
+            await ExecuteAsync(session, step with { DefersKeys = true }, id, follows, stop).ConfigureAwait(false);
         }
     }
 

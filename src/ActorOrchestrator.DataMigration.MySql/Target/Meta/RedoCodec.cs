@@ -6,9 +6,13 @@ namespace ActorOrchestrator.DataMigration.MySql.Target.Meta;
 
 /// <summary>The changes of one lane as bytes; a part of format 1 of the meta tables.</summary>
 /// <remarks>Brotli over: safe mode, the position of the batch, the kinds, then groups of the number of a kind and the
-/// values of its rows. Counts and lengths have 7 bits a byte; texts are UTF-8.</remarks>
+/// values of its rows. Counts and lengths have 7 bits a byte; texts are UTF-8. A byte of flags for each kind follows at
+/// the end, where version 0.2.0 neither writes nor reads it.</remarks>
 internal static class RedoCodec
 {
+    private const int Cascades = 1;
+    private const int GivesWay = 2;
+
     public static ReadOnlyMemory<byte> Encode(List<RowGroup> groups, LogPosition position)
     {
         var bytes = new MemoryStream();
@@ -36,6 +40,11 @@ internal static class RedoCodec
                     Write(writer, row.Values);
                 }
             }
+
+            foreach (RowKind kind in shapes.Select(shape => shape.Kind))
+            {
+                writer.Write((byte)((kind.Cascades ? Cascades : 0) | (kind.GivesWay ? GivesWay : 0)));
+            }
         }
 
         return bytes.GetBuffer().AsMemory(0, (int)bytes.Length);
@@ -56,7 +65,20 @@ internal static class RedoCodec
                 RowKind kind = kinds.ElementAtOrDefault(reader.Read7BitEncodedInt()) ?? throw new FormatException();
                 return Many(reader, () => new RowChange(kind, Texts(reader), Texts(reader), position, 0));
             });
-            return (isSafe, [.. groups.SelectMany(rows => rows)]);
+            var flagged = new Dictionary<RowKind, RowKind>(ReferenceEqualityComparer.Instance);
+            foreach (RowKind kind in kinds)
+            {
+                // Around a cascade all changes keep the order in which they were planned.
+                int flags = Math.Max(0, reader.BaseStream.ReadByte());
+                flagged[kind] = kind with
+                {
+                    Cascades = (flags & Cascades) is not 0,
+                    GivesWay = (flags & GivesWay) is not 0,
+                    KeyGroup = "",
+                };
+            }
+
+            return (isSafe, [.. groups.SelectMany(rows => rows).Select(row => row with { Kind = flagged[row.Kind] })]);
         }
         catch (Exception damage) when (damage is IOException or FormatException or InvalidOperationException
             or InvalidDataException)

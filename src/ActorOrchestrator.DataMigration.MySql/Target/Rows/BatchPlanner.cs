@@ -79,6 +79,9 @@ internal sealed class BatchPlanner
         }
 
         bool isOrdered = _tables.Keys.Any(table => table.HasSideEffects);
+        HashSet<string?> cascading = new(
+            rows.Select(row => row.Shape.Kind).Where(kind => kind.Cascades).Select(kind => kind.KeyGroup),
+            StringComparer.Ordinal);
         for (int at = 0; at < rows.Count; at++)
         {
             ConflictKeys keys = _tables[rows[at].Shape.Table];
@@ -88,6 +91,12 @@ internal sealed class BatchPlanner
             if (isOrdered)
             {
                 _numbers.Add(0);
+            }
+
+            // Tables that foreign keys connect keep the order of the log, in a batch in which one of the keys acts.
+            if (cascading.Count > 0 && rows[at].Shape.Kind.KeyGroup is { } group && cascading.Contains(group))
+            {
+                _numbers.Add(group.GetHashCode(StringComparison.Ordinal));
             }
 
             foreach (long number in _numbers)

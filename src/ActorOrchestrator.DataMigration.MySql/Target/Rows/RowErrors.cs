@@ -21,13 +21,21 @@ internal static class RowErrors
 
     /// <summary>Safe mode is no advice for a collision: if the rows are two, it would drop one without a word.
     /// </summary>
-    public static RunnerException Refused(RowChange row, TargetTable table, MySqlException failure) =>
-        ServerErrors.Classify(failure) is not Trouble.Duplicate ? Misfit(row, failure.Message, failure) : new(
+    public static RunnerException Refused(RowChange row, TargetTable table, MySqlException failure) => failure switch
+    {
+        { ErrorCode: MySqlErrorCode.RowIsReferenced2 or MySqlErrorCode.NoReferencedRow2 } => new(
+            "AO-TGT-4716",
+            $"{Subject(row)} is refused by a foreign key of the target: {ServerErrors.Quote(failure.Message)}. Correct "
+            + $"the rows that a filter or a person has left there, or drop that key until the cut-over, {Resume}",
+            cause: failure),
+        _ when ServerErrors.Classify(failure) is not Trouble.Duplicate => Misfit(row, failure.Message, failure),
+        _ => new(
             "AO-TGT-4710",
             $"{Subject(row)} collides with a row in {row.Kind.Target}: {ServerErrors.Quote(failure.Message)}. "
             + $"{OtherCollations(row.Kind, table)}To keep both, change that key on the target. If the target's row is "
             + $"only an old copy of this one, delete it there, {Resume}",
-            cause: failure);
+            cause: failure),
+    };
 
     public static RunnerException Missing(RowChange row) => new(
         "AO-WRK-4237",

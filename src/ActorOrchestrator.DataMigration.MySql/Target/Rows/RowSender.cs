@@ -6,12 +6,15 @@ namespace ActorOrchestrator.DataMigration.MySql.Target.Rows;
 
 /// <summary>Sends changes in a session's open transaction, and checks the answer to each statement.</summary>
 /// <remarks>Its methods return how many changes found no row.</remarks>
-internal sealed class RowSender(TargetSession session, bool isSafe)
+internal sealed class RowSender(TargetSession session, DownstreamBatch batch)
 {
     private const string Lenient = $"SET sql_mode={ServerTraits.LenientMode};";
     private const string Strict = $"SET sql_mode={ServerTraits.StrictMode};";
 
     private readonly RowStatements _statements = new(session.Server);
+
+    /// <summary>Each transaction begins without.</summary>
+    private bool _checksKeys;
 
     /// <summary>Sends many statements in a packet, and makes the next packet while the server works.</summary>
     /// <exception cref="RunnerException">An answer is unexpected. It may not name the row that is at fault.</exception>
@@ -45,7 +48,8 @@ internal sealed class RowSender(TargetSession session, bool isSafe)
             (string before, string after) = statement.ErrorValues > 0 ? (Lenient, Strict) : ("", "");
             try
             {
-                int found = await session.ExecuteAsync(before + statement.Sql, stop).ConfigureAwait(false);
+                int found = await session.ExecuteAsync(KeySetting(statement) + before + statement.Sql, stop)
+                    .ConfigureAwait(false);
                 List<string[]> shown = await session.QueryAsync($"SHOW WARNINGS;{after}", stop).ConfigureAwait(false);
 
                 // These are about deprecated syntax and the target's own log, not about values.
@@ -79,7 +83,7 @@ internal sealed class RowSender(TargetSession session, bool isSafe)
             }
 
             // The driver adds up the counts of a packet, and keeps only the last warnings.
-            packet.Append(statement.ErrorValues > 0 ? Lenient : "").Append(statement.Sql)
+            packet.Append(KeySetting(statement)).Append(statement.ErrorValues > 0 ? Lenient : "").Append(statement.Sql)
                 .Append(statement.Check is RowCheck.Counts ? ";" : ";SELECT ROW_COUNT(),@@warning_count;")
                 .Append(statement.ErrorValues > 0 ? Strict : "");
             statements.Add(statement);
@@ -105,12 +109,23 @@ internal sealed class RowSender(TargetSession session, bool isSafe)
         return unmatched;
     }
 
+    /// <summary>Foreign keys act where they have to cascade, and on request wherever they did upstream. A copy has its
+    /// tables in any order, and a repeated change may meet rows of a later time.</summary>
+    private string KeySetting(RowStatement statement)
+    {
+        bool isWanted = statement.Cascades || (session.WantsForeignKeyChecks
+            && batch is { IsLoad: false, IsSafeMode: false } && statement.Row.Kind.ChecksKeys is not false);
+        return isWanted == Interlocked.Exchange(ref _checksKeys, isWanted)
+            ? ""
+            : $"SET foreign_key_checks={(isWanted ? 1 : 0)};";
+    }
+
     private long Unmatched(RowStatement statement, long found) => statement.Check switch
     {
         RowCheck.None => 0,
         _ when found == statement.Expected => 0,
         _ when found > statement.Expected => throw RowErrors.Ambiguous(statement.Row),
-        RowCheck.Finds when isSafe || !statement.Row.Kind.MustExist => statement.Expected - found,
+        RowCheck.Finds when batch.IsSafeMode || !statement.Row.Kind.MustExist => statement.Expected - found,
         _ => throw RowErrors.Missing(statement.Row),
     };
 }

@@ -72,6 +72,8 @@ internal sealed class RowShape
     /// <summary>The table as SQL, in a statement that looks for rows.</summary>
     public string Searched { get; }
 
+    private bool AffectsOthers => Table.HasSideEffects || Kind.Cascades;
+
     public Cell CellOf(TargetColumn column) => _cells[column];
 
     /// <summary>How a change is written.</summary>
@@ -79,13 +81,14 @@ internal sealed class RowShape
     /// <param name="isAlone">Whether an update gets a statement of its own.</param>
     public RowVerb VerbOf(RowChange row, bool isAlone) => Kind switch
     {
+        { GivesWay: true } => RowVerb.GiveWay,
         { KeyNames.IsEmpty: true } when IsSafe =>
             Table.HasSideEffects && Table.Keys.Length is 1 ? RowVerb.Upsert : RowVerb.Replace,
         { KeyNames.IsEmpty: true } => RowVerb.Insert,
-        { Names.IsEmpty: true } => Key is null || Table.HasSideEffects ? RowVerb.DeleteOne : RowVerb.Delete,
+        { Names.IsEmpty: true } => Key is null || AffectsOthers ? RowVerb.DeleteOne : RowVerb.Delete,
         _ when !_canUpsert => RowVerb.UpdateOne,
-        _ when IsSafe => Table.Keys.Length > 1 || MovesKey(row) ? RowVerb.Displace : RowVerb.Upsert,
-        _ => isAlone || Table.HasSideEffects || MovesKey(row) ? RowVerb.UpdateOne : RowVerb.Update,
+        _ when IsSafe => Table.Keys.Length > 1 || Kind.Cascades || MovesKey(row) ? RowVerb.Displace : RowVerb.Upsert,
+        _ => isAlone || AffectsOthers || MovesKey(row) ? RowVerb.UpdateOne : RowVerb.Update,
     };
 
     /// <summary>How many ENUM columns get their error value.</summary>
@@ -149,6 +152,9 @@ internal enum RowVerb
 {
     /// <summary>Many new rows; a key that is taken is an error.</summary>
     Insert,
+
+    /// <summary>Many new rows, but for those whose key is taken.</summary>
+    GiveWay,
 
     /// <summary>Many rows that exist and keep their key.</summary>
     Update,

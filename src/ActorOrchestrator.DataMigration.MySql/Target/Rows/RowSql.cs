@@ -23,6 +23,14 @@ internal sealed class RowSql(bool hasRowAlias)
             ',', columns.Select(name => hasRowAlias ? $"{name}={alias}.{name}" : $"{name}=VALUES({name})")).ToString();
     }
 
+    /// <summary>Not INSERT IGNORE, which would also cut the values that do not fit.</summary>
+    public string GiveWay(RowShape shape, ReadOnlySpan<RowChange> rows)
+    {
+        string column = shape.Table.Columns.First(one => !one.IsGenerated).Sql;
+        return Tuples("INSERT", shape, rows).Append(" ON DUPLICATE KEY UPDATE ").Append(column).Append('=')
+            .Append(column).ToString();
+    }
+
     /// <summary>Counts the old rows. It takes no locks: a server may answer by a scan of the index.</summary>
     public string Count(RowShape shape, ReadOnlySpan<RowChange> rows)
     {

@@ -84,6 +84,7 @@ internal sealed class RowStatements(ServerTraits server)
         return group.Verb switch
         {
             RowVerb.Insert => [new(_sql.Insert("INSERT", shape, rows), row, RowCheck.None, 0, errors)],
+            RowVerb.GiveWay => [new(_sql.GiveWay(shape, rows), row, RowCheck.None, 0, errors)],
             RowVerb.Replace => [new(_sql.Insert("REPLACE", shape, rows), row, RowCheck.None, 0, errors)],
             RowVerb.Upsert => [new(_sql.Upsert(shape, rows), row, RowCheck.None, 0, errors)],
             RowVerb.Update when rows.Length > 1 && shape.CanCountChanges(rows) =>
@@ -93,8 +94,10 @@ internal sealed class RowStatements(ServerTraits server)
                 new(_sql.Count(shape, rows), row, RowCheck.Counts, DistinctKeys(shape, rows)),
                 new(_sql.Upsert(shape, rows), row, RowCheck.None, 0),
             ],
-            RowVerb.Update or RowVerb.UpdateOne => [new(_sql.Update(shape, row), row, RowCheck.Finds, 1, errors)],
-            RowVerb.Delete or RowVerb.DeleteOne => [new(_sql.Delete(shape, rows), row, RowCheck.Finds, rows.Length)],
+            RowVerb.Update or RowVerb.UpdateOne =>
+                [new(_sql.Update(shape, row), row, RowCheck.Finds, 1, errors, row.Kind.Cascades)],
+            RowVerb.Delete or RowVerb.DeleteOne =>
+                [new(_sql.Delete(shape, rows), row, RowCheck.Finds, rows.Length, 0, row.Kind.Cascades)],
             RowVerb.Displace => [.. Displace(shape, row, errors)],
             _ => throw new InvalidOperationException($"Unknown verb {group.Verb}."),
         };
@@ -111,9 +114,9 @@ internal sealed class RowStatements(ServerTraits server)
             }
         }
 
-        if (isMoved)
+        if (isMoved || row.Kind.Cascades)
         {
-            yield return new RowStatement(_sql.Update(shape, row), row, RowCheck.None, 0, errors);
+            yield return new RowStatement(_sql.Update(shape, row), row, RowCheck.None, 0, errors, row.Kind.Cascades);
         }
 
         yield return new RowStatement(_sql.Upsert(shape, [row]), row, RowCheck.None, 0, errors);
@@ -126,8 +129,9 @@ internal sealed class RowStatements(ServerTraits server)
 /// <param name="Check">What the number of affected rows means.</param>
 /// <param name="Expected">That number, if the table is as the changes suppose.</param>
 /// <param name="ErrorValues">Error values of ENUMs in it: it runs without strict mode, and warns once for each.</param>
+/// <param name="Cascades">Whether foreign keys have to act on it.</param>
 internal readonly record struct RowStatement(
-    string Sql, RowChange Row, RowCheck Check, int Expected, int ErrorValues = 0);
+    string Sql, RowChange Row, RowCheck Check, int Expected, int ErrorValues = 0, bool Cascades = false);
 
 /// <summary>What the number of affected rows means.</summary>
 internal enum RowCheck

@@ -36,6 +36,9 @@ internal sealed partial class InstanceFields(TaskConfig task, int index)
             LoadThreads = Threads("loader", "pool-size", findings),
             SyncThreads = Threads("syncer", "worker-count", findings),
             Consistency = ConsistencyOf(Unit("mydumper"), findings),
+            Where = WhereOf(Unit("mydumper"), findings),
+            OnDuplicate = DuplicatesOf(Unit("loader"), findings),
+            Validates = Validates(findings),
             AllowCascades = CheckItems.Ignored(task).Contains(CheckItems.Cascades),
             OnlineDdl = _task.Flag("online-ddl", findings) || _task.IsSet("online-ddl-scheme"),
             ShadowTableRules = TableRules("shadow-table-rules", findings),
@@ -57,6 +60,49 @@ internal sealed partial class InstanceFields(TaskConfig task, int index)
         return how is "flush" ? DumpConsistency.Flush : how is "none" ? DumpConsistency.None : DumpConsistency.Auto;
     }
 
+    private static string? WhereOf(KeptFields dumper, Findings findings)
+    {
+        string condition = dumper.Text("where").Trim();
+        if (condition is not "" && !IsOneExpression(condition))
+        {
+            dumper.Refuse("where", findings, "Write one SQL condition without comments, such as id > 1000.");
+        }
+
+        return condition is "" ? null : condition;
+    }
+
+    /// <summary>It becomes a part of a query, which it must not end.</summary>
+    private static bool IsOneExpression(string condition)
+    {
+        try
+        {
+            var reader = new DdlReader($"({condition})");
+            int mark = reader.Mark;
+            return reader.SkipEnclosed() && reader.IsAtEnd && reader.PlaceSince(mark).End.Value == condition.Length + 2;
+        }
+        catch (DdlException)
+        {
+            return false;
+        }
+    }
+
+    private static DuplicateRows DuplicatesOf(KeptFields loader, Findings findings)
+    {
+        string field = loader.IsSet("on-duplicate-logical") ? "on-duplicate-logical" : "on-duplicate";
+        string word = loader.Text(field).ToLowerInvariant();
+        if (word is not ("" or "error" or "replace" or "ignore"))
+        {
+            loader.Refuse(field, findings, "Allowed: error, replace, ignore.");
+        }
+
+        return word switch
+        {
+            "replace" => DuplicateRows.Replace,
+            "ignore" => DuplicateRows.Ignore,
+            _ => DuplicateRows.Error,
+        };
+    }
+
     private static TimeSpan? Duration(KeptFields fields, string name, Findings findings)
     {
         if (!fields.IsSet(name))
@@ -73,6 +119,17 @@ internal sealed partial class InstanceFields(TaskConfig task, int index)
         return TimeSpan.FromSeconds(groups["n"].Captures.Zip(groups["unit"].Captures).Sum(part =>
             double.Parse(part.First.Value, CultureInfo.InvariantCulture)
             * (part.Second.Value switch { "ms" => 0.001, "s" => 1, "m" => 60, _ => 3_600 })));
+    }
+
+    private bool Validates(Findings findings)
+    {
+        KeptFields validator = _task.Object("validators").Object(Own.Text("validator-config-name"));
+        if (validator.Text("mode") is not ("" or "none" or "fast" or "full"))
+        {
+            validator.Refuse("mode", findings, "Allowed: none, fast, full.");
+        }
+
+        return validator.Text("mode") is "fast" or "full";
     }
 
     private BinlogMeta? Meta(Findings findings)

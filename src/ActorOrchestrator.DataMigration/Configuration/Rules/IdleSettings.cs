@@ -31,9 +31,7 @@ internal sealed class IdleSettings(TaskConfig task, bool readsServer)
             .. instances.SelectMany(one => Of(one.Unit("mydumper"), OfDumper)),
             .. instances.SelectMany(one => Of(one.Unit("loader"), OfLoader)),
             .. instances.SelectMany(one => Of(one.Unit("syncer"), (_, name) => OfSyncer(name))),
-            .. from name in validators.Names
-               where validators.Object(name).Text("mode") is not ("" or "none")
-               select new IdleField(validators.PathOf(name), "rows are not validated; compare the tables yourself"),
+            .. validators.Names.SelectMany(name => Of(validators.Object(name), OfValidator)),
             .. from item in root.Texts(CheckItems.Field).Except(CheckItems.Known, StringComparer.OrdinalIgnoreCase)
                select new IdleField($"{CheckItems.Field} \"{item}\"", "there is no such check"),
             .. ServerRules.Idle("target-database", task.TargetDatabase.Server),
@@ -84,13 +82,19 @@ internal sealed class IdleSettings(TaskConfig task, bool readsServer)
         "pool-size" => Writers,
         "dir" => CopyFiles,
         "import-mode" when fields.Text(name) is "logical" or "sql" or "loader" => null,
-        "on-duplicate" or "on-duplicate-logical" => fields.Text(name) is "error"
-            ? null
-            : "a duplicate key in a server stops the task, unless safe-mode is true",
+        "on-duplicate" or "on-duplicate-logical" =>
+            fields.Text(name) is "ignore" && task.TargetDatabase.Server is null ? "the target is not a server" : null,
         "import-mode" or "sorting-dir-physical" or "disk-quota-physical" or "checksum-physical" or "analyze"
             or "on-duplicate-physical" or "range-concurrency" or "compress-kv-pairs" or "pd-addr" =>
             "rows are loaded by SQL, never by physical import",
         _ => Unknown,
+    };
+
+    private string? OfValidator(KeptFields fields, string name) => name switch
+    {
+        _ when fields.Text("mode") is "" or "none" => null,
+        "mode" => readsServer && task.TargetDatabase.Server is not null ? null : "only servers are compared",
+        _ => "the validator compares the changed rows every 10 seconds, on one connection",
     };
 
     private string? OfSyncer(string name) => name switch

@@ -19,6 +19,7 @@ internal static class RouteRules
 
             PatternRules.Check($"{path}.schema-pattern", rule.SchemaPattern, findings);
             PatternRules.Check($"{path}.table-pattern", rule.TablePattern, findings);
+            CheckColumns(path, task, rule, findings);
         }
 
         foreach ((string name, BlockAllowList list) in task.BlockAllowList)
@@ -43,6 +44,35 @@ internal static class RouteRules
         foreach ((int index, TaskInstance instance) in task.Instances.Index())
         {
             CheckTargets($"mysql-instances[{index}].route-rules", task, instance, findings);
+        }
+    }
+
+    private static void CheckColumns(string route, TaskConfig task, RouteRule rule, Findings findings)
+    {
+        HashSet<string> taken = new(StringComparer.OrdinalIgnoreCase);
+        foreach ((string what, NameColumn column) in ShardColumns.Of(rule))
+        {
+            string path = $"{route}.extract-{what}";
+            string? problem = PatternRules.WhyNot(column.Regexp, () => ShardColumns.Expression(column.Regexp))
+                ?? (ShardColumns.Expression(column.Regexp).GetGroupNumbers() is [_] ? "has no group." : null);
+            if (problem is not null)
+            {
+                findings.Add(
+                    $"{path}.{what}-regexp", "AO-CFG-4115", problem,
+                    "Write a regular expression whose groups are the value, such as (.*).");
+            }
+
+            if (column.TargetColumn.Length is 0 or > Limits.NameLength || !taken.Add(column.TargetColumn))
+            {
+                findings.Add(
+                    $"{path}.target-column", "AO-CFG-4110", "is missing, too long, or used twice.",
+                    $"Write the name of a new column, such as c_{what}.");
+            }
+
+            if (task.TargetDatabase.Kind is "files" or "memory")
+            {
+                findings.Add(path, "AO-CFG-4131", "needs a server as the target.", "Remove it.");
+            }
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Numerics;
 using Node = System.Func<
     ActorOrchestrator.DataMigration.Values.Expressions.SqlValue[],
     ActorOrchestrator.DataMigration.Values.Expressions.SqlValue>;
@@ -6,7 +7,7 @@ namespace ActorOrchestrator.DataMigration.Values.Expressions;
 
 /// <summary>Reads an expression with MySQL's precedence of operators: OR, AND, NOT, comparisons, sums, products, signs.
 /// </summary>
-/// <remarks>Functions, CASE and subqueries are refused: what is left out must not depend on anything but the row.
+/// <remarks>CASE, subqueries and functions but NOW() are refused: what is left out must depend only on the event.
 /// <see cref="StoredExpression"/> has the exceptions.</remarks>
 internal sealed class ExpressionParser(string text)
 {
@@ -16,6 +17,9 @@ internal sealed class ExpressionParser(string text)
 
     /// <summary>Whether the result is stored, and not only asked whether it is true.</summary>
     public bool IsStored { get; init; }
+
+    /// <summary>Whether the result expects the time of the event, behind the values of the columns.</summary>
+    public bool UsesTime { get; private set; }
 
     /// <summary>In the order in which the result expects their values.</summary>
     public ImmutableArray<ExpressionColumn> Columns => [.. _columns];
@@ -196,6 +200,18 @@ internal sealed class ExpressionParser(string text)
             return _ => document;
         }
 
+        if (!IsStored && (_reader.Take("NOW", "(", ")") || _reader.Take("CURRENT_TIMESTAMP", "(", ")")
+            || _reader.Take("CURRENT_TIMESTAMP")))
+        {
+            UsesTime = true;
+            return row => row[^1];
+        }
+
+        if (Bits() is { } bits)
+        {
+            return _ => bits;
+        }
+
         Token token = _reader.Next;
         switch (token.Kind)
         {
@@ -214,10 +230,44 @@ internal sealed class ExpressionParser(string text)
                 _reader.Any();
                 return _reader.Is(".")
                     ? throw _reader.Expected("an unqualified column name")
-                    : Column(token.Text.ToLowerInvariant(), token.At);
+                    : Member(Column(token.Text.ToLowerInvariant(), token.At));
             default:
                 throw _reader.Expected("a column or a value");
         }
+    }
+
+    /// <summary>Reads <c>b'101'</c> or <c>0b101</c> as a number, if one follows.</summary>
+    private SqlValue.Number? Bits()
+    {
+        string? digits = _reader.Next switch
+        {
+            { Kind: TokenKind.Word, Text: ['0', 'b', _, ..] word } => word[2..],
+            _ when _reader.Is("b") && _reader.Peek(1) is { Kind: TokenKind.Text, IsAttached: true } text => text.Text,
+            _ => null,
+        };
+        if (digits is null || digits.AsSpan().ContainsAnyExcept('0', '1'))
+        {
+            return null;
+        }
+
+        _ = _reader.Take("b");
+        _ = _reader.Any();
+        return new SqlValue.Number(new SqlNumber(
+            digits.Aggregate(BigInteger.Zero, (number, digit) => (number * 2) + (digit - '0')), 0));
+    }
+
+    /// <summary>Reads <c>-></c> or <c>->></c> behind a column, if one follows.</summary>
+    private Node Member(Node document)
+    {
+        if (IsStored || _reader.TakeOneOf("->", "->>") is null)
+        {
+            return document;
+        }
+
+        JsonPath path = (_reader.Next.Kind is TokenKind.Text ? JsonPath.Parse(_reader.Next.Text) : null)
+            ?? throw _reader.Expected("a path without wildcards, such as '$.items[0].id'");
+        _ = _reader.Any();
+        return row => path.Find(document(row));
     }
 
     private Node Column(string name, int at)

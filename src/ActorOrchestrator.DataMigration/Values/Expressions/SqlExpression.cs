@@ -9,11 +9,14 @@ internal sealed class SqlExpression
     private SqlExpression(ExpressionParser parser)
     {
         _evaluate = parser.Read();
-        Columns = parser.Columns;
+        (Columns, UsesTime) = (parser.Columns, parser.UsesTime);
     }
 
     /// <summary>What it needs to know, each once.</summary>
     public ImmutableArray<ExpressionColumn> Columns { get; }
+
+    /// <summary>Whether it needs the time of the event too, as one more value.</summary>
+    public bool UsesTime { get; }
 
     /// <exception cref="DdlException">AO-DDL-5203 or 5204: it is none; the message says at which character.</exception>
     public static SqlExpression Parse(string text) => new(new ExpressionParser(text));

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace ActorOrchestrator.DataMigration.Values.Expressions;
 
 /// <summary>A value within an expression.</summary>
@@ -30,6 +32,10 @@ internal abstract record SqlValue
         _ when json[0] is not ('"' or '{') && SqlNumber.TryParse(json, out SqlNumber number) => new Number(number),
         _ => ValueFit.Text(json) is { } text ? new Text(text) : new Opaque(json),
     };
+
+    /// <summary>NOW() of an event, in UTC.</summary>
+    public static SqlValue At(long unixMilliseconds) => Moment.Read(OfDates, JsonText.Of(DateTimeOffset
+        .FromUnixTimeMilliseconds(unixMilliseconds).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)))!;
 
     /// <summary>The same for an expression whose result is stored. Operators know only exact numbers as the database
     /// does: it compares texts by their collation, and calculates with binary numbers.</summary>

@@ -60,6 +60,11 @@ internal sealed record Alteration(
         HashSet<string> defined = new(StringComparer.Ordinal);
         foreach (AlterTable part in written.Read().OfType<AlterTable>())
         {
+            if (part is AddIndex implied && implied.IsNeedless(schema))
+            {
+                continue;
+            }
+
             if (written.Session is not null && part.IsConditional && IsIdle(part, before))
             {
                 // Other shards may need it, and wait for this one to name it too.

@@ -10,6 +10,8 @@ namespace ActorOrchestrator.DataMigration.Workers.Changes;
 /// <param name="route">The target of a table; null if it is not moved.</param>
 internal sealed class DdlSieve(OnlineTables online, LogFilter filter, Func<TableName, TableName?> route)
 {
+    private const int QuotedCharacters = 400;
+
     private readonly DdlRecorder _recorder = new(online, schema => route(new TableName(schema, "")) is not null);
 
     /// <param name="after">With the cursor behind the statement.</param>
@@ -40,6 +42,7 @@ internal sealed class DdlSieve(OnlineTables online, LogFilter filter, Func<Table
         }
 
         Sifted sifted = Filtered(state, logged) with { Unheeded = cutOver };
+        RefuseForbidden(sifted);
         return sifted.Parts.FirstOrDefault(part => online.IsOn && part is DropTable
             && !Tracking.IsPast(state, part.Table, next.End)
             && CutOver.RunOf(state.Memory, part.Table, next.End) is { } run && run.Ended != next.End) is { } drop
@@ -49,6 +52,12 @@ internal sealed class DdlSieve(OnlineTables online, LogFilter filter, Func<Table
                     + "skip the statement. To drop the table, replace the statement with itself.")
                 : sifted;
     }
+
+    public static RunnerException Forbidden(string sql, LogPosition position) => LoggedDdl.Refused(
+        "AO-DDL-5155",
+        $"A filter with action: Error forbids \"{sql[..Math.Min(sql.Length, QuotedCharacters)]}\". To execute it, "
+        + "replace it with itself.",
+        $"{position}");
 
     private static EventKinds KindOf(DdlKind kind) => kind switch
     {
@@ -61,6 +70,25 @@ internal sealed class DdlSieve(OnlineTables online, LogFilter filter, Func<Table
         DdlKind.RenameTable => EventKinds.RenameTable,
         _ => EventKinds.AlterTable,
     };
+
+    /// <summary>What the parts of an ALTER TABLE are depends on their table, so they are judged with it.</summary>
+    private void RefuseForbidden(Sifted sifted)
+    {
+        (LoggedDdl ddl, string sql) = (sifted.Ddl, sifted.Ddl.Written.Sql);
+        IEnumerable<(TableName Table, EventKinds Kinds)> events =
+            sifted.Parts.Select(part => ((TableName)part.Table, KindOf(part.Kind)));
+        if (ddl.Head is { Kind: DdlKind.AlterTable, Tables: [var altered, ..] } && route(altered) is not null
+            && filter.Passes(altered, EventKinds.AlterTable, sql))
+        {
+            events = events.Append((altered, LogFilter.UnparsedKinds(sql)));
+        }
+
+        if (filter.CanForbid && events.Any(one =>
+            !Tracking.IsPast(sifted.State, one.Table, ddl.Position) && filter.Forbids(one.Table, one.Kinds, sql)))
+        {
+            throw Forbidden(sql, ddl.Position);
+        }
+    }
 
     private Sifted Filtered(SyncState state, LoggedDdl ddl)
     {

@@ -2,7 +2,7 @@ using ActorOrchestrator.DataMigration.Workers.Sync;
 
 namespace ActorOrchestrator.DataMigration.Workers.Changes;
 
-/// <summary>RENAME TABLE without sharding, for a target that is a server.</summary>
+/// <summary>RENAME TABLE for a target that is a server.</summary>
 /// <param name="route">The target of a table; null if it is not moved.</param>
 internal sealed class Renaming(Func<TableName, TableName?> route)
 {
@@ -41,6 +41,20 @@ internal sealed class Renaming(Func<TableName, TableName?> route)
             ? $"{from} becomes {to}, but other tables go to {table.Target} or {target} too."
         : null;
 
+    /// <summary>Shards that keep their target: it hears nothing. The old names stay known while the log may be read
+    /// again from before.</summary>
+    public static SyncState RenameShards(
+        SyncState state, LogPosition at, ImmutableArray<(TableName From, TableName To)> moves)
+    {
+        SyncState dropped = moves.Aggregate(state, (before, move) => Tracking.Drop(before, move.From, at));
+        return moves.IsEmpty ? state : dropped with
+        {
+            Tables = dropped.Tables.SetItems(
+                moves.Select(move => KeyValuePair.Create(move.To, state.Tables[move.From] with { Applied = at }))),
+            Uncopied = UncopiedAfter(state, moves),
+        };
+    }
+
     /// <summary>One table at a time: after a crash, a target could not tell whether two like tables were swapped.
     /// </summary>
     public SyncStep Rename(SyncState state, LogEvent ddl, ImmutableArray<(TableName From, TableName To)> moves)
@@ -64,15 +78,20 @@ internal sealed class Renaming(Func<TableName, TableName?> route)
             changes.Add(new DdlChange(from, new RenameTable(from, to).ToSql(from), ddl.End, ddl.Time));
         }
 
+        state = KeyTracking.Rename(state, moves);
         return new SyncStep(state with
         {
             Tables = state.Tables.RemoveRange(moves.Select(move => move.From)).SetItems(moves.Select(move =>
                 KeyValuePair.Create(move.To, state.Tables[move.From] with { Target = route(move.To)!.Value }))),
-            Uncopied = state.Uncopied.Except(moves.Select(move => move.From))
-                .Union(moves.Where(move => state.Uncopied.Contains(move.From)).Select(move => move.To)),
+            Uncopied = UncopiedAfter(state, moves),
         })
         {
             Ddls = changes.DrainToImmutable(),
         };
     }
+
+    private static ImmutableSortedSet<TableName> UncopiedAfter(
+        SyncState state, ImmutableArray<(TableName From, TableName To)> moves) =>
+        state.Uncopied.Except(moves.Select(move => move.From))
+            .Union(moves.Where(move => state.Uncopied.Contains(move.From)).Select(move => move.To));
 }

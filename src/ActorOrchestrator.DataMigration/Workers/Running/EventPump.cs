@@ -26,6 +26,7 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
     private SyncState State => tracker.State;
 
     private bool IsSafeModeRequested => _settings.SafeMode
+        || (_settings.OnDuplicate is DuplicateRows.Replace && State.Unit is SyncUnit.Load)
         || (_settings.SafeModeDuration is { } duration && _time.GetElapsedTime(_startedAt) < duration);
 
     /// <summary>Moves events for one step.</summary>

@@ -31,7 +31,7 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
             CopyEpoch = 0,
         };
         bool creates = CreatesLate && step.State.Unit is SyncUnit.Dump;
-        return new SyncStep(state) { Ddls = creates ? [.. step.Ddls, .. SyncCore.CreationsOf(state)] : step.Ddls };
+        return new SyncStep(state) { Ddls = creates ? [.. step.Ddls, .. core.CreationsOf(state)] : step.Ddls };
     }
 
     /// <exception cref="RunnerException">AO-WRK-4240, 4241, 4243, or what the source throws.</exception>

@@ -1,30 +1,33 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
 /// <summary>Makes changes of rows, and looks whether they fit the schema of their table. What many rows have in common
 /// is worked out once.</summary>
-/// <param name="source">Whose changes they are.</param>
+/// <param name="config">Whose changes they are.</param>
 /// <param name="filter">Leaves some of them out.</param>
-internal sealed class RowFitter(string source, ValueFilter filter)
+/// <param name="givesWay">See <see cref="RowKind.GivesWay"/>.</param>
+internal sealed class RowFitter(SubtaskConfig config, ValueFilter filter, bool givesWay = false)
 {
     private readonly Dictionary<(SyncTable, ImmutableArray<string>, ImmutableArray<string>), RowFit> _known =
         new(ByReference.Instance);
 
     /// <returns>Null for a row that is left out by its values.</returns>
     /// <exception cref="RunnerException">AO-WRK-4216 or 4236.</exception>
-    public RowChange? Fit(SyncTable table, LogEvent.Row row)
+    public RowChange? Fit(SyncTable table, KeyTie? tie, LogEvent.Row row)
     {
         ImmutableArray<string> keyNames = row.Key?.Names ?? [];
         ImmutableArray<string> names = row.Values?.Names ?? [];
-        if (!_known.TryGetValue((table, keyNames, names), out RowFit? fit))
+        if (!_known.TryGetValue((table, keyNames, names), out RowFit? fit)
+            || !ReferenceEquals(fit.Tie, tie) || fit.ChecksKeys != row.ChecksKeys)
         {
             if (_known.Count >= Limits.RowShapes)
             {
                 _known.Clear();
             }
 
-            fit = new RowFit(new RowOrigin(source, row.Table), table, row, keyNames, names, filter);
+            fit = new RowFit(config, table, tie, row, filter, givesWay);
             _known[(table, keyNames, names)] = fit;
         }
 
@@ -43,6 +46,9 @@ internal sealed class RowFitter(string source, ValueFilter filter)
     private sealed class RowFit
     {
         private readonly RowKind _kind;
+        private readonly RowKind? _cascading;
+        private readonly (int Old, int New)[] _referenced;
+        private readonly ImmutableArray<string> _shard;
         private readonly int[] _added;
         private readonly int[] _places;
         private readonly MissingValues _missing;
@@ -52,9 +58,10 @@ internal sealed class RowFitter(string source, ValueFilter filter)
         private readonly Func<RowChange, bool>? _leavesOut;
 
         public RowFit(
-            RowOrigin origin, SyncTable table, LogEvent.Row row, ImmutableArray<string> keyNames,
-            ImmutableArray<string> names, ValueFilter filter)
+            SubtaskConfig config, SyncTable table, KeyTie? tie, LogEvent.Row row, ValueFilter filter, bool givesWay)
         {
+            ImmutableArray<string> keyNames = row.Key?.Names ?? [];
+            ImmutableArray<string> names = row.Values?.Names ?? [];
             TableSchema schema = table.Schema;
             bool mayBeAllDefaults = row is { IsVerified: true, Key: null };
             if ((row.Key is not null && keyNames.IsEmpty)
@@ -90,14 +97,48 @@ internal sealed class RowFitter(string source, ValueFilter filter)
             _keys = [.. keyNames.Select(name => schema.Column(name)!)];
             _columns = [.. names.Select(name => schema.Column(name)!)];
             _places = [.. _columns.Select(column => all.IndexOf(column))];
-            _kind = new RowKind(table.Target, origin, keyNames, [.. names, .. _added.Select(at => all[at].Name)])
+            ImmutableArray<(string Name, string Value)> shard = ShardColumns.Of(config, row.Table);
+            if (shard.FirstOrDefault(column => schema.Column(column.Name) is not null).Name is { } taken)
+            {
+                throw new RunnerException(
+                    "AO-WRK-4216",
+                    $"{row.Table} has the column {Quoted.Write(taken)} that its route is to add. Write another "
+                    + "target-column in the task's file, and start the task again with --remove-meta.");
+            }
+
+            _shard = [.. shard.Select(column => JsonText.Of(column.Value))];
+            IEnumerable<string> shardNames = shard.Select(column => column.Name);
+            _kind = new RowKind(
+                table.Target,
+                new RowOrigin(config.Source, row.Table),
+                row.Key is null ? [] : [.. keyNames, .. shardNames],
+                row.Values is null ? [] : [.. names, .. _added.Select(at => all[at].Name), .. shardNames])
             {
                 MustExist = table.IsComplete,
                 IsVerified = row.IsVerified,
                 Definition = new TableDefinition(schema),
+                ChecksKeys = row.ChecksKeys,
+                KeyGroup = tie?.Group,
+                GivesWay = givesWay,
             };
             _leavesOut = filter.For(schema, _kind, row.End);
+
+            Tie = tie;
+            _referenced =
+            [
+                .. from name in tie?.CascadingColumns ?? []
+                   where names.Contains(name, StringComparer.Ordinal)
+                   select (keyNames.IndexOf(name, StringComparer.Ordinal), names.IndexOf(name, StringComparer.Ordinal)),
+            ];
+            bool mayCascade = row.Values is null ? tie is { CascadesDeletes: true } : _referenced is not [];
+            _cascading = mayCascade && row is { ChecksKeys: true, Key: not null }
+                ? _kind with { Cascades = true }
+                : null;
         }
+
+        public KeyTie? Tie { get; }
+
+        public bool? ChecksKeys => _kind.ChecksKeys;
 
         public RowChange? Change(LogEvent.Row row)
         {
@@ -107,10 +148,20 @@ internal sealed class RowFitter(string source, ValueFilter filter)
                 values = [.. values, .. Missing(row, values)];
             }
 
-            var change = new RowChange(
-                _kind, Fitted(row, _keys, row.Key?.Values ?? []), values, row.End, row.Time);
+            ImmutableArray<string> key = Fitted(row, _keys, row.Key?.Values ?? []);
+            if (!_shard.IsEmpty)
+            {
+                key = row.Key is null ? key : key.AddRange(_shard);
+                values = row.Values is null ? values : values.AddRange(_shard);
+            }
+
+            bool cascades = _cascading is not null && (values.IsEmpty || MovesReferenced(key, values));
+            var change = new RowChange(cascades ? _cascading! : _kind, key, values, row.End, row.Time);
             return _leavesOut?.Invoke(change) is true ? null : change;
         }
+
+        private bool MovesReferenced(ImmutableArray<string> key, ImmutableArray<string> values) =>
+            _referenced.Any(column => column.Old < 0 || !key[column.Old].Is(values[column.New]));
 
         private IEnumerable<string> Missing(LogEvent.Row row, ImmutableArray<string> values)
         {

@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
@@ -18,14 +19,16 @@ internal sealed partial class SyncCore
                 table => table.Key,
                 table => new SyncTable(Route(table.Key)!.Value, Mergeable(table.Value))
                 {
-                    IsComplete = unit is not SyncUnit.Sync || place == LogPosition.Start || place.Transaction > 0,
+                    IsComplete = unit is SyncUnit.Sync
+                        ? place == LogPosition.Start || place.Transaction > 0
+                        : config.Settings.Where is null || !Flavors.IsServer(config.Flavor),
                 }),
         });
         return new SyncStep(state) { Ddls = Creations(nothing, state) };
     }
 
     /// <summary>CREATE TABLE for all tables of a state.</summary>
-    public static ImmutableArray<DdlChange> CreationsOf(SyncState state) =>
+    public ImmutableArray<DdlChange> CreationsOf(SyncState state) =>
         Creations(state with { Tables = state.Tables.Clear() }, state);
 
     /// <summary>Reads what a source says of a table.</summary>
@@ -75,20 +78,19 @@ internal sealed partial class SyncCore
     /// <exception cref="RunnerException">It is not moved.</exception>
     public SyncStep Include(SyncState state, TableName table, TableSchema schema)
     {
-        SyncStep step = Add(
-            state, table, Route(table) ?? throw Unknown(table, state.Cursor), schema, state.Cursor, state.LastEventAt);
+        SyncStep step = Add(state, table, Route(table) ?? throw Unknown(table, state.Cursor), schema, ddl: null);
         SyncTable added = step.State.Tables[table] with { IsComplete = false };
         return step with { State = step.State with { Tables = step.State.Tables.SetItem(table, added) } };
     }
 
     /// <summary>CREATE TABLE for what one state has downstream, and an earlier one had not.</summary>
-    private static ImmutableArray<DdlChange> Creations(SyncState before, SyncState after) =>
+    private ImmutableArray<DdlChange> Creations(SyncState before, SyncState after) =>
     [
         .. from table in after.Tables
            let target = table.Value.Target
            where !table.Value.IsDropped && !(before.Tables.GetValueOrDefault(table.Key) is { IsDropped: false } old
                && old.Target == target)
-           select Creation(table.Value, after.Cursor, after.LastEventAt),
+           select Creation(table.Key, table.Value, after.Cursor, after.LastEventAt, isLogged: false),
     ];
 
     private SyncState Reroute(SyncState state)

@@ -45,11 +45,22 @@ internal sealed partial class SyncCore
     ];
 
     /// <summary>Downstream a table is created, or made to hold the rows of this one, too.</summary>
-    private static DdlChange Creation(SyncTable table, LogPosition at, long time, DdlSession? session = null) =>
-        new(table.Target, new CreateTable(table.Target, table.Schema).ToSql(table.Target), at, time)
+    private DdlChange Creation(
+        TableName name, SyncTable table, LogPosition at, long time, bool isLogged, DdlSession? session = null)
+    {
+        TableSchema routed = table.Schema.WithForeignKeys(Keys.Kept(name, table.Schema.ForeignKeys));
+        return new(table.Target, new CreateTable(table.Target, table.Schema).ToSql(table.Target), at, time)
         {
-            Origin = new([new WrittenDdl(TableText.Create($"{table.Target}", table.Schema), Session: session)]),
+            Origin = new([new WrittenDdl(TableText.Create($"{table.Target}", routed), Session: session)])
+            {
+                IsUnlogged = !isLogged,
+                Shards = ShardsOf(name),
+            },
         };
+    }
+
+    private ImmutableArray<string> ShardsOf(TableName name) =>
+        [.. ShardColumns.Of(config, name).Select(column => column.Name)];
 
     private SyncStep OnDdl(SyncState state, SyncState after, LogEvent.Ddl ddl)
     {
@@ -85,7 +96,9 @@ internal sealed partial class SyncCore
             }
         }
 
-        Take(new Renaming(Route).Rename(step.State, ddl, moves));
+        Take(IsSharded
+            ? new SyncStep(Renaming.RenameShards(step.State, ddl.End, moves))
+            : new Renaming(Route).Rename(step.State, ddl, moves));
         return ReferenceEquals(step.State.Tables, after.Tables) ? step : step with { State = Settle(step.State) };
     }
 
@@ -98,11 +111,8 @@ internal sealed partial class SyncCore
         ImmutableArray<(TableName From, TableName To)> moves = ddl.IsFromServer || IsMirrored
             ? renaming.Moves(state, parts.OfType<RenameTable>())
             : [.. parts.OfType<RenameTable>().Select(rename => ((TableName)rename.Table, (TableName)rename.To))];
-        moves = moves.RemoveAll(move => Tracking.IsPast(state, move.From, ddl.Position));
-        string? reason = moves.Select(move => IsMirrored
-                ? renaming.WhyNot(state, move.From, move.To)
-                : $"A table that is being migrated cannot be renamed: {move.From}.")
-            .FirstOrDefault(why => why is not null);
+        moves = moves.RemoveAll(move => Tracking.IsPast(state, move.From, ddl.Position) && !Waits(move.From));
+        string? reason = moves.Select(WhyNot).FirstOrDefault(why => why is not null);
         return reason is null ? moves
             : sifted.Unheeded is not { } cutOver ? throw ddl.Refused(IsSharded ? "AO-DDL-5011" : "AO-WRK-4217", reason)
             : throw new RunnerException(
@@ -112,6 +122,21 @@ internal sealed partial class SyncCore
             {
                 Statement = $"{ddl.Position}",
             };
+
+        // Rows under its new name would pass the DDL that it waits at.
+        bool Waits(TableName table) => Flavors.IsServer(config.To.Kind)
+            && state.Tables.GetValueOrDefault(table) is { Park: not null } parked && ddl.Position > parked.Applied;
+
+        string? WhyNot((TableName From, TableName To) move) => move switch
+        {
+            _ when !ShardColumns.Of(config, move.From).SequenceEqual(ShardColumns.Of(config, move.To)) =>
+                $"{move.From} becomes {move.To}, but its rows in the target have the old name in a column.",
+            _ when IsMirrored => renaming.WhyNot(state, move.From, move.To),
+            _ when Waits(move.From) => $"{move.From} is renamed while it waits for a DDL of other shards.",
+            _ when Flavors.IsServer(config.To.Kind) && state.Tables.TryGetValue(move.From, out SyncTable? shard)
+                && Route(move.To) == shard.Target => null,
+            _ => $"A table that is being migrated cannot be renamed: {move.From}.",
+        };
     }
 
     private SyncStep OnPart(
@@ -143,15 +168,19 @@ internal sealed partial class SyncCore
             ? known
             : throw Unknown(name, ddl.End);
         Alteration change = LoggedDdl.At(ddl.End, () => Alteration.Of(origin.Statements, table.Schema));
-        origin = origin with { Statements = change.Statements };
+        origin = origin with { Statements = change.Statements, Shards = ShardsOf(name) };
         if (!Flavors.IsServer(config.To.Kind) && replaced.At(ddl.End) is null)
         {
             ZoneConversion.RefuseOutsideUtc(origin, change.Parts, table.Schema, $"{ddl.End}");
         }
 
-        ImmutableArray<DdlStatement> parts = IsMirrored
-            ? change.Parts
-            : LoggedDdl.At(ddl.End, () => DdlStatement.WithoutDetails(change.Parts).ToImmutableArray());
+        TableSchema altered = KeyTracking.Complete(after, name, change.InUtc());
+        ImmutableArray<DdlStatement> parts = Passing(name, table.Schema, ddl, origin,
+        [
+            .. change.Parts.Where(part => part is not ForeignKeyChange), .. KeyChanges(name, table.Schema, altered),
+        ]);
+        parts = IsMirrored ? parts : LoggedDdl.At(ddl.End, () => DdlStatement.WithoutDetails(parts).ToImmutableArray());
+        origin = origin with { DroppedKeys = [.. parts.OfType<DropForeignKey>().Select(drop => drop.Definition!)] };
         ImmutableArray<string> texts = [.. parts.Select(part => part.ToSql(table.Target))];
         return (parts.IsEmpty ? ShardMode.None : config.ShardMode) switch
         {
@@ -159,12 +188,34 @@ internal sealed partial class SyncCore
 
             // The event stays ahead of the cursor: what is answered decides whether the table passes it.
             ShardMode.Optimistic => new(state with { Wait = Ask(name, table, ddl.End, texts), Asked = origin }),
-            _ => new SyncStep(
-                after with { Tables = after.Tables.SetItem(name, table with { Schema = change.InUtc() }) })
+            _ => new SyncStep(KeyTracking.RenameColumns(
+                after with { Tables = after.Tables.SetItem(name, table with { Schema = altered }) },
+                name,
+                change.Parts))
             {
                 Ddls = Changes(parts, table.Target, ddl, origin: origin),
             },
         };
+    }
+
+    /// <summary>The parts of an ALTER TABLE that filters let through.</summary>
+    /// <exception cref="RunnerException">AO-DDL-5155.</exception>
+    private ImmutableArray<DdlStatement> Passing(
+        TableName name, TableSchema before, LogEvent.Ddl ddl, DdlOrigin origin, ImmutableArray<DdlStatement> parts)
+    {
+        string sql = origin.Statements[^1].Sql;
+        parts = parts.RemoveAll(part => !_filter.PassesPart(name, PartKinds.Of(part, before), sql));
+        if (_filter.CanForbid && replaced.At(ddl.End) is null)
+        {
+            EventKinds kinds = parts.Concat(origin.Statements.SelectMany(one => one.Read().OfType<MoveColumn>()))
+                .Aggregate(EventKinds.AlterTable, (all, part) => all | PartKinds.Of(part, before));
+            if (_filter.Forbids(name, kinds, sql))
+            {
+                throw DdlSieve.Forbidden(sql, ddl.End);
+            }
+        }
+
+        return parts;
     }
 
     private SyncStep Create(SyncState after, LogEvent.Ddl ddl, TableName name, DdlStatement statement)
@@ -201,21 +252,22 @@ internal sealed partial class SyncCore
                 $"{ddl.End}");
         }
 
-        return Add(after, name, target, create.Schema, ddl.End, ddl.Time, ddl.Session);
+        return Add(after, name, target, create.Schema, ddl);
     }
 
-    private SyncStep Add(
-        SyncState state, TableName name, TableName target, TableSchema schema, LogPosition at, long time,
-        DdlSession? session = null)
+    // The statement is null for a table that the source has described.
+    private SyncStep Add(SyncState state, TableName name, TableName target, TableSchema schema, LogEvent.Ddl? ddl)
     {
-        var table = new SyncTable(target, Mergeable(schema)) { IsComplete = true };
+        var table = new SyncTable(target, KeyTracking.Complete(state, name, Mergeable(schema))) { IsComplete = true };
+
+        // The text is printed again, in the default mode and with all that was implied.
+        DdlSession? session = ddl?.Session is { } own ? own with { SqlMode = 0, ImplicitTimestamps = false } : null;
         return new(state with { Tables = state.Tables.SetItem(name, table) })
         {
-            // The text is printed again, in the default mode and with all that was implied.
             Ddls =
             [
                 Creation(
-                    table, at, time, session is null ? null : session with { SqlMode = 0, ImplicitTimestamps = false }),
+                    name, table, ddl?.End ?? state.Cursor, ddl?.Time ?? state.LastEventAt, ddl is not null, session),
             ],
         };
     }

@@ -27,7 +27,14 @@ internal sealed partial class SyncCore
     private static SyncState Force(SyncState state, TableName name, TableName target, TableSchema schema)
     {
         SyncTable before = state.Tables.GetValueOrDefault(name) ?? new SyncTable(target, schema);
-        SyncTable after = before with { Schema = schema, Park = null, IsDropped = false };
+
+        // An operator's schema is stored in normal form, which has no foreign keys.
+        SyncTable after = before with
+        {
+            Schema = schema.WithForeignKeys(before.Schema.ForeignKeys),
+            Park = null,
+            IsDropped = false,
+        };
 
         // A table that was left before a DDL comes to it again: with another schema it may get another answer.
         return before.Park is null

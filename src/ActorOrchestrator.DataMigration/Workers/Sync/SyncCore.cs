@@ -23,9 +23,10 @@ internal sealed partial class SyncCore(
 {
     private readonly TableRouter _router = TableRouter.Of(config);
     private readonly LogFilter _filter = new(config.EventFilters, config.Matching);
-    private readonly RowFitter _dumped = new(config.Source, new ValueFilter([], config.Matching));
-    private readonly RowFitter _logged =
-        new(config.Source, new ValueFilter(config.ExpressionFilters, config.Matching));
+    private readonly RowFitter _dumped = new(
+        config, new ValueFilter([], config.Matching), givesWay: config.Settings.OnDuplicate is DuplicateRows.Ignore);
+
+    private readonly RowFitter _logged = new(config, new ValueFilter(config.ExpressionFilters, config.Matching));
 
     /// <summary>Takes the next event.</summary>
     /// <exception cref="RunnerException">The event cannot be applied.</exception>
@@ -92,7 +93,15 @@ internal sealed partial class SyncCore(
             return new SyncStep(Behind(state, row));
         }
 
-        return (isDumped ? _dumped : _logged).Fit(table, row) is { } change
+        if (!isDumped && _filter.CanForbid && _filter.Forbids(row.Table, KindOf(row), ""))
+        {
+            throw new RunnerException(
+                "AO-DDL-5155",
+                $"A filter with action: Error forbids the change of a row in {row.Table} at {row.End}. Change the "
+                + "filter, and type ao task update <file>, then ao task resume <task>.");
+        }
+
+        return (isDumped ? _dumped : _logged).Fit(table, TieOf(state, table.Target), row) is { } change
             ? new SyncStep(Behind(state, row, rows: 1), change)
             : new SyncStep(LeaveOut(Behind(state, row), row));
     }

@@ -83,8 +83,15 @@ internal sealed class ValueFilter(ImmutableArray<ExpressionFilter> filters, Matc
 
         public bool Ask(RowChange change)
         {
-            var values = new SqlValue[_columns.Length];
-            for (int i = 0; i < values.Length; i++)
+            var values = new SqlValue[_columns.Length + (_expression.UsesTime ? 1 : 0)];
+            if (_expression.UsesTime)
+            {
+                values[^1] = change.Time > 0
+                    ? SqlValue.At(change.Time)
+                    : throw Unusable(_text, change.Kind, change.Position, "the event has no time for NOW()");
+            }
+
+            for (int i = 0; i < _columns.Length; i++)
             {
                 (ColumnType type, bool isOfKey, int at) = _columns[i];
                 values[i] = SqlValue.Of(type, isOfKey ? change.Key[at] : change.Values[at]);

@@ -123,8 +123,10 @@ internal sealed record RenameColumn(QualifiedName Table, string Column, string T
         }
 
         ImmutableArray<IndexSchema> indexes = [.. before.Indexes.Select(index => index.Renamed(Column, To))];
+        IEnumerable<ForeignKey> keys = before.ForeignKeys.Select(
+            key => key with { Columns = [.. key.Columns.Select(name => name.Is(Column) ? To : name)] });
         return DdlResult.Changed((indexes.SequenceEqual(before.Indexes) ? before : before.With(indexes))
-            .Replace(column, renamed));
+            .Replace(column, renamed).WithForeignKeys(keys));
     }
 }
 

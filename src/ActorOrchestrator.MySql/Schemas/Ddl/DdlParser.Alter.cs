@@ -20,11 +20,14 @@ internal sealed partial class DdlParser
             }
         }
 
+        AlterTable[] keys = [.. ForeignKeyParts(table)];
         return
         [
             .. AlterOrder.Of([.. all.Where(part => part is not DetailChange)], isFromServer: ddl.Session is not null),
+            .. keys.OfType<AddIndex>(),
             .. _details == default ? [] : new DdlStatement[] { new SetOptions(table, _details) },
             .. all.OfType<DetailChange>(),
+            .. keys.OfType<AddForeignKey>(),
         ];
     }
 
@@ -45,7 +48,7 @@ internal sealed partial class DdlParser
             case "ADD":
                 return Add(table);
             case "DROP":
-                return DropFrom(table) is { } dropped ? [dropped] : [];
+                return DropFrom(table);
             case "MODIFY":
                 return Modify(table, isChange: false);
             case "CHANGE":
@@ -82,17 +85,16 @@ internal sealed partial class DdlParser
         : part.Index is { } index ? [new AddIndex(table, index)]
         : [];
 
-    /// <returns>Null for what does not count.</returns>
-    private AlterTable? DropFrom(QualifiedName table)
+    private ImmutableArray<DdlStatement> DropFrom(QualifiedName table)
     {
         if (_reader.Take("PRIMARY", "KEY"))
         {
-            return new DropIndex(table, IndexSchema.Primary);
+            return [new DropIndex(table, IndexSchema.Primary)];
         }
 
         if (_reader.Take("SYSTEM", "VERSIONING") || _reader.Take("PERIOD", "FOR", "SYSTEM_TIME"))
         {
-            return null;
+            return [];
         }
 
         string? what = _reader.TakeOneOf("INDEX", "KEY", "CONSTRAINT", "CHECK", "FOREIGN", "COLUMN");
@@ -102,10 +104,15 @@ internal sealed partial class DdlParser
         _ = _reader.TakeOneOf("RESTRICT", "CASCADE");
         return what switch
         {
-            "INDEX" or "KEY" => new DropIndex(table, name),
-            "CONSTRAINT" => new DropIndex(table, name, IsConstraint: true),
-            "CHECK" or "FOREIGN" => null,
-            _ => new DropColumn(table, name),
+            "INDEX" or "KEY" => [new DropIndex(table, name)],
+            "CONSTRAINT" =>
+            [
+                new DropIndex(table, name, IsConstraint: true),
+                new DropForeignKey(table, name) { IsConditional = true },
+            ],
+            "FOREIGN" => [new DropForeignKey(table, name)],
+            "CHECK" => [],
+            _ => [new DropColumn(table, name)],
         };
     }
 

@@ -115,9 +115,13 @@ internal sealed partial class DdlParser
             return Generated(column);
         }
 
-        if (_reader.Take("CONSTRAINT"))
+        string name = _reader.Take("CONSTRAINT") && !_reader.Is("CHECK") && !_reader.Is("REFERENCES")
+            ? _reader.Name("the name of a constraint")
+            : "";
+        if (_reader.Is("REFERENCES"))
         {
-            _ = _reader.Is("CHECK") ? "" : _reader.Name("the name of a constraint");
+            InlineReference(name, column.Name);
+            return column;
         }
 
         return _reader.Take("CHECK") ? Checked(column) : null;
@@ -162,12 +166,6 @@ internal sealed partial class DdlParser
             || _reader.TakeOneOf("COMPRESSED", "CLUSTERED", "NONCLUSTERED") is not null
             || Versioning("WITH") || _reader.Take("WITHOUT", "SYSTEM", "VERSIONING"))
         {
-            return true;
-        }
-
-        if (_reader.Is("REFERENCES"))
-        {
-            SkipReference();
             return true;
         }
 

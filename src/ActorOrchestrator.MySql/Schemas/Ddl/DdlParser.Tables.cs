@@ -47,11 +47,12 @@ internal sealed partial class DdlParser
         var bare = new TableSchema([.. columns.Select(column => column.Column)], [], charset, _details);
         IEnumerable<IndexSchema> indexes = parts.Select(part => part.Index).OfType<IndexSchema>();
         DdlResult built = AddIndex.To(bare, columns.SelectMany(column => column.Keys()).Concat(indexes), null);
-        return built.Schema
+        TableSchema schema = built.Schema
             ?? throw new DdlException("AO-DDL-5205", $"The table {Quoted.Write(table.Table)}: {built.Reason}");
+        return ForeignKeyParts(table).Aggregate(schema, (before, part) => part.Apply(before)!);
     }
 
-    /// <summary>A column, an index, or neither: a constraint that does not count.</summary>
+    /// <summary>A column, an index, or neither: another constraint.</summary>
     private TablePart Part()
     {
         string name = "";
@@ -59,10 +60,10 @@ internal sealed partial class DdlParser
         {
             Condition();
             name = IsIndex() || IsConstraint() ? "" : _reader.Name("a column");
-            return IsConstraint() ? SkipConstraint() : new TablePart(Index: Index(name));
+            return IsConstraint() ? Constraint(name) : new TablePart(Index: Index(name));
         }
 
-        return IsConstraint() ? SkipConstraint()
+        return IsConstraint() ? Constraint(name)
             : IsIndex() ? new TablePart(Index: Index(name))
             : new TablePart(Definition());
     }

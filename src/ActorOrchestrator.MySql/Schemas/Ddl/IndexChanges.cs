@@ -5,6 +5,9 @@ namespace ActorOrchestrator.MySql.Schemas.Ddl;
 /// <summary>ADD INDEX, UNIQUE or PRIMARY KEY, and CREATE INDEX.</summary>
 internal sealed record AddIndex(QualifiedName Table, IndexSchema Index) : AlterTable(Table)
 {
+    /// <summary>The foreign key that it is added for, unless another index serves that; null for none.</summary>
+    public ForeignKey? ImpliedBy { get; init; }
+
     protected override string Specification => $"ADD {Index}";
 
     /// <summary>Adds indexes to a schema that may have more than the one that the table had before.</summary>
@@ -18,6 +21,8 @@ internal sealed record AddIndex(QualifiedName Table, IndexSchema Index) : AlterT
             {
                 return DdlResult.Conflict(before, $"there is no column {Quoted.Write(part.Name)}.");
             }
+
+            all = all.RemoveAll(old => Supersedes(index, old, schema));
 
             // One without a name is the same as any equal one: otherwise each repetition would add another.
             IndexSchema? same = all.FirstOrDefault(other =>
@@ -40,7 +45,19 @@ internal sealed record AddIndex(QualifiedName Table, IndexSchema Index) : AlterT
         return after.Equals(before) ? DdlResult.Already(after) : DdlResult.Changed(after);
     }
 
-    protected override DdlResult Change(TableSchema before) => To(before, [Index], before);
+    /// <summary>Whether it is for a foreign key that has an index already.</summary>
+    public bool IsNeedless(TableSchema table) => ImpliedBy is { } key && table.Indexes.Any(key.IsServedBy);
+
+    protected override DdlResult Change(TableSchema before) =>
+        IsNeedless(before) ? DdlResult.Already(before) : To(before, [Index], before);
+
+    /// <summary>A server drops the index that it has made for a foreign key when a new one serves that key. It does not
+    /// show which ones it has made, so this goes by the name, which the new one wants.</summary>
+    private static bool Supersedes(IndexSchema index, IndexSchema old, TableSchema table) =>
+        old.Name.Is(index.Name is "" ? index.Columns[0].Name : index.Name) && !old.IsUnique
+        && !old.Equals(index with { Name = old.Name })
+        && table.ForeignKeys.Any(
+            key => key.Columns.Length == old.Columns.Length && key.IsServedBy(old) && key.IsServedBy(index));
 
     /// <summary>An index without a name is called after its first column, with a number if that is taken.</summary>
     private static IndexSchema Named(IndexSchema index, ImmutableArray<IndexSchema> others, TableSchema schema)

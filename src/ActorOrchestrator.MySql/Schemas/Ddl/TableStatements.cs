@@ -22,7 +22,8 @@ internal sealed record CreateTable(QualifiedName Table, TableSchema Schema, bool
 internal sealed record CreateTableLike(QualifiedName Table, QualifiedName Like, bool IfMissing = false)
     : DdlStatement(DdlKind.CreateTable, Table)
 {
-    public CreateTable With(TableSchema like) => new(Table, like.With(like.Details with { Counter = null }), IfMissing);
+    public CreateTable With(TableSchema like) =>
+        new(Table, like.With(like.Details with { Counter = null, ForeignKeys = [] }), IfMissing);
 
     public override string ToSql(QualifiedName table) =>
         $"CREATE TABLE {(IfMissing ? "IF NOT EXISTS " : "")}{Sql(table)} LIKE {Sql(Like)}";

@@ -11,10 +11,12 @@ internal static class AlterText
             .ToDictionary(column => draft.OriginOf(column.Name)!.Name, column => column.Name, StringComparer.Ordinal);
         IEnumerable<string?> parts =
         [
+            .. draft.DroppedKeys.Select(key => $"DROP FOREIGN KEY {Quoted.Write(key.Name)}"),
             .. before.Columns.Where(column => !names.ContainsKey(column.Name))
                 .Select(column => $"DROP COLUMN {Quoted.Write(column.Spelled)}"),
             .. Columns(draft),
             .. Indexes(draft, names),
+            .. draft.AddedKeys.Select(key => $"ADD {key}"),
             after.Charset.Word.Is(before.Charset.Word) ? null : $"DEFAULT {TableText.Of(after.Charset)}",
             .. after.Details.Options.Except(before.Details.Options, StringComparer.Ordinal),
         ];
@@ -119,7 +121,7 @@ internal static class AlterText
 
         foreach (IndexSchema index in added)
         {
-            yield return $"ADD {TableText.Of(index, draft.After)}";
+            yield return $"ADD {TableText.Of(draft.Shards.Extend(index), draft.After)}";
         }
     }
 

@@ -8,7 +8,8 @@ namespace ActorOrchestrator.MySql.Schemas.Servers;
 /// </summary>
 /// <param name="before">As the server shows it.</param>
 /// <param name="dialect">Of the server.</param>
-internal sealed class TableDraft(TableSchema before, ServerDialect dialect)
+/// <param name="shards">Null if it has no such columns.</param>
+internal sealed class TableDraft(TableSchema before, ServerDialect dialect, ShardKeys? shards = null)
 {
     private readonly Dictionary<string, ColumnSchema> _origins =
         before.Columns.ToDictionary(column => column.Name, StringComparer.Ordinal);
@@ -16,11 +17,21 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect)
     private readonly HashSet<string> _defined = new(StringComparer.Ordinal);
     private readonly HashSet<string> _moved = new(StringComparer.Ordinal);
 
-    public TableSchema Before { get; } = before;
+    private readonly List<ForeignKey> _droppedKeys = [];
+    private readonly List<ForeignKey> _addedKeys = [];
 
-    public TableSchema After { get; private set; } = before;
+    /// <summary>Its unique keys are without <see cref="Shards"/>, as the statements of shards know them.</summary>
+    public TableSchema Before { get; } = shards?.Strip(before) ?? before;
+
+    public TableSchema After { get; private set; } = shards?.Strip(before) ?? before;
 
     public ServerDialect Dialect => dialect;
+
+    public ShardKeys Shards => shards ?? ShardKeys.None;
+
+    public IReadOnlyList<ForeignKey> DroppedKeys => _droppedKeys;
+
+    public IReadOnlyList<ForeignKey> AddedKeys => _addedKeys;
 
     /// <summary>The clause that changes partitions; null for none.</summary>
     public string? Partitions { get; private set; }
@@ -46,6 +57,12 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect)
                 break;
             case ChangePartitions { RemovesRows: true } change:
                 throw change.Refusal();
+            case AddForeignKey add:
+                Add(add.Key);
+                break;
+            case DropForeignKey drop:
+                _droppedKeys.AddRange(Before.ForeignKeys.Where(key => drop.Definition?.Ties(key) is true).Take(1));
+                break;
             case AddColumn add when After.Column(add.Column) is { } there:
                 AddAgain(add, there);
                 break;
@@ -65,7 +82,7 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect)
     public void Hold(TableSchema written)
     {
         TableSchema other = dialect.Of(written);
-        if (Before.Indexes.FirstOrDefault(index => index.IsUnique && !IsKept(index, other)) is { } key)
+        if (before.Indexes.FirstOrDefault(index => index.IsUnique && !IsKept(index, other)) is { } key)
         {
             throw Misfit($"the table has {key}, but the source's table allows duplicates there.");
         }
@@ -77,7 +94,13 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect)
                 : After.Add(column);
         }
 
-        After = TableMerge.WithDefaults(After, [Before, other]);
+        After = TableMerge.WithDefaults(Shards.AddTo(After), [Before, Shards.AddTo(other)]);
+
+        // The other keys change no row, and can wait for the cut-over.
+        foreach (ForeignKey cascade in other.ForeignKeys.Where(one => one.Cascades))
+        {
+            Add(cascade);
+        }
     }
 
     /// <summary>Whether a table has a key that is at least as strict, or the index depends on more than its columns.
@@ -90,13 +113,13 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect)
     /// <summary>Expressions are not compared: servers rewrite them.</summary>
     private static ColumnSchema Widened(ColumnSchema there, ColumnSchema wanted)
     {
+        // Another collation loses no value. If it takes two keys for one, the row is refused.
         (Charset has, Charset needs) = (there.Type.Charset, wanted.Type.Charset);
-
-        // A binary collation tells apart whatever another one does.
-        bool isEnough = wanted.Type.IsText && (has.Name.Is(needs.Name) || has.Name is "utf8mb4")
-            && (has.Manner is "bin" || (IsUsual(has) && IsUsual(needs)));
+        bool isEnough = wanted.Type.IsText && (has.Name.Is(needs.Name) || has.Name is "utf8mb4");
         var sides = new Sides { Subject = ("Column", there.Name) };
-        ColumnType type = TypeMerge.Merge(sides, there.Type, wanted.Type with { Charset = isEnough ? has : needs });
+        ColumnType type = TypeRoom.Holds(there.Type, wanted.Type)
+            ? there.Type
+            : TypeMerge.Merge(sides, there.Type, wanted.Type with { Charset = isEnough ? has : needs });
         _ = sides.Same(" (generated)", there.Generated is not null, wanted.Generated is not null);
         return sides.Conflict is { } conflict
             ? throw Misfit($"it exists with a different definition. {conflict}")
@@ -108,10 +131,21 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect)
             };
     }
 
-    /// <summary>The charset's own collation, or what stands for MySQL's on MariaDB.</summary>
-    private static bool IsUsual(Charset charset) => charset.Manner is "" or "uca1400_nopad_ai_ci";
-
     private static DdlException Misfit(string reason) => new("AO-DDL-5205", reason);
+
+    /// <summary>Keys are told apart by what they tie: a person may have given them other names.</summary>
+    private void Add(ForeignKey key)
+    {
+        ForeignKey[] there = [.. After.ForeignKeys.Where(one => one.Ties(key) && !_droppedKeys.Contains(one))];
+        if (there is [])
+        {
+            _addedKeys.Add(key);
+        }
+        else if (!there.Any(key.ActsLike))
+        {
+            throw Misfit($"the table has {there[0]}, but the source's table has {key}.");
+        }
+    }
 
     private void AddAgain(AddColumn add, ColumnSchema there)
     {

@@ -15,6 +15,7 @@ internal static class TableText
         [
             .. schema.Columns.Select(column => Of(column, schema.Charset)),
             .. schema.Indexes.Select(index => Of(index, schema)),
+            .. schema.ForeignKeys.Select(key => $"{key}"),
         ];
         return Words(
         [

@@ -13,9 +13,7 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
 {
     private const string TargetMode = "SET sql_mode = 'STRICT_ALL_TABLES'";
 
-    private readonly SyncCore _core = new(
-        new SubtaskConfig("task", "s1") { To = new TargetDatabase("mysql"), Routes = [new("up", "", "down", "")] },
-        ImmutableSortedDictionary<string, string>.Empty, []);
+    private readonly SyncCore _core = NewCore();
 
     private SyncState _state = new(SyncUnit.Sync, LogPosition.Start);
 
@@ -114,7 +112,7 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
     {
         var state = new SyncState(SyncUnit.Load, LogPosition.Start);
         state = state with { Tables = state.Tables.Add(table, new(table, TableDefinition.Parse(sql).Schema)) };
-        return DdlStep.Of(SyncCore.CreationsOf(SyncNotes.Read(
+        return DdlStep.Of(NewCore().CreationsOf(SyncNotes.Read(
             SyncNotes.Changes(null, state).ToImmutableSortedDictionary(note => note.Key, note => note.Value!))!))[0];
     }
 
@@ -138,6 +136,11 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
         await source.DisposeAsync();
         await target.DisposeAsync();
     }
+
+    private static SyncCore NewCore() => new(
+        new SubtaskConfig("task", "s1") { To = new TargetDatabase("mysql"), Routes = [new("up", "", "down", "")] },
+        ImmutableSortedDictionary<string, string>.Empty,
+        []);
 
     private static void Same(string sql, string[] expected, string[] actual) => Assert.True(
         expected.SequenceEqual(actual),

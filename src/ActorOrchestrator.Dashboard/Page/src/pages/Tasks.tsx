@@ -1,6 +1,6 @@
 import { path } from '../api/http'
 import { useLive, useSeries } from '../api/live'
-import type { OperationInfo, SubtaskInfo, TaskInfo } from '../api/types'
+import type { OperationInfo, SubtaskInfo, TaskInfo, VerifyInfo } from '../api/types'
 import { Card, Empty } from '../parts/Card'
 import { Charts } from '../parts/Chart'
 import { Command } from '../parts/Command'
@@ -83,10 +83,31 @@ function Task({ task, isChosen }: { task: TaskInfo; isChosen: boolean }) {
       ) : (
         <Subtasks task={task.task} subtasks={task.subtasks} />
       )}
+      {task.verify && <Verified of={task.verify} />}
       {!isChosen && task.sources > task.subtasks.length && (
         <a href={linkTo('tasks', { q: task.task })}>All {count(task.sources, 'subtask')}</a>
       )}
     </Card>
+  )
+}
+
+const verdicts = {
+  equal: ['good', 'equal'],
+  differs: ['bad', 'differs'],
+  incomplete: ['warn', 'not all compared'],
+} as const
+
+function Verified({ of }: { of: VerifyInfo }) {
+  const [tone, word] = verdicts[of.result]
+  const tables = of.differing.length ? of.differing : of.incomplete
+  return (
+    <p>
+      Verified <Ago at={of.at} />: <Mark tone={tone}>{word}</Mark> {tables.length > 0 && `in ${tables.join(', ')} `}
+      <span class="muted">
+        {count(of.rows, 'row')} in {count(of.tables, 'table')}
+        {!of.isWhole && '; the others were not asked for'}
+      </span>
+    </p>
   )
 }
 

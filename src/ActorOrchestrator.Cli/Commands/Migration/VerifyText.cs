@@ -1,0 +1,60 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.DataMigration.Keys;
+
+namespace ActorOrchestrator.Cli.Commands.Migration;
+
+/// <summary>The result of a comparison in words. Pure.</summary>
+internal static class VerifyText
+{
+    /// <summary>Such as <c>equal (12,000 rows in 3 tables)</c>.</summary>
+    public static string Summary(VerifyResult result)
+    {
+        string size = $"{Count(result.Rows, "row")} in {Count(result.Tables, "table")}"
+            + (result.IsWhole ? "" : "; the others were not asked for");
+        return result.Verdict switch
+        {
+            Verdict.Equal => $"equal ({size})",
+            Verdict.Differs => $"{Count(result.Differing.Count(), "table")} with differences ({size})",
+            _ => $"no difference, but {Count(result.Findings.Length + result.Omitted, "table")} not completely "
+                + $"compared ({size})",
+        };
+    }
+
+    /// <summary>With its time.</summary>
+    public static string Dated(VerifyResult result, DateTimeOffset now) =>
+        $"verified {Values.ForPeople(DateTimeOffset.FromUnixTimeMilliseconds(result.EndedAt), now)}: {Summary(result)}";
+
+    /// <summary>For programs; null for none.</summary>
+    public static JsonObject? Json(VerifyResult? result) => result is null ? null : new()
+    {
+        ["result"] = Values.Word(result.Verdict),
+        ["at"] = Values.Json(DateTimeOffset.FromUnixTimeMilliseconds(result.EndedAt)),
+        ["rows"] = result.Rows,
+        ["tables"] = result.Tables,
+        ["differing"] = Values.Json(result.Differing.Select(table => $"{table}").ToImmutableArray()),
+    };
+
+    /// <summary>All that is to be said about a table; nothing for one that is plainly equal.</summary>
+    public static IEnumerable<string> Details(TableResult table)
+    {
+        long counted = table.Missing + table.Extra + table.Different + table.Repaired;
+        return
+        [
+            .. table.Mismatches,
+            .. table.Samples,
+            .. counted > table.Samples.Length
+                ? new[] { $"{Count(counted - table.Samples.Length, "key")} not listed." }
+                : [],
+            .. table.Gaps,
+            .. table is { Undecided: > 0, Gaps.IsEmpty: true }
+                ? new[] { $"{Count(table.Undecided, "key")} never stood still long enough to be compared." }
+                : [],
+            .. table.Remarks.Select(remark => $"Note: {remark}"),
+        ];
+    }
+
+    public static string Count(long count, string noun) =>
+        string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count is 1 ? "" : "s")}");
+}

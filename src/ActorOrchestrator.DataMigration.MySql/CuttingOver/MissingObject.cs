@@ -1,0 +1,65 @@
+using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
+
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>Something that a source has, and the target lacks.</summary>
+/// <param name="Kind">What it is.</param>
+/// <param name="Name">In the target; for a constraint or a counter, that of its table.</param>
+/// <param name="Sql">The statement that creates it.</param>
+internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql)
+{
+    /// <summary>The session that it needs, as the list of a SET statement; empty for any.</summary>
+    public string Settings { get; init; } = "";
+
+    /// <summary>Why <see cref="Sql"/> must not be executed as it is; null if it can be.</summary>
+    public string? Problem { get; init; }
+
+    /// <summary>Whether the task can go on writing when it is there.</summary>
+    public bool IsHarmless => Kind is ObjectKind.Check or ObjectKind.ForeignKey or ObjectKind.Function
+        or ObjectKind.Procedure or ObjectKind.View;
+
+    /// <summary>What comes before <see cref="Sql"/>.</summary>
+    public IEnumerable<string> Preparation =>
+        [$"USE {Quoted.Write(Name.Schema)}", .. Settings is "" ? [] : new[] { $"SET {Settings}" }];
+
+    /// <returns>What the server warns of, such as a definer that it does not know.</returns>
+    /// <exception cref="RunnerException">The target refuses it.</exception>
+    public async Task<IEnumerable<string>> CreateAsync(ComparedServer target, CancellationToken stop)
+    {
+        const string NoSuchUser = "1449";
+        try
+        {
+            await target.QueryAsync(string.Join(';', Preparation), stop).ConfigureAwait(false);
+            await target.QueryAsync(Sql, stop).ConfigureAwait(false);
+            List<string[]> warnings = await target.QueryAsync("SHOW WARNINGS", stop).ConfigureAwait(false);
+            return warnings.Where(row => row[1] is NoSuchUser).Select(row => row[2]);
+        }
+        finally
+        {
+            await target.QueryAsync($"SET NAMES utf8mb4,sql_mode={ComparedServer.Mode},time_zone='+00:00'", stop).ConfigureAwait(false);
+        }
+    }
+
+    public override string ToString() => Kind switch
+    {
+        ObjectKind.Counter => $"the AUTO_INCREMENT counter of {Name}",
+        ObjectKind.Check => $"a check of {Name}",
+        ObjectKind.ForeignKey => $"a foreign key of {Name}",
+        _ => $"the {Kind.ToString().ToLowerInvariant()} {Name}",
+    };
+}
+
+/// <summary>In the order in which they are created.</summary>
+internal enum ObjectKind
+{
+    Check,
+    ForeignKey,
+    Sequence,
+    Function,
+    Procedure,
+    View,
+    Counter,
+    Event,
+    Trigger,
+}

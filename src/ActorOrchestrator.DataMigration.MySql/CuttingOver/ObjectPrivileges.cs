@@ -1,0 +1,71 @@
+using ActorOrchestrator.DataMigration.MySql.Verifying;
+using ActorOrchestrator.MySql.Connecting;
+
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>Foresees whether the accounts may do what cannot be tried before the outage.
+/// </summary>
+internal static class ObjectPrivileges
+{
+    /// <returns>What to do, for each privilege that is missing.</returns>
+    public static async Task<ImmutableArray<string>> MissingAsync(
+        ComparedServer target, IReadOnlyCollection<MissingObject> objects, CancellationToken stop)
+    {
+        Grants grants = await target.GrantsAsync(stop).ConfigureAwait(false);
+        string[] facts = (await target
+            .QueryAsync("SELECT CURRENT_USER(),@@log_bin AND NOT @@log_bin_trust_function_creators", stop)
+            .ConfigureAwait(false))[0];
+        string account = Grants.AccountOf(facts[0]);
+        int at = facts[0].LastIndexOf('@');
+        string own = $" DEFINER={Quoted.Write(facts[0][..at])}@{Quoted.Write(facts[0][(at + 1)..])} ";
+        List<string> missing =
+        [
+            .. from one in objects
+               let privilege = PrivilegeOf(one.Kind, target.Profile.IsMariaDb)
+               where !grants.Has(privilege, one.Name.Schema)
+               group privilege by one.Name.Schema into schema
+               select $"The target's account may not create all objects. Type there: GRANT "
+                   + $"{string.Join(", ", schema.Distinct())} ON {Quoted.Write(schema.Key)}.* TO {account};",
+        ];
+        string setsDefiners = target.Profile switch
+        {
+            { IsMariaDb: true } => "SET USER",
+            { Version: var version } when version >= new Version(8, 2) => "SET_ANY_DEFINER",
+            { Version.Major: >= 8 } => "SET_USER_ID",
+            _ => "SUPER",
+        };
+        if (!grants.Has("SUPER") && !grants.Has(setsDefiners) && objects.Any(one =>
+            one.Sql.Contains(" DEFINER=", StringComparison.Ordinal)
+            && !one.Sql.Contains(own, StringComparison.Ordinal)))
+        {
+            missing.Add("Objects belong to other accounts than the task's. Type at the target: GRANT "
+                + $"{setsDefiners} ON *.* TO {account}; or add --own-definer.");
+        }
+
+        if (facts[1] is "1" && !grants.Has("SUPER")
+            && objects.Any(one => one.Kind is ObjectKind.Trigger or ObjectKind.Function))
+        {
+            missing.Add("With a binlog, only SUPER may create triggers and functions. Type at the target: SET GLOBAL "
+                + "log_bin_trust_function_creators = 1;");
+        }
+
+        return [.. missing];
+    }
+
+    /// <summary>Each release has its own word for that privilege.</summary>
+    public static async Task<bool> MaySetReadOnlyAsync(ComparedServer source, CancellationToken stop)
+    {
+        Grants grants = await source.GrantsAsync(stop).ConfigureAwait(false);
+        return grants.Has("SUPER") || grants.Has("READ_ONLY ADMIN") || grants.Has("SYSTEM_VARIABLES_ADMIN");
+    }
+
+    private static string PrivilegeOf(ObjectKind kind, bool isMariaDb) => kind switch
+    {
+        ObjectKind.View => "CREATE VIEW",
+        ObjectKind.Function or ObjectKind.Procedure => "CREATE ROUTINE",
+        ObjectKind.Event => "EVENT",
+        ObjectKind.Trigger => "TRIGGER",
+        ObjectKind.ForeignKey when !isMariaDb => "REFERENCES",
+        _ => "ALTER",
+    };
+}

@@ -1,0 +1,120 @@
+using ActorOrchestrator.DataMigration.MySql.Verifying;
+
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>All that the target of a task lacks of its sources beside rows, in the order in which it can be created.
+/// </summary>
+/// <param name="Missing">Also those that cannot be routed or merged.</param>
+/// <param name="Blind">Where an account may not see all there is, with what to do.</param>
+internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, ImmutableArray<string> Blind)
+{
+    /// <param name="servers">Of the task.</param>
+    /// <param name="keepsDefiners">False leaves all objects to the account that creates them.</param>
+    /// <param name="stop">Gives up.</param>
+    public static async Task<SchemaObjects> FindAsync(TaskServers servers, bool keepsDefiners, CancellationToken stop)
+    {
+        List<MissingObject> missing = [];
+        foreach (TableName name in servers.Tables.Select(table => table.Key))
+        {
+            if (await servers.FindAsync(name, stop).ConfigureAwait(false) is { } table)
+            {
+                missing.AddRange(TableObjects.Of(table));
+            }
+        }
+
+        List<string> blind = [];
+        List<MissingObject> programs = [];
+        foreach (ComparedSource source in servers.Sources)
+        {
+            string[] schemas = [.. source.Tables.Moved.Select(table => table.Schema).Distinct(StringComparer.Ordinal)];
+            blind.AddRange(new[] { await StoredPrograms.WhyHiddenAsync(source.Server, schemas, stop).ConfigureAwait(false) }
+                .OfType<string>());
+            programs.AddRange(await ProgramsAsync(servers, source, schemas, keepsDefiners, stop).ConfigureAwait(false));
+        }
+
+        List<StoredProgram> there = await StoredPrograms
+            .ListAsync(servers.Target, servers.Tables.Select(table => table.Key.Schema).Distinct(), stop).ConfigureAwait(false);
+        missing.AddRange(programs.GroupBy(one => (one.Kind, one.Name))
+            .Where(same => !there.Exists(one => one.Kind == same.Key.Kind
+                && $"{one.Name}".Equals($"{same.Key.Name}", StringComparison.OrdinalIgnoreCase)))
+            .Select(same => same.DistinctBy(one => one.Sql, StringComparer.Ordinal).Count() is 1
+                ? same.First()
+                : same.First() with { Problem = "The shards define it differently." }));
+        return new SchemaObjects(InOrder(missing), [.. blind]);
+    }
+
+    /// <summary>By kind, and a view behind those that it names.</summary>
+    private static ImmutableArray<MissingObject> InOrder(List<MissingObject> objects)
+    {
+        List<MissingObject> views = objects.FindAll(one => one.Kind is ObjectKind.View);
+        HashSet<MissingObject> seen = [];
+        List<MissingObject> ordered = objects.FindAll(one => one.Kind is not ObjectKind.View);
+        views.ForEach(Place);
+        return [.. ordered.OrderBy(one => one.Kind)];
+
+        void Place(MissingObject view)
+        {
+            if (seen.Add(view))
+            {
+                views.FindAll(other => view.Sql.Contains($"{other.Name}", StringComparison.Ordinal)).ForEach(Place);
+                ordered.Add(view);
+            }
+        }
+    }
+
+    private static async Task<List<MissingObject>> ProgramsAsync(
+        TaskServers servers, ComparedSource source, string[] schemas, bool keepsDefiners, CancellationToken stop)
+    {
+        List<StoredProgram> all = await StoredPrograms.ListAsync(source.Server, schemas, stop).ConfigureAwait(false);
+        var routes = new ObjectRoutes(source.Tables, all.Select(one => one.Name));
+        List<MissingObject> found = [];
+        foreach (StoredProgram one in all.Where(one => IsMoved(source, one)))
+        {
+            var missing = new MissingObject(one.Kind, one.Name with { Schema = routes.SchemaOf(one.Name.Schema) }, "");
+            if (await StoredPrograms.ShowAsync(source.Server, one, stop).ConfigureAwait(false) is not { } text)
+            {
+                found.Add(missing with { Problem = $"The account may not read it on the {source.Server.Name}." });
+                continue;
+            }
+
+            try
+            {
+                (string sql, string? problem) = routes.Route(text.Sql, one.Name.Schema, text.Modes, keepsDefiners);
+                found.Add(missing with
+                {
+                    Sql = sql,
+                    Settings = SettingsOf(text, servers),
+                    Problem = one.Kind is ObjectKind.Sequence
+                        ? "Create it with the next value of the source, and give its columns their default again."
+                        : problem,
+                });
+            }
+            catch (DdlException wrong)
+            {
+                found.Add(missing with { Sql = text.Sql, Problem = $"Its text cannot be read: {wrong.Reason}" });
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>A block-allow-list speaks of views as of tables, and a trigger goes with its table.</summary>
+    private static bool IsMoved(ComparedSource source, StoredProgram one) => one.Kind switch
+    {
+        ObjectKind.Trigger => source.Tables.TargetOf(one.Name with { Table = one.Table }) is not null,
+        ObjectKind.View or ObjectKind.Sequence => source.Tables.TargetOf(one.Name) is not null,
+        _ => true,
+    };
+
+    private static string SettingsOf(ProgramText text, TaskServers servers)
+    {
+        // This mode is only about GRANT, and MySQL 8 refuses its name.
+        bool knowsAll = servers.Target.Profile.IsMariaDb || servers.Target.Profile.Version.Major < 8;
+        string mode = string.Join(
+            ',', text.Mode.Split(',').Where(word => knowsAll || word is not "NO_AUTO_CREATE_USER"));
+        string? collation = servers.Collations.CounterpartOf(text.Collation, out _);
+        return $"sql_mode={Quoted.Text(mode)}"
+            + (collation is null ? "" : $",collation_connection={Quoted.Text(collation)}")
+            + (text.Zone is "" ? "" : $",time_zone={Quoted.Text(text.Zone)}");
+    }
+}

@@ -1,0 +1,120 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
+using ActorOrchestrator.DataMigration.Schemas;
+
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>What a table of the target lacks of its shards: checks, foreign keys, and the counter. Pure.</summary>
+internal static partial class TableObjects
+{
+    /// <summary>In SHOW CREATE TABLE, among the options behind the last parenthesis at the start of a line.</summary>
+    [GeneratedRegex(
+        @"^\).*? ENGINE=\w+ AUTO_INCREMENT=(?<next>[0-9]+)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 10_000)]
+    private static partial Regex Counter { get; }
+
+    public static IEnumerable<MissingObject> Of(ComparedTable table) =>
+        [.. Checks(table), .. ForeignKeys(table), .. Counters(table)];
+
+    /// <summary>The source may have given out numbers that no row has any more.</summary>
+    public static IEnumerable<MissingObject> Counters(ComparedTable table)
+    {
+        ulong next = table.Shards.Max(shard => CounterOf(shard.Table));
+        bool counts = table.Target.Columns.Any(one => one.Extra.Contains("AUTO_INCREMENT", StringComparison.Ordinal));
+        return counts && next > CounterOf(table.Target)
+            ? [new(ObjectKind.Counter, table.Target.Name, $"ALTER TABLE {table.Target.Name} AUTO_INCREMENT={next}")]
+            : [];
+    }
+
+    private static ulong CounterOf(ShownTable table) => Counter.Match(table.Create) is { Success: true } match
+        ? ulong.Parse(match.Groups["next"].ValueSpan, CultureInfo.InvariantCulture)
+        : 1;
+
+    private static IEnumerable<MissingObject> Checks(ComparedTable table)
+    {
+        List<(string Name, string Clause)> there = ChecksOf(table.Target.Create);
+        List<(string Name, string Clause)>[] shards = [.. table.Shards.Select(shard => ChecksOf(shard.Table.Create))];
+        bool isMariaDb = table.Target.Server.Profile.IsMariaDb;
+        return
+            from check in shards.SelectMany(checks => checks).DistinctBy(one => one.Clause, StringComparer.Ordinal)
+            let name = Routed(check.Name, table)
+            where !there.Exists(one => one.Name.Is(name) || one.Clause.Is(check.Clause))
+            select new MissingObject(
+                ObjectKind.Check, table.Target.Name,
+                $"ALTER TABLE {table.Target.Name} ADD CONSTRAINT {Quoted.Write(name)} {check.Clause}")
+            {
+                // The rows have passed it upstream. MySQL has no such setting, and copies the table.
+                Settings = isMariaDb ? "check_constraint_checks=0" : "",
+                Problem = shards.All(checks => checks.Exists(one => one.Clause.Is(check.Clause)))
+                    ? null
+                    : "Not all shards have it.",
+            };
+    }
+
+    /// <summary>In MySQL a name is unique in its schema, so those that servers give have their table's.</summary>
+    private static string Routed(string name, ComparedTable table) => table.Shards
+        .Select(shard => $"{shard.Table.Name.Table}_chk_")
+        .Where(start => name.StartsWith(start, StringComparison.Ordinal))
+        .Select(start => $"{table.Target.Name.Table}_chk_{name[start.Length..]}")
+        .Append(table.Shards[0].Table.Server.Profile.IsMariaDb && !table.Target.Server.Profile.IsMariaDb
+            ? $"{table.Target.Name.Table}_{name}"
+            : name)
+        .First();
+
+    /// <summary>MariaDB shows a check that was written beside a column there, and calls it like the column.</summary>
+    private static List<(string Name, string Clause)> ChecksOf(string create)
+    {
+        List<(string, string)> checks = [];
+        var reader = new DdlReader(create);
+        for (string name = ""; !reader.IsAtEnd;)
+        {
+            int mark = reader.Mark;
+            if (reader.Take("CHECK") && reader.SkipEnclosed())
+            {
+                _ = reader.Take("NOT", "ENFORCED");
+                if (reader.Since(mark) is var clause && !clause.Is($"CHECK (json_valid({Quoted.Write(name)}))"))
+                {
+                    checks.Add((name, clause));
+                }
+            }
+            else if (reader.Any() is { Kind: TokenKind.Word or TokenKind.Symbol, Text: "," or "(" or "CONSTRAINT" }
+                && reader.Next.Kind is TokenKind.Name && IsAtStartOfPart(create, reader.Next))
+            {
+                name = reader.Any().Text;
+            }
+        }
+
+        return checks;
+    }
+
+    private static bool IsAtStartOfPart(string create, Token name) => create.AsSpan(0, name.At - 1) is var before
+        && (before.EndsWith("\n  ") || before.EndsWith("\n  CONSTRAINT "));
+
+    private static IEnumerable<MissingObject> ForeignKeys(ComparedTable table)
+    {
+        List<(Shard Shard, ForeignKey Key, string? Why)> keys =
+        [
+            .. from shard in table.Shards
+               let rules = new KeyRules(shard.Source.Config, shard.Source.Tables.TargetOf)
+               from key in shard.Table.ForeignKeys
+               let why = rules.WhyNever(shard.Table.Name, key)
+               select (shard, why is null ? rules.Routed(shard.Table.Name, key) : key, why),
+        ];
+        return
+            from one in keys.DistinctBy(one => $"{one.Key with { Name = "" }}", StringComparer.Ordinal)
+            where !table.Target.ForeignKeys.Any(one.Key.Ties)
+            let isCommon = table.Shards.All(
+                shard => keys.Exists(own => own.Shard == shard && own.Key.ActsLike(one.Key)))
+            select new MissingObject(
+                ObjectKind.ForeignKey, table.Target.Name, $"ALTER TABLE {table.Target.Name} ADD {one.Key}")
+            {
+                Settings = "foreign_key_checks=0",
+                Problem = (one.Why, isCommon) switch
+                {
+                    ({ } why, _) => $"{why[..why.LastIndexOf(". ", StringComparison.Ordinal)]}.",
+                    (_, false) => "Not all shards have it.",
+                    _ => null,
+                },
+            };
+    }
+}

@@ -1,0 +1,179 @@
+using ActorOrchestrator.DataMigration.Keys;
+
+namespace ActorOrchestrator.DataMigration.MySql.Verifying;
+
+/// <summary>Compares the rows of one table with those of its shards, range by range (decision 0029).</summary>
+/// <param name="servers">Of the task.</param>
+/// <param name="progress">Of the task.</param>
+/// <param name="reader">Of the table.</param>
+/// <param name="options">How.</param>
+/// <param name="time">The clock.</param>
+internal sealed class TableComparison(
+    TaskServers servers, TaskProgress progress, TableReader reader, VerifyOptions options, TimeProvider time)
+{
+    private const int FirstRangeRows = 10_000;
+    private const int MaxRangeRows = 2_000_000;
+
+    /// <summary>Keys that are in memory at once; fewer where their documents are too.</summary>
+    private const int ListedRows = 20_000;
+    private const int ListedDocuments = 1_000;
+    private const int KeysOfQuery = 2_000;
+
+    /// <summary>Of a range's query: short enough that no purge and no DDL waits long for it.</summary>
+    private static readonly TimeSpan RangeTime = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan BoundInterval = TimeSpan.FromSeconds(5);
+
+    private readonly ComparedTable _table = reader.Table;
+    private readonly Recheck _recheck = new(servers, progress, reader, time);
+    private readonly List<string> _suspects = [];
+    private readonly DifferenceBook _book = new(reader, options);
+
+    /// <summary>The first keys that differ.</summary>
+    public IReadOnlyList<string> DifferingKeys => _book.Keys;
+
+    private int MaxListed => _table.HasDocuments ? ListedDocuments : ListedRows;
+
+    /// <param name="start">The result so far; with a bound it continues behind that.</param>
+    /// <param name="stop">Gives up.</param>
+    public async Task<TableResult> AllAsync(TableResult start, CancellationToken stop)
+    {
+        _book.Result = start with { Bound = null };
+        string? after = start.Bound?.Split(',').Length == _table.Order.Length ? start.Bound : null;
+        long boundAt = time.GetTimestamp();
+        int rows = Math.Min(FirstRangeRows, MaxListed);
+        do
+        {
+            long began = time.GetTimestamp();
+            (string? from, string? until) = (after, await BoundAsync(after, rows, stop).ConfigureAwait(false));
+            TimeSpan summing = await CompareAsync(side => reader.Sql.Range(side, from, until), stop).ConfigureAwait(false);
+            TimeSpan took = time.GetElapsedTime(began);
+            rows = (int)Math.Clamp(
+                rows * Math.Min(4, RangeTime / (summing + TimeSpan.FromMilliseconds(1))),
+                1,
+                _table.HasDocuments ? ListedDocuments : MaxRangeRows);
+            after = until;
+
+            bool isDue = until is null || time.GetElapsedTime(boundAt) >= BoundInterval;
+            if (isDue)
+            {
+                await DecideAsync(stop).ConfigureAwait(false);
+                boundAt = time.GetTimestamp();
+            }
+
+            await options.OnProgress(_book.Result with { Bound = isDue ? until : null }, stop).ConfigureAwait(false);
+            await Task.Delay(took * (100 - options.MaxLoad) / options.MaxLoad, time, stop).ConfigureAwait(false);
+        }
+        while (after is not null);
+
+        return _book.Result;
+    }
+
+    /// <summary>Compares only the rows that have some values in some columns.</summary>
+    public async Task<TableResult> SomeAsync(
+        TableResult start, IEnumerable<(string[] Columns, IReadOnlySet<string> Values)> lookups, CancellationToken stop)
+    {
+        _book.Result = start;
+        foreach ((string[] names, IReadOnlySet<string> values) in lookups)
+        {
+            ImmutableArray<ComparedColumn> columns = [.. names.Select(name => _table.Column(name)!)];
+            foreach (string[] some in values.Chunk(Math.Min(KeysOfQuery, MaxListed)))
+            {
+                await CompareAsync(side => TableSql.With(side, columns, some), stop).ConfigureAwait(false);
+            }
+        }
+
+        await DecideAsync(stop).ConfigureAwait(false);
+        return _book.Result;
+    }
+
+    /// <returns>Null for the last range.</returns>
+    private async Task<string?> BoundAsync(string? after, int rows, CancellationToken stop)
+    {
+        // Only the target has the rows of all shards; but a source has them even if the target has lost them.
+        int side = _table.Shards.Length > 1 || _table.Order.Any(column => column.IsOfRoute) ? _table.TargetSide : 0;
+        return _table.Order.IsEmpty
+            ? null
+            : (await _table.Sides[side].Server
+                .QueryAsync(reader.Sql.Bound(side, reader.Sql.Range(side, after, null), rows), stop).ConfigureAwait(false))
+                .FirstOrDefault()?[0];
+    }
+
+    /// <returns>How long the first query took.</returns>
+    private async Task<TimeSpan> CompareAsync(Func<int, string> condition, CancellationToken stop)
+    {
+        long began = time.GetTimestamp();
+        (RowSum source, RowSum target) = await reader.SumAsync(condition, stop).ConfigureAwait(false);
+        TimeSpan summing = time.GetElapsedTime(began);
+        _book.Result = _book.Result with { Rows = _book.Result.Rows + source.Rows };
+        if (source == target && !_table.HasDocuments)
+        {
+            return summing;
+        }
+
+        if (Math.Max(source.Rows, target.Rows) <= MaxListed)
+        {
+            await ListAsync(condition, stop).ConfigureAwait(false);
+            return summing;
+        }
+
+        List<int> buckets = [];
+        long rows = 0;
+        foreach ((int bucket, long count) in await reader.UnequalBucketsAsync(condition, stop).ConfigureAwait(false))
+        {
+            if (buckets.Count > 0 && rows + count > MaxListed)
+            {
+                await ListBucketsAsync().ConfigureAwait(false);
+            }
+
+            buckets.Add(bucket);
+            rows += count;
+        }
+
+        await (buckets is [] ? Task.CompletedTask : ListBucketsAsync()).ConfigureAwait(false);
+        return summing;
+
+        async Task ListBucketsAsync()
+        {
+            await ListAsync(side => $"({condition(side)}) AND {reader.Sql.InBuckets(side, buckets)}", stop).ConfigureAwait(false);
+            (buckets, rows) = ([], 0);
+        }
+    }
+
+    private async Task ListAsync(Func<int, string> condition, CancellationToken stop)
+    {
+        _suspects.AddRange(await reader.UnequalKeysAsync(condition, stop).ConfigureAwait(false));
+        if (_suspects.Count >= KeysOfQuery)
+        {
+            await DecideAsync(stop).ConfigureAwait(false);
+        }
+    }
+
+    private async Task DecideAsync(CancellationToken stop)
+    {
+        foreach (string[] keys in _suspects.Distinct(StringComparer.Ordinal).Chunk(KeysOfQuery))
+        {
+            Rechecked found = _book.Excuse(await _recheck.RunAsync(keys, stop).ConfigureAwait(false));
+            await _book.SampleAsync(found.Differences, stop).ConfigureAwait(false);
+            _book.Count(options.Repairs ? await RepairAsync(found, stop).ConfigureAwait(false) : found);
+        }
+
+        _suspects.Clear();
+    }
+
+    /// <returns>What is left.</returns>
+    private async Task<Rechecked> RepairAsync(Rechecked found, CancellationToken stop)
+    {
+        ILookup<bool, Difference> isOurs = found.Differences.ToLookup(_book.IsSurelyOurs);
+        if (!isOurs[true].Any())
+        {
+            return found;
+        }
+
+        var repair = new RowRepair(reader, progress);
+        await repair.RunAsync(isOurs[true], stop).ConfigureAwait(false);
+        Rechecked left = await _recheck.RunAsync(isOurs[true].Select(one => one.Key), stop).ConfigureAwait(false);
+        _book.Repaired(isOurs[true].Count() - left.Differences.Count - left.Undecided, repair.Refusal);
+        return new Rechecked(
+            [.. left.Differences, .. isOurs[false]], found.Undecided + left.Undecided, found.Halt ?? left.Halt);
+    }
+}

@@ -1,0 +1,50 @@
+using ActorOrchestrator.DataMigration.Configuration;
+
+namespace ActorOrchestrator.DataMigration.Schemas;
+
+/// <summary>Says which foreign keys of a source its target gets while the task runs (decision 0030).</summary>
+/// <param name="config">The subtask.</param>
+/// <param name="route">The target of a table; null if it is not moved.</param>
+internal sealed class KeyRules(SubtaskConfig config, Func<TableName, TableName?> route)
+{
+    /// <summary>Why the target cannot have a key, and what to do about it; null if it can.</summary>
+    public string? WhyNot(TableName table, ForeignKey key) => this switch
+    {
+        _ when !Flavors.IsServer(config.Flavor) || !Flavors.IsServer(config.To.Kind) =>
+            "Only a server gets foreign keys. Exclude the table",
+        _ when WhyNever(table, key) is { } never => never,
+        _ when config.ShardMode is not ShardMode.None =>
+            "With shard-mode a table can wait for a DDL while its parent goes on. If these tables are not merged, give "
+            + "them a task without shard-mode. Otherwise let the application change the child rows itself",
+        _ => null,
+    };
+
+    /// <summary>Why the target cannot even have it after the migration; null if it can.</summary>
+    public string? WhyNever(TableName table, ForeignKey key)
+    {
+        TableName parent = key.In(table.Schema).Parent;
+        if (route(parent) is null)
+        {
+            return $"Its parent {parent} is not moved. Move that too";
+        }
+
+        return ShardColumns.Of(config, parent).IsEmpty
+            ? null
+            : $"The ids of {parent} are unique only with the columns that its route adds. Let the application change "
+                + "the child rows itself";
+    }
+
+    /// <summary>The keys of an upstream table as its target gets them.</summary>
+    public IEnumerable<ForeignKey> Kept(TableName table, IEnumerable<ForeignKey> keys) =>
+        keys.Where(key => WhyNot(table, key) is null).Select(key => Routed(table, key));
+
+    /// <summary>A key whose parent is moved, with the names of the target.</summary>
+    public ForeignKey Routed(TableName table, ForeignKey key) =>
+        key.Moved(table.Table, route(table)!.Value.Table) with { Parent = route(key.In(table.Schema).Parent)!.Value };
+
+    /// <summary>What the target would lose by a key, and what to do; null for nothing.</summary>
+    public string? Loss(TableName table, ForeignKey key) => key.Cascades && WhyNot(table, key) is { } why
+        ? $"{table} has a foreign key with CASCADE or SET NULL, whose changes the binlog lacks, and the target cannot "
+            + $"have that key. {why}, or accept the loss with {CheckItems.Field}: [{CheckItems.Cascades}]."
+        : null;
+}

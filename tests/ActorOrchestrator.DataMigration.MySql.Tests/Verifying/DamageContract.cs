@@ -1,0 +1,168 @@
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.MySql.Tests.Source;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
+
+namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
+
+/// <summary>
+/// Goal: a comparison finds each damage of a target, nothing else, and repairs it.
+/// Method: a subtask fills a real target, which is then changed behind its back. Plain queries judge the repair.
+/// </summary>
+[Collection(nameof(SourceServers))]
+[Trait(Tier.Name, TestServers.ContractTier)]
+public sealed class DamageContract(SourceServers servers)
+{
+    private const int DamagesOfTable = 20;
+    private const string Values = "f FLOAT, d DOUBLE, s VARCHAR(9), a INT, b INT, j JSON";
+
+    /// <summary>Each with its definition, and the value of k for the number n.</summary>
+    private static readonly (string Name, string Key, string Value)[] Tables =
+    [
+        ("big", "k BIGINT PRIMARY KEY", "n"),
+        ("bytes", "k VARBINARY(16) PRIMARY KEY", "UNHEX(HEX(n * 257))"),
+        ("composite", "k VARCHAR(9) NOT NULL, PRIMARY KEY (k, n)", "CONCAT('g', n % 7)"),
+        ("decimals", "k DECIMAL(9,3) NOT NULL UNIQUE", "n / 8 - 5"),
+        ("keyless", "k INT", "n % 3"),
+        ("merged", "k INT PRIMARY KEY", "n"),
+        ("moments", "k DATETIME(3) PRIMARY KEY", "'2024-01-01' + INTERVAL n * 1001000 MICROSECOND"),
+        ("nullable", "k INT UNIQUE", "IF(n % 2, n, NULL)"),
+        ("prefixed", "k TEXT NOT NULL, PRIMARY KEY (k(9))", "CONCAT(n, ', and more')"),
+        ("texts", "k VARCHAR(12) CHARSET latin1 PRIMARY KEY", "CONCAT(ELT(n % 3 + 1, 'a', 'B', 'ä'), n)"),
+    ];
+
+    private static readonly string[] Changes =
+    [
+        "f = f * (1 + POW(2, -23))", "d = d * (1 + POW(2, -52))", "s = NULL", "s = ' '", "a = a + 1, b = b - 1",
+        "j = JSON_SET(j, '$.n', 9007199254740992)",
+    ];
+
+    [Fact]
+    public Task Each_of_200_damages_is_found_and_repaired() => Seeds.ForEachAsync(1, async seed =>
+    {
+        await using Subtask subtask = await FilledAsync();
+        await using Comparison comparison = await Comparison.OfAsync(subtask);
+        await comparison.AssertEqualAsync();
+        var random = new Random(seed);
+        List<string> expected = [];
+        foreach ((string name, _, string value) in Tables)
+        {
+            expected.Add(await DamageAsync(comparison, name, value, random));
+        }
+
+        Assert.Equal(expected, (await comparison.AllAsync()).Select(Comparison.Brief));
+        List<TableResult> repaired = await comparison.AllAsync(new VerifyOptions { Repairs = true });
+
+        Assert.All(repaired, table => Assert.Equal((Verdict.Equal, true), (table.Verdict, table.Repaired > 0)));
+        foreach (string name in Tables.Select(table => table.Name))
+        {
+            const string Select = "SELECT n, HEX(k), f + 0e0, d, QUOTE(s), a, b, JSON_EXTRACT(j, '$.n') FROM";
+            string source = name is "merged" ? "(SELECT * FROM shard_1 UNION ALL SELECT * FROM shard_2) shards" : name;
+            Assert.Equal(
+                await subtask.ShowAsync(subtask.Upstream, $"{Select} {source} ORDER BY n, a"),
+                await subtask.ShowAsync(subtask.Target, $"{Select} {name} ORDER BY n, a"));
+        }
+
+        Assert.Equal(
+            "0", await subtask.ShowAsync(subtask.Target, "SELECT COUNT(*) FROM merged WHERE shard <> 1 + (n >= 150)"));
+    });
+
+    [Fact]
+    public async Task Each_value_of_each_common_type_is_compared_and_can_be_written_again()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, $"{CommonTypes.Create}; {CommonTypes.Insert(1)}");
+        await using (Comparison comparison = await Comparison.OfAsync(subtask))
+        {
+            await comparison.AssertEqualAsync();
+            string columns = await subtask.ShowAsync(
+                subtask.Target,
+                "SELECT COLUMN_NAME FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = DATABASE() AND COLUMN_KEY = ''");
+            foreach (string column in columns.Split(' '))
+            {
+                await comparison.DamageAsync(
+                    $"UPDATE t low, t high SET low.{column} = high.{column} WHERE low.id = 1 AND high.id = 2; "
+                    + $"UPDATE t SET {column} = NULL WHERE id = 2");
+                TableResult result = Assert.Single(await comparison.AllAsync(new VerifyOptions { Repairs = true }));
+                Assert.True(
+                    result is { Repaired: 2, Verdict: Verdict.Equal },
+                    $"{column}: {result.Repaired} {Comparison.Brief(result)} {string.Concat(result.Remarks)}");
+            }
+        }
+
+        await subtask.AssertEqualAsync(CommonTypes.Select);
+    }
+
+    [Theory]
+    [InlineData("ALTER TABLE t DROP v", "Differs", "lacks the column `v`")]
+    [InlineData("ALTER TABLE t MODIFY v TINYINT DEFAULT 1", "Differs", "`v` is TINYINT")]
+    [InlineData("ALTER TABLE t ALTER v SET DEFAULT 2", "Differs", "the default '2'")]
+    [InlineData("ALTER TABLE t DROP KEY u", "Differs", "lacks the unique key")]
+    [InlineData("ALTER TABLE t MODIFY u CHAR(3) COLLATE utf8mb4_bin", "Differs", "the collation utf8mb4_bin")]
+    [InlineData("ALTER TABLE t DROP FOREIGN KEY up", "Differs", "ON DELETE CASCADE")]
+    [InlineData("DROP TABLE t", "Differs", "lacks the table")]
+    [InlineData("ALTER TABLE t ADD w INT", "Incomplete", "Only the target has the column `w`")]
+    [InlineData("ALTER TABLE t MODIFY v DECIMAL(20,2) DEFAULT 1", "Equal", "`v` is DECIMAL")]
+    public async Task Definitions_are_compared(string damage, string verdict, string words)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, """
+            CREATE TABLE t (id INT PRIMARY KEY, v INT DEFAULT 1, u CHAR(3) UNIQUE, p INT,
+                CONSTRAINT up FOREIGN KEY (p) REFERENCES t (id) ON DELETE CASCADE) CHARSET utf8mb4;
+            INSERT t VALUES (1, 2, 'a', NULL)
+            """);
+        await using Comparison comparison = await Comparison.OfAsync(subtask);
+
+        await comparison.DamageAsync(damage);
+
+        TableResult result = Assert.Single(await comparison.AllAsync());
+        Assert.Equal($"t {verdict} -0 +0 ~0", Comparison.Brief(result));
+        Assert.Contains(
+            words, string.Concat([.. result.Mismatches, .. result.Gaps, .. result.Remarks]), StringComparison.Ordinal);
+    }
+
+    /// <returns>What a comparison has to say then.</returns>
+    private static async Task<string> DamageAsync(Comparison comparison, string table, string key, Random random)
+    {
+        bool hasKey = table is not ("keyless" or "nullable");
+        (int missing, int extra, int different) = (0, 0, 0);
+        foreach ((int at, int n) in Enumerable.Range(0, 300).OrderBy(_ => random.Next()).Take(DamagesOfTable).Index())
+        {
+            string copy = $"f, d, s, a, b, j{(table is "merged" ? ", shard" : "")} FROM";
+            (string sql, int less, int more, int other) = (at % 10) switch
+            {
+                6 => ($"DELETE FROM {table}", 1, 0, 0),
+                7 when table is "keyless" => ($"INSERT keyless SELECT n, k, {copy} keyless", 0, 0, 1),
+                7 or 8 => ($"INSERT {table} SELECT n, {key}, {copy} (SELECT n + 50000 n, {copy} {table}", 0, 1, 0),
+                9 when table is "merged" => ("UPDATE merged SET shard = 3", 1, 1, 0),
+                var kind => (
+                    $"UPDATE {table} SET {Changes[kind < 6 ? kind : random.Next(6)]}", hasKey ? 0 : 1, hasKey ? 0 : 1,
+                    hasKey ? 1 : 0),
+            };
+            await comparison.DamageAsync($"{sql} WHERE n = {n}{(more > less ? ") twin" : "")}");
+            (missing, extra, different) = (missing + less, extra + more, different + other);
+        }
+
+        return $"{table} Differs -{missing} +{extra} ~{different}";
+    }
+
+    private async Task<Subtask> FilledAsync()
+    {
+        static string Fill(string table, string key, string value, string rows) => $$"""
+            CREATE TABLE {{table}} (n INT NOT NULL, {{key}}, {{Values}});
+            INSERT {{table}} SELECT n, {{value}}, 1.5, 0.25, '', n, n + 1, '{"n": 9007199254740993}' FROM {{rows}};
+            """;
+
+        string few = $"{Subtask.Numbers(3)} WHERE n < 300";
+        Subtask subtask = await Subtask.OnAsync(servers, string.Concat(Tables.Select(table => table.Name switch
+        {
+            "big" => Fill("big", table.Key, "n", $"{Subtask.Numbers(5)} WHERE n < 45000"),
+            "merged" => Fill("shard_1", table.Key, "n", $"{few} AND n < 150")
+                + Fill("shard_2", table.Key, "n - 150", $"{few} AND n >= 150"),
+            _ => Fill(table.Name, table.Key, table.Value, few),
+        })));
+        var route = new RouteRule(subtask.Name, "shard_*", subtask.Name, "merged")
+        {
+            ExtractTable = new NameColumn("shard_(.*)", "shard"),
+        };
+        subtask.Config = subtask.Config with { Routes = [route] };
+        return subtask;
+    }
+}

@@ -1,0 +1,162 @@
+using System.Text.Json.Nodes;
+using ActorOrchestrator.Cli;
+using ActorOrchestrator.Cli.LocalServers;
+using ActorOrchestrator.Interop.Tests.Cli;
+
+namespace ActorOrchestrator.Interop.Tests.Migration.CuttingOver;
+
+/// <summary>
+/// Goal: after a cut-over the target behaves like its source, and the way back works.
+/// Method: the built program moves a shop that is in use between real servers, and its node is killed on the way.
+/// </summary>
+[Collection(Lanes.Work)]
+public sealed class CutOverTests : IAsyncLifetime
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-cutover-");
+    private readonly Stack<IAsyncDisposable> _owned = [];
+    private ServerProcess _etcd = null!;
+    private LocalServer _source = null!;
+    private LocalServer _target = null!;
+
+    public async Task InitializeAsync() => _owned.Push(_etcd = await ServerProcess.StartAsync());
+
+    public async Task DisposeAsync()
+    {
+        while (_owned.TryPop(out IAsyncDisposable? last))
+        {
+            await last.DisposeAsync();
+        }
+
+        _folder.Delete(recursive: true);
+    }
+
+    [Fact]
+    public Task A_shop_goes_from_MariaDB_to_MariaDB() => MoveAsync(ServerKind.MariaDb);
+
+    [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
+    public Task A_shop_goes_from_MySQL_to_MySQL() => MoveAsync(ServerKind.MySql);
+
+    private static string Login(LocalServer server) =>
+        $"{{ host: {server.Host}, port: {server.Port}, user: {server.User}, password: '{server.Password}' }}";
+
+    private async Task MoveAsync(ServerKind kind)
+    {
+        _owned.Push(_source = await LocalServer.StartAsync(kind, RealTime.Clock, []));
+        _owned.Push(_target = await LocalServer.StartAsync(kind, RealTime.Clock, []));
+        await _source.ExecuteAsync(Shop.Schema);
+        using var stop = new CancellationTokenSource();
+        Task application = Shop.RunAsync(_source, stop.Token);
+        try
+        {
+            await StartUnderKillsAsync();
+            await FindAndRepairAsync();
+            await CutOverAsync();
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await application;
+        }
+
+        Assert.Equal(await Shop.ShowAsync(_source), await Shop.ShowAsync(_target));
+        await _source.ExecuteAsync(Shop.Day);
+        await _target.ExecuteAsync($"SET sql_log_bin = 0; {Shop.Day}");
+        Assert.Equal(await Shop.ShowAsync(_source), await Shop.ShowAsync(_target));
+        await GoBackAsync();
+    }
+
+    private async Task StartUnderKillsAsync()
+    {
+        AoNode node = await NodeAsync();
+        await AoAsync($"source add {await FileAsync("s.yaml", $"source-id: east\nfrom: {Login(_source)}")} --wait");
+        string task = $$"""
+            name: shop
+            task-mode: all
+            target-database: {{Login(_target)}}
+            mysql-instances: [{ source-id: east, block-allow-list: shop }]
+            block-allow-list: { shop: { do-dbs: [shop] } }
+            """;
+        await AoAsync($"task start {await FileAsync("t.yaml", task)}");
+        for (int kills = 0; kills < 2; kills++)
+        {
+            await node.Process.KillAsync();
+            node = await NodeAsync();
+            await AoAsync("task wait shop --caught-up");
+        }
+    }
+
+    private async Task FindAndRepairAsync()
+    {
+        await _source.ExecuteAsync("INSERT shop.customers VALUES (-1, 'still', 0)");
+        await AoAsync("task wait shop --caught-up");
+        await _target.ExecuteAsync("UPDATE shop.customers SET name = 'wrong' WHERE id = -1");
+
+        string found = await AoAsync("task verify shop --values", ExitCodes.Differs);
+
+        Assert.Contains("id=-1 differs: name='still12' (target: 'wrong')", found, StringComparison.Ordinal);
+        JsonNode status = JsonNode.Parse(await AoAsync("dm status -o json", ExitCodes.Unhealthy))!;
+        Assert.Equal("`shop`.`customers`", (string?)status[0]!["verify"]!["differing"]![0]);
+        Assert.Contains(
+            "--repair", await AoAsync("task cutover shop --dry-run", ExitCodes.Failed), StringComparison.Ordinal);
+        await AoAsync("task verify shop shop.customers --repair --yes");
+        await AoAsync("dm status");
+    }
+
+    private async Task CutOverAsync()
+    {
+        Assert.Contains("TRIGGER", await AoAsync("task objects shop"), StringComparison.Ordinal);
+        await AoAsync("task cutover shop --dry-run");
+        Assert.Null(await _target.ScalarAsync("SHOW FULL TABLES FROM shop WHERE Table_type = 'VIEW'"));
+
+        // Nobody sets read_only, so the first run gives up.
+        await AoAsync("task cutover shop --yes --timeout 5s", ExitCodes.StillGoing);
+        Assert.Null(await _target.ScalarAsync("SHOW TRIGGERS FROM shop"));
+        await AoAsync($"task cutover shop --yes --set-read-only --way-back {_folder.FullName}");
+    }
+
+    private async Task GoBackAsync()
+    {
+        await _source.ExecuteAsync(
+            "USE shop; DROP TRIGGER spend; DROP TRIGGER first; DROP TRIGGER second; DROP TRIGGER gone; "
+            + "SET GLOBAL read_only = OFF");
+        await _target.ExecuteAsync(Shop.Day);
+
+        await AoAsync("source remove east --yes --wait");
+        await AoAsync($"source add {_folder.FullName}/source-back.yaml --wait");
+        await AoAsync($"task start {_folder.FullName}/task-back.yaml --wait");
+        await AoAsync("task wait shop-back --caught-up");
+
+        Assert.Equal(await Shop.ShowAsync(_target), await Shop.ShowAsync(_source));
+        await AoAsync("task verify shop-back");
+    }
+
+    private async Task<AoNode> NodeAsync()
+    {
+        AoNode node = await AoNode.StartAsync(
+            new EtcdAddress(_etcd.Endpoint), "a",
+            ImmutableDictionary<string, string>.Empty.Add("ACTORORCHESTRATOR__MIGRATION__SESSIONTTL", "4s"),
+            "--data", _folder.FullName);
+        _owned.Push(node);
+        return node;
+    }
+
+    private async Task<string> FileAsync(string name, string text)
+    {
+        string path = Path.Combine(_folder.FullName, name);
+        await File.WriteAllTextAsync(path, text);
+        return path;
+    }
+
+    private async Task<string> AoAsync(string words, int exit = ExitCodes.Done)
+    {
+        string[] patience = words.Contains("--timeout", StringComparison.Ordinal) ? [] : ["--timeout", "90s"];
+        await using var ao = ToolProcess.Start(
+            AoNode.Ao, [.. words.Split(' '), .. patience, "--endpoints", $"{_etcd.Endpoint}"],
+            ImmutableDictionary<string, string>.Empty.Add("SOURCE_PASSWORD", _source.Password)
+                .Add("TARGET_PASSWORD", _target.Password));
+        await ao.EndAsync($"the end of ao {words}");
+        Assert.True(ao.ExitCode == exit, $"ao {words}: {ao.ExitCode}\n{ao.Output}");
+        return ao.Output;
+    }
+}
