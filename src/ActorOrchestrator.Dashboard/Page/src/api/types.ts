@@ -436,6 +436,18 @@ export interface SubtaskInfo {
   nextTry: string | null
 }
 
+export type Verdict = 'differs' | 'incomplete' | 'equal'
+
+export interface VerifyInfo {
+  result: Verdict
+  at: string
+  rows: number
+  tables: number
+  isWhole: boolean
+  differing: string[]
+  incomplete: string[]
+}
+
 export interface TaskInfo {
   task: string
   state: TaskState
@@ -451,6 +463,7 @@ export interface TaskInfo {
   delay: number | null
   rows: number
   rowsPerSecond: number
+  verify: VerifyInfo | null
 }
 
 export interface TaskDetail {
