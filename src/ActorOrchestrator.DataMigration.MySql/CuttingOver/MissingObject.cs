@@ -12,6 +12,9 @@ internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql
     /// <summary>The session that it needs, as the list of a SET statement; empty for any.</summary>
     public string Settings { get; init; } = "";
 
+    /// <summary>The name of a check or a foreign key; empty for all else.</summary>
+    public string Constraint { get; init; } = "";
+
     /// <summary>Why <see cref="Sql"/> must not be executed as it is; null if it can be.</summary>
     public string? Problem { get; init; }
 
@@ -37,15 +40,16 @@ internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql
         }
         finally
         {
-            await target.QueryAsync($"SET NAMES utf8mb4,sql_mode={ComparedServer.Mode},time_zone='+00:00'", stop).ConfigureAwait(false);
+            await target.QueryAsync($"SET NAMES utf8mb4,sql_mode={ComparedServer.Mode},time_zone='+00:00'", stop)
+                .ConfigureAwait(false);
         }
     }
 
     public override string ToString() => Kind switch
     {
         ObjectKind.Counter => $"the AUTO_INCREMENT counter of {Name}",
-        ObjectKind.Check => $"a check of {Name}",
-        ObjectKind.ForeignKey => $"a foreign key of {Name}",
+        ObjectKind.Check => $"the check {Quoted.Write(Constraint)} of {Name}",
+        ObjectKind.ForeignKey => $"the foreign key {Quoted.Write(Constraint)} of {Name}",
         _ => $"the {Kind.ToString().ToLowerInvariant()} {Name}",
     };
 }

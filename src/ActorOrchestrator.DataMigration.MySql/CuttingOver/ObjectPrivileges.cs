@@ -20,12 +20,13 @@ internal static class ObjectPrivileges
         string own = $" DEFINER={Quoted.Write(facts[0][..at])}@{Quoted.Write(facts[0][(at + 1)..])} ";
         List<string> missing =
         [
-            .. from one in objects
-               let privilege = PrivilegeOf(one.Kind, target.Profile.IsMariaDb)
-               where !grants.Has(privilege, one.Name.Schema)
-               group privilege by one.Name.Schema into schema
-               select $"The target's account may not create all objects. Type there: GRANT "
-                   + $"{string.Join(", ", schema.Distinct())} ON {Quoted.Write(schema.Key)}.* TO {account};",
+            .. from schema in objects.GroupBy(
+                   one => one.Name.Schema, one => PrivilegeOf(one.Kind, target.Profile.IsMariaDb),
+                   StringComparer.Ordinal)
+               let lacking = schema.Distinct(StringComparer.Ordinal).Where(one => !grants.Has(one, schema.Key))
+               where lacking.Any()
+               select "The target's account may not create all objects. Type there: GRANT "
+                   + $"{string.Join(", ", lacking)} ON {Quoted.Write(schema.Key)}.* TO {account};",
         ];
         string setsDefiners = target.Profile switch
         {
@@ -42,6 +43,14 @@ internal static class ObjectPrivileges
                 + $"{setsDefiners} ON *.* TO {account}; or add --own-definer.");
         }
 
+        // Whether another account has that privilege cannot be seen without reading the grant tables.
+        if (!target.Profile.IsMariaDb && target.Profile.Version >= new Version(8, 0, 16) && !grants.Has("SYSTEM_USER")
+            && objects.Any(one => one.Sql.Contains(" DEFINER=`root`@", StringComparison.Ordinal)))
+        {
+            missing.Add($"Objects belong to root. Type at the target: GRANT SYSTEM_USER ON *.* TO {account}; or add "
+                + "--own-definer.");
+        }
+
         if (facts[1] is "1" && !grants.Has("SUPER")
             && objects.Any(one => one.Kind is ObjectKind.Trigger or ObjectKind.Function))
         {
@@ -52,11 +61,15 @@ internal static class ObjectPrivileges
         return [.. missing];
     }
 
-    /// <summary>Each release has its own word for that privilege.</summary>
+    public static string ReadOnlyPrivilege(ComparedServer source) =>
+        source.Profile.IsAtLeast(new Version(8, 0), new Version(10, 11))
+            ? source.Profile.IsMariaDb ? "READ_ONLY ADMIN" : "SYSTEM_VARIABLES_ADMIN"
+            : "SUPER";
+
     public static async Task<bool> MaySetReadOnlyAsync(ComparedServer source, CancellationToken stop)
     {
         Grants grants = await source.GrantsAsync(stop).ConfigureAwait(false);
-        return grants.Has("SUPER") || grants.Has("READ_ONLY ADMIN") || grants.Has("SYSTEM_VARIABLES_ADMIN");
+        return grants.Has("SUPER") || grants.Has(ReadOnlyPrivilege(source));
     }
 
     private static string PrivilegeOf(ObjectKind kind, bool isMariaDb) => kind switch

@@ -16,7 +16,8 @@ internal sealed class ObjectRoutes(RoutedTables tables, IEnumerable<TableName> o
 
     private readonly Dictionary<string, string[]> _schemas = tables.Moved
         .GroupBy(table => table.Schema, table => tables.TargetOf(table)!.Value.Schema, StringComparer.Ordinal)
-        .ToDictionary(schema => schema.Key, schema => schema.Distinct().ToArray(), StringComparer.Ordinal);
+        .ToDictionary(
+            schema => schema.Key, schema => schema.Distinct(StringComparer.Ordinal).ToArray(), StringComparer.Ordinal);
 
     /// <summary>Where the objects of a schema go: where its first table goes.</summary>
     public string SchemaOf(string schema) => _schemas[schema][0];

@@ -27,13 +27,13 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
         foreach (ComparedSource source in servers.Sources)
         {
             string[] schemas = [.. source.Tables.Moved.Select(table => table.Schema).Distinct(StringComparer.Ordinal)];
-            blind.AddRange(new[] { await StoredPrograms.WhyHiddenAsync(source.Server, schemas, stop).ConfigureAwait(false) }
-                .OfType<string>());
+            string? hidden = await StoredPrograms.WhyHiddenAsync(source.Server, schemas, stop).ConfigureAwait(false);
+            blind.AddRange(hidden is null ? [] : [hidden]);
             programs.AddRange(await ProgramsAsync(servers, source, schemas, keepsDefiners, stop).ConfigureAwait(false));
         }
 
-        List<StoredProgram> there = await StoredPrograms
-            .ListAsync(servers.Target, servers.Tables.Select(table => table.Key.Schema).Distinct(), stop).ConfigureAwait(false);
+        IEnumerable<string> routed = servers.Tables.Select(table => table.Key.Schema).Distinct(StringComparer.Ordinal);
+        List<StoredProgram> there = await StoredPrograms.ListAsync(servers.Target, routed, stop).ConfigureAwait(false);
         missing.AddRange(programs.GroupBy(one => (one.Kind, one.Name))
             .Where(same => !there.Exists(one => one.Kind == same.Key.Kind
                 && $"{one.Name}".Equals($"{same.Key.Name}", StringComparison.OrdinalIgnoreCase)))

@@ -32,7 +32,8 @@ internal static class StoredPrograms
     {
         Grants grants = await server.GrantsAsync(stop).ConfigureAwait(false);
         bool hasShowRoutine = !server.Profile.IsMariaDb && server.Profile.Version.Major >= 8;
-        string account = Grants.AccountOf((await server.QueryAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false))[0][0]);
+        List<string[]> user = await server.QueryAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false);
+        string account = Grants.AccountOf(user[0][0]);
         List<string> needed =
         [
             .. from schema in schemas
@@ -56,7 +57,8 @@ internal static class StoredPrograms
     {
         // With its own schema as the default, a view would be shown without that schema's name.
         List<string[]>? shown = await server
-            .TryQueryAsync($"SHOW CREATE {one.Kind.ToString().ToUpperInvariant()} {one.Name}", stop).ConfigureAwait(false);
+            .TryQueryAsync($"SHOW CREATE {one.Kind.ToString().ToUpperInvariant()} {one.Name}", stop)
+            .ConfigureAwait(false);
         ProgramText? text = (one.Kind, shown?[0]) switch
         {
             (_, null) => null,
@@ -79,5 +81,7 @@ internal sealed record ProgramText(string Sql, string Mode, string Collation, st
 {
     public TextModes Modes =>
         (Mode.Contains("ANSI_QUOTES", StringComparison.Ordinal) ? TextModes.AnsiQuotes : TextModes.None)
-        | (Mode.Contains("NO_BACKSLASH_ESCAPES", StringComparison.Ordinal) ? TextModes.NoBackslashEscapes : 0);
+        | (Mode.Contains("NO_BACKSLASH_ESCAPES", StringComparison.Ordinal)
+            ? TextModes.NoBackslashEscapes
+            : TextModes.None);
 }

@@ -10,7 +10,8 @@ internal static partial class TableObjects
 {
     /// <summary>In SHOW CREATE TABLE, among the options behind the last parenthesis at the start of a line.</summary>
     [GeneratedRegex(
-        @"^\).*? ENGINE=\w+ AUTO_INCREMENT=(?<next>[0-9]+)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 10_000)]
+        @"^\).*? ENGINE=\w+ AUTO_INCREMENT=(?<next>[0-9]+)", RegexOptions.Multiline | RegexOptions.ExplicitCapture,
+        10_000)]
     private static partial Regex Counter { get; }
 
     public static IEnumerable<MissingObject> Of(ComparedTable table) =>
@@ -45,9 +46,15 @@ internal static partial class TableObjects
             {
                 // The rows have passed it upstream. MySQL has no such setting, and copies the table.
                 Settings = isMariaDb ? "check_constraint_checks=0" : "",
-                Problem = shards.All(checks => checks.Exists(one => one.Clause.Is(check.Clause)))
-                    ? null
-                    : "Not all shards have it.",
+                Constraint = name,
+                Problem = check switch
+                {
+                    _ when !shards.All(checks => checks.Exists(one => one.Clause.Is(check.Clause))) =>
+                        "Not all shards have it.",
+                    _ when isMariaDb && check.Clause.EndsWith("NOT ENFORCED", StringComparison.Ordinal) =>
+                        "MariaDB enforces all checks.",
+                    _ => null,
+                },
             };
     }
 
@@ -109,6 +116,7 @@ internal static partial class TableObjects
                 ObjectKind.ForeignKey, table.Target.Name, $"ALTER TABLE {table.Target.Name} ADD {one.Key}")
             {
                 Settings = "foreign_key_checks=0",
+                Constraint = one.Key.Name,
                 Problem = (one.Why, isCommon) switch
                 {
                     ({ } why, _) => $"{why[..why.LastIndexOf(". ", StringComparison.Ordinal)]}.",

@@ -50,8 +50,8 @@ internal static class WayBack
             // Whole schemas, so that tables go back too which are created later.
             bool isWhole = servers.Sources.Count is 1 && tables.All(one => one.From.Table.Is(one.To.Table))
                 && source.Tables.All.Count(name => tables.Any(one => one.To.Schema.Is(name.Schema))) == tables.Length
-                && tables.GroupBy(one => one.From.Schema)
-                    .All(same => same.DistinctBy(one => one.To.Schema).Count() is 1);
+                && tables.GroupBy(one => one.From.Schema, StringComparer.Ordinal)
+                    .All(same => same.DistinctBy(one => one.To.Schema, StringComparer.Ordinal).Count() is 1);
             tables = isWhole
                 ? [.. tables.Select(one => (one.From with { Table = "" }, one.To with { Table = "" })).Distinct()]
                 : tables;

@@ -43,6 +43,11 @@ internal sealed class ComparedColumn
     /// <summary>Whether the log spells each value as <see cref="Hex"/> does; fractions may have other zeros.</summary>
     public bool HasOneSpelling => Kind is ValueForm.Text or ValueForm.Bytes || _types.All(type => type.IsInteger);
 
+    /// <summary>Whether an ENUM or SET has the element '': a server does not find the other values that look like it.
+    /// </summary>
+    public bool HasTwoEmpties => _types.Any(type => type.Family is ColumnFamily.Enum or ColumnFamily.Set
+        && type.Elements.Contains("", StringComparer.Ordinal));
+
     /// <summary>Of the longest value, roughly.</summary>
     public long Bytes => _types.Max(type => Kind is ValueForm.Text or ValueForm.Bytes ? type.Length * 4 : 0);
 
@@ -99,9 +104,12 @@ internal sealed class ComparedColumn
     /// <param name="side">Where.</param>
     /// <param name="sign">Such as <c>=</c>.</param>
     /// <param name="hex">A value as <see cref="Hex"/> shows it.</param>
-    public string Compare(int side, string sign, string hex) => hex is NoValue
-        ? $"{_sides[side]?.Sql ?? "0"} IS NULL"
-        : $"{_sides[side]?.Sql ?? RouteValue(ConstantAt(side))}{sign}{Literal(side, hex)}";
+    public string Compare(int side, string sign, string hex) => hex switch
+    {
+        NoValue => $"{_sides[side]?.Sql ?? "0"} IS NULL",
+        _ when HasTwoEmpties => $"{Binary(side)}{sign}x'{hex}'",
+        _ => $"{_sides[side]?.Sql ?? RouteValue(ConstantAt(side))}{sign}{Literal(side, hex)}",
+    };
 
     /// <summary>A value to compare the column with.</summary>
     public string Literal(int side, string hex)
@@ -168,7 +176,8 @@ internal sealed class ComparedColumn
         };
     }
 
-    /// <summary>Two constants compare as in the column that a task creates, or as numbers if a person has made it so.</summary>
+    /// <summary>Two constants compare as in the column that a task creates, or as numbers if a person has made it so.
+    /// </summary>
     private string RouteValue(string hex) => Target.Type.IsNumber ? $"(_utf8mb4 x'{hex}'+0)" : $"x'{hex}'";
 }
 

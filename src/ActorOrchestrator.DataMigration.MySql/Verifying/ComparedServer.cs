@@ -42,7 +42,8 @@ internal sealed class ComparedServer(string name, MySqlConnection connection) : 
             server = new ComparedServer(name, await Connections.OpenAsync(login, stop).ConfigureAwait(false));
             await server.QueryAsync(Session, stop).ConfigureAwait(false);
             server.Profile = await ServerProfile.ReadAsync(server.QueryAsync, stop).ConfigureAwait(false);
-            server.HasMd5 = await server.TryQueryAsync("SELECT MD5('')", stop).ConfigureAwait(false) is [[['d', '4', ..]]];
+            server.HasMd5 =
+                await server.TryQueryAsync("SELECT MD5('')", stop).ConfigureAwait(false) is [[['d', '4', ..]]];
             return Interlocked.Exchange(ref server, null);
         }
         catch (MySqlException failure)
@@ -55,7 +56,10 @@ internal sealed class ComparedServer(string name, MySqlConnection connection) : 
         }
         finally
         {
-            await (server?.DisposeAsync() ?? ValueTask.CompletedTask).ConfigureAwait(false);
+            if (server is not null)
+            {
+                await server.DisposeAsync().ConfigureAwait(false);
+            }
         }
     }
 

@@ -41,12 +41,14 @@ internal sealed class ComparedSource(SubtaskConfig config, ComparedServer server
     {
         try
         {
-            return new LogPlace(server.Profile.Id, await server.Profile.EndAsync(server.QueryAsync, stop).ConfigureAwait(false));
+            return new LogPlace(
+                server.Profile.Id, await server.Profile.EndAsync(server.QueryAsync, stop).ConfigureAwait(false));
         }
         catch (BinlogException failure)
         {
             throw new RunnerException(
-                ComparedServer.FailureCode, $"The {server.Name} has no binlog: {failure.Detail}", cause: failure);
+                ComparedServer.FailureCode, $"The log of the {server.Name} has no end to wait for: {failure.Detail}",
+                cause: failure);
         }
     }
 
@@ -67,7 +69,9 @@ internal sealed class ComparedSource(SubtaskConfig config, ComparedServer server
         BinlogCheckpoint start = from.ServerId == server.Profile.Id && from.At.Position is not null
             ? from.At with { Gtids = null }
             : from.At with { Position = null };
-        return start is (null, null) ? null : await BinlogClient.ConnectAsync(options, start, stop).ConfigureAwait(false);
+        return start is (null, null)
+            ? null
+            : await BinlogClient.ConnectAsync(options, start, stop).ConfigureAwait(false);
     }
 }
 

@@ -89,7 +89,8 @@ internal sealed class Definitions(ComparedTable table, Collations collations)
 
         if (!HasSameCollation(there, column))
         {
-            bool isInKey = shard.Table.Indexes.Any(index => index.IsUnique && index.Columns.Contains(column.Name));
+            bool isInKey = shard.Table.Indexes.Any(
+                index => index.IsUnique && index.Columns.Contains(column.Name, StringComparer.Ordinal));
             Differs(isInKey, $"has the collation {there.Collation}", column.Collation);
         }
 
@@ -123,12 +124,13 @@ internal sealed class Definitions(ComparedTable table, Collations collations)
     {
         IEnumerable<string> Own(ShownIndex index) => index.Columns.Where(name => shard.ValueOf(name) is null);
         bool Has(ShownTable side, ShownIndex index) => side.Indexes.Any(one => index.IsUnique
-            ? one.IsUnique && Own(one).ToHashSet().SetEquals(Own(index))
-            : Own(one).Take(index.Columns.Length).SequenceEqual(index.Columns));
+            ? one.IsUnique && Own(one).ToHashSet(StringComparer.Ordinal).SetEquals(Own(index))
+            : Own(one).Take(index.Columns.Length).SequenceEqual(index.Columns, StringComparer.Ordinal));
 
         foreach (ShownIndex index in shard.Table.Indexes.Where(index => !Has(table.Target, index)))
         {
-            (index.IsUnique && !IsMerged && !index.Columns.Contains("") ? _mismatches : _remarks).Add(
+            bool isOfColumns = !index.Columns.Contains("", StringComparer.Ordinal);
+            (index.IsUnique && !IsMerged && isOfColumns ? _mismatches : _remarks).Add(
                 $"The target lacks the {(index.IsUnique ? "unique key" : "index")} {Quoted.Write(index.Name)}.");
         }
 

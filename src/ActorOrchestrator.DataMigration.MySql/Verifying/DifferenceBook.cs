@@ -77,10 +77,20 @@ internal sealed class DifferenceBook(TableReader reader, VerifyOptions options)
             : Result.Remarks.Add($"A row cannot be repaired. {refusal}"),
     };
 
-    private static string Show(ComparedColumn column, object form) => form is byte[] bytes
-        ? column.Show(Convert.ToHexString(bytes.AsSpan(0, Math.Min(bytes.Length, ShownBytes))))
-            + (bytes.Length > ShownBytes ? "…" : "")
-        : "NULL";
+    /// <summary>Of a long value, the part where it begins to differ from another.</summary>
+    private static string Show(ComparedColumn column, object form, object? other)
+    {
+        if (form is not byte[] bytes)
+        {
+            return "NULL";
+        }
+
+        int same = bytes.AsSpan().CommonPrefixLength(other as byte[]);
+        int from = same < ShownBytes ? 0 : same - (ShownBytes / 2);
+        ReadOnlySpan<byte> shown = bytes.AsSpan(from, Math.Min(bytes.Length - from, ShownBytes));
+        return (from > 0 ? "…" : "") + column.Show(Convert.ToHexString(shown))
+            + (from + shown.Length < bytes.Length ? "…" : "");
+    }
 
     private async Task<string> ValuesAsync(Difference one, CancellationToken stop)
     {
@@ -95,8 +105,8 @@ internal sealed class DifferenceBook(TableReader reader, VerifyOptions options)
             let at = cell.Index + 1
             let own = (source ?? target)?[at]
             where own is not null && !(isPair && IsSame(own, target![at]))
-            select $"{cell.Item.Name}={Show(cell.Item, own)}"
-                + (isPair ? $" (target: {Show(cell.Item, target![at])})" : "");
+            select $"{cell.Item.Name}={Show(cell.Item, own, isPair ? target![at] : null)}"
+                + (isPair ? $" (target: {Show(cell.Item, target![at], own)})" : "");
         return $": {string.Join(", ", cells)}";
 
         static bool IsSame(object one, object other) =>

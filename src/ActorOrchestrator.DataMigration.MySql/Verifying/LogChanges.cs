@@ -158,7 +158,8 @@ internal sealed class LogChanges(TaskServers servers)
                 // A partial image of the new row lacks what has not changed.
                 string? old = row.Before.IsEmpty ? null : watch.ValuesIn(row.Before, []);
                 string? now = row.After.IsEmpty ? null : watch.ValuesIn(row.After, row.Before);
-                foreach (string values in watch.IsOfChildren && old == now ? [] : new[] { old, now }.OfType<string>())
+                bool isIdle = watch.IsOfChildren && string.Equals(old, now, StringComparison.Ordinal);
+                foreach (string values in isIdle ? [] : new[] { old, now }.OfType<string>())
                 {
                     changes.Add(table, watch.Columns, values);
                 }

@@ -77,8 +77,8 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
             .ReadAsync(earlier, await _log.EndsAsync(stop).ConfigureAwait(false), [Name], stop).ConfigureAwait(false);
         ImmutableArray<ComparedColumn> key = reader.Table.Key;
         (string[] Columns, IReadOnlySet<string> Values)[] lookups = [.. changes.Of(Name)];
-        IReadOnlySet<string>? keys = lookups
-            .FirstOrDefault(lookup => lookup.Columns.SequenceEqual(key.Select(column => column.Name))).Values;
+        IReadOnlySet<string>? keys = lookups.FirstOrDefault(
+            lookup => lookup.Columns.SequenceEqual(key.Select(column => column.Name), StringComparer.Ordinal)).Values;
         bool isExact = changes.WhyWhole(servers.Tables.First(table => table.Key == Name)) is null
             && lookups.Length == (keys is null ? 0 : 1)
             && (keys is null || key.All(column => column.HasOneSpelling));

@@ -71,9 +71,9 @@ internal sealed class RowRepair(TableReader reader, TaskProgress progress)
     {
         string[] keys = [.. differences.Select(one => one.Key)];
         TableSql sql = reader.Sql;
-        ILookup<string, object[]> values =
-            (await reader.AskSourcesAsync(side => sql.Values(side, sql.WithKeys(side, keys)), stop).ConfigureAwait(false))
-            .ToLookup(row => ComparedServer.TextOf(row[0]), StringComparer.Ordinal);
+        IEnumerable<object[]> rows = await reader
+            .AskSourcesAsync(side => sql.Values(side, sql.WithKeys(side, keys)), stop).ConfigureAwait(false);
+        ILookup<string, object[]> values = rows.ToLookup(row => ComparedServer.TextOf(row[0]), StringComparer.Ordinal);
         Dictionary<string, KeyRows> now = await reader.SourceRowsAsync(keys, stop).ConfigureAwait(false);
         Difference[] still = [.. differences.Where(
             one => now.GetValueOrDefault(one.Key) == one.Source && values[one.Key].Count() == one.Source.Count)];

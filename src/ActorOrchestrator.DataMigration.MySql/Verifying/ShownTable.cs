@@ -30,7 +30,8 @@ internal sealed record ShownTable(
         const int NonUnique = 1, IndexName = 2, ColumnName = 4, Prefix = 7;
         try
         {
-            List<object[]> columns = await server.ReadAsync($"SHOW FULL COLUMNS FROM {name}", stop).ConfigureAwait(false);
+            List<object[]> columns = await server.ReadAsync($"SHOW FULL COLUMNS FROM {name}", stop)
+                .ConfigureAwait(false);
             List<string[]> parts = await server.QueryAsync($"SHOW INDEX FROM {name}", stop).ConfigureAwait(false);
             List<string[]> create = await server.QueryAsync($"SHOW CREATE TABLE {name}", stop).ConfigureAwait(false);
             IEnumerable<ShownIndex> indexes =
@@ -54,8 +55,8 @@ internal sealed record ShownTable(
     public ShownColumn? Column(string name) => Columns.FirstOrDefault(column => column.Name.Is(name));
 
     /// <summary>Whether an index finds and sorts rows by these columns.</summary>
-    public bool IsIndexedBy(IReadOnlyCollection<string> columns) =>
-        Indexes.Any(index => !index.HasPrefix && index.Columns.Take(columns.Count).SequenceEqual(columns));
+    public bool IsIndexedBy(IReadOnlyCollection<string> columns) => Indexes.Any(
+        index => !index.HasPrefix && index.Columns.Take(columns.Count).SequenceEqual(columns, StringComparer.Ordinal));
 }
 
 /// <param name="Name">As the server has it.</param>

@@ -45,7 +45,8 @@ internal sealed class TableComparison(
         {
             long began = time.GetTimestamp();
             (string? from, string? until) = (after, await BoundAsync(after, rows, stop).ConfigureAwait(false));
-            TimeSpan summing = await CompareAsync(side => reader.Sql.Range(side, from, until), stop).ConfigureAwait(false);
+            TimeSpan summing = await CompareAsync(side => reader.Sql.Range(side, from, until), stop)
+                .ConfigureAwait(false);
             TimeSpan took = time.GetElapsedTime(began);
             rows = (int)Math.Clamp(
                 rows * Math.Min(4, RangeTime / (summing + TimeSpan.FromMilliseconds(1))),
@@ -94,15 +95,17 @@ internal sealed class TableComparison(
         return _table.Order.IsEmpty
             ? null
             : (await _table.Sides[side].Server
-                .QueryAsync(reader.Sql.Bound(side, reader.Sql.Range(side, after, null), rows), stop).ConfigureAwait(false))
-                .FirstOrDefault()?[0];
+                .QueryAsync(reader.Sql.Bound(side, reader.Sql.Range(side, after, null), rows), stop)
+                .ConfigureAwait(false)).FirstOrDefault()?[0];
     }
 
     /// <returns>How long the first query took.</returns>
-    private async Task<TimeSpan> CompareAsync(Func<int, string> condition, CancellationToken stop)
+    private async Task<TimeSpan> CompareAsync(Func<int, string> among, CancellationToken stop)
     {
+        string Condition(int side) => reader.Sql.Copied(among(side));
+
         long began = time.GetTimestamp();
-        (RowSum source, RowSum target) = await reader.SumAsync(condition, stop).ConfigureAwait(false);
+        (RowSum source, RowSum target) = await reader.SumAsync(Condition, stop).ConfigureAwait(false);
         TimeSpan summing = time.GetElapsedTime(began);
         _book.Result = _book.Result with { Rows = _book.Result.Rows + source.Rows };
         if (source == target && !_table.HasDocuments)
@@ -112,13 +115,13 @@ internal sealed class TableComparison(
 
         if (Math.Max(source.Rows, target.Rows) <= MaxListed)
         {
-            await ListAsync(condition, stop).ConfigureAwait(false);
+            await ListAsync(Condition, stop).ConfigureAwait(false);
             return summing;
         }
 
         List<int> buckets = [];
         long rows = 0;
-        foreach ((int bucket, long count) in await reader.UnequalBucketsAsync(condition, stop).ConfigureAwait(false))
+        foreach ((int bucket, long count) in await reader.UnequalBucketsAsync(Condition, stop).ConfigureAwait(false))
         {
             if (buckets.Count > 0 && rows + count > MaxListed)
             {
@@ -134,7 +137,8 @@ internal sealed class TableComparison(
 
         async Task ListBucketsAsync()
         {
-            await ListAsync(side => $"({condition(side)}) AND {reader.Sql.InBuckets(side, buckets)}", stop).ConfigureAwait(false);
+            await ListAsync(side => $"({Condition(side)}) AND {reader.Sql.InBuckets(side, buckets)}", stop)
+                .ConfigureAwait(false);
             (buckets, rows) = ([], 0);
         }
     }

@@ -24,7 +24,8 @@ internal sealed class TableReader(ComparedTable table)
     {
         static int NumberOf(object[] row) => Convert.ToInt32(row[0], CultureInfo.InvariantCulture);
 
-        List<object[]>[] sides = await AskAllAsync(side => Sql.BucketSums(side, condition(side)), stop).ConfigureAwait(false);
+        List<object[]>[] sides = await AskAllAsync(side => Sql.BucketSums(side, condition(side)), stop)
+            .ConfigureAwait(false);
         ILookup<int, object[]> sources = sides[..^1].SelectMany(rows => rows).ToLookup(NumberOf);
         ILookup<int, object[]> targets = sides[^1].ToLookup(NumberOf);
         IEnumerable<(int, long)> unequal =
@@ -96,7 +97,8 @@ internal readonly record struct KeyRows(long Count, string? Hashes)
         .ToDictionary(key => key.Key, OfKey, StringComparer.Ordinal);
 
     /// <summary>Whether the other side has a row like each of its own.</summary>
-    public bool IsIn(KeyRows other) => Count <= other.Count && !Distinct().Except(other.Distinct()).Any();
+    public bool IsIn(KeyRows other) =>
+        Count <= other.Count && !Distinct().Except(other.Distinct(), StringComparer.Ordinal).Any();
 
     private static KeyRows OfKey(IEnumerable<object[]> rows)
     {

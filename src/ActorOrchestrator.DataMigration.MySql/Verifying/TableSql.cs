@@ -46,12 +46,17 @@ internal sealed class TableSql(ComparedTable table)
         $"{(after is null ? "TRUE" : Beyond(side, after, ">", ">"))} AND "
         + (until is null ? "TRUE" : Beyond(side, until, "<", "<="));
 
+    /// <summary>Only the rows that the full copy would take. Not for a single key: a wrong row may be on the other
+    /// side of that line.</summary>
+    public string Copied(string condition) =>
+        table.Shards[0].Source.Config.Settings.Where is { } copied ? $"({condition}) AND ({copied})" : condition;
+
     public string InBuckets(int side, IEnumerable<int> buckets) => $"{Bucket(side)} IN ({string.Join(',', buckets)})";
 
     /// <summary>The rows that have some values in some columns, as the server compares them.</summary>
     public static string With(int side, ImmutableArray<ComparedColumn> columns, IReadOnlyCollection<string> values)
     {
-        if (columns is [{ IsOfRoute: false } only] && !values.Contains(ComparedColumn.NoValue))
+        if (columns is [{ IsOfRoute: false, HasTwoEmpties: false } only] && !values.Contains(ComparedColumn.NoValue, StringComparer.Ordinal))
         {
             return $"{only.Target.Sql} IN ({string.Join(',', values.Select(hex => only.Literal(side, hex)))})";
         }
@@ -115,7 +120,5 @@ internal sealed class TableSql(ComparedTable table)
         ]))) + ")";
     }
 
-    private string From(int side, string condition) =>
-        $" FROM {table.Sides[side].Name} WHERE ({condition})"
-        + (table.Shards[0].Source.Config.Settings.Where is { } copied ? $" AND ({copied})" : "");
+    private string From(int side, string condition) => $" FROM {table.Sides[side].Name} WHERE ({condition})";
 }

@@ -94,7 +94,8 @@ internal sealed class TaskProgress(
                     ? await standing(source.Config.Source, stop).ConfigureAwait(false)
                     : null;
                 if (said?.CaughtUpAt is { } at && LogPlace.Of(at, source.Server.Profile.Flavor) is { } read
-                    && (read.Covers(end) || await HasNothingBetweenAsync(source, read, end, stop).ConfigureAwait(false)))
+                    && (read.Covers(end)
+                        || await HasNothingBetweenAsync(source, read, end, stop).ConfigureAwait(false)))
                 {
                     _reached[source] = end;
                     break;

@@ -47,8 +47,8 @@ internal sealed class TaskServers : IAsyncDisposable
                 new ServerTraits(servers.Target.Profile["version"], PacketBytes: 0));
             foreach (SubtaskConfig one in subtasks)
             {
-                servers._servers.Add(
-                    await ComparedServer.OpenAsync($"source {one.Source}", one.From.Server!, stop).ConfigureAwait(false));
+                servers._servers.Add(await ComparedServer
+                    .OpenAsync($"source {one.Source}", one.From.Server!, stop).ConfigureAwait(false));
                 servers._sources.Add(new ComparedSource(one, servers._servers[^1]));
             }
 

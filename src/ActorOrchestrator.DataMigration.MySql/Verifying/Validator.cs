@@ -87,7 +87,8 @@ internal sealed class Validator : IAsyncDisposable
     {
         var log = new LogChanges(servers);
         ImmutableSortedDictionary<string, string> to = await log.EndsAsync(stop).ConfigureAwait(false);
-        ChangedRows changes = await log.ReadAsync(_from!, to, servers.Tables.Select(one => one.Key), stop).ConfigureAwait(false);
+        ChangedRows changes = await log.ReadAsync(_from!, to, servers.Tables.Select(one => one.Key), stop)
+            .ConfigureAwait(false);
         if (changes.HasDdls)
         {
             await servers.ListAsync(stop).ConfigureAwait(false);
@@ -141,7 +142,7 @@ internal sealed class Validator : IAsyncDisposable
             _differing.Remove(gone);
         }
 
-        foreach (TableName old in _skipped.Keys.Where(one => _time.GetElapsedTime(_skipped[one]) > SkipWarning).ToArray())
+        foreach ((TableName old, _) in _skipped.Where(one => _time.GetElapsedTime(one.Value) > SkipWarning).ToArray())
         {
             _skipped.Remove(old);
         }
@@ -169,8 +170,8 @@ internal sealed class Validator : IAsyncDisposable
                 : $"The validator has found rows that differ in {Names(_differing.Keys)}. Type {verify} --repair.",
             _skipped.Count is 0
                 ? null
-                : $"The validator has passed over changes of {Names(_skipped.Keys)}, for lack of a key or after a DDL. "
-                    + $"{verify} compares them.",
+                : $"The validator has passed over changes of {Names(_skipped.Keys)}, for lack of a key, after a DDL, or "
+                    + $"since the log could not be read. {verify} compares them.",
             trouble,
         ];
         _warnings = [.. sentences.OfType<string>()];

@@ -59,19 +59,21 @@ internal sealed class Verifier(TaskServers servers, TaskProgress progress, Verif
                 ComparedTable? known = await (isDescribed && attempt is 1
                     ? servers.FindAsync(name, stop)
                     : servers.DescribeAsync(name, stop)).ConfigureAwait(false);
-                (ComparedTable? table, TableResult start) = await CompareDefinitionsAsync(name, known, stop).ConfigureAwait(false);
+                (ComparedTable? table, TableResult start) = await CompareDefinitionsAsync(name, known, stop)
+                    .ConfigureAwait(false);
                 if (table is null || table.Columns.IsEmpty)
                 {
                     return start;
                 }
 
                 var rows = new TableComparison(servers, progress, new TableReader(table), options, time);
-                bool isSame = known is not null
-                    && known.Columns.Select(one => one.Name).SequenceEqual(table.Columns.Select(one => one.Name));
+                bool isSame = known is not null && known.Columns.Select(one => one.Name)
+                    .SequenceEqual(table.Columns.Select(one => one.Name), StringComparer.Ordinal);
                 TableResult result = await compare(rows, start, attempt is 1 && isSame).ConfigureAwait(false);
                 LastDifferences = table.Key.IsEmpty || rows.DifferingKeys.Count is 0
                     ? null
-                    : ([.. table.Key.Select(column => column.Name)], rows.DifferingKeys.ToHashSet());
+                    : ([.. table.Key.Select(column => column.Name)],
+                        rows.DifferingKeys.ToHashSet(StringComparer.Ordinal));
                 return result;
             }
             catch (RunnerException changed) when (ComparedServer.IsOutdated(changed) && attempt < MaxAttempts)
@@ -102,7 +104,9 @@ internal sealed class Verifier(TaskServers servers, TaskProgress progress, Verif
 
             TableResult earlier = result;
             table = await servers.DescribeAsync(name, stop).ConfigureAwait(false);
-            result = table is null && !await HasSourceAsync(name, stop).ConfigureAwait(false) ? new(name) : Judge(name, table);
+            result = table is null && !await HasSourceAsync(name, stop).ConfigureAwait(false)
+                ? new TableResult(name)
+                : Judge(name, table);
             if (result.Mismatches.SequenceEqual(earlier.Mismatches) && result.Gaps.SequenceEqual(earlier.Gaps))
             {
                 break;

@@ -130,7 +130,8 @@ internal sealed record TableResult(TableName Table)
         _ => Verdict.Equal,
     };
 
-    public TableResult WithGap(string gap) => Gaps.Contains(gap) ? this : this with { Gaps = Gaps.Add(gap) };
+    public TableResult WithGap(string gap) =>
+        Gaps.Contains(gap, StringComparer.Ordinal) ? this : this with { Gaps = Gaps.Add(gap) };
 
     /// <summary>What is stored of it: a key of etcd is small.</summary>
     public TableResult Brief() =>

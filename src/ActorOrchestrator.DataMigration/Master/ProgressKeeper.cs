@@ -41,7 +41,7 @@ internal sealed class ProgressKeeper(DmKeys keys)
         foreach (KeyChange change in snapshot.Changes)
         {
             if (keys.Reports.TryParse(change.Key, out ReportId report) && !report.Subtask.IsRelay
-                && snapshot.ValueOf(keys.Serving, report.Subtask.Source)?.Worker == report.Worker
+                && snapshot.ValueOf(keys.Serving, report.Subtask.Source)?.Worker.Is(report.Worker) is true
                 && Reported(snapshot, report.Subtask) is { } now
                 && (keys.ProgressOf(snapshot, report.Subtask) is not { } kept
                     || (kept.Unit, kept.IsFinished) != (now.Unit, now.IsFinished)))

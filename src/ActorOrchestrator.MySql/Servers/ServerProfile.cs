@@ -10,6 +10,8 @@ internal delegate Task<List<string[]>> SqlQuery(string sql, CancellationToken st
 /// <summary>What a server is and how it logs, by its global variables at one moment.</summary>
 internal sealed class ServerProfile
 {
+    private const int MaxEndTries = 200;
+
     private const string Variables = "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'replicate\\_%' "
         + "OR Variable_name IN ('version', 'basedir', 'aurora_version', 'server_id', 'server_uuid', 'read_only', "
         + "'log_bin', 'binlog_format', 'binlog_row_image', 'binlog_row_metadata', 'binlog_checksum', 'gtid_mode', "
@@ -119,12 +121,21 @@ internal sealed class ServerProfile
         BinlogCheckpoint end = IsMariaDb || !HasGtids
             ? await AtAsync(query, status.End, stop).ConfigureAwait(false)
             : new(status.End, GtidSet.TryParse(Flavor, status.Executed, out GtidSet? executed) ? executed : null);
-        if (HasGtids && end.Gtids is null)
+
+        // MariaDB cannot look behind an event that is larger than max_allowed_packet. Its variable belongs to an end
+        // that has not moved meanwhile.
+        for (int tries = 0; IsMariaDb && end.Gtids is null && tries < MaxEndTries; tries++)
         {
-            throw BinlogException.Corrupt($"the GTID set at {status.End} cannot be read");
+            string? text = (await query("SELECT @@GLOBAL.gtid_binlog_pos", stop).ConfigureAwait(false))
+                .FirstOrDefault()?[0];
+            BinlogPosition now = (await LogStatusAsync(query, stop).ConfigureAwait(false)).End;
+            end = new(now, now == end.Position && GtidSet.TryParse(Flavor, text, out GtidSet? all) ? all : null);
         }
 
-        return end;
+        return HasGtids && end.Gtids is null
+            ? throw BinlogException.Corrupt($"the GTID set at {status.End} cannot be read"
+                + (IsMariaDb ? "; behind an event larger than max_allowed_packet, FLUSH BINARY LOGS helps" : ""))
+            : end;
     }
 
     /// <summary>A place with the GTIDs before it, which only MariaDB can tell, and only for the start of an event.

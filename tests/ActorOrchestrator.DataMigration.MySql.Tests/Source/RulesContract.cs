@@ -158,6 +158,16 @@ public sealed class RulesContract(SourceServers servers)
     }
 
     [Fact]
+    public async Task A_column_that_lacks_only_letters_gets_the_charset_of_its_source()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers, "CREATE TABLE t (id INT PRIMARY KEY, v CHAR(2) CHARSET utf8mb4); INSERT t VALUES (1, '数据')");
+        await MakeAsync(subtask, "CREATE TABLE t (id INT PRIMARY KEY, v TEXT CHARSET latin1)");
+
+        await subtask.AssertEqualAsync();
+    }
+
+    [Fact]
     public async Task A_table_that_cannot_hold_them_is_refused_with_advice_that_works()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Table);

@@ -51,6 +51,27 @@ public sealed class TargetCrashContract(ServerFixture fixture) : TargetScene(fix
     }
 
     [Fact]
+    public async Task A_successor_lets_foreign_keys_act_on_the_changes_of_a_lane_that_was_cut()
+    {
+        TestTable parent = await TableAsync("id INT PRIMARY KEY", name: "p");
+        await SqlAsync("CREATE TABLE c (id INT, FOREIGN KEY (id) REFERENCES p (id) ON DELETE CASCADE)");
+        await (await WorkerAsync()).WriteAsync(Thousand(parent));
+        await SqlAsync("INSERT c SELECT * FROM p");
+        (TestWorker worker, CuttingProxy proxy) = await ProxiedAsync();
+        int commits = 0;
+        proxy.OnQuery = sql =>
+            Task.FromResult(sql is "COMMIT" && Interlocked.Increment(ref commits) > 1 ? Fate.CutBefore : Fate.Pass);
+        RowKind cascading = parent.Delete("1").Kind with { Cascades = true };
+
+        await FailsAsync("AO-TGT-4701", "Retrying", () => worker.WriteAsync(
+            Thousand(parent).Select(row => parent.Delete(row.Values[0]) with { Kind = cascading })));
+
+        Assert.Equal("750", await RowsAsync("COUNT(*)", "c"));
+        await WorkerAsync();
+        Assert.Equal("0", await RowsAsync("COUNT(*)", "c"));
+    }
+
+    [Fact]
     public async Task A_crash_during_recovery_repeats_no_row()
     {
         TestTable table = await HalfCommittedAsync();

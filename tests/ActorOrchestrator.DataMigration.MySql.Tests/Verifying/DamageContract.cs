@@ -75,7 +75,8 @@ public sealed class DamageContract(SourceServers servers)
             await comparison.AssertEqualAsync();
             string columns = await subtask.ShowAsync(
                 subtask.Target,
-                "SELECT COLUMN_NAME FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = DATABASE() AND COLUMN_KEY = ''");
+                "SELECT COLUMN_NAME FROM information_schema.COLUMNS "
+                + "WHERE TABLE_SCHEMA = DATABASE() AND COLUMN_KEY = ''");
             foreach (string column in columns.Split(' '))
             {
                 await comparison.DamageAsync(
@@ -89,6 +90,36 @@ public sealed class DamageContract(SourceServers servers)
         }
 
         await subtask.AssertEqualAsync(CommonTypes.Select);
+    }
+
+    [Fact]
+    public async Task A_key_that_no_comparison_by_value_finds_is_repaired_too()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers,
+            "SET sql_mode = ''; CREATE TABLE t (k ENUM('a', '') PRIMARY KEY, v INT); "
+            + "INSERT t VALUES ('a', 1), ('?', 1)");
+        await using (Comparison comparison = await Comparison.OfAsync(subtask))
+        {
+            await comparison.DamageAsync("UPDATE t SET v = 2");
+            await comparison.AllAsync(new VerifyOptions { Repairs = true });
+        }
+
+        await subtask.AssertEqualAsync("SELECT * FROM t ORDER BY CONCAT(k)");
+    }
+
+    [Fact]
+    public async Task Of_long_values_the_part_that_differs_is_shown()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers, "CREATE TABLE t (id INT PRIMARY KEY, v TEXT); INSERT t VALUES (1, CONCAT(REPEAT('a', 99), 'b'))");
+        await using Comparison comparison = await Comparison.OfAsync(subtask);
+        await comparison.DamageAsync("UPDATE t SET v = REPLACE(v, 'b', 'c')");
+
+        TableResult result = Assert.Single(await comparison.AllAsync(new VerifyOptions { ShowsValues = true }));
+
+        string same = new('a', 30);
+        Assert.Equal($"id=1 differs: v=…'{same}b' (target: …'{same}c')", Assert.Single(result.Samples));
     }
 
     [Theory]

@@ -86,6 +86,39 @@ public sealed class UnderWritesContract(SourceServers servers)
     }
 
     [Fact]
+    public async Task A_row_that_is_damaged_across_the_line_of_where_is_repaired_and_not_deleted()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, "CREATE TABLE t (id INT PRIMARY KEY, v INT)");
+        subtask.Config = subtask.Config with { Settings = new SubtaskSettings { Where = "v < 10" } };
+        await using (Comparison comparison = await Comparison.OfAsync(subtask))
+        {
+            await subtask.WriteAsync("INSERT t VALUES (1, 1), (2, 50)");
+            Assert.Null(await comparison.Progress.WaitAsync(default));
+            await comparison.DamageAsync("UPDATE t SET v = IF(id = 1, 99, 2)");
+
+            Assert.Equal(2, (await comparison.AllAsync(new VerifyOptions { Repairs = true }))[0].Repaired);
+        }
+
+        await subtask.AssertEqualAsync();
+    }
+
+    [Fact]
+    public async Task An_event_beyond_max_allowed_packet_hides_the_end_of_the_log_from_nobody()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
+        await subtask.CatchUpAsync();
+        await subtask.PauseAsync();
+        await subtask.WriteAsync("CREATE TABLE noise.large (n INT, b LONGBLOB);"
+            + "INSERT noise.large VALUES (1, REPEAT('a', 1500000)); "
+            + "UPDATE noise.large SET n = 2; DROP TABLE noise.large");
+        await subtask.SetGlobalAsync("max_allowed_packet", "2097152");
+
+        await using Comparison comparison = await Comparison.OfAsync(subtask);
+
+        Assert.Null(await comparison.Progress.WaitAsync(default));
+    }
+
+    [Fact]
     public async Task An_interrupted_run_continues_behind_its_bound()
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
@@ -132,7 +165,8 @@ public sealed class UnderWritesContract(SourceServers servers)
         await subtask.RunUntilAsync(_ => !subtask.Status.Warnings.IsEmpty);
 
         Assert.Contains(
-            $"rows that differ in `{subtask.Name}`.`t`", Assert.Single(subtask.Status.Warnings), StringComparison.Ordinal);
+            $"rows that differ in `{subtask.Name}`.`t`", Assert.Single(subtask.Status.Warnings),
+            StringComparison.Ordinal);
     }
 
     /// <summary>Only rows below 600; the hot ones change back and forth.</summary>

@@ -96,8 +96,10 @@ internal sealed class CutOverJob(Call call, ConnectedTask task, CutOverSetting s
             Judge(await whole.AllAsync(whole.Interrupted, stop), whole, isFinal: false);
         }
 
-        await CreateAsync(one => one.IsHarmless, stop);
+        // Definitions are judged first: a cascade that was missing has left wrong rows behind.
         await CompareChangesAsync(isFinal: false, retries: !isFresh, stop);
+        await CreateAsync(one => one.IsHarmless, stop);
+        await CompareChangesAsync(isFinal: false, retries: false, stop);
 
         await CloseSourcesAsync(stop);
         for (int round = 1; round is 1 || await HasNewWritesAsync(stop); round++)
@@ -135,7 +137,8 @@ internal sealed class CutOverJob(Call call, ConnectedTask task, CutOverSetting s
 
     private static string AdviceFor(TableResult[] tables, bool isFinal) => tables switch
     {
-        _ when tables.Any(one => one.HasWrongRows) => "`ao task verify` shows all, and with --repair copies rows again.",
+        _ when tables.Any(one => one.HasWrongRows) =>
+            "`ao task verify` shows all, and with --repair copies rows again.",
         _ when tables.Any(one => !one.Mismatches.IsEmpty) =>
             "Alter the target's tables; if they are meant to be so, add --rows-only.",
         _ when isFinal && tables.Any(one => one.Undecided > 0) =>
@@ -188,8 +191,9 @@ internal sealed class CutOverJob(Call call, ConnectedTask task, CutOverSetting s
         {
             if (!await ObjectPrivileges.MaySetReadOnlyAsync(source.Server, stop))
             {
-                holds.Add($"The account may not set read_only on the {source.Server.Name}. Leave out --set-read-only, "
-                    + "and set it yourself when the cut-over waits for it.");
+                holds.Add($"The account may not set read_only on the {source.Server.Name}. Grant it "
+                    + $"{ObjectPrivileges.ReadOnlyPrivilege(source.Server)}; or leave out --set-read-only, and set it "
+                    + "yourself when the cut-over waits for it.");
             }
         }
 

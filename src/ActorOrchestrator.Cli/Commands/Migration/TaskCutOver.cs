@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
@@ -99,9 +100,10 @@ internal sealed class TaskCutOver : MigrationVerb
         call.Progress("6. Stopping the task.");
         await store.AskAsync(new MigrationCommand.StopTask(task.View.Name), stop);
         var report = Report.One(
-            ("task", task.View.Name), ("verified", VerifyText.Summary(task.Record.Last!)),
+            ("task", task.View.Name), ("verified", Values.Word(task.Record.Last!.Verdict)),
             (new("outage", "s"), task.Time.GetElapsedTime(job.ClosedAt!.Value)), ("file", end?.Position?.File),
-            ("offset", end?.Position?.Offset), ("gtid", end?.Gtids?.ToString()));
+            ("offset", end?.Position?.Offset.ToString(CultureInfo.InvariantCulture)),
+            ("gtid", end?.Gtids?.ToString()));
         JsonNode document = JsonText.Document(report);
         document["left"] = Values.Json(job.Left.ToImmutableArray());
         document["wayBack"] = new JsonObject(files.Select(one => KeyValuePair.Create(one.Name, (JsonNode?)one.Text)));

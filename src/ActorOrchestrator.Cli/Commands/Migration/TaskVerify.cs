@@ -63,7 +63,7 @@ internal sealed class TaskVerify : MigrationVerb
         SchemaObjects objects = chosen is []
             ? await SchemaObjects.FindAsync(task.Servers, keepsDefiners: true, stop)
             : new SchemaObjects([], []);
-        call.Print(ReportOf(task, result, tables, objects.Missing.RemoveAll(one => one.Kind is ObjectKind.Counter)));
+        call.Print(ReportOf(task, result, tables, objects));
         return result.Verdict switch
         {
             Verdict.Equal => ExitCodes.Done,
@@ -83,9 +83,9 @@ internal sealed class TaskVerify : MigrationVerb
     }
 
     private static Report ReportOf(
-        ConnectedTask task, VerifyResult result, IReadOnlyList<TableResult> tables,
-        ImmutableArray<MissingObject> objects)
+        ConnectedTask task, VerifyResult result, IReadOnlyList<TableResult> tables, SchemaObjects found)
     {
+        ImmutableArray<MissingObject> objects = found.Missing.RemoveAll(one => one.Kind is ObjectKind.Counter);
         var report = new Report(
             ["table", "result", "rows", "missing", "extra", "different", "undecided", "repaired"],
             [
@@ -107,6 +107,7 @@ internal sealed class TaskVerify : MigrationVerb
                 ? null
                 : $"Until the cut-over the target lacks {string.Join(", ", objects.Take(ObjectsShown))}{more}. "
                     + $"`ao task objects {name}` has their SQL.",
+            found.Blind.IsEmpty ? null : $"The accounts may not see all objects: type `ao task objects {name}`.",
             $"Task {task.View.Name}: {VerifyText.Summary(result)}.",
             tables.Any(one => one is { HasWrongRows: true, Repaired: 0 })
                 ? $"`ao task verify {name} --values` shows the values, and --repair copies these rows again."

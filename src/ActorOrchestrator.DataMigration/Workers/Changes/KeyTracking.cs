@@ -20,7 +20,7 @@ internal static class KeyTracking
     /// <summary>Before tables get other names.</summary>
     public static SyncState Rename(SyncState state, ImmutableArray<(TableName From, TableName To)> moves)
     {
-        Dictionary<TableName, TableName> names = moves.ToDictionary();
+        var names = moves.ToDictionary();
         return moves.IsEmpty ? state : Change(state, (table, key) =>
             key.Moved(table.Table, names.GetValueOrDefault(table, table).Table) with
             {

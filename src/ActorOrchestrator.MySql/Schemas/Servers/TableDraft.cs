@@ -117,8 +117,10 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect, Shar
         (Charset has, Charset needs) = (there.Type.Charset, wanted.Type.Charset);
         bool isEnough = wanted.Type.IsText && (has.Name.Is(needs.Name) || has.Name is "utf8mb4");
         var sides = new Sides { Subject = ("Column", there.Name) };
-        ColumnType type = TypeRoom.Holds(there.Type, wanted.Type)
-            ? there.Type
+        ColumnType recoded = wanted.Type.IsText && !isEnough ? there.Type with { Charset = needs } : there.Type;
+        ColumnType type = TypeRoom.Holds(there.Type, wanted.Type) ? there.Type
+            : there.Type.IsText && !there.Type.Name.Is(wanted.Type.Name) && TypeRoom.Holds(recoded, wanted.Type)
+                ? recoded
             : TypeMerge.Merge(sides, there.Type, wanted.Type with { Charset = isEnough ? has : needs });
         _ = sides.Same(" (generated)", there.Generated is not null, wanted.Generated is not null);
         return sides.Conflict is { } conflict

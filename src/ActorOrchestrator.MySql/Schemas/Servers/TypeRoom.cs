@@ -19,11 +19,13 @@ internal static class TypeRoom
             or (ColumnFamily.Timestamp, ColumnFamily.Timestamp) or (ColumnFamily.Time, ColumnFamily.Time) =>
             has.Decimals >= needs.Decimals,
         (ColumnFamily.Text, _) => HoldsText(has, needs),
-        (ColumnFamily.Enum, ColumnFamily.Enum) => needs.Elements.All(one => has.Elements.Contains(one)),
+        (ColumnFamily.Enum, ColumnFamily.Enum) =>
+            needs.Elements.All(one => has.Elements.Contains(one, StringComparer.Ordinal)),
 
         // A SET shows its elements in the order of its definition.
         (ColumnFamily.Set, ColumnFamily.Set) =>
-            has.Elements.Where(one => needs.Elements.Contains(one)).SequenceEqual(needs.Elements),
+            has.Elements.Where(one => needs.Elements.Contains(one, StringComparer.Ordinal))
+                .SequenceEqual(needs.Elements, StringComparer.Ordinal),
         (ColumnFamily.Bytes, ColumnFamily.Bytes or ColumnFamily.PaddedBytes) => has.Length >= needs.Length,
         (ColumnFamily.Bytes, ColumnFamily.Other) => has.Name is not ("VARBINARY" or "TINYBLOB"),
         (ColumnFamily.Geometry, ColumnFamily.Point or ColumnFamily.Geometry) when has.Name is "GEOMETRY" => true,
@@ -58,7 +60,10 @@ internal static class TypeRoom
             || (isSame && needs.Name.EndsWith("TEXT", StringComparison.Ordinal)
                 ? has.Length >= needs.Length
                 : has.Length >= characters * (isInBytes ? has.Charset.BytesMost : 1));
-        return characters >= 0 && hasRoom && (isSame || !needs.IsText || HasLetters(has.Charset, needs.Charset));
+        bool isAscii = !needs.IsText || (needs.Family is not ColumnFamily.Text && needs.Elements.All(IsAscii));
+        return characters >= 0 && hasRoom && (isSame || isAscii || HasLetters(has.Charset, needs.Charset));
+
+        static bool IsAscii(string element) => System.Text.Ascii.IsValid(element);
     }
 
     private static bool HasLetters(Charset has, Charset needs) =>

@@ -15,6 +15,7 @@ public sealed class CutOverTests : IAsyncLifetime
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-cutover-");
     private readonly Stack<IAsyncDisposable> _owned = [];
     private ServerProcess _etcd = null!;
+    private AoNode _node = null!;
     private LocalServer _source = null!;
     private LocalServer _target = null!;
 
@@ -68,7 +69,7 @@ public sealed class CutOverTests : IAsyncLifetime
 
     private async Task StartUnderKillsAsync()
     {
-        AoNode node = await NodeAsync();
+        await StartNodeAsync();
         await AoAsync($"source add {await FileAsync("s.yaml", $"source-id: east\nfrom: {Login(_source)}")} --wait");
         string task = $$"""
             name: shop
@@ -80,8 +81,8 @@ public sealed class CutOverTests : IAsyncLifetime
         await AoAsync($"task start {await FileAsync("t.yaml", task)}");
         for (int kills = 0; kills < 2; kills++)
         {
-            await node.Process.KillAsync();
-            node = await NodeAsync();
+            await _node.Process.KillAsync();
+            await StartNodeAsync();
             await AoAsync("task wait shop --caught-up");
         }
     }
@@ -97,10 +98,30 @@ public sealed class CutOverTests : IAsyncLifetime
         Assert.Contains("id=-1 differs: name='still12' (target: 'wrong')", found, StringComparison.Ordinal);
         JsonNode status = JsonNode.Parse(await AoAsync("dm status -o json", ExitCodes.Unhealthy))!;
         Assert.Equal("`shop`.`customers`", (string?)status[0]!["verify"]!["differing"]![0]);
+        await ShownElsewhereAsync();
         Assert.Contains(
             "--repair", await AoAsync("task cutover shop --dry-run", ExitCodes.Failed), StringComparison.Ordinal);
         await AoAsync("task verify shop shop.customers --repair --yes");
+
+        // A cascade that is missing is not simply added: it may have left rows behind.
+        await _target.ExecuteAsync("ALTER TABLE shop.items DROP FOREIGN KEY items_ibfk_1");
+        Assert.Contains(
+            "The target lacks CONSTRAINT", await AoAsync("task cutover shop --yes --set-read-only", ExitCodes.Failed),
+            StringComparison.Ordinal);
+        await _target.ExecuteAsync("USE shop; SET foreign_key_checks = 0; "
+            + "ALTER TABLE items ADD FOREIGN KEY (`order`) REFERENCES orders (id) ON DELETE CASCADE");
+        await AoAsync("task verify shop shop.items --repair --yes");
         await AoAsync("dm status");
+    }
+
+    private async Task ShownElsewhereAsync()
+    {
+        using var http = new HttpClient { BaseAddress = new Uri(_node.Member.Address) };
+        Assert.Matches(
+            @"actororchestrator_dm_verify_differing\{.*task=""shop"".*\} 1",
+            await http.GetStringAsync(new Uri("metrics", UriKind.Relative)));
+        await RealTime.UntilAsync(async () => (await http.GetStringAsync(new Uri("api/v1/tasks", UriKind.Relative)))
+            .Contains("\"result\":\"differs\"", StringComparison.Ordinal));
     }
 
     private async Task CutOverAsync()
@@ -131,14 +152,13 @@ public sealed class CutOverTests : IAsyncLifetime
         await AoAsync("task verify shop-back");
     }
 
-    private async Task<AoNode> NodeAsync()
+    private async Task StartNodeAsync()
     {
-        AoNode node = await AoNode.StartAsync(
+        _node = await AoNode.StartAsync(
             new EtcdAddress(_etcd.Endpoint), "a",
             ImmutableDictionary<string, string>.Empty.Add("ACTORORCHESTRATOR__MIGRATION__SESSIONTTL", "4s"),
-            "--data", _folder.FullName);
-        _owned.Push(node);
-        return node;
+            "--data", _folder.FullName, "--dashboard");
+        _owned.Push(_node);
     }
 
     private async Task<string> FileAsync(string name, string text)
