@@ -19,7 +19,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
         typeof(WordConverter<ReactorScope>), typeof(WordConverter<WaitReason>), typeof(WordConverter<TenureEnding>),
         typeof(WordConverter<Severity>), typeof(WordConverter<Area>),
         typeof(WordConverter<SourceState>), typeof(WordConverter<Stage>), typeof(WordConverter<WorkerStage>),
-        typeof(WordConverter<HealthState>),
+        typeof(WordConverter<HealthState>), typeof(WordConverter<Verdict>),
         typeof(WordConverter<TaskState>), typeof(WordConverter<TaskMode>), typeof(WordConverter<ShardMode>),
         typeof(WordConverter<OperationState>), typeof(WordConverter<StepState>), typeof(WordConverter<CellMark>),
         typeof(WordConverter<StoreRole>), typeof(WordConverter<FeedState>), typeof(WordConverter<JobState>),

@@ -31,8 +31,8 @@ internal sealed class ComparedServer(string name, MySqlConnection connection) : 
 
     public ServerProfile Profile { get; private set; } = new([]);
 
-    /// <summary>MySQL has no MD5 from 9.6 on, nor in FIPS mode.</summary>
-    public bool HasMd5 { get; private set; }
+    /// <summary>MySQL has no SHA1 from 9.6 on, nor in FIPS mode.</summary>
+    public bool HasSha1 { get; private set; }
 
     public static async Task<ComparedServer> OpenAsync(string name, DatabaseServer login, CancellationToken stop)
     {
@@ -42,8 +42,8 @@ internal sealed class ComparedServer(string name, MySqlConnection connection) : 
             server = new ComparedServer(name, await Connections.OpenAsync(login, stop).ConfigureAwait(false));
             await server.QueryAsync(Session, stop).ConfigureAwait(false);
             server.Profile = await ServerProfile.ReadAsync(server.QueryAsync, stop).ConfigureAwait(false);
-            server.HasMd5 =
-                await server.TryQueryAsync("SELECT MD5('')", stop).ConfigureAwait(false) is [[['d', '4', ..]]];
+            server.HasSha1 =
+                await server.TryQueryAsync("SELECT SHA1('')", stop).ConfigureAwait(false) is [[['d', 'a', ..]]];
             return Interlocked.Exchange(ref server, null);
         }
         catch (MySqlException failure)

@@ -2,7 +2,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 
 /// <summary>The queries that compare a table. Pure.</summary>
 /// <remarks>A row's text has its values with commas between them, the length before each value that could hold a
-/// comma, and a digit for each column that could be NULL: so no two rows have the same. Its hash is the first 64 bits
+/// comma, and a bit for each column that could be NULL: so no two rows have the same. Its hash is the first 64 bits
 /// of a digest. Hashes are summed, so that shards add up and twin rows do not cancel.</remarks>
 internal sealed class TableSql(ComparedTable table)
 {
@@ -11,7 +11,9 @@ internal sealed class TableSql(ComparedTable table)
     /// <summary>A row's text stays below the smallest max_allowed_packet, beyond which a server gives NULL.</summary>
     private const int InlineBytes = 1 << 20;
 
-    private readonly bool _hasMd5 = table.Sides.All(side => side.Server.HasMd5);
+    private const int NullsOfNumber = 32;
+
+    private readonly bool _hasSha1 = table.Sides.All(side => side.Server.HasSha1);
 
     /// <summary>The number of rows, and the sum of their hashes.</summary>
     public string Sum(int side, string condition) => $"SELECT COUNT(*),SUM({Hash(side)}){From(side, condition)}";
@@ -79,11 +81,12 @@ internal sealed class TableSql(ComparedTable table)
 
     private string Hash(int side) => $"CAST(CONV(LEFT({Digest(Text(side, table.Columns))},16),16,10) AS UNSIGNED)";
 
-    private string Digest(string text) => _hasMd5 ? $"MD5({text})" : $"SHA2({text},256)";
+    // SHA1 is the fastest digest that servers have. Sums of CRCs would miss some swaps of values between rows.
+    private string Digest(string text) => _hasSha1 ? $"SHA1({text})" : $"SHA2({text},256)";
 
     private string Text(int side, ImmutableArray<ComparedColumn> columns)
     {
-        List<string> parts = ["x'2c'", "0"];
+        List<string> parts = [];
         long room = InlineBytes;
         foreach (ComparedColumn column in columns.Where(one => one.Kind is not ValueForm.Document))
         {
@@ -104,9 +107,10 @@ internal sealed class TableSql(ComparedTable table)
             }
         }
 
-        string[] nulls =
-            [.. columns.Where(one => one.IsNullable).Select(one => $"ISNULL({one.At(side)?.Sql ?? "0"})")];
-        return $"CONCAT_WS({string.Join(',', nulls is [] ? parts : [.. parts, $"CONCAT({string.Join(',', nulls)})"])})";
+        parts.AddRange(
+            from some in columns.Where(one => one.IsNullable).Chunk(NullsOfNumber)
+            select string.Join('|', some.Select((one, bit) => $"ISNULL({one.At(side)?.Sql ?? "0"})<<{bit}")));
+        return $"CONCAT_WS(x'2c',{string.Join(',', parts.DefaultIfEmpty("0"))})";
     }
 
     /// <summary>Spelled out, since servers use no index for a comparison of whole tuples.</summary>

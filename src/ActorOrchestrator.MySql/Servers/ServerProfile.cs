@@ -10,6 +10,7 @@ internal delegate Task<List<string[]>> SqlQuery(string sql, CancellationToken st
 /// <summary>What a server is and how it logs, by its global variables at one moment.</summary>
 internal sealed class ServerProfile
 {
+    private const int QuickEndTries = 3;
     private const int MaxEndTries = 200;
 
     private const string Variables = "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'replicate\\_%' "
@@ -118,20 +119,9 @@ internal sealed class ServerProfile
     public async Task<BinlogCheckpoint> EndAsync(SqlQuery query, CancellationToken stop)
     {
         LogStatus status = await LogStatusAsync(query, stop).ConfigureAwait(false);
-        BinlogCheckpoint end = IsMariaDb || !HasGtids
-            ? await AtAsync(query, status.End, stop).ConfigureAwait(false)
-            : new(status.End, GtidSet.TryParse(Flavor, status.Executed, out GtidSet? executed) ? executed : null);
-
-        // MariaDB cannot look behind an event that is larger than max_allowed_packet. Its variable belongs to an end
-        // that has not moved meanwhile.
-        for (int tries = 0; IsMariaDb && end.Gtids is null && tries < MaxEndTries; tries++)
-        {
-            string? text = (await query("SELECT @@GLOBAL.gtid_binlog_pos", stop).ConfigureAwait(false))
-                .FirstOrDefault()?[0];
-            BinlogPosition now = (await LogStatusAsync(query, stop).ConfigureAwait(false)).End;
-            end = new(now, now == end.Position && GtidSet.TryParse(Flavor, text, out GtidSet? all) ? all : null);
-        }
-
+        BinlogCheckpoint end = IsMariaDb
+            ? await MariaDbEndAsync(query, status.End, stop).ConfigureAwait(false)
+            : new(status.End, HasGtids && GtidSet.TryParse(Flavor, status.Executed, out GtidSet? set) ? set : null);
         return HasGtids && end.Gtids is null
             ? throw BinlogException.Corrupt($"the GTID set at {status.End} cannot be read"
                 + (IsMariaDb ? "; behind an event larger than max_allowed_packet, FLUSH BINARY LOGS helps" : ""))
@@ -152,6 +142,29 @@ internal sealed class ServerProfile
             $"SELECT IFNULL(BINLOG_GTID_POS({Literal(position.File)}, {position.Offset}), '?')");
         string? text = (await query(sql, stop).ConfigureAwait(false)).FirstOrDefault()?[0];
         return new BinlogCheckpoint(position, GtidSet.TryParse(Flavor, text, out GtidSet? gtids) ? gtids : null);
+    }
+
+    /// <summary>Its variable belongs to an end that has not moved meanwhile. Its function is right under writes too,
+    /// but reads the whole file, and gives up at an event that is larger than max_allowed_packet.</summary>
+    private async Task<BinlogCheckpoint> MariaDbEndAsync(SqlQuery query, BinlogPosition end, CancellationToken stop)
+    {
+        for (int tries = 1; tries <= MaxEndTries; tries++)
+        {
+            List<string[]> gtids = await query("SELECT @@GLOBAL.gtid_binlog_pos", stop).ConfigureAwait(false);
+            (BinlogPosition before, end) = (end, (await LogStatusAsync(query, stop).ConfigureAwait(false)).End);
+            if (end == before && GtidSet.TryParse(Flavor, gtids.FirstOrDefault()?[0], out GtidSet? all))
+            {
+                return new BinlogCheckpoint(end, all);
+            }
+
+            if (tries is QuickEndTries
+                && await AtAsync(query, end, stop).ConfigureAwait(false) is { Gtids: not null } at)
+            {
+                return at;
+            }
+        }
+
+        return new BinlogCheckpoint(end, null);
     }
 
     private double Number(string variable) =>

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorOrchestrator.Dashboard.Contracts;
 
 namespace ActorOrchestrator.Dashboard.Tests.Api;
 
@@ -45,6 +46,15 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
             Assert.Empty(
                 Faults(answer, get["responses"]!["200"]!["content"]!["application/json"]!["schema"]!, document, path));
         }
+    }
+
+    [Fact]
+    public async Task Every_enum_of_the_document_is_written_as_a_word_also_if_no_seeded_answer_has_it()
+    {
+        JsonObject schemas = (await cluster.App.GetAsync(Document))["components"]!["schemas"]!.AsObject();
+
+        Assert.Empty(schemas.Where(schema => schema.Value!["enum"] is not null).Select(schema => schema.Key).Except(
+            ApiJson.Default.Options.Converters.Select(converter => converter.Type?.Name)));
     }
 
     [Fact]

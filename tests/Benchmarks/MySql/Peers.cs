@@ -37,7 +37,7 @@ internal static class Peers
         await ShellAsync(
             pair,
             "pt-table-checksum --no-version-check --no-check-binlog-format --databases shop --quiet "
-            + $"--recursion-method dsn={Dsn(pair.Source)},D=percona,t=dsns {Dsn(pair.Source)}");
+            + $"--recursion-method dsn={Dsn(pair.Source)},D=percona,t=dsns {Dsn(pair.Source)} >/dev/null");
     }
 
     private static string Dsn(LocalServer server) =>
