@@ -54,7 +54,8 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
         JsonObject schemas = (await cluster.App.GetAsync(Document))["components"]!["schemas"]!.AsObject();
 
         Assert.Empty(schemas.Where(schema => schema.Value!["enum"] is not null).Select(schema => schema.Key).Except(
-            ApiJson.Default.Options.Converters.Select(converter => converter.Type?.Name)));
+            ApiJson.Default.Options.Converters.SelectMany(one => one.GetType().GenericTypeArguments)
+                .Select(type => type.Name)));
     }
 
     [Fact]
