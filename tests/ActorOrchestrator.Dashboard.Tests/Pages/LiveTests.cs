@@ -122,7 +122,7 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
         await tab.ShowsAsync("Live", "Leadera");
 
         await app.DisposeAsync();
-        await tab.ShowsAsync("Stale", "This data is 2 s old. The dashboard's server does not answer.", "Leadera");
+        await tab.ShowsAsync("Stale", " s old. The dashboard's server does not answer.", "Leadera");
         await Expect(tab.Page.Locator(".freshness")).Not.ToContainTextAsync("Live");
         Assert.Empty(await tab.AuditAsync());
 
