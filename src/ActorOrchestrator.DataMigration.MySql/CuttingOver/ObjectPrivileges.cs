@@ -3,8 +3,7 @@ using ActorOrchestrator.MySql.Connecting;
 
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 
-/// <summary>Foresees whether the accounts may do what cannot be tried before the outage.
-/// </summary>
+/// <summary>Foresees whether the accounts may do what cannot be tried before the outage.</summary>
 internal static class ObjectPrivileges
 {
     /// <returns>What to do, for each privilege that is missing.</returns>
@@ -43,12 +42,11 @@ internal static class ObjectPrivileges
                 + $"{setsDefiners} ON *.* TO {account}; or add --own-definer.");
         }
 
-        // Whether another account has that privilege cannot be seen without reading the grant tables.
         if (!target.Profile.IsMariaDb && target.Profile.Version >= new Version(8, 0, 16) && !grants.Has("SYSTEM_USER")
-            && objects.Any(one => one.Sql.Contains(" DEFINER=`root`@", StringComparison.Ordinal)))
+            && await HasSystemDefinerAsync(target, objects, stop).ConfigureAwait(false))
         {
-            missing.Add($"Objects belong to root. Type at the target: GRANT SYSTEM_USER ON *.* TO {account}; or add "
-                + "--own-definer.");
+            missing.Add($"Objects belong to a system account. Type at the target: GRANT SYSTEM_USER ON *.* TO {account}"
+                + "; or add --own-definer.");
         }
 
         if (facts[1] is "1" && !grants.Has("SUPER")
@@ -70,6 +68,17 @@ internal static class ObjectPrivileges
     {
         Grants grants = await source.GrantsAsync(stop).ConfigureAwait(false);
         return grants.Has("SUPER") || grants.Has(ReadOnlyPrivilege(source));
+    }
+
+    /// <summary>Without the grant tables, only root is known to be one.</summary>
+    private static async Task<bool> HasSystemDefinerAsync(
+        ComparedServer target, IReadOnlyCollection<MissingObject> objects, CancellationToken stop)
+    {
+        IEnumerable<string> definers = (await target
+            .TryQueryAsync("SELECT USER,HOST FROM mysql.global_grants WHERE PRIV='SYSTEM_USER'", stop)
+            .ConfigureAwait(false))?.Select(row => $"{Quoted.Write(row[0])}@{Quoted.Write(row[1])} ") ?? ["`root`@"];
+        return definers.Any(
+            definer => objects.Any(one => one.Sql.Contains($" DEFINER={definer}", StringComparison.Ordinal)));
     }
 
     private static string PrivilegeOf(ObjectKind kind, bool isMariaDb) => kind switch

@@ -24,6 +24,11 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
             throw AnotherServer(scope);
         }
 
+        if (place is { Gtids: null, Position: { } position })
+        {
+            place = await LogHistory.PlaceAsync(session, position, stop).ConfigureAwait(false);
+        }
+
         return await FirstAtAsync(session, place, stop).ConfigureAwait(false);
     }
 
@@ -50,7 +55,7 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
         var offset = new BinlogPosition(meta.BinlogName, meta.BinlogPos);
         await scope.ScanAsync(new BinlogCheckpoint(offset, null), stop).AnyAsync(next => next is BeginEvent, stop)
             .ConfigureAwait(false);
-        BinlogCheckpoint place = await Server.AtAsync(Query, offset, stop).ConfigureAwait(false);
+        BinlogCheckpoint place = await LogHistory.PlaceAsync(source.Session, offset, stop).ConfigureAwait(false);
         return place.Gtids is null && scope.Config.From.EnableGtid
             ? throw WrongMeta("binlog-gtid is missing, and the source says enable-gtid: true")
             : await FirstAtAsync(source.Session, place, stop).ConfigureAwait(false);

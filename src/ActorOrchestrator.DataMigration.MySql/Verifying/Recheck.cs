@@ -21,6 +21,7 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
         var open = keys.Distinct(StringComparer.Ordinal).ToDictionary(
             key => key, key => (Last: new Difference(key, default, default), Still: 0), StringComparer.Ordinal);
         List<Difference> found = [];
+        List<string> gone = [];
         ImmutableSortedDictionary<string, string>? earlier = null;
         for (int round = 0; round < MaxRounds && open.Count > 0; round++)
         {
@@ -37,6 +38,7 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
                 if (now.Target == now.Source || now.Target == later)
                 {
                     open.Remove(key);
+                    gone.AddRange(now.Target.Count is 0 ? [key] : []);
                 }
                 else
                 {
@@ -46,7 +48,7 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
 
             if (behind is not null)
             {
-                return new Rechecked(found, open.Count, open.Count > 0 ? behind : null);
+                return new Rechecked(found, open.Count, open.Count > 0 ? behind : null) { Gone = gone };
             }
 
             if (earlier is not null && open.Values.Any(one => one.Still >= StillRounds))
@@ -66,7 +68,7 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
             earlier = ends;
         }
 
-        return new Rechecked(found, open.Count, Halt: null);
+        return new Rechecked(found, open.Count, Halt: null) { Gone = gone };
     }
 
     /// <returns>For a key: whether the log has a change of it; null if it cannot tell.</returns>
@@ -91,7 +93,11 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
 /// <param name="Differences">Those that differ.</param>
 /// <param name="Undecided">How many are not known to be either.</param>
 /// <param name="Halt">Why the task did not get to these; null if they changed too often.</param>
-internal sealed record Rechecked(List<Difference> Differences, int Undecided, string? Halt);
+internal sealed record Rechecked(List<Difference> Differences, int Undecided, string? Halt)
+{
+    /// <summary>Those that are equal because neither side has found a row.</summary>
+    public IReadOnlyList<string> Gone { get; init; } = [];
+}
 
 /// <summary>A key with its rows on both sides.</summary>
 internal sealed record Difference(string Key, KeyRows Source, KeyRows Target)

@@ -25,7 +25,9 @@ internal sealed class TableComparison(
 
     private readonly ComparedTable _table = reader.Table;
     private readonly Recheck _recheck = new(servers, progress, reader, time);
-    private readonly List<string> _suspects = [];
+
+    /// <summary>Keys that were not the same on both sides, each with the condition by which it was found.</summary>
+    private readonly Dictionary<string, Func<int, string>> _suspects = new(StringComparer.Ordinal);
     private readonly DifferenceBook _book = new(reader, options);
 
     /// <summary>The first keys that differ.</summary>
@@ -137,7 +139,8 @@ internal sealed class TableComparison(
 
         async Task ListBucketsAsync()
         {
-            await ListAsync(side => $"({Condition(side)}) AND {reader.Sql.InBuckets(side, buckets)}", stop)
+            List<int> some = buckets;
+            await ListAsync(side => $"({Condition(side)}) AND {reader.Sql.InBuckets(side, some)}", stop)
                 .ConfigureAwait(false);
             (buckets, rows) = ([], 0);
         }
@@ -145,7 +148,11 @@ internal sealed class TableComparison(
 
     private async Task ListAsync(Func<int, string> condition, CancellationToken stop)
     {
-        _suspects.AddRange(await reader.UnequalKeysAsync(condition, stop).ConfigureAwait(false));
+        foreach (string key in await reader.UnequalKeysAsync(condition, stop).ConfigureAwait(false))
+        {
+            _suspects[key] = condition;
+        }
+
         if (_suspects.Count >= KeysOfQuery)
         {
             await DecideAsync(stop).ConfigureAwait(false);
@@ -154,14 +161,28 @@ internal sealed class TableComparison(
 
     private async Task DecideAsync(CancellationToken stop)
     {
-        foreach (string[] keys in _suspects.Distinct(StringComparer.Ordinal).Chunk(KeysOfQuery))
+        foreach (string[] keys in _suspects.Keys.Chunk(KeysOfQuery))
         {
             Rechecked found = _book.Excuse(await _recheck.RunAsync(keys, stop).ConfigureAwait(false));
+            await ProveGoneAsync(found.Gone, stop).ConfigureAwait(false);
             await _book.SampleAsync(found.Differences, stop).ConfigureAwait(false);
             _book.Count(options.Repairs ? await RepairAsync(found, stop).ConfigureAwait(false) : found);
         }
 
         _suspects.Clear();
+    }
+
+    /// <summary>A row that is not found by its key was deleted meanwhile, or the search is blind to it.</summary>
+    private async Task ProveGoneAsync(IReadOnlyList<string> keys, CancellationToken stop)
+    {
+        foreach (IGrouping<Func<int, string>, string> range in keys.GroupBy(key => _suspects[key]))
+        {
+            if (!_table.Key.IsEmpty && await reader.HidesAsync(range.Key, [.. range], stop).ConfigureAwait(false))
+            {
+                _book.Result = _book.Result.WithGap(
+                    "Rows may differ that a server does not find by their key. Type CHECK TABLE on both sides.");
+            }
+        }
     }
 
     /// <returns>What is left.</returns>

@@ -56,6 +56,11 @@ internal sealed class TableReader(ComparedTable table)
         KeyRows.Of(await table.Target.Server
             .ReadAsync(Sql.List(table.TargetSide, Sql.WithKeys(table.TargetSide, keys)), stop).ConfigureAwait(false));
 
+    /// <summary>Whether a side has rows of these keys that it does not find by them, as with a damaged index.</summary>
+    public async Task<bool> HidesAsync(Func<int, string> condition, string[] keys, CancellationToken stop) =>
+        (await AskAllAsync(side => Sql.Hidden(side, condition(side), keys), stop).ConfigureAwait(false))
+            .Any(rows => Convert.ToInt64(rows[0][0], CultureInfo.InvariantCulture) > 0);
+
     public async Task<IEnumerable<object[]>> AskSourcesAsync(Func<int, string> query, CancellationToken stop) =>
         (await AskAsync(SourceSides, query, stop).ConfigureAwait(false)).SelectMany(rows => rows);
 

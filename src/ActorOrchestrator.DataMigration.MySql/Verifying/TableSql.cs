@@ -38,6 +38,12 @@ internal sealed class TableSql(ComparedTable table)
     public string Values(int side, string condition) =>
         $"SELECT {Key(side)},{string.Join(',', table.Columns.Select(one => one.Binary(side)))}{From(side, condition)}";
 
+    /// <summary>How many rows of some keys a range has that <see cref="WithKeys"/> does not find. It is one statement,
+    /// so that no write comes between the two counts.</summary>
+    public string Hidden(int side, string condition, IReadOnlyCollection<string> keys) =>
+        $"SELECT (SELECT COUNT(*){From(side, $"({condition}) AND {Spelled(side, keys)}")})"
+        + $"-(SELECT COUNT(*){From(side, WithKeys(side, keys))})";
+
     /// <summary>The order's values in the last of so many rows.</summary>
     public string Bound(int side, string condition, int rows) =>
         $"SELECT {Joined(table.Order, side)}{From(side, condition)} "
@@ -58,7 +64,8 @@ internal sealed class TableSql(ComparedTable table)
     /// <summary>The rows that have some values in some columns, as the server compares them.</summary>
     public static string With(int side, ImmutableArray<ComparedColumn> columns, IReadOnlyCollection<string> values)
     {
-        if (columns is [{ IsOfRoute: false, HasTwoEmpties: false } only] && !values.Contains(ComparedColumn.NoValue, StringComparer.Ordinal))
+        if (columns is [{ IsOfRoute: false, HasTwoEmpties: false } only]
+            && !values.Contains(ComparedColumn.NoValue, StringComparer.Ordinal))
         {
             return $"{only.Target.Sql} IN ({string.Join(',', values.Select(hex => only.Literal(side, hex)))})";
         }
@@ -69,11 +76,12 @@ internal sealed class TableSql(ComparedTable table)
 
     /// <summary>The rows that have exactly these keys, whatever a collation takes for the same.</summary>
     public string WithKeys(int side, IReadOnlyCollection<string> keys) =>
-        (table.Key.IsEmpty ? "" : $"({With(side, table.Key, keys)}) AND ")
-        + $"{Key(side)} IN ('{string.Join("','", keys)}')";
+        (table.Key.IsEmpty ? "" : $"({With(side, table.Key, keys)}) AND ") + Spelled(side, keys);
 
     private static string Joined(ImmutableArray<ComparedColumn> columns, int side) =>
         $"CONCAT_WS(',',{string.Join(',', columns.Select(column => column.Hex(side)))})";
+
+    private string Spelled(int side, IEnumerable<string> keys) => $"{Key(side)} IN ('{string.Join("','", keys)}')";
 
     private string Key(int side) => table.Key.IsEmpty ? Digest(Text(side, table.Columns)) : Joined(table.Key, side);
 

@@ -56,6 +56,33 @@ internal sealed partial class LogHistory(SourceMonitor source)
         return new FileProof(session.Server.Id, at.FileNumber, at.Offset, createdAt);
     }
 
+    /// <summary>A place with the GTIDs before it, on MariaDB. The server's own answer ends at an event that is larger
+    /// than max_allowed_packet, but a dump has no such limit.</summary>
+    public static async Task<BinlogCheckpoint> PlaceAsync(SqlSession session, BinlogPosition at, CancellationToken stop)
+    {
+        BinlogCheckpoint place = await session.Server.AtAsync(session.TextsAsync, at, stop).ConfigureAwait(false);
+        var first = new BinlogPosition(at.File, 4);
+        if (place.Gtids is not null
+            || await session.Server.AtAsync(session.TextsAsync, first, stop).ConfigureAwait(false)
+                is not { Gtids: { } gtids })
+        {
+            return place;
+        }
+
+        BinlogClient client = await ScanAsync(session, new BinlogCheckpoint(first, null), stop).ConfigureAwait(false);
+        await using (client.ConfigureAwait(false))
+        {
+            while (await client.ReadAsync(stop).ConfigureAwait(false) is { } next
+                && client.Checkpoint.Position is { } reached
+                && reached.FileNumber == at.FileNumber && reached.Offset < at.Offset)
+            {
+                gtids = next is BeginEvent { Gtid: { } gtid } ? gtids.Add(gtid) : gtids;
+            }
+        }
+
+        return new BinlogCheckpoint(at, gtids);
+    }
+
     /// <summary>Under an id of its own: the reader's would disconnect the reader, or its successor.</summary>
     public static Task<BinlogClient> ScanAsync(SqlSession session, BinlogCheckpoint start, CancellationToken stop)
     {

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Schemas;
 using ActorOrchestrator.MySql.Schemas.Ddl;
@@ -6,18 +5,8 @@ using ActorOrchestrator.MySql.Schemas.Ddl;
 namespace ActorOrchestrator.MySql.Sources;
 
 /// <summary>Finds the tables whose rows change in other ways than the log tells.</summary>
-internal static partial class SourceTables
+internal static class SourceTables
 {
-    /// <summary>A line of SHOW CREATE TABLE, with the groups <c>name</c> and <c>actions</c>.</summary>
-    [GeneratedRegex(
-        @"^  CONSTRAINT (?<name>`([^`]|``)+`) FOREIGN KEY .*\)(?<actions>[A-Z ]*),?$",
-        RegexOptions.Multiline | RegexOptions.ExplicitCapture, 10_000)]
-    public static partial Regex ForeignKey { get; }
-
-    /// <summary>Whether a match of <see cref="ForeignKey"/> changes rows of its own table.</summary>
-    public static bool Cascades(Match key) =>
-        key.Groups["actions"].Value.Split(' ').Any(word => word is "CASCADE" or "SET");
-
     /// <param name="session">The source.</param>
     /// <param name="reads">Which tables matter.</param>
     /// <param name="only">One table or schema; null for all.</param>
@@ -93,7 +82,12 @@ internal static partial class SourceTables
         try
         {
             List<string[]> shown = await session.TextsAsync($"SHOW CREATE TABLE {table}", stop).ConfigureAwait(false);
-            return ForeignKey.Matches(shown[0][1]).Any(Cascades);
+
+            // Words are enough, so that a feed can also read a table whose definition the parser refuses.
+            List<Token> tokens = Tokens(shown[0][1], default);
+            return Enumerable.Range(0, Math.Max(tokens.Count - 2, 0)).Any(at => Is(tokens[at], "ON")
+                && (Is(tokens[at + 1], "DELETE") || Is(tokens[at + 1], "UPDATE"))
+                && (Is(tokens[at + 2], "CASCADE") || Is(tokens[at + 2], "SET")));
         }
         catch (BinlogException away) when (
             SqlSession.IsNoSuchTable(away) || SqlSession.IsLocked(away) || SqlSession.IsDenied(away))
@@ -106,9 +100,11 @@ internal static partial class SourceTables
     private static bool Is(Token token, string word) =>
         token.Kind is TokenKind.Word && token.Text.Equals(word, StringComparison.OrdinalIgnoreCase);
 
-    private static List<Token> Tokens(QueryEvent query)
+    private static List<Token> Tokens(QueryEvent query) => Tokens(query.Sql, (TextModes)(query.SqlMode ?? 0));
+
+    private static List<Token> Tokens(string sql, TextModes modes)
     {
-        var tokenizer = new Tokenizer(query.Sql, (TextModes)(query.SqlMode ?? 0));
+        var tokenizer = new Tokenizer(sql, modes);
         List<Token> tokens = [];
         try
         {

@@ -37,6 +37,25 @@ public sealed class ServerContract
         await rig.LiveAsync();
         Assert.Equal(["Snapshot t 1", "Snapshot t 1", "Snapshot t 2"], rig.Consumer.Story);
     }
+
+    [Fact]
+    public async Task A_feed_begins_behind_an_event_beyond_max_allowed_packet_and_names_only_keys_that_cascade()
+    {
+        await using LocalServer server = await TestServers.StartAsync(FeedServer.Full);
+        await server.ExecuteAsync($"""
+            {Table}; USE d; CREATE TABLE large (n INT, b LONGBLOB); INSERT large VALUES (1, REPEAT('a', 1500000));
+            UPDATE large SET n = 2; DROP TABLE large; SET GLOBAL max_allowed_packet = 2097152;
+            CREATE TABLE a (id INT PRIMARY KEY COMMENT 'ON DELETE CASCADE', FOREIGN KEY (id) REFERENCES t (id));
+            CREATE TABLE b (id INT PRIMARY KEY, t INT, FOREIGN KEY (t) REFERENCES t (id) ON UPDATE SET NULL)
+            """);
+        await using Rig rig = await Rig.StartAsync($"{Rig.Source(server)}tables: [d.*]");
+
+        FeedView feed = await rig.LiveAsync();
+        await server.ExecuteAsync("INSERT d.t VALUES (2)");
+
+        Assert.Equal(["Snapshot t 1", "Insert t 2"], await rig.StoryAsync(2));
+        Assert.Contains(feed.Notes, note => note.Contains("change rows of `d`.`b`,", StringComparison.Ordinal));
+    }
 }
 
 /// <summary>Goal: a feed follows its source to a replica without a gap. Method: the source is killed.</summary>

@@ -108,6 +108,25 @@ public sealed class DamageContract(SourceServers servers)
         await subtask.AssertEqualAsync("SELECT * FROM t ORDER BY CONCAT(k)");
     }
 
+    [Theory]
+    [InlineData("k VARCHAR(9) CHARSET ascii", "_ascii x'80'")]
+    [InlineData("k VARCHAR(9) CHARSET cp1251", "x'98'")]
+    [InlineData("k DATE", "'2020-00-00'")]
+    [InlineData("k FLOAT(7, 4)", "0.1")]
+    [InlineData("k SET('1', '2', '3')", "'3'")]
+    [InlineData("k ENUM('2', '1')", "'?'")]
+    [InlineData("k ENUM('a', '')", "'?'")]
+    [InlineData("k YEAR", "0")]
+    public async Task A_row_that_differs_is_never_equal_for_an_odd_key(string column, string key)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers, $"SET sql_mode = ''; CREATE TABLE t ({column} PRIMARY KEY, v INT); INSERT t VALUES ({key}, 1)");
+        await using Comparison comparison = await Comparison.OfAsync(subtask);
+        await comparison.DamageAsync("UPDATE t SET v = 2");
+
+        Assert.Equal("t Differs -0 +0 ~1", Comparison.Brief(Assert.Single(await comparison.AllAsync())));
+    }
+
     [Fact]
     public async Task Of_long_values_the_part_that_differs_is_shown()
     {

@@ -1,5 +1,8 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.MySql.CuttingOver;
 using ActorOrchestrator.DataMigration.MySql.Tests.Source;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
+using ActorOrchestrator.MySql.Positions;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
 
@@ -35,5 +38,55 @@ public sealed class ObjectsContract(SourceServers servers)
         Assert.Equal("4", await subtask.Target.ScalarAsync($"SELECT * FROM {moved}.a"));
         found = await SchemaObjects.FindAsync(comparison.Servers, keepsDefiners: false, default);
         Assert.EndsWith("`new` in the target.", Assert.Single(found.Missing).Problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_advised_privileges_are_enough_to_create_the_objects_of_another_account()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, """
+            CREATE TABLE t (id INT PRIMARY KEY); CREATE DEFINER = owner@localhost VIEW v AS SELECT id FROM t;
+            CREATE DEFINER = owner@localhost PROCEDURE p() SELECT 1
+            """);
+        await subtask.CatchUpAsync();
+        await subtask.Target.ExecuteAsync($"CREATE USER {subtask.Name} IDENTIFIED BY '{subtask.Target.Password}';"
+            + $"GRANT SELECT ON *.* TO {subtask.Name}; CREATE USER IF NOT EXISTS owner@localhost;"
+            + "GRANT ALL ON *.* TO owner@localhost");
+        TargetDatabase to = subtask.Config.To with { Server = subtask.Config.To.Server! with { User = subtask.Name } };
+        await using TaskServers before = await TaskServers.OpenAsync([subtask.Config with { To = to }], default);
+        SchemaObjects found = await SchemaObjects.FindAsync(before, keepsDefiners: true, default);
+
+        foreach (string advice in await ObjectPrivileges.MissingAsync(before.Target, found.Missing, default))
+        {
+            await subtask.Target.ExecuteAsync(advice.Split(": ")[1].Split(';')[0]);
+        }
+
+        await using TaskServers after = await TaskServers.OpenAsync([subtask.Config with { To = to }], default);
+        Assert.Empty(await ObjectPrivileges.MissingAsync(after.Target, found.Missing, default));
+        Assert.Equal(2, found.Missing.Length);
+        foreach (MissingObject one in found.Missing)
+        {
+            await one.CreateAsync(after.Target, default);
+        }
+    }
+
+    [Fact]
+    public async Task The_way_back_of_each_source_has_its_own_tables_under_their_former_names()
+    {
+        await using Subtask east = await Subtask.OnAsync(servers, "CREATE TABLE old (id INT PRIMARY KEY)");
+        await using Subtask west = await Subtask.OnAsync(servers, "CREATE TABLE `a*` (id INT PRIMARY KEY)");
+        SubtaskConfig routed = east.Config with { Routes = [new RouteRule(east.Name, "old", "moved", "new")] };
+        await using TaskServers both =
+            await TaskServers.OpenAsync([routed, west.Config with { Source = "west" }], default);
+
+        var files = WayBack.Files(both, new BinlogPosition("log.000001", 4))
+            .ToDictionary(file => file.Name, file => file.Text, StringComparer.Ordinal);
+
+        Assert.Equal(["source-back.yaml", "task-back-1.yaml", "task-back-2.yaml"], files.Keys);
+        Assert.Contains(
+            $$"""pattern: "moved", target-schema: "{{east.Name}}", table-pattern: "new", target-table: "old" }""",
+            files["task-back-1.yaml"], StringComparison.Ordinal);
+        Assert.Contains(
+            $$"""do-tables: [{ db-name: "{{west.Name}}", tbl-name: "~^a\\*$" }]""",
+            files["task-back-2.yaml"], StringComparison.Ordinal);
     }
 }

@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.MySql.Tests.Source;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
@@ -12,6 +13,9 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
 [Trait(Tier.Name, TestServers.ContractTier)]
 public sealed class UnderWritesContract(SourceServers servers)
 {
+    private const string LargeEvent = "CREATE TABLE noise.large (n INT, b LONGBLOB);"
+        + "INSERT noise.large VALUES (1, REPEAT('a', 1500000)); UPDATE noise.large SET n = 2; DROP TABLE noise.large";
+
     private static readonly string Tables = $"""
         CREATE TABLE k (id INT, v INT); CREATE TABLE t (id INT PRIMARY KEY, v INT);
         INSERT t SELECT n, 0 FROM {Subtask.Numbers(3)}; INSERT k SELECT id % 40, 0 FROM t WHERE id < 100
@@ -108,14 +112,24 @@ public sealed class UnderWritesContract(SourceServers servers)
         await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
         await subtask.CatchUpAsync();
         await subtask.PauseAsync();
-        await subtask.WriteAsync("CREATE TABLE noise.large (n INT, b LONGBLOB);"
-            + "INSERT noise.large VALUES (1, REPEAT('a', 1500000)); "
-            + "UPDATE noise.large SET n = 2; DROP TABLE noise.large");
+        await subtask.WriteAsync(LargeEvent);
         await subtask.SetGlobalAsync("max_allowed_packet", "2097152");
 
         await using Comparison comparison = await Comparison.OfAsync(subtask);
 
         Assert.Null(await comparison.Progress.WaitAsync(default));
+    }
+
+    [Fact]
+    public async Task A_copy_behind_an_event_beyond_max_allowed_packet_knows_its_GTIDs()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers, Tables);
+        await subtask.WriteAsync(LargeEvent);
+        await subtask.SetGlobalAsync("max_allowed_packet", "2097152");
+
+        await subtask.CatchUpAsync();
+
+        Assert.Equal((await subtask.LogEndAsync()).BinlogGtid, LogPosition.Parse(subtask.Status.Position).Gtid);
     }
 
     [Fact]
@@ -167,6 +181,8 @@ public sealed class UnderWritesContract(SourceServers servers)
         Assert.Contains(
             $"rows that differ in `{subtask.Name}`.`t`", Assert.Single(subtask.Status.Warnings),
             StringComparison.Ordinal);
+        await subtask.Target.ExecuteAsync($"UPDATE {subtask.Name}.t SET v = 1 WHERE id = 1");
+        await subtask.RunUntilAsync(_ => subtask.Status.Warnings.IsEmpty);
     }
 
     /// <summary>Only rows below 600; the hot ones change back and forth.</summary>

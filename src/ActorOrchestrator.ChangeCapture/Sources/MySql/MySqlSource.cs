@@ -134,7 +134,7 @@ internal sealed class MySqlSource : IChangeSource
         BinlogCheckpoint end = await session.VisibleAsync(stop).ConfigureAwait(false);
         if (end.Position is { } position)
         {
-            end = await session.Server.AtAsync(session.TextsAsync, position, stop).ConfigureAwait(false);
+            end = await LogHistory.PlaceAsync(session, position, stop).ConfigureAwait(false);
         }
 
         if (end.Gtids is null)

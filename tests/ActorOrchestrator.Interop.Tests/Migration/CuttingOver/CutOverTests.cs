@@ -65,6 +65,7 @@ public sealed class CutOverTests : IAsyncLifetime
         await _target.ExecuteAsync($"SET sql_log_bin = 0; {Shop.Day}");
         Assert.Equal(await Shop.ShowAsync(_source), await Shop.ShowAsync(_target));
         await GoBackAsync();
+        await ContinueVerifyAsync();
     }
 
     private async Task StartUnderKillsAsync()
@@ -152,6 +153,26 @@ public sealed class CutOverTests : IAsyncLifetime
         await AoAsync("task verify shop-back");
     }
 
+    /// <summary>At a hundredth of its speed, a run has stored how far it is long before its last table.</summary>
+    private async Task ContinueVerifyAsync()
+    {
+        await _target.ExecuteAsync(string.Concat(Enumerable.Range(10, 60).Select(
+            number => $"CREATE TABLE shop.a{number} (id INT PRIMARY KEY); INSERT shop.a{number} VALUES (1);")));
+        await AoAsync("task wait shop-back --caught-up");
+        await using (var etcd = EtcdClient.Connect($"{_etcd.Endpoint}"))
+        await using (ToolProcess slow = Start("task verify shop-back --max-load 1"))
+        {
+            await RealTime.UntilAsync(async () => (await etcd.Kv.GetAsync(KeyRange.Prefix("/"))).Kvs.Any(
+                key => key.Value.Span.IndexOf("\"unfinished\":{"u8) >= 0));
+            await slow.KillAsync();
+        }
+
+        await _source.ExecuteAsync("DELETE FROM shop.a10");
+
+        Assert.Contains("Continuing", await AoAsync("task verify shop-back"), StringComparison.Ordinal);
+        await AoAsync("task verify shop-back", ExitCodes.Differs);
+    }
+
     private async Task StartNodeAsync()
     {
         _node = await AoNode.StartAsync(
@@ -170,13 +191,18 @@ public sealed class CutOverTests : IAsyncLifetime
 
     private async Task<string> AoAsync(string words, int exit = ExitCodes.Done)
     {
-        string[] patience = words.Contains("--timeout", StringComparison.Ordinal) ? [] : ["--timeout", "90s"];
-        await using var ao = ToolProcess.Start(
-            AoNode.Ao, [.. words.Split(' '), .. patience, "--endpoints", $"{_etcd.Endpoint}"],
-            ImmutableDictionary<string, string>.Empty.Add("SOURCE_PASSWORD", _source.Password)
-                .Add("TARGET_PASSWORD", _target.Password));
+        await using ToolProcess ao = Start(words);
         await ao.EndAsync($"the end of ao {words}");
         Assert.True(ao.ExitCode == exit, $"ao {words}: {ao.ExitCode}\n{ao.Output}");
         return ao.Output;
+    }
+
+    private ToolProcess Start(string words)
+    {
+        string[] patience = words.Contains("--timeout", StringComparison.Ordinal) ? [] : ["--timeout", "90s"];
+        return ToolProcess.Start(
+            AoNode.Ao, [.. words.Split(' '), .. patience, "--endpoints", $"{_etcd.Endpoint}"],
+            ImmutableDictionary<string, string>.Empty.Add("SOURCE_PASSWORD", _source.Password)
+                .Add("TARGET_PASSWORD", _target.Password));
     }
 }
