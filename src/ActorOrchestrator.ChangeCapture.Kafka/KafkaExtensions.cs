@@ -11,6 +11,7 @@ public static class KafkaExtensions
     public static ChangeCaptureOptions AddKafka(this ChangeCaptureOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        return options.AddSink(SinkSpec.Kafka, (_, context) => new KafkaSink(context));
+        Func<SinkContext, IChangeSink> make = KafkaSink.Factory();
+        return options.AddSink(SinkSpec.Kafka, (_, context) => make(context));
     }
 }

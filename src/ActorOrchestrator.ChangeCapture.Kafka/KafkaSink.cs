@@ -1,30 +1,143 @@
-using System.Text;
-using ActorOrchestrator.ChangeCapture.Messages;
-using ActorOrchestrator.ChangeCapture.Sources;
+using ActorOrchestrator.ChangeCapture.Planning;
+using ActorOrchestrator.MySql.Schemas;
 using Confluent.Kafka;
-using Message = ActorOrchestrator.ChangeCapture.Messages.Message;
 
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
-/// <summary>Sends a batch, and waits until the brokers have all of it. Any failure ends the producer, and the next
-/// attempt sends the whole batch with a new one, so the order of a key holds.</summary>
-internal sealed class KafkaSink(SinkContext context) : ICheckedSink
+/// <summary>Sends a batch in rounds that fit the link. A batch that is repeated continues with what the brokers do not
+/// have (decision 0031).</summary>
+internal sealed class KafkaSink : IBuiltInSink
 {
-    private const int KeyCharsShown = 100;
+    private const int LeastWindowBytes = 4 << 10;
+    private const int FirstWindowBytes = 64 << 10;
 
-    private readonly MessageWriter _messages = new(context.Spec);
-    private readonly bool _cutsToKey = context.Options["too-large"] is "key-only";
+    private readonly SinkContext _context;
+    private readonly ProducerShelf _shelf;
+    private readonly ClientOptions _options;
+    private readonly ParcelMaker _parcels;
+    private readonly SendQueue _queue;
+    private readonly Pace _window;
+    private ReadOnlyMemory<Change> _batch;
     private Producer? _producer;
+    private TopicKeeper? _topics;
 
-    public async ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel)
+    // Whether a request that was given up may still reach a broker before anything has replaced it.
+    private bool _isInDoubt;
+
+    private KafkaSink(SinkContext context, ProducerShelf shelf)
+    {
+        (_context, _shelf, _options) = (context, shelf, new ClientOptions(context));
+        _parcels = new ParcelMaker(context.Spec);
+        _queue = new SendQueue(_options.HasFence);
+        _window = new Pace(LeastWindowBytes, FirstWindowBytes, 2 * Limits.BatchBytes, _options.Expiry);
+    }
+
+    public int LeastChanges => Limits.FirstChunkRows;
+
+    /// <summary>Makes the sinks of one capture.</summary>
+    public static Func<SinkContext, IChangeSink> Factory()
+    {
+        var shelf = new ProducerShelf();
+        return context => new KafkaSink(context, shelf);
+    }
+
+    public ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel) =>
+        new(Task.Run(() => SendAsync(batch, cancel), cancel));
+
+    public async Task<ImmutableArray<Finding>> CheckAsync(
+        ImmutableArray<QualifiedName> tables, CancellationToken cancel)
+    {
+        // Only to have its options judged: it fences nobody before it sends.
+        await Blocking.RunAsync(() => new Producer(_options).Dispose()).ConfigureAwait(false);
+        var cluster = new Cluster(_options);
+        await using (cluster.ConfigureAwait(false))
+        {
+            return await new ClusterCheck(cluster, _context.Spec, _options, _context.Time).RunAsync(tables, cancel)
+                .ConfigureAwait(false);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_isInDoubt && _producer is { } producer)
+        {
+            _producer = null;
+            await Blocking.RunAsync(() => _shelf.Keep(_context.Feed, producer, _context.Time)).ConfigureAwait(false);
+        }
+
+        await CloseAsync().ConfigureAwait(false);
+        await (_topics?.DisposeAsync() ?? default).ConfigureAwait(false);
+        _parcels.Dispose();
+    }
+
+    private async Task SendAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel)
+    {
+        if (!batch.Equals(_batch))
+        {
+            _queue.Begin(_parcels.ParcelsOf(batch.Span, _context.Time.GetUtcNow()));
+            _batch = batch;
+        }
+
+        while (!_queue.IsEmpty)
+        {
+            await SendRoundAsync(cancel).ConfigureAwait(false);
+        }
+
+        (_batch, _isInDoubt) = (default, false);
+    }
+
+    /// <exception cref="SinkException">It has brought the batch no further.</exception>
+    private async Task SendRoundAsync(CancellationToken cancel)
+    {
+        Producer producer = Open();
+        List<Parcel> round = _queue.NextRound(_window.Amount);
+        _topics ??= new TopicKeeper(_context, _options);
+        await _topics.PrepareAsync(round, cancel).ConfigureAwait(false);
+        long began = _context.Time.GetTimestamp();
+        await DeliverAsync(producer, round, cancel).ConfigureAwait(false);
+        Parcel? blamed = Refusals.Blame(round);
+        bool hasAdvanced = _queue.Settle(round, blamed);
+        _topics.Confirmed(round);
+        if (blamed is null)
+        {
+            _window.Answered(round.Sum(one => one.Size), _context.Time.GetElapsedTime(began));
+            producer.Log.Forget();
+            _context.Answered(0);
+            return;
+        }
+
+        SinkException refusal = Refusals.Of(blamed, _context.Feed, producer.Log, _topics.Written);
+        if (round.Exists(one => Refusals.IsTimeOut(one.Failure)))
+        {
+            _window.TimedOut(round.Sum(one => one.Size));
+            _isInDoubt = true;
+        }
+
+        if (_options.HasFence || producer.Log.Fatal is not null)
+        {
+            await CloseAsync(aborts: _options.HasFence).ConfigureAwait(false);
+        }
+
+        bool goesOn = refusal.IsTooLarge
+            ? _queue.Narrow(round, blamed) || _parcels.TryCut(blamed, _context.Time.GetUtcNow())
+            : hasAdvanced && !refusal.IsFinal;
+        if (!goesOn)
+        {
+            throw refusal;
+        }
+    }
+
+    /// <summary>A round that is cut short ends the producer, which must not send the rest when the feed has moved.
+    /// </summary>
+    private async Task DeliverAsync(Producer producer, List<Parcel> round, CancellationToken cancel)
     {
         try
         {
-            await Task.Run(() => Send(batch.Span).WaitAsync(cancel), cancel).ConfigureAwait(false);
+            await producer.SendAsync(round, _context.RequireSession, cancel).ConfigureAwait(false);
         }
         catch (KafkaException failure)
         {
-            SinkException refusal = Explain(failure.Error, _producer?.LastError);
+            SinkException refusal = Refusals.Of(failure.Error, producer.Log);
             await CloseAsync().ConfigureAwait(false);
             throw refusal;
         }
@@ -35,119 +148,21 @@ internal sealed class KafkaSink(SinkContext context) : ICheckedSink
         }
     }
 
-    public async Task CheckAsync(CancellationToken cancel)
+    private Producer Open()
     {
-        try
+        if (_producer is null && _shelf.Take(_context.Feed, _options) is { } kept)
         {
-            await Task.Run(() => (_producer ??= new(context)).Ping(Limits.SlowSink), cancel).ConfigureAwait(false);
-        }
-        catch (KafkaException failure)
-        {
-            throw Explain(failure.Error, _producer?.LastError);
-        }
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await CloseAsync().ConfigureAwait(false);
-        _messages.Dispose();
-    }
-
-    private static SinkException Explain(Error error, string? connection) => error.Code switch
-    {
-        ErrorCode.MsgSizeTooLarge or ErrorCode.RecordListTooLarge => new SinkException(
-            "A broker refuses a message as too large. Raise max.message.bytes of the topic, or set its value as "
-            + "sink.message.max.bytes.",
-            isFinal: true)
-        { IsTooLarge = true },
-        ErrorCode.TopicException or ErrorCode.InvalidRecord or ErrorCode.UnsupportedForMessageFormat =>
-            new SinkException($"Kafka refuses a message: {error.Reason}.", isFinal: true),
-        _ => new SinkException($"Kafka is not accepting messages: {error.Reason}. {connection}".TrimEnd()),
-    };
-
-    /// <summary>The same change with only the columns of its key.</summary>
-    private static Change KeyOnly(Change change)
-    {
-        ChangeTable old = change.Table;
-        var table = new ChangeTable(
-            old.Schema, old.Name, [.. old.Key.Select(at => old.Columns[at])], [.. Enumerable.Range(0, old.Key.Length)]);
-        ChangeRow? Cut(ChangeRow? row) => row is null ? null : new ChangeRow(table, [.. old.Key.Select(at => row[at])]);
-        return change with { Table = table, Before = Cut(change.Before), After = Cut(change.After) };
-    }
-
-    private Task CloseAsync() =>
-        Interlocked.Exchange(ref _producer, null) is { } producer ? Task.Run(producer.Dispose) : Task.CompletedTask;
-
-    private Task Send(ReadOnlySpan<Change> batch)
-    {
-        Producer producer = _producer ??= new Producer(context);
-        DateTimeOffset now = context.Time.GetUtcNow();
-        var receipts = new Receipts();
-        foreach (Change change in batch)
-        {
-            context.RequireSession();
-            if (!_messages.Sends(change))
-            {
-                continue;
-            }
-
-            Message message = _messages.MessageOf(change, now);
-            if (!receipts.TrySend(producer, message) && !(_cutsToKey && !change.Table.Key.IsEmpty
-                && receipts.TrySend(producer, Marked(_messages.MessageOf(KeyOnly(change), now)))))
-            {
-                throw TooLarge(message, SourceAdvice.Skip(context.Feed, change.Origin));
-            }
-
-            if (change.Kind is ChangeKind.Delete && _messages.HasTombstones && message.Key is not null)
-            {
-                receipts.TrySend(producer, message with { Value = null });
-            }
+            (_producer, _isInDoubt) = (kept, true);
         }
 
-        return receipts.End();
-
-        static Message Marked(Message message) => message with { Headers = message.Headers.Add(("too-large", "true")) };
+        return _producer ??= new Producer(_options);
     }
 
-    private static SinkException TooLarge(Message message, string skip) => new(
-        $"The message for {message.Topic} with the key "
-        + $"{string.Concat(Encoding.UTF8.GetString(message.Key ?? []).EnumerateRunes().Take(KeyCharsShown))} has "
-        + $"{message.Value?.Length} bytes. Raise sink.message.max.bytes and the topic's max.message.bytes, or write "
-        + $"sink.too-large: key-only.{skip}",
-        isFinal: true)
-    { IsTooLarge = true };
-
-    /// <summary>Counts the messages of a batch that are on their way.</summary>
-    private sealed class Receipts
-    {
-        private readonly TaskCompletionSource _done = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        private readonly Action<DeliveryReport<byte[]?, byte[]?>> _delivered;
-        private int _open = 1;
-
-        public Receipts() => _delivered = report =>
-            _ = report.Error.IsError ? _done.TrySetException(new KafkaException(report.Error)) : End().IsCompleted;
-
-        /// <returns>False if it is too large for the producer.</returns>
-        public bool TrySend(Producer producer, in Message message)
+    private Task CloseAsync(bool aborts = false) => Interlocked.Exchange(ref _producer, null) is not { } producer
+        ? Task.CompletedTask
+        : Blocking.RunAsync(() =>
         {
-            Interlocked.Increment(ref _open);
-            try
-            {
-                producer.Send(message, _delivered);
-                return true;
-            }
-            catch (KafkaException refused) when (refused.Error.Code is ErrorCode.MsgSizeTooLarge)
-            {
-                Interlocked.Decrement(ref _open);
-                return false;
-            }
-        }
-
-        /// <summary>Counts one as done; the batch itself is the first that is open.</summary>
-        public Task End()
-        {
-            _ = Interlocked.Decrement(ref _open) is 0 && _done.TrySetResult();
-            return _done.Task;
-        }
-    }
+            _ = aborts && producer.TryAbort();
+            producer.Dispose();
+        });
 }

@@ -1,80 +1,133 @@
-using System.Globalization;
 using System.Text;
 using Confluent.Kafka;
-using Message = ActorOrchestrator.ChangeCapture.Messages.Message;
 
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
-/// <summary>One producer of librdkafka. After a failed delivery it sends nothing that was queued behind it.</summary>
+/// <summary>One producer of librdkafka. When it gives a request up, it raises its epoch, so that a broker which reads
+/// that request late refuses it. With a fence, each round is a transaction.</summary>
 internal sealed class Producer : IDisposable
 {
     private readonly IProducer<byte[]?, byte[]?> _producer;
-    private volatile string _lastError = "";
+    private bool _hasFenced;
 
     /// <exception cref="SinkException">An option is invalid.</exception>
-    public Producer(SinkContext context)
+    public Producer(ClientOptions options)
+    {
+        (Options, Log) = (options, new ClientLog(options));
+        _producer = ClientLog.Build(new ProducerBuilder<byte[]?, byte[]?>(options.ForProducer)
+            .SetErrorHandler((_, error) => Log.Take(error))
+            .SetLogHandler((_, line) => Log.Take(line))
+            .Build);
+    }
+
+    public ClientOptions Options { get; }
+
+    public ClientLog Log { get; }
+
+    /// <summary>Sends as much of a round as its queue takes, and waits for the outcome of each message.</summary>
+    /// <param name="round">What was not sent is removed from it.</param>
+    /// <param name="requireSession">Is called before each step that another capture could suffer from.</param>
+    /// <param name="cancel">Leaves messages on their way.</param>
+    /// <exception cref="KafkaException">The transaction has failed, and with it the producer.</exception>
+    public async Task SendAsync(List<Parcel> round, Action requireSession, CancellationToken cancel)
+    {
+        if (Options.HasFence)
+        {
+            await BeginAsync(requireSession).ConfigureAwait(false);
+        }
+
+        var receipts = new Receipts();
+        int sent = 0;
+        for (bool goesOn = true; goesOn && sent < round.Count; sent++)
+        {
+            requireSession();
+            Error? refusal = Queue(round[sent], receipts);
+            if (sent > 0 && (refusal?.Code is ErrorCode.Local_QueueFull || Refusals.IsTooLarge(refusal)))
+            {
+                // It begins the next round, where the queue is empty and the refusal can only be its own.
+                break;
+            }
+
+            goesOn = refusal?.Code is not ErrorCode.Local_QueueFull && !Refusals.IsTooLarge(refusal);
+        }
+
+        round.RemoveRange(sent, round.Count - sent);
+        await receipts.End().WaitAsync(cancel).ConfigureAwait(false);
+        if (Options.HasFence && round.TrueForAll(one => one.Failure is null))
+        {
+            requireSession();
+            await Blocking.RunAsync(() => _producer.CommitTransaction(Options.Expiry)).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Frees consumers that wait behind an open transaction. It blocks.</summary>
+    /// <returns>False if that is left to the next producer, or to the transaction's time-out.</returns>
+    public bool TryAbort()
     {
         try
         {
-            _producer = new ProducerBuilder<byte[]?, byte[]?>(OptionsOf(context))
-                .SetErrorHandler((_, error) =>
-                    _lastError = error.Code is ErrorCode.Local_AllBrokersDown ? _lastError : error.Reason)
-                .SetLogHandler((_, line) => _lastError = line.Level <= SyslogLevel.Error ? line.Message : _lastError)
-                .Build();
+            _producer.AbortTransaction(Limits.StatusInterval);
+            return true;
         }
-        catch (Exception wrong) when (wrong is ArgumentException or InvalidOperationException)
+        catch (KafkaException)
         {
-            throw new SinkException($"Kafka's client refuses its options: {wrong.Message}", isFinal: true, wrong);
+            return false;
         }
-    }
-
-    /// <summary>What went wrong with a connection last, which says more than a time-out does.</summary>
-    public string LastError => _lastError;
-
-    /// <exception cref="KafkaException">It was not queued.</exception>
-    public void Send(in Message message, Action<DeliveryReport<byte[]?, byte[]?>> delivered)
-    {
-        var record = new Message<byte[]?, byte[]?> { Key = message.Key, Value = message.Value };
-        foreach ((string name, string value) in message.Headers)
-        {
-            (record.Headers ??= []).Add(name, Encoding.UTF8.GetBytes(value));
-        }
-
-        _producer.Produce(message.Topic, record, delivered);
-    }
-
-    /// <exception cref="KafkaException">No broker answers in time.</exception>
-    public void Ping(TimeSpan time)
-    {
-        using IAdminClient admin = new DependentAdminClientBuilder(_producer.Handle).Build();
-        admin.GetMetadata(time);
     }
 
     /// <summary>Drops what is still queued.</summary>
     public void Dispose() => _producer.Dispose();
 
-    private static Dictionary<string, string> OptionsOf(SinkContext context)
+    private async Task BeginAsync(Action requireSession)
     {
-        Dictionary<string, string> options = new(StringComparer.Ordinal)
+        if (!_hasFenced)
         {
-            ["client.id"] = $"ao-{context.Feed}",
-
-            // Keys go to the partitions that Java's producer, and so Debezium, chooses.
-            ["partitioner"] = "murmur2",
-            ["linger.ms"] = "2",
-        };
-        foreach ((string name, string value) in context.Options.Where(one => one.Key is not ("brokers" or "too-large")))
-        {
-            options[name] = value;
+            requireSession();
+            await Blocking.RunAsync(() => _producer.InitTransactions(Limits.Connect)).ConfigureAwait(false);
+            _hasFenced = true;
         }
 
-        options["bootstrap.servers"] = context.Options["brokers"];
-        (options["acks"], options["enable.idempotence"], options["enable.gapless.guarantee"]) = ("all", "true", "true");
-        options["dotnet.producer.delivery.report.fields"] = "none";
+        _producer.BeginTransaction();
+    }
 
-        // What a suspended capture still holds has expired by the time that another one can have the feed.
-        options["message.timeout.ms"] =
-            (context.SessionTtl / 2).TotalMilliseconds.ToString("0", CultureInfo.InvariantCulture);
-        return options;
+    /// <returns>Null if it is on its way.</returns>
+    private Error? Queue(Parcel parcel, Receipts receipts)
+    {
+        var record = new Message<byte[]?, byte[]?> { Key = parcel.Message.Key, Value = parcel.Message.Value };
+        foreach ((string name, string value) in parcel.Message.Headers)
+        {
+            (record.Headers ??= []).Add(name, Encoding.UTF8.GetBytes(value));
+        }
+
+        receipts.Begin();
+        try
+        {
+            _producer.Produce(parcel.Topic, record, report =>
+            {
+                parcel.Failure = report.Error.IsError ? report.Error : null;
+                _ = receipts.End();
+            });
+            return null;
+        }
+        catch (KafkaException refused)
+        {
+            _ = receipts.End();
+            return parcel.Failure = refused.Error;
+        }
+    }
+
+    /// <summary>Counts the messages that are on their way; the round itself is the first.</summary>
+    private sealed class Receipts
+    {
+        private readonly TaskCompletionSource _done = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private int _open = 1;
+
+        public void Begin() => Interlocked.Increment(ref _open);
+
+        public Task End()
+        {
+            _ = Interlocked.Decrement(ref _open) is 0 && _done.TrySetResult();
+            return _done.Task;
+        }
     }
 }

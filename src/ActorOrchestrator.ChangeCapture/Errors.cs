@@ -134,14 +134,24 @@ internal static class Errors
         new(
             "AO-CAP-8205",
             "A table is incompatible with the feed.",
-            "A column rule names an unknown column or removes a key, an outbox lacks columns, or the table is "
-                + "system-versioned.",
+            "A column rule names an unknown column or removes a key, an outbox lacks columns, two tables would share a "
+                + "topic, or the table is system-versioned.",
             "Correct the file or the table, as the message says."),
         new(
             "AO-CAP-8206",
             "A row cannot be written as a message.",
             "It has a value that JSON lacks, or its message does not fit into memory or 2 GiB.",
             "Drop the column in the file's column rules, or type `ao feed resume NAME --skip GTID`."),
+        new(
+            "AO-CAP-8207",
+            "The sink no longer has what the feed has sent.",
+            "Kafka's cluster or a topic was deleted and made again, or the brokers belong to another cluster.",
+            "Type `ao feed snapshot NAME TABLE` for the tables whose earlier rows a consumer needs."),
+        new(
+            "AO-CAP-8208",
+            "A topic may not suit the feed.",
+            "It is missing, its name collides with another, or it is compacted and the feed has no fence.",
+            "Do what the message says. The check passes all the same."),
         new(
             "AO-CAP-8301",
             "There is no such feed.",

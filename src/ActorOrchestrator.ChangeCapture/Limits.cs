@@ -21,6 +21,17 @@ internal static class Limits
     /// <summary>Or this size; also that of a chunk of a snapshot.</summary>
     public const int BatchBytes = 4 << 20;
 
+    /// <summary>A change of this size weighs as much as one more change, so that one amount stands for both limits.
+    /// </summary>
+    public const int WeightBytes = BatchBytes / BatchChanges;
+
+    /// <summary>Chunks of a snapshot that wait for a feed that is behind; each change is looked up in all of them.
+    /// </summary>
+    public const int WaitingChunks = 64;
+
+    /// <summary>Their size together, from which no more are read.</summary>
+    public const int WaitingChunkBytes = 32 << 20;
+
     /// <summary>A large transaction leaves its source in parts of this size.</summary>
     public const int PieceBytes = 256 << 10;
 
@@ -45,6 +56,16 @@ internal static class Limits
     /// <summary>The file sink then begins the next file.</summary>
     public const long SinkFileBytes = 128 << 20;
 
+    /// <summary>Files that it keeps open between two checkpoints; one more makes it sync and close them.</summary>
+    public const int OpenSinkFiles = 512;
+
+    /// <summary>Files that it syncs side by side, so that the file system can write one journal entry for them.
+    /// </summary>
+    public const int SyncsAtOnce = 8;
+
+    /// <summary>Topics whose ids a status keeps, which is written each second.</summary>
+    public const int WatchedTopics = 256;
+
     /// <summary>Revisions without a change that are worth a new checkpoint. Each status is a revision itself.</summary>
     public const int QuietRevisions = 100;
 
@@ -54,7 +75,7 @@ internal static class Limits
     /// <summary>How often a status is written at most; so much is repeated after a crash.</summary>
     public static readonly TimeSpan StatusInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>A write to a sink that takes longer is a warning.</summary>
+    /// <summary>A sink that is silent for longer, and for twice its usual time, is a warning.</summary>
     public static readonly TimeSpan SlowSink = TimeSpan.FromSeconds(3);
 
     /// <summary>How long a feed that stops waits for its last write; well within a drain's 30 s.</summary>
@@ -68,6 +89,12 @@ internal static class Limits
 
     /// <summary>The longest pause that a sink can ask for.</summary>
     public static readonly TimeSpan RetryAfter = TimeSpan.FromMinutes(10);
+
+    /// <summary>How long a broker may leave a request unread: its default for an idle connection.</summary>
+    public static readonly TimeSpan LateRequest = TimeSpan.FromMinutes(10);
+
+    /// <summary>How often Kafka is asked whether the cluster and the topics are still the same.</summary>
+    public static readonly TimeSpan TopicLook = TimeSpan.FromSeconds(10);
 
     /// <summary>For a connection to a source or sink; then the next host is tried.</summary>
     public static readonly TimeSpan Connect = TimeSpan.FromSeconds(10);

@@ -45,7 +45,14 @@ internal static class FeedReader
             fields.Wrong("truncate", "Only the format debezium has a message for it.");
         }
 
+        TopicNames topicNames = Enum.Parse<TopicNames>(
+            fields.Choice("topic-names", "plain", "escaped", "shared"), ignoreCase: true);
         SinkSpec? sink = SinkReader.Read(fields.Require("sink", "{ type: file, folder: out }").Child("sink"), format);
+        if (sink?.NewTopics is { AreCompacted: true } && (sendsTruncates || format is MessageFormat.Outbox))
+        {
+            fields.Wrong("sink", "A compacted topic refuses truncates, and drops events of an outbox. Remove compact.");
+        }
+
         if (fields.Has("format") && sink is { Type: not (SinkSpec.File or SinkSpec.Http or SinkSpec.Kafka) })
         {
             fields.Wrong("format", $"Only file, http and kafka have a format; {sink.Type} gets typed changes.");
@@ -65,6 +72,7 @@ internal static class FeedReader
                 SendsDdl = sendsDdl,
                 SendsTruncates = sendsTruncates,
                 Format = format,
+                TopicNames = topicNames,
                 Sink = sink,
             };
     }

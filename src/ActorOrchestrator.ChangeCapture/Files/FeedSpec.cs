@@ -27,7 +27,22 @@ internal sealed class FeedSpec
 
     public MessageFormat Format { get; init; }
 
+    public TopicNames TopicNames { get; init; }
+
     public required SinkSpec Sink { get; init; }
+}
+
+/// <summary>What becomes of the characters in a table's name that Kafka does not allow.</summary>
+internal enum TopicNames
+{
+    /// <summary>An underscore; tables that then share a topic are refused.</summary>
+    Plain,
+
+    /// <summary>Their code, as in <c>_u00e4</c>.</summary>
+    Escaped,
+
+    /// <summary>An underscore, whatever follows from it.</summary>
+    Shared,
 }
 
 internal enum MessageFormat
@@ -78,14 +93,22 @@ internal sealed class SinkSpec
     public ImmutableDictionary<string, string> Options { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     public HookSpec? Hook { get; init; }
+
+    /// <summary>How Kafka's missing topics are created; null leaves that to the brokers.</summary>
+    public NewTopics? NewTopics { get; init; }
 }
+
+/// <param name="Partitions">-1 for the brokers' default.</param>
+/// <param name="Replicas">The same.</param>
+/// <param name="AreCompacted">For those whose messages have keys.</param>
+internal sealed record NewTopics(int Partitions, short Replicas, bool AreCompacted);
 
 internal sealed class HookSpec
 {
     public required Uri Url { get; init; }
 
-    /// <summary>Signs requests; null for none.</summary>
-    public required byte[]? Secret { get; init; }
+    /// <summary>Each signs every request: none, one, or two while one replaces the other.</summary>
+    public required ImmutableArray<byte[]> Secrets { get; init; }
 
     public required ImmutableDictionary<string, string> Headers { get; init; }
 

@@ -1,3 +1,6 @@
+using ActorOrchestrator.Hosting;
+using ActorOrchestrator.MySql.Files;
+
 namespace ActorOrchestrator.ChangeCapture.Files;
 
 /// <summary>Reads <c>sink:</c>. Pure.</summary>
@@ -11,12 +14,15 @@ internal static class SinkReader
     private static readonly ImmutableArray<string> SecretWords =
         ["password", "secret", "authorization", "cookie", "api-key", "apikey", "-token", "key.pem"];
 
+    /// <summary>The same for Kafka's clients, Java's too, whose settings people paste.</summary>
+    private static readonly ImmutableArray<string> KafkaSecretWords =
+        ["passphrase", "oauthbearer.config", "user.info", "keystore.key"];
+
     /// <summary>Order and durability depend on the first ones; the last ones would run programs on a capture.</summary>
     private static readonly ImmutableArray<string> FixedForKafka =
     [
         "bootstrap.servers", "metadata.broker.list", "acks", "request.required.acks", "enable.idempotence",
-        "enable.gapless.guarantee", "message.timeout.ms", "delivery.timeout.ms", "transactional.id",
-        "delivery.report.only.error", "dotnet.producer.enable.delivery.reports",
+        "enable.gapless.guarantee", "test.mock.num.brokers", "delivery.report.only.error", "dotnet.producer.enable.delivery.reports",
         "dotnet.producer.enable.background.poll", "plugin.library.paths", "sasl.kerberos.kinit.cmd",
         "ssl.engine.location", "ssl.providers",
     ];
@@ -33,15 +39,13 @@ internal static class SinkReader
         if (type is SinkSpec.File)
         {
             options["folder"] = fields.Require("folder", "out").FilePath("folder") ?? "";
-        }
-        else if (type is SinkSpec.Kafka)
-        {
-            ReadKafka(fields, format, options);
+            options["readers"] = fields.Choice("readers", "default", "group");
         }
 
+        NewTopics? topics = type is SinkSpec.Kafka ? ReadKafka(fields, format, options) : null;
         ImmutableDictionary<string, string> others = type is SinkSpec.File or SinkSpec.Http ? [] : Others(fields);
         fields.End();
-        return new SinkSpec { Type = type, Options = others.AddRange(options), Hook = hook };
+        return new SinkSpec { Type = type, Options = others.AddRange(options), Hook = hook, NewTopics = topics };
     }
 
     private static ImmutableDictionary<string, string> Others(Fields fields, bool areHeaders = false)
@@ -61,7 +65,7 @@ internal static class SinkReader
         return values.ToImmutableDictionary(StringComparer.Ordinal);
     }
 
-    private static void ReadKafka(Fields fields, MessageFormat format, Dictionary<string, string> options)
+    private static NewTopics? ReadKafka(Fields fields, MessageFormat format, Dictionary<string, string> options)
     {
         options["brokers"] = fields.Require("brokers", "k1:9092").ParsedList("brokers", "", text => text);
         options["too-large"] = fields.Choice("too-large", "fail", "key-only");
@@ -70,13 +74,41 @@ internal static class SinkReader
             fields.Wrong("too-large", "An outbox event needs its payload. Remove the field.");
         }
 
-        foreach (string name in fields.Others.Where(
-            name => FixedForKafka.Any(one => name.Replace("topic.", "", StringComparison.Ordinal).Equals(
-                one, StringComparison.Ordinal))))
+        Fields? topics = fields.Child("create-topics");
+        foreach (string name in fields.Others)
         {
-            fields.Wrong(name, "A feed cannot change this option. Remove it.");
+            if (ObjectionTo(name.Replace("topic.", "", StringComparison.Ordinal), fields.Peek(name), fields) is { } why)
+            {
+                fields.Wrong(name, why);
+            }
+            else if (fields.IsOfFile
+                && KafkaSecretWords.Any(word => name.Contains(word, StringComparison.OrdinalIgnoreCase)))
+            {
+                fields.Secret(name);
+            }
         }
+
+        NewTopics? created = topics is null ? null : new NewTopics(
+            (int)topics.Number("partitions", -1, 1, 100_000), (short)topics.Number("replicas", -1, 1, short.MaxValue),
+            topics.Flag("compact"));
+        topics?.End();
+        return created;
     }
+
+    private static string? ObjectionTo(string option, string value, Fields fields) => option switch
+    {
+        _ when FixedForKafka.Contains(option, StringComparer.Ordinal) => "A feed cannot change this option. Remove it.",
+        "message.timeout.ms" or "delivery.timeout.ms" when fields.Peek("transactional.id") is "" =>
+            "The expiry keeps a frozen capture from sending late. Remove it, or set transactional.id, which fences.",
+        "partitioner" when value.Equals("random", StringComparison.OrdinalIgnoreCase)
+            || (fields.IsOfFile && SecretReferences.AreIn(value)) =>
+            "A key must stay in one partition, on every capture. Write murmur2, consistent or fnv1a, or remove it.",
+        "transactional.id" when SecretReferences.AreIn(value) =>
+            "It fences only if it is the same on every capture. Write the id itself.",
+        _ when option.Contains("jaas", StringComparison.OrdinalIgnoreCase) =>
+            "Only Java's clients read it. Write sasl.username, and sasl.password: ${env:NAME}.",
+        _ => null,
+    };
 
     private static HookSpec ReadHook(Fields fields)
     {
@@ -95,7 +127,7 @@ internal static class SinkReader
         return new HookSpec
         {
             Url = fields.Require("url", "https://example.com/hook").Parsed("url", Unresolved, UrlOf),
-            Secret = fields.TakeNamedSecret("secret").Secret("secret").Parsed<byte[]?>("secret", null, SecretOf),
+            Secrets = [.. ((string[])["secret", "old-secret"]).Select(name => SecretOf(fields, name)).OfType<byte[]>()],
             Headers = headers,
             Connections = (int)fields.Number("connections", 1, 1, 64),
             ChangesMax = (int)fields.Number("max-changes", 100, 1, Limits.BatchChanges),
@@ -108,6 +140,9 @@ internal static class SinkReader
         Uri.TryCreate(text, UriKind.Absolute, out Uri? url) && url is { Scheme: "http" or "https", UserInfo: "" }
             ? url
             : throw new FormatException("It must begin with http:// or https://. Put a login into headers.");
+
+    private static byte[]? SecretOf(Fields fields, string name) =>
+        fields.TakeNamedSecret(name).Secret(name).Parsed<byte[]?>(name, null, SecretOf);
 
     private static byte[] SecretOf(string text)
     {

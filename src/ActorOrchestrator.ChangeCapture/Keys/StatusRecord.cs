@@ -25,6 +25,12 @@ internal sealed record StatusRecord : StoredRecord
     /// <summary>Everything up to it is durable in the sink.</summary>
     public Cursor Checkpoint { get; init; } = new();
 
+    /// <summary>What else is durable in the sink; null for nothing.</summary>
+    public SentMark? Sent { get; init; }
+
+    /// <summary>By which the sink notices that what it wrote to was made again; null for nothing.</summary>
+    public ImmutableSortedDictionary<string, string>? SinkIds { get; init; }
+
     /// <summary>Everything up to it has been read.</summary>
     public long ResolvedTs { get; init; }
 

@@ -35,6 +35,7 @@ internal sealed class MessageWriter : IDisposable
     /// <summary>Kafka's topic for the rows of a table.</summary>
     public static string TopicOf(FeedSpec spec, QualifiedName table) => spec.Format is MessageFormat.Outbox
         ? "outbox.event.{aggregatetype}"
+        : spec.TopicNames is TopicNames.Escaped ? Topic($"{spec.Name}.{Escaped(table.Schema)}.{Escaped(table.Table)}")
         : Topic($"{spec.Name}.{table.Schema}.{table.Table}");
 
     /// <exception cref="FeedException">AO-CAP-8205: the table is not an outbox. AO-CAP-8206.</exception>
@@ -54,6 +55,9 @@ internal sealed class MessageWriter : IDisposable
     /// <summary>Only what Kafka allows in a name.</summary>
     private static string Topic(string name) => string.Concat(
         name.Take(TopicChars).Select(one => char.IsAsciiLetterOrDigit(one) || one is '.' or '-' ? one : '_'));
+
+    private static string Escaped(string name) => string.Concat(name.Select(one =>
+        char.IsAsciiLetterOrDigit(one) || one is '_' or '-' ? $"{one}" : $"_u{(int)one:x4}"));
 
     /// <summary>JSON is written again, on one line; other text becomes a string, and bytes base64.</summary>
     private static void WritePayload(Utf8JsonWriter json, byte[]? payload)

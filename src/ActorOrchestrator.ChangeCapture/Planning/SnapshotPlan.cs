@@ -53,8 +53,9 @@ internal sealed class SnapshotPlan
     /// <param name="asked">Rows that the last chunk asked for.</param>
     /// <param name="rows">Rows that it had.</param>
     /// <param name="bytes">Their size.</param>
-    public static int NextRows(int asked, int rows, long bytes) => (int)Math.Clamp(
-        (long)Limits.BatchBytes * rows / Math.Max(1, bytes), 1, Math.Min(asked * 4, Limits.BatchChanges));
+    /// <param name="room">The weight of a batch.</param>
+    public static int NextRows(int asked, int rows, long bytes, int room = Limits.BatchChanges) => (int)Math.Clamp(
+        (long)room * Limits.WeightBytes * rows / Math.Max(1, bytes), 1, Math.Min(asked * 4, room));
 
     /// <returns>The table to read and the key to read after; null if all are done.</returns>
     public (QualifiedName Table, ImmutableArray<string> After)? Next(SnapshotJob job)

@@ -1,3 +1,5 @@
+using System.IO.Hashing;
+using System.Text;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
@@ -53,8 +55,13 @@ internal static class StartPlan
             status = status with { Notes = [], NotesDropped = 0 };
         }
 
-        return status with { Checkpoint = cursor, Tables = spec.Tables };
+        bool isSame = FileOf(feed, status).Equals(status.Sent?.File, StringComparison.Ordinal);
+        return status with { Checkpoint = cursor, Tables = spec.Tables, Sent = isSame ? status.Sent : null };
     }
+
+    /// <summary>See <see cref="SentMark.File"/>.</summary>
+    public static string FileOf(FeedRecord feed, StatusRecord status) => Convert.ToHexStringLower(
+        XxHash64.Hash(Encoding.UTF8.GetBytes($"{feed.Spec}"), status.RequestDone));
 
     /// <summary>A snapshot of all tables makes those that wait needless. The column rules are compared with the server
     /// again, because of the gap.</summary>

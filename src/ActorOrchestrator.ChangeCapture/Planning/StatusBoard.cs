@@ -13,7 +13,7 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
     private (Finding Why, DateTimeOffset? NextTry)? _sink;
     private (FeedState State, Finding? Why)? _end;
     private (TimeSpan At, long Changes) _counted = (began, inherited.Changes);
-    private (TimeSpan At, DateTimeOffset Oldest)? _writing;
+    private (TimeSpan At, DateTimeOffset Oldest, TimeSpan Patience)? _writing;
     private (TimeSpan At, DateTimeOffset Time)? _lastRead;
     private bool _isReading;
 
@@ -61,24 +61,40 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
     public void SourceFailed(Finding why, DateTimeOffset nextTry) =>
         With(() => (_source, _isReading) = ((why, nextTry), false));
 
-    public void Writing(TimeSpan elapsed, DateTimeOffset oldest) => With(() => _writing = (elapsed, oldest));
+    /// <param name="elapsed">The monotonic clock.</param>
+    /// <param name="oldest">When the first change happened.</param>
+    /// <param name="usual">How long this sink should take.</param>
+    public void Writing(TimeSpan elapsed, DateTimeOffset oldest, TimeSpan usual) =>
+        With(() => _writing = (elapsed, oldest, 2 * usual > Limits.SlowSink ? 2 * usual : Limits.SlowSink));
+
+    /// <summary>The sink has got a part of the batch.</summary>
+    public void Answered(TimeSpan elapsed, int changes) => With(() =>
+    {
+        (_sink, _writing) = (null, _writing is { } writing ? writing with { At = elapsed } : null);
+        _status = _status with { Changes = _status.Changes + changes };
+    });
+
+    /// <summary>The sink has the batch, but has not committed it.</summary>
+    public void Taken() => With(() => _writing = null);
 
     public void SinkFailed(Finding why, DateTimeOffset nextTry) => With(() => _sink = (why, nextTry));
 
-    /// <param name="checkpoint">Null if no transaction has ended in the batch.</param>
-    /// <param name="changes">How many it had.</param>
-    public void Written(Cursor? checkpoint, int changes) => With(() =>
+    /// <summary>It is durable in the sink.</summary>
+    public void Written(Progress progress)
     {
-        (_sink, _writing) = (null, null);
-        _status = _status with { Checkpoint = checkpoint ?? _status.Checkpoint, Changes = _status.Changes + changes };
-    });
+        lock (_gate)
+        {
+            (_sink, _writing) = (null, null);
+            _status = Moved(progress);
+        }
+    }
 
     /// <summary>The log has moved without a change for the sink.</summary>
     public void Passed(Cursor? checkpoint)
     {
         lock (_gate)
         {
-            _status = checkpoint is null ? _status : _status with { Checkpoint = checkpoint };
+            _status = Moved(new Progress(checkpoint, null, 0));
         }
     }
 
@@ -108,11 +124,22 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
         }
     }
 
+    private StatusRecord Moved(Progress progress)
+    {
+        Cursor checkpoint = progress.After ?? _status.Checkpoint;
+        return _status with
+        {
+            Checkpoint = checkpoint,
+            Sent = (progress.Sent ?? _status.Sent) is { } sent && sent.Ts > checkpoint.Ts ? sent : null,
+            Changes = _status.Changes + progress.Changes,
+        };
+    }
+
     private (FeedState, Finding?, DateTimeOffset?) Judge(TimeSpan elapsed) =>
         _end is { } end ? (end.State, end.Why, null)
         : (_isReading ? _sink ?? _source : _source ?? _sink) is { } trouble
             ? (FeedState.Warning, (Finding?)trouble.Why, trouble.NextTry)
-        : _isReading && elapsed - _writing?.At >= Limits.SlowSink
+        : _isReading && elapsed - _writing?.At >= _writing?.Patience
             ? (FeedState.Warning, new Finding("AO-CAP-8203", "The sink has not answered a write yet."), null)
         : (_isReading ? FeedState.Normal : FeedState.Pending, (Finding?)null, (DateTimeOffset?)null);
 
@@ -131,4 +158,13 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
             change();
         }
     }
+}
+
+/// <summary>How far writes have brought a feed.</summary>
+/// <param name="After">Null if no transaction has ended in them.</param>
+/// <param name="Sent">Their last change of the log; null for none.</param>
+/// <param name="Changes">Those that are not counted yet.</param>
+internal readonly record struct Progress(Cursor? After, SentMark? Sent, long Changes)
+{
+    public Progress Then(Progress next) => new(next.After ?? After, next.Sent ?? Sent, Changes + next.Changes);
 }

@@ -1,24 +1,36 @@
 using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Messages;
 using ActorOrchestrator.ChangeCapture.Planning;
 using ActorOrchestrator.ChangeCapture.Sources;
 
 namespace ActorOrchestrator.ChangeCapture.Running;
 
-/// <summary>Moves changes from one connection of a source to a sink. One batch gathers while the one before is written,
-/// so batches are as large as the sink is slow, and nothing waits for a timer.</summary>
-internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink sink, StatusBoard board)
+/// <summary>Moves changes from a source to a sink. One batch gathers while the one before is written, so nothing waits
+/// for a timer.</summary>
+internal sealed class Delivery(
+    CaptureScope scope, FeedSpec spec, SinkWriter writer, StatusBoard board, TopicOwners topics)
 {
-    private readonly ColumnRules _rules = new(feed.Spec);
-    private readonly List<Change> _changes = [];
-    private long _bytes;
-    private Cursor? _after;
-    private DateTimeOffset? _oldest;
+    private readonly ColumnRules _rules = new(spec);
+
+    // Its result is completed in turn, once the commit is over.
+    private volatile TaskCompletionSource<TaskCompletionSource> _commit = new();
+    private Gathering _gathered = new();
+    private SentMark? _sent;
     private long _resolvedTs;
 
     public long ResolvedTs => Volatile.Read(ref _resolvedTs);
 
-    private bool IsFull => _changes.Count >= Limits.BatchChanges || _bytes >= Limits.BatchBytes;
+    /// <summary>The weight of a batch, which a chunk of a snapshot should not pass.</summary>
+    public int Room => (int)writer.Pace.Amount;
+
+    /// <summary>Lets a sink that commits do so between two writes. Any thread may ask; it may never complete.</summary>
+    public Task CommitAsync()
+    {
+        var done = new TaskCompletionSource();
+        return writer.Commits && _commit.TrySetResult(done) ? done.Task : Task.CompletedTask;
+    }
 
     /// <summary>Runs until it is stopped or fails. A write that is under way is finished first.</summary>
     /// <param name="source">Read from the board's checkpoint.</param>
@@ -26,32 +38,42 @@ internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink
     /// <param name="abort">Also cancels the write.</param>
     public async Task RunAsync(IChangeSource source, CancellationToken stop, CancellationToken abort)
     {
+        while (!stop.IsCancellationRequested)
+        {
+            (_gathered, _sent) = (new Gathering(), board.Status.Sent);
+            await RunFromCheckpointAsync(source, stop, abort).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Also returns when the sink has taken back what it had not committed.</summary>
+    private async Task RunFromCheckpointAsync(IChangeSource source, CancellationToken stop, CancellationToken abort)
+    {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stop);
         using var cut = CancellationTokenSource.CreateLinkedTokenSource(abort);
         Task stopped = scope.PauseAsync(Timeout.InfiniteTimeSpan, ending.Token);
         IAsyncEnumerator<Piece> pieces =
             source.ReadAsync(board.Status.Checkpoint, ending.Token).GetAsyncEnumerator(ending.Token);
-        (Task<bool>? read, Task? write) = (null, null);
+        (Task<bool>? read, Task<bool>? write) = (null, null);
         try
         {
             while (!stop.IsCancellationRequested)
             {
+                write ??= NextWrite(ending.Token, cut.Token);
                 if (write is { IsCompleted: true })
                 {
-                    await write.ConfigureAwait(false);
+                    if (!await write.ConfigureAwait(false))
+                    {
+                        return;
+                    }
+
                     write = null;
+                    continue;
                 }
 
-                if (write is null && _changes.Count is 0)
-                {
-                    board.Passed(Interlocked.Exchange(ref _after, null));
-                }
-
-                write ??= _changes.Count > 0 ? Send(ending.Token, cut.Token) : null;
-                read ??= IsFull ? null : pieces.MoveNextAsync().AsTask();
+                read ??= _gathered.Weight >= Room ? null : pieces.MoveNextAsync().AsTask();
                 if (read is not { IsCompleted: true })
                 {
-                    await Task.WhenAny(read ?? stopped, write ?? stopped, stopped).ConfigureAwait(false);
+                    await Task.WhenAny(read ?? stopped, (Task?)write ?? _commit.Task, stopped).ConfigureAwait(false);
                 }
                 else if (write is not null && read.Exception?.InnerException is FeedException { IsFinal: true })
                 {
@@ -68,28 +90,41 @@ internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink
         }
         finally
         {
-            write ??= Task.CompletedTask;
             CaptureScope.Cancel(ending);
-            await Task.WhenAny(write, scope.PauseAsync(Limits.LastWrite, cut.Token)).ConfigureAwait(false);
+            Task last = FinishAsync(write, ending.Token, cut.Token);
+            await Task.WhenAny(last, scope.PauseAsync(Limits.LastWrite, cut.Token)).ConfigureAwait(false);
             CaptureScope.Cancel(cut);
 
             // What they throw now has the cause that ends the loop, or comes again with the next run.
-            await Task.WhenAll(write, read ?? write).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.WhenAll(last, read ?? last).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await pieces.DisposeAsync().ConfigureAwait(false);
         }
     }
 
-    private static FeedException Explain(Exception failure) => failure switch
+    private async Task FinishAsync(Task? write, CancellationToken ending, CancellationToken cut)
     {
-        FeedException own => own,
-        SinkException { IsTooLarge: true } => new("AO-CAP-8202", failure.Message, isFinal: true, failure),
-        SinkException { IsFinal: true } => new("AO-CAP-8201", failure.Message, isFinal: true, failure),
-        SinkException passing => new("AO-CAP-8203", failure.Message, isFinal: false, failure)
+        await (write ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await writer.CommitAsync(ending, cut).ConfigureAwait(false);
+    }
+
+    private Task<bool>? NextWrite(CancellationToken ending, CancellationToken cut) =>
+        _commit.Task.IsCompleted ? CommitAsync(ending, cut)
+        : _gathered.IsEmpty ? null
+        : writer.WriteAsync(_gathered.Take(Room, writer.CutsTransactions), ending, cut);
+
+    private async Task<bool> CommitAsync(CancellationToken ending, CancellationToken cut)
+    {
+        TaskCompletionSource done = await _commit.Task.ConfigureAwait(false);
+        _commit = new();
+        try
         {
-            RetryAfter = passing.RetryAfter,
-        },
-        _ => new("AO-CAP-8203", $"The sink has thrown {failure.GetType().Name}: {failure.Message}", false, failure),
-    };
+            return await writer.CommitAsync(ending, cut).ConfigureAwait(false);
+        }
+        finally
+        {
+            done.SetResult();
+        }
+    }
 
     private void Add(Piece piece)
     {
@@ -97,63 +132,25 @@ internal sealed class Delivery(CaptureScope scope, SinkContext feed, IChangeSink
         foreach (Finding note in piece.Notes)
         {
             board.Note(note);
-            scope.Log.FeedWarns(note.Code, feed.Feed, note.Reason);
+            scope.Log.FeedWarns(note.Code, spec.Name, note.Reason);
         }
 
         foreach (string ddl in piece.Ddls)
         {
-            scope.Log.DdlRead(feed.Feed, ddl, piece.After?.Position);
+            scope.Log.DdlRead(spec.Name, ddl, piece.After?.Position);
         }
 
+        List<Change> changes = new(piece.Changes.Count);
         foreach (Change change in piece.Changes)
         {
-            _changes.Add(_rules.Apply(change));
-            _bytes += change.SizeBytes;
-        }
-
-        _oldest ??= _changes.Count > 0 ? piece.Time : null;
-        _after = piece.After ?? _after;
-        Volatile.Write(ref _resolvedTs, _after?.Ts ?? _resolvedTs);
-    }
-
-    private Task Send(CancellationToken ending, CancellationToken cut)
-    {
-        // A truncate is a batch of its own, since a sink may send the rows of one batch side by side.
-        int truncate = _changes.FindIndex(change => change.Kind is ChangeKind.Truncate);
-        Change[] batch = [.. _changes.Take(truncate < 0 ? _changes.Count : Math.Max(truncate, 1))];
-        board.Writing(scope.Time.GetElapsedTime(0), _oldest.GetValueOrDefault());
-        _changes.RemoveRange(0, batch.Length);
-        if (_changes.Count > 0)
-        {
-            _bytes = _changes.Sum(change => change.SizeBytes);
-            return WriteAsync(batch, null, ending, cut);
-        }
-
-        Cursor? after = _after;
-        (_bytes, _after, _oldest) = (0, null, null);
-        return WriteAsync(batch, after, ending, cut);
-    }
-
-    private async Task WriteAsync(Change[] batch, Cursor? after, CancellationToken ending, CancellationToken cut)
-    {
-        long began = scope.Time.GetTimestamp();
-        for (var pace = new RetryPace(); ; ending.ThrowIfCancellationRequested())
-        {
-            try
+            if (_sent?.Covers(change) is not true)
             {
-                feed.RequireSession();
-                await sink.WriteAsync(batch, cut).ConfigureAwait(false);
-                board.Written(after, batch.Length);
-                scope.Meters?.Written(feed.Feed, batch.Length, scope.Time.GetElapsedTime(began));
-                return;
-            }
-            catch (Exception failure) when (!cut.IsCancellationRequested)
-            {
-                FeedException why = Explain(failure) is { IsFinal: false } passing ? passing : throw Explain(failure);
-                TimeSpan pause = pace.Next(asked: why.RetryAfter);
-                board.SinkFailed(why.Finding, scope.Time.GetUtcNow() + pause);
-                await scope.PauseAsync(pause, ending).ConfigureAwait(false);
+                topics.Admit(change);
+                changes.Add(_rules.Apply(change));
             }
         }
+
+        _gathered.Add(changes, piece.After, piece.Time);
+        Volatile.Write(ref _resolvedTs, piece.After?.Ts ?? _resolvedTs);
     }
 }

@@ -84,19 +84,36 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
             ];
         }
 
+        ImmutableArray<QualifiedName> tables = await OwnTablesAsync(stop).ConfigureAwait(false);
+        ImmutableArray<Finding> shared = [.. TopicOwners.Check(spec, tables)];
         try
         {
             IChangeSink sink = make(new SinkContext(spec, 0, static () => true, scope.Time, scope.SessionTtl));
             await using (sink.ConfigureAwait(false))
             {
-                await ((sink as ICheckedSink)?.CheckAsync(stop) ?? Task.CompletedTask).ConfigureAwait(false);
-                return [];
+                return sink is IBuiltInSink own
+                    ? shared.AddRange(await own.CheckAsync(tables, stop).ConfigureAwait(false))
+                    : shared;
             }
         }
         catch (SinkException failure)
         {
-            return [new Finding(
-                failure.IsFinal ? "AO-CAP-8201" : "AO-CAP-8203", failure.Message) { IsPassing = !failure.IsFinal }];
+            return shared.Add(failure.Finding);
+        }
+    }
+
+    /// <returns>None if the sink does not ask, or the source cannot be read, which its own check reports.</returns>
+    private async Task<ImmutableArray<QualifiedName>> OwnTablesAsync(CancellationToken stop)
+    {
+        try
+        {
+            return spec.Sink.Type is SinkSpec.Kafka || TopicOwners.AreNeeded(spec)
+                ? [.. (await _source.TablesAsync(stop).ConfigureAwait(false)).Where(spec.Filter.Passes)]
+                : [];
+        }
+        catch (FeedException)
+        {
+            return [];
         }
     }
 }

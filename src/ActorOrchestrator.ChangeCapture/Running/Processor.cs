@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Messages;
 using ActorOrchestrator.ChangeCapture.Planning;
 using ActorOrchestrator.ChangeCapture.Sources;
 
@@ -35,6 +36,13 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             working.IsCompleted ? Never : working)
         {
             await Task.WhenAny(first, scope.PauseAsync(Limits.StatusInterval, ending.Token)).ConfigureAwait(false);
+            if (!working.IsCompleted && _delivery?.CommitAsync() is { IsCompleted: false } commit)
+            {
+                // A sink that hangs must not hold back the status that says so.
+                await Task.WhenAny(commit, scope.PauseAsync(Limits.StatusInterval / 2, ending.Token))
+                    .ConfigureAwait(false);
+            }
+
             await StoreAsync(board, cut.Token).ConfigureAwait(false);
         }
 
@@ -126,13 +134,23 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             MayAct = () => MayAct,
             Note = note => Note(board, note),
             Report = report => Report(board, report),
+            Room = () => _delivery!.Room,
         }.Open();
         await PrepareAsync(board, feed, spec, source, stop).ConfigureAwait(false);
-        var context = new SinkContext(spec, order.Epoch, () => MayAct, scope.Time, scope.SessionTtl);
+        var topics = new TopicOwners(
+            spec, TopicOwners.AreNeeded(spec) ? await source.TablesAsync(stop).ConfigureAwait(false) : []);
+        var context = new SinkContext(spec, order.Epoch, () => MayAct, scope.Time, scope.SessionTtl)
+        {
+            Identity = (feed.Id, board.Status.RequestDone),
+            Ids = board.Status.SinkIds,
+            Remember = ids => board.Change(status => status with { SinkIds = ids }),
+            Note = note => Note(board, note),
+        };
         IChangeSink sink = Make(context);
         await using (sink.ConfigureAwait(false))
         {
-            _delivery = new Delivery(scope, context, sink, board);
+            var writer = new SinkWriter(scope, context, sink, board, StartPlan.FileOf(feed, board.Status));
+            _delivery = new Delivery(scope, spec, writer, board, topics);
             await _delivery.RunAsync(source, stop, abort).ConfigureAwait(false);
         }
     }

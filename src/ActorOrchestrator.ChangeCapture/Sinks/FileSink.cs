@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.Globalization;
+using System.Runtime.ExceptionServices;
 using System.Text;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Messages;
@@ -8,9 +10,9 @@ namespace ActorOrchestrator.ChangeCapture.Sinks;
 
 /// <summary>Appends lines of JSON to <c>{schema}.{table}.{epoch}.{n}.jsonl</c>. It only ever writes to files that it
 /// has created, so two writers never share one, and only the last line of a file can be torn.</summary>
-/// <remarks><para>A batch that fails is taken back from all its files, and repeated into new ones. Lines that were not
-/// flushed can turn into zeros later, which would tear a file in its middle.</para></remarks>
-internal sealed class FileSink : ICheckedSink
+/// <remarks><para>When the disk fails, all since the last commit is taken back, and repeated into new files. Lines that
+/// were not synced can turn into zeros later, which would tear a file in its middle.</para></remarks>
+internal sealed class FileSink : IBuiltInSink, ICommittingSink
 {
     private const int BufferBytes = 64 << 10;
 
@@ -18,14 +20,15 @@ internal sealed class FileSink : ICheckedSink
     private readonly string _folder;
     private readonly DiskFlush _flush;
     private readonly MessageWriter _messages;
+    private readonly ArrayBufferWriter<byte> _lines = new(2 * BufferBytes);
     private readonly TableCache<ChangeTable, string> _stems = new(table => StemOf(table.Id));
-    private readonly Dictionary<string, string> _files = new(StringComparer.Ordinal);
-
-    // The files of a batch that is not on the disk, each with its length before that batch.
-    private readonly List<(string Path, long Length)> _unflushed = [];
+    private readonly Dictionary<string, TableFile> _files = new(StringComparer.Ordinal);
+    private readonly HashSet<TableFile> _uncommitted = [];
 
     // The number of each stem's last file. A reader may have seen a file that was taken back, so none is used twice.
     private readonly Dictionary<string, long> _numbers = new(StringComparer.Ordinal);
+    private int _open;
+    private bool _hasFailed;
 
     public FileSink(SinkContext context, DiskFlush? flush = null)
     {
@@ -33,28 +36,36 @@ internal sealed class FileSink : ICheckedSink
         _flush = flush ?? DiskFlush.Default;
     }
 
+    public int LeastChanges => Limits.BatchChanges;
+
     /// <summary>What the names of a table's files begin with.</summary>
     public static string StemOf(QualifiedName table) => $"{Escape(table.Schema)}.{Escape(table.Table)}";
 
     public ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel) =>
-        new(Task.Run(() => Guarded(() => Write(batch.ToArray())), cancel));
+        new(Task.Run(() => Guarded(() => OrTakeBack(() => Write(batch.ToArray()))), cancel));
 
-    public Task CheckAsync(CancellationToken cancel) => Task.Run(
-        () => Guarded(() =>
+    public Task CommitAsync(CancellationToken cancel) => Task.Run(() => Guarded(() => OrTakeBack(Commit)), cancel);
+
+    public async Task<ImmutableArray<Finding>> CheckAsync(
+        ImmutableArray<QualifiedName> tables, CancellationToken cancel)
+    {
+        await Task.Run(() => Guarded(Probe), cancel).ConfigureAwait(false);
+        return [];
+
+        void Probe()
         {
-            var nearest = new DirectoryInfo(_folder);
-            while (!Path.Exists(nearest.FullName) && nearest.Parent is { } parent)
-            {
-                nearest = parent;
-            }
-
-            File.Create(Path.Combine(nearest.FullName, Path.GetRandomFileName()), 1, FileOptions.DeleteOnClose)
-                .Dispose();
-        }),
-        cancel);
+            string nearest = MissingFolders() is [.., var top] ? Path.GetDirectoryName(top) ?? top : _folder;
+            File.Create(Path.Combine(nearest, Path.GetRandomFileName()), 1, FileOptions.DeleteOnClose).Dispose();
+        }
+    }
 
     public ValueTask DisposeAsync()
     {
+        foreach (TableFile file in _uncommitted)
+        {
+            file.Dispose();
+        }
+
         _messages.Dispose();
         return ValueTask.CompletedTask;
     }
@@ -76,91 +87,171 @@ internal sealed class FileSink : ICheckedSink
         }
     }
 
-    private void Write(Change[] batch)
+    private void OrTakeBack(Action work)
     {
         // What could not be taken back when it failed must go before anything follows it.
         TakeBack();
         try
         {
-            Append(batch);
-            _unflushed.Clear();
+            work();
         }
-        catch
+        catch (Exception failure) when (failure is not FeedException)
         {
-            _files.Clear();
+            _hasFailed = true;
             TakeBack();
             throw;
         }
     }
 
-    private void Append(Change[] batch)
+    private void Write(Change[] batch)
     {
         DateTimeOffset now = _context.Time.GetUtcNow();
-        bool hasCreated = false;
-        foreach (IGrouping<string, Change> table in
-            batch.Where(_messages.Sends).GroupBy(change => _stems[change.Table], StringComparer.Ordinal))
+        List<(TableFile File, long Length)> before = [];
+        try
         {
-            _context.RequireSession();
-            bool isNew = !_files.TryGetValue(table.Key, out string? path) || !File.Exists(path);
-            using FileStream file = isNew ? Create(table.Key) : Open(path!, FileMode.Append);
-            _unflushed.Add((file.Name, file.Position));
-            foreach (Change change in table)
+            foreach (IGrouping<string, Change> table in
+                batch.Where(_messages.Sends).GroupBy(change => _stems[change.Table], StringComparer.Ordinal))
             {
-                file.Write(_messages.EntryOf(change, now));
-                file.WriteByte((byte)'\n');
+                _context.RequireSession();
+                TableFile file = FileOf(table.Key);
+                before.Add((file, file.Length));
+                Append(file, table, now);
+            }
+        }
+        catch (FeedException)
+        {
+            before.ForEach(one => one.File.Cut(one.Length));
+            throw;
+        }
+    }
+
+    private void Append(TableFile file, IEnumerable<Change> changes, DateTimeOffset now)
+    {
+        _lines.ResetWrittenCount();
+        foreach (Change change in changes)
+        {
+            ReadOnlySpan<byte> entry = _messages.EntryOf(change, now);
+            if (_lines.WrittenCount + entry.Length > BufferBytes)
+            {
+                file.Append(_lines.WrittenSpan);
+                _lines.ResetWrittenCount();
             }
 
-            _flush.File(file);
-            hasCreated |= isNew;
-            _files[table.Key] = file.Position < Limits.SinkFileBytes ? file.Name : "";
+            if (entry.Length > BufferBytes)
+            {
+                file.Append(entry);
+                entry = [];
+            }
+
+            _lines.Write(entry);
+            _lines.Write("\n"u8);
         }
 
-        if (hasCreated)
+        file.Append(_lines.WrittenSpan);
+    }
+
+    private TableFile FileOf(string stem)
+    {
+        TableFile? file = _files.GetValueOrDefault(stem) is { HasRoom: true } last ? last : null;
+        if (file is not { IsOpen: true } && ++_open > Limits.OpenSinkFiles)
+        {
+            SyncAndClose();
+            _open = 1;
+        }
+
+        file ??= _files[stem] = Create(stem);
+        _uncommitted.Add(file);
+        return file;
+    }
+
+    private void Commit()
+    {
+        SyncAndClose();
+        if (_uncommitted.Any(file => file.Committed is 0))
         {
             _flush.Folder(_folder);
+        }
+
+        foreach (TableFile file in _uncommitted)
+        {
+            file.Committed = file.Length;
+        }
+
+        _uncommitted.Clear();
+    }
+
+    private void SyncAndClose()
+    {
+        try
+        {
+            Parallel.ForEach(
+                _uncommitted, new ParallelOptions { MaxDegreeOfParallelism = Limits.SyncsAtOnce },
+                file => file.SyncAndClose(_flush));
+            _open = 0;
+        }
+        catch (AggregateException failures)
+        {
+            ExceptionDispatchInfo.Throw(failures.InnerExceptions[0]);
         }
     }
 
     private void TakeBack()
     {
-        // All are cut before the first is flushed, which fails for as long as the disk does.
-        foreach ((string path, long length) in _unflushed.Where(file => File.Exists(file.Path)))
+        if (!_hasFailed)
         {
-            if (length == 0)
-            {
-                File.Delete(path);
-                continue;
-            }
-
-            using FileStream file = Open(path, FileMode.Open);
-            file.SetLength(Math.Min(length, file.Length));
+            return;
         }
 
-        foreach ((string path, _) in _unflushed.Where(file => File.Exists(file.Path)))
+        // All are cut before the first is synced, which fails for as long as the disk does.
+        _files.Clear();
+        foreach (TableFile file in _uncommitted)
         {
-            using FileStream file = Open(path, FileMode.Open);
-            _flush.File(file);
+            file.Cut(file.Committed);
         }
 
-        _unflushed.Clear();
+        SyncAndClose();
+        _uncommitted.Clear();
+        _hasFailed = false;
     }
 
     /// <summary>The number follows the highest that is there, so names keep their order when old files are deleted.
     /// </summary>
-    private FileStream Create(string stem)
+    private TableFile Create(string stem)
     {
         string start = string.Create(CultureInfo.InvariantCulture, $"{stem}.{_context.Epoch:D12}.");
+        string[] missing = MissingFolders();
         _flush.CreateFolder(_folder);
+        Array.ForEach(missing, folder => Share(folder, UnixFileMode.GroupRead | UnixFileMode.GroupExecute));
         long last = new DirectoryInfo(_folder).EnumerateFiles($"{start}*.jsonl")
             .Select(file => long.TryParse(
                 file.Name.AsSpan()[start.Length..^".jsonl".Length], CultureInfo.InvariantCulture, out long n) ? n : 0)
             .Append(_numbers.GetValueOrDefault(stem)).Max();
         string name = string.Create(CultureInfo.InvariantCulture, $"{start}{last + 1:D6}.jsonl");
-        FileStream created = Open(Path.Combine(_folder, name), FileMode.CreateNew);
+        var created = new TableFile(Path.Combine(_folder, name));
         _numbers[stem] = last + 1;
+        _uncommitted.Add(created);
+        Share(created.Path, UnixFileMode.GroupRead);
         return created;
     }
 
-    private static FileStream Open(string path, FileMode mode) =>
-        new(path, mode, FileAccess.Write, FileShare.Read | FileShare.Delete, BufferBytes);
+    /// <summary>The sink's folder and those above it, as far as they do not exist.</summary>
+    private string[] MissingFolders()
+    {
+        List<string> missing = [];
+        for (var at = new DirectoryInfo(_folder); at is not null && !Path.Exists(at.FullName); at = at.Parent)
+        {
+            missing.Add(Path.TrimEndingDirectorySeparator(at.FullName));
+        }
+
+        return [.. missing];
+    }
+
+    /// <summary>Afterwards, since the mask of the process takes rights from what it creates.</summary>
+    private void Share(string path, UnixFileMode rights)
+    {
+        if (_context.Options["readers"] is "group" && !OperatingSystem.IsWindows())
+        {
+            File.SetUnixFileMode(path, File.GetUnixFileMode(path) | rights);
+        }
+    }
 }

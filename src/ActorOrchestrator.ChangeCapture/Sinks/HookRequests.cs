@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Globalization;
 using System.IO.Hashing;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using ActorOrchestrator.ChangeCapture.Files;
@@ -13,15 +14,17 @@ internal static class HookRequests
 {
     /// <returns>One queue for each connection; a key always takes the same one.</returns>
     public static Queue<HookRequest>[] Of(
-        ReadOnlySpan<Change> batch, HookSpec hook, MessageWriter messages, DateTimeOffset now)
+        ReadOnlySpan<Change> batch, HookSpec hook, MessageWriter messages, DateTimeOffset now,
+        (string Feed, long Request) identity)
     {
-        Lane[] lanes = [.. Enumerable.Range(0, hook.Connections).Select(_ => new Lane(hook))];
+        Lane[] lanes = [.. Enumerable.Range(0, hook.Connections).Select(_ => new Lane(hook, identity.Feed))];
         foreach (Change change in batch)
         {
             if (messages.Sends(change))
             {
                 long lane = lanes.Length is 1 ? 0 : XxHash32.HashToUInt32(messages.KeyOf(change)) % lanes.Length;
-                lanes[lane].Add(messages.EntryOf(change, now), change);
+                string name = NameOf(change, messages, identity.Request);
+                lanes[lane].Add(messages.EntryOf(change, now), change, name);
             }
         }
 
@@ -37,14 +40,22 @@ internal static class HookRequests
         return $"v1,{Convert.ToBase64String(hash.GetHashAndReset())}";
     }
 
-    private sealed class Lane(HookSpec hook)
+    /// <summary>What tells a change from all others of its feed, and is the same in a repeat. Chunks of a snapshot can
+    /// share a ts, and one that is asked for again must not be taken for a repeat.</summary>
+    private static string NameOf(Change change, MessageWriter messages, long request) =>
+        string.Join(' ', change.Ts, change.Origin.Gtid, change.Table, change.Number, change.Kind is ChangeKind.Snapshot
+            ? string.Join(' ', request, Convert.ToBase64String(messages.KeyOf(change) ?? []), '\n')
+            : "\n");
+
+    private sealed class Lane(HookSpec hook, string feed)
     {
+        private readonly XxHash128 _id = new();
         private readonly Queue<HookRequest> _requests = new();
         private readonly ArrayBufferWriter<byte> _body = new();
         private Change? _first;
         private int _changes;
 
-        public void Add(ReadOnlySpan<byte> entry, Change change)
+        public void Add(ReadOnlySpan<byte> entry, Change change, string name)
         {
             if (_changes == hook.ChangesMax || _body.WrittenCount + entry.Length + "[]".Length > hook.BytesMax)
             {
@@ -53,6 +64,7 @@ internal static class HookRequests
 
             _body.Write(_changes++ is 0 ? "["u8 : ","u8);
             _body.Write(entry);
+            _id.Append(MemoryMarshal.AsBytes(name.AsSpan()));
             _first ??= change;
         }
 
@@ -60,8 +72,9 @@ internal static class HookRequests
         {
             if (_first is not null)
             {
+                _id.Append(MemoryMarshal.AsBytes(feed.AsSpan()));
                 _requests.Enqueue(new HookRequest(
-                    $"msg_{RandomNumberGenerator.GetHexString(32, lowercase: true)}",
+                    $"msg_{Convert.ToHexStringLower(_id.GetHashAndReset())}",
                     [.. _body.WrittenSpan, (byte)']'], _changes, _first));
             }
 
@@ -72,5 +85,5 @@ internal static class HookRequests
     }
 }
 
-/// <summary>One POST. It keeps its id when it is repeated.</summary>
+/// <summary>One POST. Its id follows from its changes, so a repeat by any capture has the same.</summary>
 internal sealed record HookRequest(string Id, byte[] Body, int Changes, Change First);

@@ -9,7 +9,7 @@ using ActorOrchestrator.ChangeCapture.Sources;
 namespace ActorOrchestrator.ChangeCapture.Sinks;
 
 /// <summary>Posts arrays of changes. A batch that is repeated continues with the request that has failed.</summary>
-internal sealed class HookSink(SinkContext context, HookSpec hook) : ICheckedSink
+internal sealed class HookSink(SinkContext context, HookSpec hook) : IBuiltInSink
 {
     private readonly MessageWriter _messages = new(context.Spec);
     private readonly HttpClient _http = new(new SocketsHttpHandler
@@ -25,6 +25,8 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : ICheckedSin
 
     private (ReadOnlyMemory<Change> Batch, Queue<HookRequest>[] Lanes) _open = (default, []);
 
+    public int LeastChanges => Math.Min(hook.ChangesMax * hook.Connections, Limits.BatchChanges);
+
     /// <summary>The rest of a URL may hold a token.</summary>
     private string Name => hook.Url.Authority;
 
@@ -32,7 +34,7 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : ICheckedSin
     {
         if (!batch.Equals(_open.Batch))
         {
-            _open = (batch, HookRequests.Of(batch.Span, hook, _messages, context.Time.GetUtcNow()));
+            _open = (batch, HookRequests.Of(batch.Span, hook, _messages, context.Time.GetUtcNow(), context.Identity));
         }
 
         await Task.WhenAll(_open.Lanes.Select(SendAllAsync)).ConfigureAwait(false);
@@ -40,23 +42,27 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : ICheckedSin
 
         async Task SendAllAsync(Queue<HookRequest> lane)
         {
-            for (; lane.Count > 0; lane.Dequeue())
+            for (; lane.Count > 0; context.Answered(lane.Dequeue().Changes))
             {
                 await GuardedAsync(limit => SendAsync(lane.Peek(), limit), hook.Timeout, cancel).ConfigureAwait(false);
             }
         }
     }
 
-    public Task CheckAsync(CancellationToken cancel) => GuardedAsync(
-        async limit =>
+    public async Task<ImmutableArray<Finding>> CheckAsync(
+        ImmutableArray<QualifiedName> tables, CancellationToken cancel)
+    {
+        await GuardedAsync(ConnectAsync, Limits.Connect, cancel).ConfigureAwait(false);
+        return [];
+
+        async Task ConnectAsync(CancellationToken limit)
         {
             IWebProxy proxy = HttpClient.DefaultProxy;
             Uri first = (proxy.IsBypassed(hook.Url) ? null : proxy.GetProxy(hook.Url)) ?? hook.Url;
             using var client = new TcpClient();
             await client.ConnectAsync(first.IdnHost, first.Port, limit).ConfigureAwait(false);
-        },
-        Limits.Connect,
-        cancel);
+        }
+    }
 
     public ValueTask DisposeAsync()
     {
@@ -100,9 +106,10 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : ICheckedSin
         post.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
         post.Headers.Add("webhook-id", request.Id);
         post.Headers.Add("webhook-timestamp", seconds.ToString(CultureInfo.InvariantCulture));
-        if (hook.Secret is { } secret)
+        if (!hook.Secrets.IsEmpty)
         {
-            post.Headers.Add("webhook-signature", HookRequests.Signature(secret, request.Id, seconds, request.Body));
+            post.Headers.Add("webhook-signature", string.Join(
+                ' ', hook.Secrets.Select(secret => HookRequests.Signature(secret, request.Id, seconds, request.Body))));
         }
 
         foreach ((string name, string value) in hook.Headers)

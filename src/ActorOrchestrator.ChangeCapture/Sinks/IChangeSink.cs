@@ -22,17 +22,30 @@ public interface IChangeSink : IAsyncDisposable
     /// <summary>Writes a batch of changes, and completes when they are durable.</summary>
     /// <param name="batch">
     /// At least one change, and rarely more than 4,096 or 4 MiB, in log order. A large transaction spans several
-    /// batches.
+    /// batches. A slow sink gets smaller ones, so that each takes about a second.
     /// </param>
     /// <param name="cancel">Fires when the capture has lost the feed, or has waited 10 seconds to stop.</param>
     ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel);
 }
 
-/// <summary>A sink that can tell whether it would work, without sending a change.</summary>
-internal interface ICheckedSink : IChangeSink
+/// <summary>A sink of this project. Its batches may end inside a transaction.</summary>
+internal interface IBuiltInSink : IChangeSink
 {
-    /// <exception cref="SinkException">It would not.</exception>
-    Task CheckAsync(CancellationToken cancel);
+    /// <summary>A batch of fewer changes is not answered sooner.</summary>
+    int LeastChanges { get; }
+
+    /// <summary>Tells whether it would work, without sending a change.</summary>
+    /// <param name="tables">Those of the feed, as far as they are known.</param>
+    /// <param name="cancel">Gives up.</param>
+    /// <exception cref="SinkException">It would not work at all.</exception>
+    Task<ImmutableArray<Finding>> CheckAsync(ImmutableArray<QualifiedName> tables, CancellationToken cancel);
+}
+
+/// <summary>A sink whose writes are durable only after a commit. A failure that is not final takes back all that it
+/// has not committed; a final one only its batch.</summary>
+internal interface ICommittingSink : IChangeSink
+{
+    Task CommitAsync(CancellationToken cancel);
 }
 
 /// <summary>A sink failed to write a batch.</summary>
@@ -50,6 +63,9 @@ public sealed class SinkException(string reason, bool isFinal = false, Exception
     public TimeSpan RetryAfter { get; init; }
 
     internal bool IsTooLarge { get; init; }
+
+    internal Finding Finding =>
+        new(IsTooLarge ? "AO-CAP-8202" : isFinal ? "AO-CAP-8201" : "AO-CAP-8203", Message) { IsPassing = !isFinal };
 }
 
 /// <summary>What a sink knows of its feed. Take it as a parameter of the constructor if you need it.</summary>
@@ -78,6 +94,21 @@ public sealed class SinkContext
     internal TimeProvider Time { get; }
 
     internal TimeSpan SessionTtl { get; }
+
+    /// <summary>The feed's id, which another feed of its name does not have, and its last request.</summary>
+    internal (string Feed, long Request) Identity { get; init; } = ("", 0);
+
+    /// <summary>Takes the sign that a part of the batch is durable, with the number of its changes if it is known.
+    /// </summary>
+    internal Action<int> Answered { get; set; } = static _ => { };
+
+    /// <summary>What an earlier sink of the feed has given to <see cref="Remember"/>.</summary>
+    internal ImmutableSortedDictionary<string, string>? Ids { get; init; }
+
+    internal Action<ImmutableSortedDictionary<string, string>> Remember { get; init; } = static _ => { };
+
+    /// <summary>Takes what does not stop the feed, but should be known.</summary>
+    internal Action<Finding> Note { get; init; } = static _ => { };
 
     private Func<bool> Gate { get; }
 

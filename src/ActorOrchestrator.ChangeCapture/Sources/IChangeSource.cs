@@ -68,6 +68,9 @@ internal sealed record SourceContext(FeedSpec Spec, IEtcdClient Etcd, TimeProvid
     /// <summary>Takes what is known of the server that is read, at each connect and whenever it changes.</summary>
     public Action<SourceReport> Report { get; init; } = static _ => { };
 
+    /// <summary>The weight that the sink takes at a time, which a chunk of a snapshot should not pass.</summary>
+    public Func<int> Room { get; init; } = static () => Limits.BatchChanges;
+
     public IChangeSource Open() => Spec.Source switch
     {
         EtcdSpec etcd => new EtcdSource(this, etcd),

@@ -15,7 +15,7 @@ internal static partial class CaptureRoot
 
     /// <summary>The sinks that <c>ao</c> has.</summary>
     public static ImmutableDictionary<string, Func<SinkContext, IChangeSink>> Sinks { get; } =
-        CaptureScope.BuiltIn.Add(SinkSpec.Kafka, context => new KafkaSink(context));
+        CaptureScope.BuiltIn.Add(SinkSpec.Kafka, KafkaSink.Factory());
 
     [GeneratedRegex("^/cdc/(?<name>[a-z0-9][a-z0-9-]{0,62})/$", RegexOptions.CultureInvariant, 1_000)]
     private static partial Regex Form { get; }

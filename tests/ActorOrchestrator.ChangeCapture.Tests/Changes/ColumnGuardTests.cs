@@ -148,11 +148,11 @@ public sealed class ColumnGuardTests
         Chunk Read() => new(
             people.Id, [new(people, 1L, "secret")], GtidSet.Parse(MySql.ServerFlavor.MariaDb, "0-1-1"), at => at);
         LogWindow window = log.Open();
-        window.Chunk = Read();
+        window.Chunks.Add(Read());
         Assert.Null(window.TakeChunk(default));
 
         log.Commit(window, WrittenLog.Query("RENAME TABLE users TO people"));
-        window.Chunk = Read();
+        window.Chunks.Add(Read());
 
         Assert.Equal("AO-CAP-8120", Assert.Throws<FeedException>(() => window.TakeChunk(default)).Code);
     }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using ActorOrchestrator.ChangeCapture.Tests.Sinks;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Processes;

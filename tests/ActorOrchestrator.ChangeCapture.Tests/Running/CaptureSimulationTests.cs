@@ -59,6 +59,24 @@ public sealed class CaptureSimulationTests
         Assert.Equal((FeedState.Warning, "AO-CAP-8203"), (world.Feed.State, world.Feed.Code));
     }
 
+    [Fact]
+    public async Task A_sink_that_always_needs_five_seconds_is_a_warning_only_until_that_is_known()
+    {
+        TestCluster cluster = await TestCluster.StartAsync(0);
+        await using var world = new World(cluster);
+        await world.StartAsync();
+        world.Consumer.Before = _ => Task.Delay(TimeSpan.FromSeconds(5), cluster.Time);
+        world.Write("a");
+        world.Advance(7);
+
+        for (int second = 0; second < 30; second++)
+        {
+            world.Write("a");
+            world.Advance(1);
+            Assert.Equal(FeedState.Normal, world.Feed.State);
+        }
+    }
+
     private sealed class World(TestCluster cluster) : IAsyncDisposable
     {
         private static readonly FeedDefinition Definition =

@@ -1,5 +1,8 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using ActorOrchestrator.ChangeCapture.Sinks;
+using ActorOrchestrator.ChangeCapture.Tests.Sources;
+using ActorOrchestrator.ChangeCapture.Tests.Support;
 using ActorOrchestrator.EtcdServer.Storage;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Sinks;
@@ -11,8 +14,10 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sinks;
 public sealed class FileSinkTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-sink-");
-    private readonly Dictionary<string, long> _flushed = [];
-    private string? _failing;
+    private readonly ConcurrentDictionary<string, long> _flushed = [];
+    private volatile string? _failing;
+
+    private string Folder => Path.Combine(_folder.FullName, "out");
 
     public void Dispose() => _folder.Delete(recursive: true);
 
@@ -23,28 +28,90 @@ public sealed class FileSinkTests : IDisposable
     [InlineData("out")]
     public async Task A_batch_that_is_not_flushed_is_taken_back_and_written_again(string failing)
     {
-        string folder = Path.Combine(_folder.FullName, "out");
-        var feed = FeedDefinition.Parse(
-            $"name: f\nsource: {{ type: etcd, prefix: /s/ }}\nsink: {{ type: file, folder: '{folder}' }}");
-        await using var sink = new FileSink(
-            new SinkContext(feed.Resolve(_ => null), 1, () => true, TimeProvider.System, TimeSpan.FromSeconds(10)),
-            new DiskFlush(FailingDisk.At(Fails)));
+        await using FileSink sink = Open(FailingDisk.At(Fails));
         Change[] batch = [Insert("a", 3), Insert("b", 4), Insert("c", 5)];
-        await sink.WriteAsync(new[] { Insert("a", 1), Insert("b", 2) }, default);
+        await WriteAsync(sink, Insert("a", 1), Insert("b", 2));
 
         _failing = failing;
         for (int i = 0; i < 3; i++)
         {
-            await Assert.ThrowsAsync<SinkException>(async () => await sink.WriteAsync(batch, default));
-            Assert.Equal([1, 2], Ids(folder));
-            Assert.Equal(2, Directory.GetFiles(folder).Length);
+            await Assert.ThrowsAsync<SinkException>(() => WriteAsync(sink, batch));
+            Assert.Equal([1, 2], Ids(Folder));
+            Assert.Equal(2, Directory.GetFiles(Folder).Length);
         }
 
         _failing = null;
-        await sink.WriteAsync(batch, default);
-        await sink.WriteAsync(new[] { Insert("a", 6) }, default);
+        await WriteAsync(sink, batch);
+        await WriteAsync(sink, Insert("a", 6));
 
-        Assert.Equal([1, 3, 6, 2, 4, 5], Ids(folder));
+        Assert.Equal([1, 3, 6, 2, 4, 5], Ids(Folder));
+    }
+
+    [Theory]
+    [InlineData(100, 100)]
+    [InlineData(600, 1_800)]
+    public async Task A_file_is_synced_once_for_a_commit_unless_too_many_are_open(int tables, int syncs)
+    {
+        int count = 0;
+        await using FileSink sink = Open(path => Interlocked.Add(ref count, File.Exists(path) ? 1 : 0));
+        Change[] batch = [.. Enumerable.Range(0, tables).Select(id => Insert($"t{id:D3}", id))];
+
+        await sink.WriteAsync(batch, default);
+        await sink.WriteAsync(batch, default);
+        await sink.WriteAsync(batch, default);
+        await sink.CommitAsync(default);
+
+        Assert.Equal(syncs, count);
+        Assert.Equal(Enumerable.Range(0, 3 * tables).Select(line => line / 3), Ids(Folder));
+    }
+
+    [Fact]
+    public async Task A_row_that_cannot_be_written_takes_back_its_batch_alone_and_a_moved_file_is_left()
+    {
+        await using FileSink sink = Open(null);
+        var floats = new ChangeTable("s", "b", [new("id", ColumnKind.Double)], [0]);
+        await sink.WriteAsync(new[] { Insert("a", 1) }, default);
+
+        await Assert.ThrowsAsync<FeedException>(() => sink.WriteAsync(
+            new[] { Insert("a", 2), Insert("b", 3) with { Table = floats, After = new(floats, double.NaN) } }, default)
+            .AsTask());
+        await sink.CommitAsync(default);
+        File.Move(Assert.Single(Directory.GetFiles(Folder)), Path.Combine(_folder.FullName, "moved"));
+        await WriteAsync(sink, Insert("a", 4));
+
+        Assert.Equal([[1], [4]], [Ids(_folder.FullName).ToArray(), [.. Ids(Folder)]]);
+    }
+
+    [Fact]
+    public async Task A_feed_reads_again_what_a_failed_sync_has_taken_back_and_its_checkpoint_waits()
+    {
+        await using Rig rig = await Rig.StartAsync(
+            "source: { type: etcd, prefix: /s/ }\nsink: { type: disk }",
+            capture => capture.AddSink("disk", (_, _) => Open(FailingDisk.At(Fails))));
+        await rig.LiveAsync();
+        await rig.Etcd.Kv.PutAsync("/s/a", "1");
+        string? position = (await rig.UntilAsync(feed => feed.Changes is 1)).Position;
+
+        _failing = "etcd.kv";
+        await rig.Etcd.Kv.PutAsync("/s/a", "2");
+        await rig.Etcd.Kv.PutAsync("/s/a", "3");
+        FeedView waiting = await rig.UntilAsync(feed => feed.NextTry is not null);
+        _failing = null;
+        await rig.UntilAsync(feed => feed is { Changes: 3, State: FeedState.Normal });
+
+        Assert.Equal(("AO-CAP-8203", position, 1), (waiting.Code, waiting.Position, waiting.Changes));
+        Assert.Equal([1, 2, 3], Ids(Folder, "version"));
+    }
+
+    /// <summary>Each change is a write of its own.</summary>
+    private static async Task WriteAsync(FileSink sink, params Change[] changes)
+    {
+        foreach (Change change in changes)
+        {
+            await sink.WriteAsync(new[] { change }, default);
+        }
+
+        await sink.CommitAsync(default);
     }
 
     private static Change Insert(string name, long id)
@@ -53,9 +120,15 @@ public sealed class FileSinkTests : IDisposable
         return new(ChangeKind.Insert, table, null, new ChangeRow(table, id), new(id, DateTimeOffset.UnixEpoch));
     }
 
-    private static IEnumerable<int> Ids(string folder) =>
+    private static IEnumerable<int> Ids(string folder, string column = "id") =>
         Directory.GetFiles(folder).Order(StringComparer.Ordinal).SelectMany(File.ReadAllLines).Select(line =>
-            JsonElement.Parse(line).GetProperty("after").GetProperty("id").GetInt32());
+            JsonElement.Parse(line).GetProperty("after").GetProperty(column).GetInt32());
+
+    private FileSink Open(Action<string>? beforeFlush) => new(
+        new SinkContext(
+            WrittenLog.SpecOf("", $"{{ type: file, folder: '{Folder}' }}"), 1, () => true, TimeProvider.System,
+            TimeSpan.FromSeconds(10)),
+        new DiskFlush(beforeFlush));
 
     private bool Fails(string path)
     {

@@ -23,12 +23,13 @@ public sealed class SinkTests
     [Fact]
     public async Task A_hook_repeats_only_the_request_that_failed_and_a_refusal_fails_the_feed_without_skipping()
     {
-        byte[] secret = RandomNumberGenerator.GetBytes(32);
+        byte[][] secrets = [RandomNumberGenerator.GetBytes(32), RandomNumberGenerator.GetBytes(32)];
         await using Receiver hook = await Receiver.StartAsync();
         hook.Answer = number => Task.FromResult(number switch { 1 => 503, 4 => 422, _ => 204 });
         await using Rig rig =
             await Rig.StartAsync($"{Source}sink: {{ type: http, url: '{hook.Url}/x?token=1', max-changes: 2, "
-            + $"secret: {Rig.Secret($"whsec_{Convert.ToBase64String(secret)}")}, headers: {{ X-Shop: tea }} }}");
+            + $"secret: {Rig.Secret($"whsec_{Convert.ToBase64String(secrets[0])}")}, "
+            + $"old-secret: {Rig.Secret(Convert.ToBase64String(secrets[1]))}, headers: {{ X-Shop: tea }} }}");
         await rig.LiveAsync();
 
         await Txn.Of([.. "abcde".Select(key => Op.Put($"/s/{key}", "1"))]).CommitAsync(rig.Etcd.Kv);
@@ -46,11 +47,37 @@ public sealed class SinkTests
             ["ab", "cd", "cd", "e", "f", "f"],
             hook.Requests.Select(request => string.Concat(JsonElement.Parse(request.Body).EnumerateArray()
                 .Select(one => $"{one.GetProperty("after").GetProperty("key")}"[^1]))));
-        Assert.Equal(5, hook.Requests.DistinctBy(request => request.Headers["webhook-id"]).Count());
+        Assert.Equal(4, hook.Requests.DistinctBy(request => request.Headers["webhook-id"]).Count());
         Assert.All(hook.Requests, request => Assert.Equal(
-            ("tea", "v1," + Convert.ToBase64String(HMACSHA256.HashData(secret, Encoding.UTF8.GetBytes(
-                $"{request.Headers["webhook-id"]}.{request.Headers["webhook-timestamp"]}.{request.Body}")))),
+            ("tea", string.Join(' ', secrets.Select(secret => "v1," + Convert.ToBase64String(HMACSHA256.HashData(
+                secret, Encoding.UTF8.GetBytes(
+                    $"{request.Headers["webhook-id"]}.{request.Headers["webhook-timestamp"]}.{request.Body}")))))),
             (request.Headers["X-Shop"], request.Headers["webhook-signature"])));
+    }
+
+    [Fact]
+    public async Task A_snapshot_of_keys_gets_its_share_of_a_sink_that_the_watch_would_fill()
+    {
+        await using Rig rig = await Rig.StartAsync(null);
+        for (int part = 0; part < 10; part++)
+        {
+            await PutAsync($"old{part}");
+        }
+
+        rig.Consumer.Before = async _ =>
+        {
+            await PutAsync("hot");
+            await PutAsync("hot");
+            await Task.Delay(500);
+        };
+        await rig.ApplyAsync(Source);
+
+        await rig.UntilAsync(feed => feed is { Snapshot: null, Changes: > 0 });
+        Assert.Equal(1_000, rig.Consumer.Story.Count(one => one.Contains("/s/old", StringComparison.Ordinal)));
+
+        async Task PutAsync(string name) =>
+            await Txn.Of([.. Enumerable.Range(0, 100).Select(key => Op.Put($"/s/{name}/{key}", "1"))])
+                .CommitAsync(rig.Etcd.Kv);
     }
 
     [Fact]

@@ -95,11 +95,11 @@ public sealed class LogWindowTests
     {
         var log = new WrittenLog();
         LogWindow window = log.Open();
-        window.Chunk = new Chunk(new("shop", "t"), [], null, at => at);
+        window.Chunks.Add(new Chunk(new("shop", "t"), [], null, at => at));
 
         log.Commit(window, WrittenLog.Query(sql));
 
-        Assert.Equal(stays, window.Chunk is not null);
+        Assert.Equal(stays, window.Chunks.First is not null);
     }
 
     [Theory]

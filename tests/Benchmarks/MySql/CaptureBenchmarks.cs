@@ -44,13 +44,32 @@ internal static class CaptureBenchmarks
         using var broker = new MockBroker();
         string file = $"{{ type: file, folder: '{pair.Target.Folder}/out' }}";
         await RateAsync(pair.Source, file, start, Count);
-        yield return new Figure(
-            "log to files", await RateAsync(pair.Source, file, start, Count), "rows/s")
-        { Peer = peer }
-            .AtLeast(100_000);
+        double one = await RateAsync(pair.Source, file, start, Count);
+        yield return new Figure("log to files", one, "rows/s") { Peer = peer }.AtLeast(100_000);
         double kafka = await RateAsync(pair.Source, $"{{ type: kafka, brokers: '{broker.Address}' }}", start, Count);
         yield return new Figure("log to the mock broker", kafka, "rows/s") { Peer = peer }.AtLeast(80_000);
         yield return new Figure("snapshot to files", await RateAsync(pair.Source, file, null, Count), "rows/s");
+        start = await SpreadAsync(pair.Source);
+        double many = await RateAsync(pair.Source, file, start, Count);
+        yield return new Figure("log of 100 tables to files; peer: one table", many, "rows/s") { Peer = one }
+            .AtLeast(0.8 * one);
+    }
+
+    /// <summary>Writes the same rows again, each transaction of 1,000 with ten rows for each of 100 tables.</summary>
+    /// <returns>The position before.</returns>
+    private static async Task<string> SpreadAsync(LocalServer source)
+    {
+        IEnumerable<int> tables = Enumerable.Range(0, 100);
+        await source.ExecuteAsync(string.Concat(tables.Select(at => $"CREATE TABLE shop.t{at} LIKE shop.orders;")));
+        string start = (await source.ScalarAsync("SELECT @@gtid_binlog_pos"))!;
+        foreach (int first in Enumerable.Range(0, Count / 1000).Select(at => at * 1000))
+        {
+            IEnumerable<string> inserts = tables.Select(at =>
+                $"INSERT shop.t{at} SELECT * FROM shop.orders WHERE id > {first + (10 * at)} ORDER BY id LIMIT 10;");
+            await source.ExecuteAsync($"BEGIN;{string.Concat(inserts)}COMMIT");
+        }
+
+        return start;
     }
 
     private static async IAsyncEnumerable<Figure> LatencyAsync()

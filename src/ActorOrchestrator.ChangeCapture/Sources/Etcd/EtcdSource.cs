@@ -51,18 +51,23 @@ internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChange
             // Disposing of the watcher ends it.
             IAsyncEnumerator<WatchBatch> batches = watcher.ReadAllAsync(stop).GetAsyncEnumerator(stop);
             Task<bool> next = NextAsync(batches);
+
+            // The changes that have gone ahead of a snapshot, which gets half of a sink that the watch would fill.
+            long ahead = 0;
             for (long asked = context.Time.GetTimestamp(); ; stop.ThrowIfCancellationRequested())
             {
                 Piece piece = new([], null, null);
-                if (next.IsCompleted)
+                if (next.IsCompleted && (ahead <= 0 || cursor.Snapshots.IsEmpty))
                 {
                     _ = await next.ConfigureAwait(false) ? next : throw new OperationCanceledException(stop);
                     piece = PieceOf(batches.Current, cursor);
                     next = NextAsync(batches);
+                    ahead += cursor.Snapshots.IsEmpty ? 0 : piece.Changes.Count;
                 }
                 else if (!cursor.Snapshots.IsEmpty)
                 {
                     piece = await ChunkAsync(cursor, stop).ConfigureAwait(false);
+                    ahead = Math.Max(ahead - Math.Max(1, piece.Changes.Count), -piece.Changes.Count);
                 }
                 else if (await Task.WhenAny(
                     next, Task.Delay(Limits.StatusInterval, context.Time, CancellationToken.None))
@@ -149,9 +154,10 @@ internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChange
         }
 
         ByteString from = after is [var last] ? ByteString.CopyFrom([.. Convert.FromHexString(last), 0]) : _range.Key;
+        _chunkKeys = Math.Min(_chunkKeys, context.Room());
         RangeResponse page = await RangeAsync(from, _chunkKeys, stop).ConfigureAwait(false);
         _chunkKeys = page.More
-            ? SnapshotPlan.NextRows(_chunkKeys, page.Kvs.Count, page.CalculateSize())
+            ? SnapshotPlan.NextRows(_chunkKeys, page.Kvs.Count, page.CalculateSize(), context.Room())
             : Limits.FirstChunkRows;
         ChangeOrigin origin = OriginAt(cursor.Ts, context.Time.GetUtcNow());
         Change[] rows =

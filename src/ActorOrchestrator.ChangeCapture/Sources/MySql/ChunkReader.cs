@@ -123,6 +123,7 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first) : IDi
         ImmutableArray<ColumnNeed> needs = _rules.NeedsOf(shape.Table);
         var order = new ReadOnlyMemory<byte>?[key.Parts.Length];
         long bytes = 0;
+        _rows = Math.Min(_rows, context.Room());
 
         // To sort, the server would read the whole rest of the table, so the chunk gets an end instead. Any end is
         // right, since the next chunk begins there; one from the index is about a chunk away. Only if the rows up to it
@@ -148,7 +149,7 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first) : IDi
             last = key.PlaceOf(order);
         }
 
-        _rows = last.IsEmpty ? Limits.FirstChunkRows : SnapshotPlan.NextRows(_rows, rows.Count, bytes);
+        _rows = last.IsEmpty ? Limits.FirstChunkRows : SnapshotPlan.NextRows(_rows, rows.Count, bytes, context.Room());
         return last;
 
         async Task<bool> TakesAllAsync(string clauses, int slack)
@@ -219,32 +220,4 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first) : IDi
             return null;
         }
     }
-}
-
-/// <summary>Rows that wait until the log has come as far as they are. Those that it changes until then are left to
-/// it.</summary>
-/// <param name="table">Whose rows they are.</param>
-/// <param name="rows">Those of one range of keys.</param>
-/// <param name="high">All transactions that they can contain; null for none.</param>
-/// <param name="advance">Moves a cursor past them.</param>
-internal sealed class Chunk(QualifiedName table, List<ChangeRow> rows, GtidSet? high, Func<Cursor, Cursor> advance)
-{
-    private HashSet<ChangeRow>? _unchanged;
-
-    public QualifiedName Table => table;
-
-    /// <summary>Of its rows; null if it has none.</summary>
-    public ChangeTable? Columns => rows.FirstOrDefault()?.Table;
-
-    public bool IsReached(GtidSet read) => high is null || read.Contains(high);
-
-    public void Changed(ChangeRow row) => (_unchanged ??= new(rows, RowKeys.Comparer)).Remove(row);
-
-    public Piece Send(Cursor cursor, ChangeOrigin origin) => new(
-        [
-            .. rows.Where(row => _unchanged?.Contains(row) ?? true).Select((row, number) =>
-                new Change(ChangeKind.Snapshot, row.Table, null, row, origin) { Number = number }),
-        ],
-        advance(cursor),
-        origin.Time);
 }

@@ -144,21 +144,31 @@ internal sealed class LogFollower : ILogScope, IAsyncDisposable
         return received with { Gtids = received.Gtids?.Only(origin => !_from.Foreign.Contains(origin)) };
     }
 
+    private async Task ReadChunkAsync(CancellationToken stop)
+    {
+        Chunk? chunk =
+            await _chunks.ReadAsync(_window.Chunks.Behind(_window.Cursor), Received(), stop).ConfigureAwait(false);
+        _refusedAt = chunk is null ? Time.GetTimestamp() : null;
+        if (chunk is not null)
+        {
+            _window.Chunks.Add(chunk);
+        }
+    }
+
     private async ValueTask<Piece> StepAsync(CancellationToken stop)
     {
         while (true)
         {
             if (_window.WantsChunk && !(_refusedAt is { } at && Time.GetElapsedTime(at) < Limits.ChunkRetry))
             {
-                _window.Chunk = await _chunks.ReadAsync(_window.Cursor, Received(), stop).ConfigureAwait(false);
-                _refusedAt = _window.Chunk is null ? Time.GetTimestamp() : null;
+                await ReadChunkAsync(stop).ConfigureAwait(false);
             }
             else if (_window.Cursor.Snapshots.IsEmpty)
             {
                 _chunks.Dispose();
             }
 
-            if (_window.Chunk is not null && _window.TakeChunk(Time.GetUtcNow()) is { } chunk)
+            if (_window.Chunks.First is not null && _window.TakeChunk(Time.GetUtcNow()) is { } chunk)
             {
                 return chunk;
             }

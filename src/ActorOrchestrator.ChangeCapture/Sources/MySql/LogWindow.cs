@@ -54,31 +54,31 @@ internal sealed class LogWindow
     /// <summary>The same place in the log.</summary>
     public BinlogCheckpoint Read { get; private set; }
 
-    /// <summary>The chunk that waits for the log.</summary>
-    public Chunk? Chunk { get; set; }
+    public WaitingChunks Chunks { get; } = new();
 
     /// <summary>Whether the server has <c>lower_case_table_names = 1</c>.</summary>
     public bool LowersNames { get; init; }
 
-    public bool WantsChunk => _origin is null && Chunk is null && !Cursor.Snapshots.IsEmpty;
+    public bool WantsChunk => _origin is null && !Cursor.Snapshots.IsEmpty && Chunks.WantsMore;
 
     public bool Wants(TableMap table) => _tables[table] is not null;
 
-    /// <returns>Null unless the log has come as far as the chunk.</returns>
+    /// <returns>Null unless the log has come as far as the first chunk.</returns>
     public Piece? TakeChunk(DateTimeOffset now)
     {
-        if (_origin is not null || Chunk?.IsReached(Read.Gtids!) is not true)
+        if (_origin is not null || Chunks.First is not { } chunk || !chunk.IsReached(Read.Gtids!))
         {
             return null;
         }
 
-        if (Chunk.Columns is { } table)
+        if (chunk.Columns is { } table)
         {
             _guard.Admit(table);
         }
 
-        Piece piece = Chunk.Send(Cursor with { Lineage = _guard.Lineage }, OriginAt(Cursor.Ts, now, Read.Position));
-        (Cursor, Chunk) = (piece.After!, null);
+        Piece piece = chunk.Send(Cursor with { Lineage = _guard.Lineage }, OriginAt(Cursor.Ts, now, Read.Position));
+        Cursor = piece.After!;
+        Chunks.RemoveFirst();
         return piece;
     }
 
@@ -226,7 +226,11 @@ internal sealed class LogWindow
         bool isOutside = own is [] && !head.Tables.IsEmpty
             && !steps.OfType<TableStep.Renamed>().Any(rename => _spec.Filter.Passes(rename.To))
             && !steps.Any(step => _spec.Filter.Passes(step.Table));
-        Chunk = head.MovesNothing || isOutside || Chunk?.Table.Table is null ? Chunk : null;
+        if (!head.MovesNothing && !isOutside)
+        {
+            Chunks.Drop();
+        }
+
         if (head.Kind is not null && own is [var first, ..])
         {
             _ddls = _ddls.Add($"{head.Kind} of {first.Schema}.{first.Table}");
@@ -301,11 +305,7 @@ internal sealed class LogWindow
         }
 
         var change = new Change(kind, table, before, after, _origin!) { Number = _number++, Sql = sql };
-        if (Chunk?.Table == table.Id && change.Row is { } row)
-        {
-            Chunk.Changed(row);
-        }
-
+        Chunks.Changed(change);
         _changes.Add(change);
         _bytes += change.SizeBytes;
     }

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 
-namespace ActorOrchestrator.ChangeCapture.Tests.Sinks;
+namespace ActorOrchestrator.ChangeCapture.Tests.Support;
 
 /// <summary>A web hook on loopback that keeps its requests.</summary>
 internal sealed class Receiver(WebApplication web) : IAsyncDisposable

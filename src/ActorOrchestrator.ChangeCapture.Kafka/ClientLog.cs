@@ -1,0 +1,61 @@
+using Confluent.Kafka;
+
+namespace ActorOrchestrator.ChangeCapture.Kafka;
+
+/// <summary>What a client of librdkafka says beside its answers, which tells more than a time-out does.</summary>
+internal sealed class ClientLog(ClientOptions options)
+{
+    private volatile string _last = "";
+    private volatile Error? _fatal;
+
+    /// <summary>After which the client sends nothing any more.</summary>
+    public Error? Fatal => _fatal;
+
+    /// <summary>What went wrong with a connection last, and what may help, after a space; or nothing.</summary>
+    public string Hint => _last is not "" and var last
+        ? $" {last.TrimEnd('.')}." + (!options.HasProtocol && IsClosedByBroker(last)
+            ? " If the listener wants TLS or a login, set sink.security.protocol to SSL, SASL_SSL or SASL_PLAINTEXT."
+            : "")
+        : "";
+
+    /// <exception cref="SinkException">An option is invalid.</exception>
+    public static T Build<T>(Func<T> build)
+    {
+        try
+        {
+            return build();
+        }
+        catch (Exception wrong) when (wrong is ArgumentException or InvalidOperationException)
+        {
+            throw new SinkException(
+                wrong.Message.Contains("No provider for SASL mechanism GSSAPI", StringComparison.Ordinal)
+                    ? "Kerberos (GSSAPI, the default of sink.sasl.mechanism) needs libsasl2.so.3, which was not found. "
+                        + "Install Cyrus SASL with its GSSAPI module; on Debian and Ubuntu, also link that name to "
+                        + "libsasl2.so.2. Then start the capture again. For a password, set sink.sasl.mechanism."
+                    : $"Kafka's client refuses its options: {wrong.Message}",
+                isFinal: true, wrong);
+        }
+    }
+
+    public void Take(Error error)
+    {
+        _fatal ??= error.IsFatal ? error : null;
+        _last = error.Code is ErrorCode.Local_AllBrokersDown ? _last : error.Reason;
+    }
+
+    /// <summary>A connection that the broker closes is only an information to librdkafka.</summary>
+    public void Take(LogMessage line)
+    {
+        if (line.Facility is "FAIL" || line.Level <= SyslogLevel.Error)
+        {
+            // Without the name of the thread.
+            _last = line.Message.Split("]: ", 2)[^1];
+        }
+    }
+
+    public void Forget() => _last = "";
+
+    private static bool IsClosedByBroker(string line) =>
+        line.Contains("Disconnected", StringComparison.OrdinalIgnoreCase)
+        || line.Contains("Invalid response size", StringComparison.OrdinalIgnoreCase);
+}

@@ -1,0 +1,68 @@
+using System.Globalization;
+
+namespace ActorOrchestrator.ChangeCapture.Kafka;
+
+/// <summary>The options of librdkafka that follow from a feed's file. Pure.</summary>
+internal sealed class ClientOptions
+{
+    private const string Fence = "transactional.id";
+
+    private readonly SortedDictionary<string, string> _all = new(StringComparer.Ordinal)
+    {
+        // Keys go to the partitions that Java's producer, and so Debezium, chooses.
+        ["partitioner"] = "murmur2",
+        ["linger.ms"] = "2",
+    };
+
+    public ClientOptions(SinkContext context)
+    {
+        // What a suspended capture still holds has expired by the time that another one can have the feed.
+        Expiry = context.SessionTtl / 2;
+        _all["client.id"] = $"ao-{context.Feed}";
+
+        // A topic that is missing is reported as that only if its messages have not expired before.
+        _all["topic.metadata.propagation.max.ms"] = Milliseconds(Expiry / 2);
+        if (context.Spec.Sink.NewTopics is not null)
+        {
+            _all["allow.auto.create.topics"] = "false";
+        }
+
+        foreach ((string name, string value) in context.Options.Where(one => one.Key is not ("brokers" or "too-large")))
+        {
+            if (name.EndsWith("message.timeout.ms", StringComparison.Ordinal)
+                || name.EndsWith("delivery.timeout.ms", StringComparison.Ordinal))
+            {
+                Expiry = int.TryParse(value, CultureInfo.InvariantCulture, out int time) && time > 0
+                    ? TimeSpan.FromMilliseconds(time)
+                    : throw new SinkException($"sink.{name} must be a number above 0.", isFinal: true);
+            }
+            else if (name is not Fence || value is not "")
+            {
+                _all[name] = value;
+            }
+        }
+
+        _all["bootstrap.servers"] = context.Options["brokers"];
+        (_all["acks"], _all["enable.idempotence"]) = ("all", "true");
+        _all["dotnet.producer.delivery.report.fields"] = "none";
+        _all["message.timeout.ms"] = Milliseconds(Expiry);
+    }
+
+    /// <summary>After this time a message is given up.</summary>
+    public TimeSpan Expiry { get; }
+
+    public bool HasFence => _all.ContainsKey(Fence);
+
+    public bool HasProtocol => _all.ContainsKey("security.protocol");
+
+    public IEnumerable<KeyValuePair<string, string>> ForProducer => _all;
+
+    /// <summary>It must not fence the producer.</summary>
+    public IEnumerable<KeyValuePair<string, string>> ForAdmin => _all
+        .Where(one => one.Key is not (Fence or "enable.idempotence" or "allow.auto.create.topics")
+            && !one.Key.StartsWith("dotnet.", StringComparison.Ordinal))
+        .Append(new("allow.auto.create.topics", "false"));
+
+    private static string Milliseconds(TimeSpan time) =>
+        time.TotalMilliseconds.ToString("0", CultureInfo.InvariantCulture);
+}

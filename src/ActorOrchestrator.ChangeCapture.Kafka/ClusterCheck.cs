@@ -1,0 +1,135 @@
+using System.Globalization;
+using System.Net.Sockets;
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.ChangeCapture.Messages;
+using ActorOrchestrator.MySql.Schemas;
+using Confluent.Kafka;
+using Confluent.Kafka.Admin;
+
+namespace ActorOrchestrator.ChangeCapture.Kafka;
+
+/// <summary>Finds what would keep a feed's messages from Kafka, and changes nothing there.</summary>
+internal sealed class ClusterCheck(Cluster cluster, FeedSpec spec, ClientOptions options, TimeProvider time)
+{
+    /// <exception cref="SinkException">No broker answers.</exception>
+    public async Task<ImmutableArray<Finding>> RunAsync(ImmutableArray<QualifiedName> tables, CancellationToken cancel)
+    {
+        Metadata all = await cluster.MetadataAsync().ConfigureAwait(false);
+        Finding?[] brokers =
+            await Task.WhenAll(all.Brokers.Select(broker => ReachAsync(broker, cancel))).ConfigureAwait(false);
+        if (brokers.Any(one => one is not null))
+        {
+            return [.. brokers.OfType<Finding>()];
+        }
+
+        // The topics of an outbox are known only from its rows.
+        string[] names =
+        [
+            .. tables.Where(_ => spec.Format is not MessageFormat.Outbox)
+                .Select(table => MessageWriter.TopicOf(spec, table)).Concat(spec.SendsDdl ? [spec.Name] : [])
+                .Distinct(StringComparer.Ordinal),
+        ];
+        List<TopicDescription> topics = await cluster.DescribeAsync(names, cancel).ConfigureAwait(false);
+        string[] missing = [.. topics.Where(IsMissing).Select(topic => topic.Name)];
+        string[] compacted = await cluster.CompactedAsync(
+            topics.Where(topic => !topic.Error.IsError).Select(topic => topic.Name), cancel).ConfigureAwait(false);
+        return
+        [
+            .. topics.Select(Judge).OfType<Finding>().Take(Limits.Notes),
+            .. Rivals(missing, [.. all.Topics.Select(topic => topic.Topic), .. names]),
+            .. await MissingAsync(missing, cancel).ConfigureAwait(false),
+            .. Compacted(spec.Sink.NewTopics is { AreCompacted: true } ? [.. compacted, .. missing] : compacted),
+        ];
+    }
+
+    private static bool IsMissing(TopicDescription topic) => topic.Error.Code is ErrorCode.UnknownTopicOrPart;
+
+    private static Finding Refusal(string reason) => new SinkException(reason).Finding;
+
+    private static Finding Advice(string reason) => new("AO-CAP-8208", reason) { IsWarning = true };
+
+    private static string Listed(string[] topics) => string.Join(", ", topics.Take(Limits.Notes))
+        + (topics.Length > Limits.Notes ? $" and {topics.Length - Limits.Notes} more" : "");
+
+    private static Finding? Judge(TopicDescription topic) =>
+        topic.Error.Code is ErrorCode.TopicAuthorizationFailed
+        || (topic.AuthorizedOperations is { } rights && rights.Contains(AclOperation.Describe)
+            && !rights.Contains(AclOperation.Write) && !rights.Contains(AclOperation.All))
+            ? Refusal(Refusals.Denied(topic.Name))
+        : topic.Error.IsError && !IsMissing(topic)
+            ? Refusal($"The topic {topic.Name} cannot be used: {topic.Error.Reason}. The broker's log has the cause.")
+        : null;
+
+    private static IEnumerable<Finding> Rivals(string[] missing, string[] known)
+    {
+        ILookup<string, string> alike = known.ToLookup(name => name.Replace('.', '_'), StringComparer.Ordinal);
+        return missing.DistinctBy(name => name.Replace('.', '_'), StringComparer.Ordinal)
+            .Where(name => Refusals.RivalOf(name, alike[name.Replace('.', '_')]) is not null).Take(Limits.Notes)
+            .Select(name => Advice(Refusals.Missing(name, alike[name.Replace('.', '_')])));
+    }
+
+    private IEnumerable<Finding> Compacted(string[] topics)
+    {
+        if (topics is not [] && !options.HasFence)
+        {
+            yield return Advice(
+                $"Compaction keeps the last record of a key in {Listed(topics)}, and after a crash that can be a late "
+                + $"one of the former capture. Write sink.transactional.id: ao-{spec.Name}, which fences it.");
+        }
+
+        if (topics is not [] && spec.SendsTruncates)
+        {
+            yield return Advice($"A truncate has no key, so compaction refuses it in {Listed(topics)}, and the feed "
+                + "would fail. Remove truncate: true, or set cleanup.policy to delete.");
+        }
+    }
+
+    private async Task<Finding[]> MissingAsync(string[] topics, CancellationToken cancel)
+    {
+        if (topics is [])
+        {
+            return [];
+        }
+
+        if (spec.Sink.NewTopics is not { } how)
+        {
+            return
+            [
+                Advice($"These topics do not exist: {Listed(topics)}. Unless the brokers create topics by themselves, "
+                    + "create them, or write sink.create-topics."),
+            ];
+        }
+
+        try
+        {
+            await cluster.CreateAsync(topics.Select(name => (name, true)), how, isTrial: true, cancel)
+                .ConfigureAwait(false);
+            return [];
+        }
+        catch (SinkException refused)
+        {
+            return [refused.Finding];
+        }
+    }
+
+    private async Task<Finding?> ReachAsync(BrokerMetadata broker, CancellationToken cancel)
+    {
+        using var late = new CancellationTokenSource(Limits.SlowSink, time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, late.Token);
+        using var client = new TcpClient();
+        try
+        {
+            await client.ConnectAsync(broker.Host, broker.Port, either.Token).ConfigureAwait(false);
+            return null;
+        }
+        catch (Exception failure) when (failure is SocketException or ArgumentException
+            || (failure is OperationCanceledException && !cancel.IsCancellationRequested))
+        {
+            string why = failure is OperationCanceledException ? "no answer" : failure.Message.TrimEnd('.');
+            return Refusal(string.Create(
+                CultureInfo.InvariantCulture,
+                $"Broker {broker.BrokerId} advertises {broker.Host}:{broker.Port}, which cannot be reached from here: "
+                + $"{why}. Start it, or correct its advertised.listeners."));
+        }
+    }
+}

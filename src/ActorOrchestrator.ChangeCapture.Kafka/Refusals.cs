@@ -1,0 +1,96 @@
+using System.Text;
+using ActorOrchestrator.ChangeCapture.Sources;
+using Confluent.Kafka;
+
+namespace ActorOrchestrator.ChangeCapture.Kafka;
+
+/// <summary>Says what Kafka's errors mean for a feed, and what to do. Pure.</summary>
+internal static class Refusals
+{
+    private const int KeyCharsShown = 100;
+
+    public static bool IsTooLarge(Error? error) =>
+        error?.Code is ErrorCode.MsgSizeTooLarge or ErrorCode.RecordListTooLarge;
+
+    public static bool IsTimeOut(Error? error) =>
+        error?.Code is ErrorCode.Local_MsgTimedOut or ErrorCode.Local_TimedOut or ErrorCode.RequestTimedOut;
+
+    /// <summary>The failure that says the most. A broker refuses a batch as a whole, and what is queued behind it
+    /// times out or is dropped.</summary>
+    /// <returns>Null if all were confirmed.</returns>
+    public static Parcel? Blame(List<Parcel> round) =>
+        round.Where(one => one.Failure is not null).MinBy(one => one.Failure!.Code switch
+        {
+            ErrorCode.InvalidRecord when one.Message.Key is null => 0,
+            ErrorCode.Local_PurgeQueue or ErrorCode.Local_PurgeInflight or ErrorCode.Local_State => 3,
+            _ => IsTimeOut(one.Failure) ? 2 : 1,
+        });
+
+    /// <param name="parcel">Has failed.</param>
+    /// <param name="feed">Its name.</param>
+    /// <param name="log">Of the producer.</param>
+    /// <param name="topics">Others that the feed has written to.</param>
+    public static SinkException Of(Parcel parcel, string feed, ClientLog log, IEnumerable<string> topics)
+    {
+        Error error = log.Fatal ?? parcel.Failure!;
+        string message = $"message for {parcel.Topic} {KeyOf(parcel)}";
+        string skip = SourceAdvice.Skip(feed, parcel.Change.Origin);
+        return error.Code switch
+        {
+            _ when IsTooLarge(error) => new SinkException(
+                $"The {message} has {parcel.Message.Value?.Length} bytes. Raise sink.message.max.bytes and the topic's "
+                + $"max.message.bytes{(parcel.IsCut ? "" : ", or write sink.too-large: key-only")}.{skip}",
+                isFinal: true)
+            { IsTooLarge = true },
+            ErrorCode.Local_QueueFull => new SinkException(
+                $"The {message} is larger than the producer's queue. Raise sink.queue.buffering.max.kbytes.{skip}",
+                isFinal: true)
+            { IsTooLarge = true },
+            ErrorCode.InvalidRecord when parcel.Message.Key is null => new SinkException(
+                $"Kafka refuses a {message}, as a compacted topic does. Set the topic's cleanup.policy to delete, or "
+                + (parcel.Change.Kind is ChangeKind.Truncate ? "remove truncate: true from the file."
+                    : $"give {parcel.Change.Table} a primary key.") + skip,
+                isFinal: true),
+            ErrorCode.TopicException or ErrorCode.InvalidRecord or ErrorCode.UnsupportedForMessageFormat =>
+                new SinkException(
+                    $"Kafka refuses the {message}, or one sent with it: {error.Reason}. The broker's log has the "
+                    + $"cause; correct the topic's settings.{skip}",
+                    isFinal: true),
+            ErrorCode.UnknownTopicOrPart or ErrorCode.Local_UnknownTopic or ErrorCode.Local_UnknownPartition =>
+                new SinkException($"The {message} waits. {Missing(parcel.Topic, topics)}"),
+            ErrorCode.TopicAuthorizationFailed or ErrorCode.ClusterAuthorizationFailed =>
+                new SinkException($"The {message} waits. {Denied(parcel.Topic)}"),
+            _ => new SinkException($"The {message} waits. {Of(error, log).Message}"),
+        };
+    }
+
+    /// <summary>Of what concerns no single topic.</summary>
+    public static SinkException Of(Error error, ClientLog log) => new((log.Fatal ?? error).Code switch
+    {
+        ErrorCode.TransactionalIdAuthorizationFailed =>
+            "No ACL allows sink.transactional.id. Grant the login Write and Describe on that id.",
+        ErrorCode.Local_Fenced or ErrorCode.ProducerFenced or ErrorCode.InvalidProducerEpoch =>
+            "Another producer has taken sink.transactional.id. If this repeats, give each feed an id of its own.",
+        ErrorCode.NotEnoughReplicas or ErrorCode.NotEnoughReplicasAfterAppend =>
+            "Fewer replicas are in sync than min.insync.replicas asks for. Start the brokers that are down.",
+        ErrorCode.Local_MsgTimedOut when log.Hint is "" =>
+            "Kafka has not confirmed it in time. Look for a quota, a slow link, or replicas that are not in sync.",
+        _ => $"Kafka is not accepting messages: {(log.Fatal ?? error).Reason.TrimEnd('.')}.{log.Hint}",
+    });
+
+    public static string Denied(string topic) => $"No ACL allows the topic {topic}. Grant the login Write on it.";
+
+    public static string Missing(string topic, IEnumerable<string> others) => RivalOf(topic, others) is { } rival
+        ? $"Kafka does not create the topic {topic} beside {rival}, since their names differ only in . and _. "
+            + "Move one of the two to a feed of another name."
+        : $"The topic {topic} does not exist. Create it, or write sink.create-topics.";
+
+    /// <summary>The topic that keeps Kafka from creating this one; null for none.</summary>
+    public static string? RivalOf(string topic, IEnumerable<string> others) => others.FirstOrDefault(other =>
+        other.Length == topic.Length && !other.Equals(topic, StringComparison.Ordinal)
+        && other.Replace('.', '_').Equals(topic.Replace('.', '_'), StringComparison.Ordinal));
+
+    private static string KeyOf(Parcel parcel) => parcel.Message.Key is { } key
+        ? $"with the key {string.Concat(Encoding.UTF8.GetString(key).EnumerateRunes().Take(KeyCharsShown))}"
+        : "without a key";
+}

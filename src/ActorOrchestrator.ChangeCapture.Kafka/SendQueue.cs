@@ -1,0 +1,91 @@
+namespace ActorOrchestrator.ChangeCapture.Kafka;
+
+/// <summary>The messages of a batch that the brokers do not have yet. They leave in rounds, and a round is answered
+/// before the next begins, so that no key can overtake itself. Pure.</summary>
+/// <param name="areRoundsAtomic">Whether a round is a transaction, of which nothing counts if anything fails.</param>
+internal sealed class SendQueue(bool areRoundsAtomic)
+{
+    // The bytes that a topic takes in one round, since its broker has refused more.
+    private readonly Dictionary<string, long> _caps = new(StringComparer.Ordinal);
+    private List<Parcel> _waiting = [];
+
+    // While it is refused, it is tried alone, or each aborted round would repeat the messages of the others.
+    private string? _suspect;
+
+    public bool IsEmpty => _waiting is [];
+
+    public void Begin(List<Parcel> batch) => (_waiting, _suspect) = (batch, null);
+
+    /// <summary>At least one message, and for each topic its next ones.</summary>
+    /// <param name="window">Their bytes.</param>
+    public List<Parcel> NextRound(long window)
+    {
+        List<Parcel> round = [];
+        Dictionary<string, long> used = new(StringComparer.Ordinal);
+        long bytes = 0;
+        foreach (Parcel next in _suspect is null ? _waiting : _waiting.Where(one => Is(one, _suspect)))
+        {
+            bytes += next.Size;
+            bool isOverCap = _caps.Count > 0 && _caps.TryGetValue(next.Topic, out long cap)
+                && (used[next.Topic] = used.GetValueOrDefault(next.Topic) + next.Size) > cap;
+            if (round is not [] && (bytes > window || isOverCap))
+            {
+                break;
+            }
+
+            round.Add(next);
+        }
+
+        return round;
+    }
+
+    /// <summary>Removes what need not be sent again: what was confirmed, unless it follows a failed message of its
+    /// key, which would then be the last. Messages without a key count as one key.</summary>
+    /// <param name="sent">The start of a round, with the outcomes.</param>
+    /// <param name="blamed">The message that has failed for a reason of its own; null if none has failed.</param>
+    /// <returns>Whether anything was removed.</returns>
+    public bool Settle(List<Parcel> sent, Parcel? blamed)
+    {
+        int before = _waiting.Count;
+        if (blamed is null && _suspect is null)
+        {
+            _waiting.RemoveRange(0, sent.Count);
+        }
+        else if (blamed is null || !areRoundsAtomic)
+        {
+            HashSet<(string, string?)> failed = [];
+            HashSet<Parcel> done = [];
+            foreach (Parcel one in sent)
+            {
+                (string, string?) key = (one.Topic, one.Message.Key is { } bytes ? Convert.ToHexString(bytes) : null);
+                _ = one.Failure is null && !failed.Contains(key) ? done.Add(one) : failed.Add(key);
+            }
+
+            _waiting.RemoveAll(done.Contains);
+        }
+
+        _suspect = areRoundsAtomic ? blamed?.Topic : null;
+        return _waiting.Count < before;
+    }
+
+    /// <summary>A broker holds all that it gets for a partition at once against the topic's limit.</summary>
+    /// <returns>False if the refused message was alone, and so is too large itself.</returns>
+    public bool Narrow(List<Parcel> sent, Parcel refused)
+    {
+        Parcel[] same = [.. sent.Where(one => Is(one, refused.Topic))];
+        if (same is [_])
+        {
+            return false;
+        }
+
+        if (_caps.Count >= Limits.CachedTables)
+        {
+            _caps.Clear();
+        }
+
+        _caps[refused.Topic] = same.Sum(one => one.Size) / 2;
+        return true;
+    }
+
+    private static bool Is(Parcel parcel, string topic) => parcel.Topic.Equals(topic, StringComparison.Ordinal);
+}

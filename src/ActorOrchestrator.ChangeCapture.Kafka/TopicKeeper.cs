@@ -1,0 +1,146 @@
+using System.Collections.Concurrent;
+using ActorOrchestrator.ChangeCapture.Planning;
+using Confluent.Kafka;
+using Confluent.Kafka.Admin;
+
+namespace ActorOrchestrator.ChangeCapture.Kafka;
+
+/// <summary>Creates the topics of a running feed if its file asks for that, and leaves a note when the cluster or a
+/// topic has another id than before: what was sent is gone then, and no write would tell.</summary>
+internal sealed class TopicKeeper : IAsyncDisposable
+{
+    /// <summary>The name of the cluster among the ids; no topic can have it.</summary>
+    private const string Whole = "*";
+
+    private readonly SinkContext _context;
+    private readonly Cluster _cluster;
+    private readonly ConcurrentDictionary<string, bool> _written = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _existing = new(StringComparer.Ordinal);
+    private readonly CancellationTokenSource _closing = new();
+    private readonly SemaphoreSlim _isNew = new(0);
+    private readonly Task _watching;
+    private ImmutableSortedDictionary<string, string> _ids;
+
+    public TopicKeeper(SinkContext context, ClientOptions options)
+    {
+        (_context, _cluster) = (context, new Cluster(options));
+        _ids = (context.Ids ?? ImmutableSortedDictionary<string, string>.Empty).WithComparers(StringComparer.Ordinal);
+        _watching = WatchAsync(_closing.Token);
+    }
+
+    /// <summary>Topics that have taken messages, up to a limit.</summary>
+    public IEnumerable<string> Written => _ids.Keys.Union(_written.Keys, StringComparer.Ordinal);
+
+    /// <summary>A topic whose last attempt has failed is looked for again: it may have been deleted.</summary>
+    /// <exception cref="SinkException">One is missing, and cannot be created.</exception>
+    public async Task PrepareAsync(List<Parcel> round, CancellationToken cancel)
+    {
+        if (_watching.IsFaulted)
+        {
+            await _watching.ConfigureAwait(false);
+        }
+
+        if (_context.Spec.Sink.NewTopics is not { } how)
+        {
+            return;
+        }
+
+        ILookup<string, Parcel> unknown = round.Where(one => one.Failure is not null || !_existing.Contains(one.Topic))
+            .ToLookup(one => one.Topic, StringComparer.Ordinal);
+        List<TopicDescription> found =
+            await _cluster.DescribeAsync(unknown.Select(topic => topic.Key), cancel).ConfigureAwait(false);
+        (string, bool)[] missing =
+        [
+            .. found.Where(topic => topic.Error.Code is ErrorCode.UnknownTopicOrPart).Select(topic =>
+                (topic.Name, unknown[topic.Name].All(one => one is { Change.Row: not null, Message.Key: not null }))),
+        ];
+        if (missing is not [])
+        {
+            _context.RequireSession();
+            await _cluster.CreateAsync(missing, how, isTrial: false, cancel).ConfigureAwait(false);
+        }
+
+        if (_existing.Count >= Limits.CachedTables)
+        {
+            _existing.Clear();
+        }
+
+        _existing.UnionWith(unknown.Select(topic => topic.Key));
+    }
+
+    public void Confirmed(List<Parcel> round)
+    {
+        string? last = null;
+        foreach (Parcel one in round)
+        {
+            if (one.Failure is null && !ReferenceEquals(last, one.Topic) && !_written.ContainsKey(last = one.Topic)
+                && _written.Count < Limits.WatchedTopics && _written.TryAdd(one.Topic, true)
+                && _isNew.CurrentCount is 0)
+            {
+                _isNew.Release();
+            }
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _closing.CancelAsync().ConfigureAwait(false);
+        await _watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _cluster.DisposeAsync().ConfigureAwait(false);
+        _closing.Dispose();
+        _isNew.Dispose();
+    }
+
+    private async Task WatchAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            using var due = new CancellationTokenSource(Limits.TopicLook, _context.Time);
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, due.Token);
+            await _isNew.WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            stop.ThrowIfCancellationRequested();
+            try
+            {
+                await LookAsync(stop).ConfigureAwait(false);
+            }
+            catch (SinkException)
+            {
+                // Brokers that are away are reported by the next write; the ids are compared when they are back.
+                continue;
+            }
+
+            _context.Remember(_ids);
+        }
+    }
+
+    private async Task LookAsync(CancellationToken stop)
+    {
+        if (await _cluster.IdAsync(stop).ConfigureAwait(false) is { } id && Differs(Whole, id))
+        {
+            _ids = _ids.Clear().Add(Whole, id);
+            Note("Kafka's cluster has another id than before, so it lacks all that the feed had sent.", "'*.*'");
+        }
+
+        string[] names = [.. Written.Where(name => name is not Whole).Take(Limits.WatchedTopics)];
+        foreach (TopicDescription topic in await _cluster.DescribeAsync(names, stop).ConfigureAwait(false))
+        {
+            if (!topic.Error.IsError && topic.TopicId is { } made && (long)made.LeastSignificantBits is not 0
+                && Differs(topic.Name, $"{made}"))
+            {
+                Note($"The topic {topic.Name} was deleted and made again, so its earlier rows are gone.", "TABLE");
+            }
+        }
+    }
+
+    /// <summary>Remembers the id.</summary>
+    private bool Differs(string name, string id)
+    {
+        bool differs = _ids.TryGetValue(name, out string? former) && !former.Equals(id, StringComparison.Ordinal);
+        _ids = _ids.SetItem(name, id);
+        return differs;
+    }
+
+    private void Note(string what, string tables) => _context.Note(NoteList.Dated(
+        new Finding("AO-CAP-8207", $"{what} Type `ao feed snapshot {_context.Feed} {tables}` to send the rows again."),
+        _context.Time.GetUtcNow()));
+}

@@ -1,0 +1,148 @@
+using System.Text;
+using ActorOrchestrator.ChangeCapture.Kafka;
+using ActorOrchestrator.ChangeCapture.Tests.Sinks.Brokers;
+using ActorOrchestrator.ChangeCapture.Tests.Sources;
+using static ActorOrchestrator.ChangeCapture.Tests.Sinks.KafkaRig;
+
+namespace ActorOrchestrator.ChangeCapture.Tests.Sinks;
+
+/// <summary>Goal: what Kafka refuses or has lost is named, by the check and by a write. Method: the sink and
+/// librdkafka against a broker with limits and ACLs.</summary>
+public sealed class KafkaCauseTests
+{
+    private const string Denied = "No ACL allows the topic f.shop.t. Grant the login Write on it.";
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_topic_without_an_ACL_is_named_and_heals(bool mayDescribe)
+    {
+        await using var rig = new KafkaRig();
+        BrokerTopic topic = rig.Broker.With(state => state.Create("f.shop.t"));
+        _ = mayDescribe ? topic.IsReadOnly = true : rig.Broker.With(state => state.Denied.Add("f.shop.t"));
+        IChangeSink sink = rig.Open();
+        Change[] batch = [Row(1, "a")];
+
+        Assert.Equal([$"error {Denied}"], await rig.CheckAsync("", "shop.t"));
+        Assert.EndsWith(Denied, (await RefusedAsync(sink, batch)).Message, StringComparison.Ordinal);
+        rig.Broker.With(state => (state.Denied.Remove("f.shop.t"), topic.IsReadOnly = false));
+        await RepeatAsync(sink, batch);
+
+        Assert.Equal(["1=a"], rig.Story);
+    }
+
+    [Fact]
+    public async Task A_row_that_a_topic_never_takes_fails_with_topic_key_and_cause()
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.With(state => (state.Create("f.shop.t").MaxBytes = 900, state.Create("f.shop.u").IsCompacted = true));
+
+        SinkException large = await RefusedAsync(rig.Open(), Row(1, "a"), Row(2, new('x', 2_000)), Row(3, "c"));
+        SinkException keyless = await RefusedAsync(rig.Open(), Row(1, "a", "u", hasKey: false));
+
+        Assert.StartsWith(
+            """AO-CAP-8202  The message for f.shop.t with the key {"id":2} has 2015 bytes.""", $"{large.Finding}",
+            StringComparison.Ordinal);
+        Assert.StartsWith(
+            "AO-CAP-8201  Kafka refuses a message for f.shop.u without a key, as a compacted topic does.",
+            $"{keyless.Finding}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_check_names_an_advertised_address_and_a_listener_that_wants_a_login()
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.AdvertisedPort = FreePorts.Take(1)[0];
+        Assert.StartsWith(
+            $"error Broker 1 advertises 127.0.0.1:{rig.Broker.AdvertisedPort}, which cannot be reached",
+            Assert.Single(await rig.CheckAsync("", "shop.t")), StringComparison.Ordinal);
+
+        rig.Broker.WantsLogin = true;
+        Assert.Contains(
+            "set sink.security.protocol", (await Assert.ThrowsAsync<SinkException>(() => rig.CheckAsync(""))).Message,
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_check_creates_nothing_and_warns_of_missing_colliding_and_compacted_topics()
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.With(state => state.Create("f.a.b_c").IsCompacted = true);
+
+        Assert.Collection(
+            await rig.CheckAsync("", "a.b_c", "a_b.c"),
+            one => Assert.Matches("^warning .* f.a_b.c beside f.a.b_c", one),
+            one => Assert.Matches("^warning These topics do not exist: f.a_b.c\\.", one),
+            one => Assert.Matches("^warning Compaction .* f.a.b_c, .* sink.transactional.id: ao-f", one));
+        Assert.Empty(await rig.CheckAsync("transactional.id: f, create-topics: {}", "a.b_c", "shop.t"));
+        Assert.Matches(
+            "^error Kafka does not create the topic f.shop.t: InvalidReplicationFactor",
+            Assert.Single(await rig.CheckAsync("create-topics: { replicas: 3 }", "shop.t")));
+        Assert.Equal(["f.a.b_c"], rig.Broker.With(state => state.Topics.Keys.ToArray()));
+    }
+
+    [Fact]
+    public async Task Topics_are_created_as_the_file_says_but_not_compacted_for_a_table_without_a_key()
+    {
+        await using var rig = new KafkaRig();
+
+        await RepeatAsync(
+            rig.Open("create-topics: { partitions: 5, replicas: 1, compact: true }"),
+            Row(1, "a"), Row(2, "b", "u", hasKey: false));
+
+        Assert.Equal(
+            [("f.shop.t", 5, true), ("f.shop.u", 5, false)],
+            rig.Broker.With(state => state.Topics.Select(one => (one.Key, one.Value.Partitions, one.Value.IsCompacted))
+                .Order().ToArray()));
+    }
+
+    [Theory]
+    [InlineData("first", "The topic f.shop.t was deleted and made again")]
+    [InlineData("second", "Kafka's cluster has another id than before")]
+    public async Task A_topic_or_cluster_that_was_made_again_leaves_one_note(string cluster, string note)
+    {
+        await using var rig = new KafkaRig();
+        IChangeSink sink = rig.Open();
+        await RepeatAsync(sink, Row(1, "a"));
+        await RealTime.UntilAsync(() => rig.KnownIds is 2);
+        await rig.CloseAsync(sink);
+        Assert.Empty(rig.Notes);
+
+        rig.Broker.With(state => (state.Create("f.shop.t"), state.ClusterId = cluster));
+        await RepeatAsync(rig.Open(), Row(1, "b"), Row(1, "b", "u"));
+        await RealTime.UntilAsync(() => rig.KnownIds is 3);
+
+        Assert.StartsWith($"AO-CAP-8207  {note}", Assert.Single(rig.Notes), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("partitioner: random", "one partition")]
+    [InlineData("topic.partitioner: Random", "one partition")]
+    [InlineData("sasl.jaas.config: 'password=x;'", "Only Java's clients")]
+    [InlineData("sasl.oauthbearer.assertion.private.key.passphrase: x", "Secrets are not stored")]
+    [InlineData("message.timeout.ms: 60000", "or set transactional.id")]
+    [InlineData("transactional.id: '${env:HOST}'", "the same on every capture")]
+    [InlineData("test.mock.num.brokers: 1", "cannot change")]
+    [InlineData("create-topics: { partitons: 1 }", "Did you mean partitions")]
+    public void An_option_that_breaks_the_order_or_holds_a_secret_is_refused(string option, string why) =>
+        Assert.Contains(
+            why,
+            Assert.Throws<FeedException>(() => WrittenLog.SpecOf("", $"{{ type: kafka, brokers: k, {option} }}"))
+                .Message,
+            StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("a\u00a0\u2028\u007f\ue000ä", "a\u00a0\u2028\u007f\ue000ä")]
+    [InlineData("\u001f\n\"\U0001F600", @"\u001F\n\""\uD83D\uDE00")]
+    [InlineData(@"\u00A0", @"\\u00A0")]
+    public void A_key_has_the_bytes_that_Kafka_Connect_writes(string key, string written)
+    {
+        var table = new ChangeTable("s", "t", [new("id", ColumnKind.Text)], [0]);
+        using var maker = new ParcelMaker(WrittenLog.SpecOf("", "{ type: kafka, brokers: k }"));
+
+        Parcel parcel = maker.ParcelsOf(
+            [new(ChangeKind.Insert, table, null, new ChangeRow(table, key), new(1, default))], default)[0];
+
+        Assert.Equal($$"""{"id":"{{written}}"}""", Encoding.UTF8.GetString(parcel.Message.Key!));
+    }
+}

@@ -1,0 +1,130 @@
+using Confluent.Kafka;
+using static ActorOrchestrator.ChangeCapture.Tests.Sinks.KafkaRig;
+
+namespace ActorOrchestrator.ChangeCapture.Tests.Sinks;
+
+/// <summary>Goal: the last record of a key is its last change, and a batch gets through whatever holds it up.
+/// Method: the sink and librdkafka against a broker that holds, refuses and limits requests.</summary>
+public sealed class KafkaOrderTests
+{
+    private const string Fence = "transactional.id: f";
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("", true)]
+    [InlineData(Fence, false)]
+    public async Task A_request_that_was_given_up_does_not_land_behind_a_delete(string options, bool restarts)
+    {
+        await using var rig = new KafkaRig();
+        IChangeSink sink = rig.Open(options);
+        await RepeatAsync(sink, Row(1, "a"));
+        (Task held, Func<Task> releaseAsync) = rig.Broker.HoldNext();
+        Change[] batch = [Row(1, "b")];
+
+        await RefusedAsync(sink, batch);
+        await held;
+        if (restarts)
+        {
+            await rig.CloseAsync(sink);
+            sink = rig.Open(options);
+        }
+
+        await RepeatAsync(sink, batch);
+        await RepeatAsync(sink, Row(1, null));
+        await releaseAsync();
+
+        Assert.Equal(["1=a", "1=b", "1="], rig.Story);
+        Assert.Null(rig.Broker.With(state => state.Records[^1].Value));
+    }
+
+    [Fact]
+    public async Task The_fence_refuses_what_another_capture_has_sent_and_a_write_ends_with_its_commit()
+    {
+        await using var rig = new KafkaRig();
+        (IChangeSink former, IChangeSink next) = (rig.Open($"{Fence}, message.timeout.ms: 50000"), rig.Open(Fence));
+        await RepeatAsync(former, Row(1, "a"));
+        Assert.Equal(["1=a"], rig.Story);
+        (Task held, Func<Task> releaseAsync) = rig.Broker.HoldNext();
+        Task<SinkException> late = RefusedAsync(former, Row(1, "b"));
+        await held;
+
+        await RepeatAsync(next, Row(1, "b"), Row(1, null));
+        await releaseAsync();
+
+        Assert.Contains("has taken sink.transactional.id", (await late).Message, StringComparison.Ordinal);
+        Assert.Equal(["1=a", "1=b", "1="], rig.Story);
+        Assert.Equal(3, rig.Broker.With(state => state.Records.Count));
+    }
+
+    [Fact]
+    public async Task What_follows_a_refused_message_of_its_key_is_sent_again_behind_it()
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.With(state => state.Create("f.shop.t", partitions: 1));
+        int requests = 0;
+        rig.Broker.Before = _ => Task.FromResult<ErrorCode?>(++requests is 1 ? ErrorCode.Unknown : null);
+
+        await RepeatAsync(rig.Open("batch.num.messages: 1"), Row(1, "a"), Row(2, "x"), Row(1, "b"));
+
+        Assert.Equal(["2=x", "1=b", "1=a", "1=b"], rig.Story);
+    }
+
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData(Fence, 2)]
+    public async Task A_missing_topic_is_named_repeats_no_other_and_heals(string options, int appended)
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.With(state => (state.Create("f.shop.t"), state.CreatesTopics = false));
+        IChangeSink sink = rig.Open(options);
+        Change[] batch = [Row(1, "a"), Row(2, "b", "u")];
+
+        for (int attempt = 0; attempt < 3; attempt++)
+        {
+            Assert.Equal(
+                """The message for f.shop.u with the key {"id":2} waits. The topic f.shop.u does not exist. Create """
+                + "it, or write sink.create-topics.",
+                (await RefusedAsync(sink, batch)).Message);
+        }
+
+        rig.Broker.With(state => state.Create("f.shop.u"));
+        await RepeatAsync(sink, batch);
+
+        Assert.Equal(["1=a", "2=b"], rig.Story.Order(StringComparer.Ordinal));
+        Assert.InRange(rig.Broker.With(state => state.Records.Count(one => one.Topic is "f.shop.t")), 1, appended);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(Fence)]
+    [InlineData("queue.buffering.max.messages: 10")]
+    public async Task A_batch_is_made_to_fit_topic_and_queue_and_a_single_message_is_cut(string options)
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.With(state => state.Create("f.shop.t").MaxBytes = 20_000);
+        Change[] batch = [.. Enumerable.Range(0, 300).Select(id => Row(id, new('x', id is 150 ? 30_000 : 500)))];
+
+        await RepeatAsync(rig.Open($"too-large: key-only, {options}"), batch);
+
+        Assert.Equal(
+            Enumerable.Range(0, 300).Select(id => id is 150 ? "150=" : $"{id}=xxx").Order(StringComparer.Ordinal),
+            rig.Story.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_link_that_needs_more_than_the_expiry_for_a_batch_carries_it()
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.With(state => state.Create("f.shop.t", partitions: 1));
+        rig.Broker.Before = async bytes =>
+        {
+            await Task.Delay(TimeSpan.FromSeconds(bytes / 200_000.0));
+            return null;
+        };
+
+        await RepeatAsync(rig.Open(), [.. Enumerable.Range(0, 1_000).Select(id => Row(id, new('x', 1_000)))]);
+
+        Assert.Equal(1_000, rig.Story.Distinct().Count());
+        Assert.InRange(rig.Story.Length, 1_000, 1_500);
+    }
+}
