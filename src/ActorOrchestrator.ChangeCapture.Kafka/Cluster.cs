@@ -22,34 +22,44 @@ internal sealed class Cluster : IAsyncDisposable
 
     /// <summary>The brokers as they advertise themselves, and the topics that the login may see.</summary>
     public Task<Metadata> MetadataAsync() =>
-        ExplainAsync(Blocking.RunAsync(() => _admin.GetMetadata(Limits.SlowSink)), CancellationToken.None);
+        ExplainAsync(Blocking.RunAsync(() => _admin.GetMetadata(Limits.SlowSink)));
 
-    /// <returns>Null if it has none.</returns>
-    public async Task<string?> IdAsync(CancellationToken cancel) => (await ExplainAsync(
-        _admin.DescribeClusterAsync(new DescribeClusterOptions { RequestTimeout = Limits.SlowSink }), cancel)
-        .ConfigureAwait(false)).ClusterId;
-
-    /// <summary>One that is missing or denied has an error.</summary>
-    public Task<List<TopicDescription>> DescribeAsync(IEnumerable<string> topics, CancellationToken cancel)
+    /// <summary>The error of each topic; that of one which can be used is no error.</summary>
+    /// <remarks>It is cancelled only between two questions: the client must not be disposed during one.</remarks>
+    public Task<(string Name, Error Error)[]> FindAsync(IEnumerable<string> topics, CancellationToken cancel)
     {
-        return ExplainAsync(AskAsync([.. topics]), cancel);
+        return topics.ToArray() is [_, ..] names
+            ? ExplainAsync(Blocking.RunAsync(() => Array.ConvertAll(names, Find)))
+            : Task.FromResult<(string, Error)[]>([]);
 
-        async Task<List<TopicDescription>> AskAsync(string[] names)
+        (string, Error) Find(string name)
         {
-            try
-            {
-                var options =
-                    new DescribeTopicsOptions { RequestTimeout = Limits.SlowSink, IncludeAuthorizedOperations = true };
-                return names is []
-                    ? []
-                    : (await _admin.DescribeTopicsAsync(TopicCollection.OfTopicNames(names), options)
-                        .ConfigureAwait(false)).TopicDescriptions;
-            }
-            catch (DescribeTopicsException some)
-            {
-                return some.Results.TopicDescriptions;
-            }
+            cancel.ThrowIfCancellationRequested();
+            return (name, _admin.GetMetadata(name, Limits.SlowSink).Topics[0].Error);
         }
+    }
+
+    /// <summary>As the last answer about a topic had it; null if it had none.</summary>
+    public Task<string?> IdAsync() => Blocking.RunAsync<string?>(() => _admin.ClusterId(TimeSpan.Zero));
+
+    /// <summary>Ids and rights of the topics that can be used. None if the cluster has no controller that answers,
+    /// which a feed does not need.</summary>
+    public async Task<TopicDescription[]> DescribeAsync(string[] topics, CancellationToken cancel)
+    {
+        var options =
+            new DescribeTopicsOptions { RequestTimeout = Limits.SlowSink, IncludeAuthorizedOperations = true };
+        try
+        {
+            return topics is [] ? [] : Usable((await _admin
+                .DescribeTopicsAsync(TopicCollection.OfTopicNames(topics), options).WaitAsync(cancel)
+                .ConfigureAwait(false)).TopicDescriptions);
+        }
+        catch (KafkaException failure)
+        {
+            return failure is DescribeTopicsException some ? Usable(some.Results.TopicDescriptions) : [];
+        }
+
+        static TopicDescription[] Usable(List<TopicDescription> all) => [.. all.Where(topic => !topic.Error.IsError)];
     }
 
     /// <summary>Those that are compacted, as far as the brokers tell: a feed does not need the right to ask.</summary>
@@ -81,7 +91,7 @@ internal sealed class Cluster : IAsyncDisposable
     public Task CreateAsync(
         IEnumerable<(string Name, bool HasKeys)> topics, NewTopics how, bool isTrial, CancellationToken cancel)
     {
-        return ExplainAsync(AskAsync(), cancel);
+        return ExplainAsync(AskAsync().WaitAsync(cancel));
 
         async Task<bool> AskAsync()
         {
@@ -119,11 +129,11 @@ internal sealed class Cluster : IAsyncDisposable
 
     public ValueTask DisposeAsync() => new(Blocking.RunAsync(_admin.Dispose));
 
-    private async Task<T> ExplainAsync<T>(Task<T> call, CancellationToken cancel)
+    private async Task<T> ExplainAsync<T>(Task<T> call)
     {
         try
         {
-            return await call.WaitAsync(cancel).ConfigureAwait(false);
+            return await call.ConfigureAwait(false);
         }
         catch (KafkaException failure)
         {

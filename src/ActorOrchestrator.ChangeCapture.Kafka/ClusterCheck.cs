@@ -29,20 +29,27 @@ internal sealed class ClusterCheck(Cluster cluster, FeedSpec spec, ClientOptions
                 .Select(table => MessageWriter.TopicOf(spec, table)).Concat(spec.SendsDdl ? [spec.Name] : [])
                 .Distinct(StringComparer.Ordinal),
         ];
-        List<TopicDescription> topics = await cluster.DescribeAsync(names, cancel).ConfigureAwait(false);
-        string[] missing = [.. topics.Where(IsMissing).Select(topic => topic.Name)];
-        string[] compacted = await cluster.CompactedAsync(
-            topics.Where(topic => !topic.Error.IsError).Select(topic => topic.Name), cancel).ConfigureAwait(false);
+        string[] existing = [.. all.Topics.Where(topic => !topic.Error.IsError).Select(topic => topic.Topic)
+            .Intersect(names, StringComparer.Ordinal)];
+
+        // The list of all topics does not tell a missing one from one that is denied.
+        (string Name, Error Error)[] others =
+            await cluster.FindAsync(names.Except(existing, StringComparer.Ordinal), cancel).ConfigureAwait(false);
+        string[] missing = [.. others.Where(topic => IsMissing(topic.Error)).Select(topic => topic.Name)];
+        Task<TopicDescription[]> described = cluster.DescribeAsync(existing, cancel);
+        string[] compacted = await cluster.CompactedAsync(existing, cancel).ConfigureAwait(false);
+        IEnumerable<Finding> readOnly = (await described.ConfigureAwait(false)).Where(IsReadOnly)
+            .Select(topic => Refusal(Refusals.Denied(topic.Name)));
         return
         [
-            .. topics.Select(Judge).OfType<Finding>().Take(Limits.Notes),
+            .. others.Select(Judge).OfType<Finding>().Concat(readOnly).Take(Limits.Notes),
             .. Rivals(missing, [.. all.Topics.Select(topic => topic.Topic), .. names]),
             .. await MissingAsync(missing, cancel).ConfigureAwait(false),
             .. Compacted(spec.Sink.NewTopics is { AreCompacted: true } ? [.. compacted, .. missing] : compacted),
         ];
     }
 
-    private static bool IsMissing(TopicDescription topic) => topic.Error.Code is ErrorCode.UnknownTopicOrPart;
+    private static bool IsMissing(Error error) => error.Code is ErrorCode.UnknownTopicOrPart;
 
     private static Finding Refusal(string reason) => new SinkException(reason).Finding;
 
@@ -51,12 +58,13 @@ internal sealed class ClusterCheck(Cluster cluster, FeedSpec spec, ClientOptions
     private static string Listed(string[] topics) => string.Join(", ", topics.Take(Limits.Notes))
         + (topics.Length > Limits.Notes ? $" and {topics.Length - Limits.Notes} more" : "");
 
-    private static Finding? Judge(TopicDescription topic) =>
-        topic.Error.Code is ErrorCode.TopicAuthorizationFailed
-        || (topic.AuthorizedOperations is { } rights && rights.Contains(AclOperation.Describe)
-            && !rights.Contains(AclOperation.Write) && !rights.Contains(AclOperation.All))
-            ? Refusal(Refusals.Denied(topic.Name))
-        : topic.Error.IsError && !IsMissing(topic)
+    private static bool IsReadOnly(TopicDescription topic) => topic.AuthorizedOperations is { } rights
+        && rights.Contains(AclOperation.Describe) && !rights.Contains(AclOperation.Write)
+        && !rights.Contains(AclOperation.All);
+
+    private static Finding? Judge((string Name, Error Error) topic) =>
+        topic.Error.Code is ErrorCode.TopicAuthorizationFailed ? Refusal(Refusals.Denied(topic.Name))
+        : topic.Error.IsError && !IsMissing(topic.Error)
             ? Refusal($"The topic {topic.Name} cannot be used: {topic.Error.Reason}. The broker's log has the cause.")
         : null;
 

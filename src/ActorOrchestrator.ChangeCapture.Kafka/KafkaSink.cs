@@ -66,7 +66,11 @@ internal sealed class KafkaSink : IBuiltInSink
         }
 
         await CloseAsync().ConfigureAwait(false);
-        await (_topics?.DisposeAsync() ?? default).ConfigureAwait(false);
+        if (_topics is not null)
+        {
+            await _topics.DisposeAsync().ConfigureAwait(false);
+        }
+
         _parcels.Dispose();
     }
 
@@ -106,7 +110,7 @@ internal sealed class KafkaSink : IBuiltInSink
             return;
         }
 
-        SinkException refusal = Refusals.Of(blamed, _context.Feed, producer.Log, _topics.Written);
+        SinkException refusal = Refusals.Of(blamed, _context.Spec, producer.Log, _topics.Written);
         if (round.Exists(one => Refusals.IsTimeOut(one.Failure)))
         {
             _window.TimedOut(round.Sum(one => one.Size));

@@ -1,4 +1,5 @@
 using System.Text;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Sources;
 using Confluent.Kafka;
 
@@ -27,19 +28,20 @@ internal static class Refusals
         });
 
     /// <param name="parcel">Has failed.</param>
-    /// <param name="feed">Its name.</param>
+    /// <param name="feed">Its feed.</param>
     /// <param name="log">Of the producer.</param>
     /// <param name="topics">Others that the feed has written to.</param>
-    public static SinkException Of(Parcel parcel, string feed, ClientLog log, IEnumerable<string> topics)
+    public static SinkException Of(Parcel parcel, FeedSpec feed, ClientLog log, IEnumerable<string> topics)
     {
         Error error = log.Fatal ?? parcel.Failure!;
         string message = $"message for {parcel.Topic} {KeyOf(parcel)}";
-        string skip = SourceAdvice.Skip(feed, parcel.Change.Origin);
+        string skip = SourceAdvice.Skip(feed.Name, parcel.Change.Origin);
+        bool canBeCut = !parcel.IsCut && !parcel.Change.Table.Key.IsEmpty && feed.Format is not MessageFormat.Outbox;
         return error.Code switch
         {
             _ when IsTooLarge(error) => new SinkException(
                 $"The {message} has {parcel.Message.Value?.Length} bytes. Raise sink.message.max.bytes and the topic's "
-                + $"max.message.bytes{(parcel.IsCut ? "" : ", or write sink.too-large: key-only")}.{skip}",
+                + $"max.message.bytes{(canBeCut ? ", or write sink.too-large: key-only" : "")}.{skip}",
                 isFinal: true)
             { IsTooLarge = true },
             ErrorCode.Local_QueueFull => new SinkException(

@@ -29,7 +29,8 @@ internal sealed class TopicKeeper : IAsyncDisposable
     }
 
     /// <summary>Topics that have taken messages, up to a limit.</summary>
-    public IEnumerable<string> Written => _ids.Keys.Union(_written.Keys, StringComparer.Ordinal);
+    public IEnumerable<string> Written =>
+        _ids.Keys.Where(name => name is not Whole).Union(_written.Keys, StringComparer.Ordinal);
 
     /// <summary>A topic whose last attempt has failed is looked for again: it may have been deleted.</summary>
     /// <exception cref="SinkException">One is missing, and cannot be created.</exception>
@@ -47,8 +48,8 @@ internal sealed class TopicKeeper : IAsyncDisposable
 
         ILookup<string, Parcel> unknown = round.Where(one => one.Failure is not null || !_existing.Contains(one.Topic))
             .ToLookup(one => one.Topic, StringComparer.Ordinal);
-        List<TopicDescription> found =
-            await _cluster.DescribeAsync(unknown.Select(topic => topic.Key), cancel).ConfigureAwait(false);
+        (string Name, Error Error)[] found =
+            await _cluster.FindAsync(unknown.Select(topic => topic.Key), cancel).ConfigureAwait(false);
         (string, bool)[] missing =
         [
             .. found.Where(topic => topic.Error.Code is ErrorCode.UnknownTopicOrPart).Select(topic =>
@@ -106,30 +107,30 @@ internal sealed class TopicKeeper : IAsyncDisposable
             catch (SinkException)
             {
                 // Brokers that are away are reported by the next write; the ids are compared when they are back.
-                continue;
             }
-
-            _context.Remember(_ids);
         }
     }
 
     private async Task LookAsync(CancellationToken stop)
     {
-        if (await _cluster.IdAsync(stop).ConfigureAwait(false) is { } id && Differs(Whole, id))
+        await _cluster.FindAsync(Written.Take(1), stop).ConfigureAwait(false);
+        if (await _cluster.IdAsync().ConfigureAwait(false) is { } id && Differs(Whole, id))
         {
             _ids = _ids.Clear().Add(Whole, id);
             Note("Kafka's cluster has another id than before, so it lacks all that the feed had sent.", "'*.*'");
         }
 
-        string[] names = [.. Written.Where(name => name is not Whole).Take(Limits.WatchedTopics)];
-        foreach (TopicDescription topic in await _cluster.DescribeAsync(names, stop).ConfigureAwait(false))
+        _context.Remember(_ids);
+        foreach (TopicDescription topic in
+            await _cluster.DescribeAsync([.. Written.Take(Limits.WatchedTopics)], stop).ConfigureAwait(false))
         {
-            if (!topic.Error.IsError && topic.TopicId is { } made && (long)made.LeastSignificantBits is not 0
-                && Differs(topic.Name, $"{made}"))
+            if (topic.TopicId is { } made && (long)made.LeastSignificantBits is not 0 && Differs(topic.Name, $"{made}"))
             {
                 Note($"The topic {topic.Name} was deleted and made again, so its earlier rows are gone.", "TABLE");
             }
         }
+
+        _context.Remember(_ids);
     }
 
     /// <summary>Remembers the id.</summary>

@@ -18,7 +18,7 @@ internal sealed record SentMark(string File, string Transaction, long Ts, long N
     /// <summary>Whether the sink has a change that is read again. Another server may have logged the rows of the same
     /// transaction in another order, so there all is repeated.</summary>
     public bool Covers(Change change) => change.Kind is not ChangeKind.Snapshot
-        && (change.Ts < Ts || (change.Ts == Ts && change.Number <= Number))
+        && (change.Ts == Ts ? change.Number <= Number : Transaction is "" && change.Ts < Ts)
         && Transaction.Equals(TransactionOf(change.Origin), StringComparison.Ordinal);
 
     private static string TransactionOf(ChangeOrigin origin) => origin.Gtid is null && origin.File is ""

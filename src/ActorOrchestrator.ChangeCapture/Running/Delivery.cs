@@ -58,7 +58,11 @@ internal sealed class Delivery(
         {
             while (!stop.IsCancellationRequested)
             {
-                write ??= NextWrite(ending.Token, cut.Token);
+                if (write is null && (_commit.Task.IsCompleted || !_gathered.IsEmpty))
+                {
+                    write = WriteAsync(ending.Token, cut.Token);
+                }
+
                 if (write is { IsCompleted: true })
                 {
                     if (!await write.ConfigureAwait(false))
@@ -107,9 +111,8 @@ internal sealed class Delivery(
         await writer.CommitAsync(ending, cut).ConfigureAwait(false);
     }
 
-    private Task<bool>? NextWrite(CancellationToken ending, CancellationToken cut) =>
-        _commit.Task.IsCompleted ? CommitAsync(ending, cut)
-        : _gathered.IsEmpty ? null
+    private Task<bool> WriteAsync(CancellationToken ending, CancellationToken cut) => _commit.Task.IsCompleted
+        ? CommitAsync(ending, cut)
         : writer.WriteAsync(_gathered.Take(Room, writer.CutsTransactions), ending, cut);
 
     private async Task<bool> CommitAsync(CancellationToken ending, CancellationToken cut)

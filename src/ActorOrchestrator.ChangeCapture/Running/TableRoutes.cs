@@ -8,7 +8,7 @@ namespace ActorOrchestrator.ChangeCapture.Running;
 /// <summary>What a feed will move. Pure.</summary>
 /// <param name="Count">Its tables.</param>
 /// <param name="Lines">Such as <c>shop.orders → topic f.shop.orders</c>, for the first tables.</param>
-/// <param name="Warnings">The rules that match nothing.</param>
+/// <param name="Warnings">The rules that match nothing, and tables that would share a topic.</param>
 internal sealed record TableRoutes(int Count, ImmutableArray<string> Lines, ImmutableArray<Finding> Warnings)
 {
     private const int MaxLines = 50;
@@ -23,7 +23,7 @@ internal sealed record TableRoutes(int Count, ImmutableArray<string> Lines, Immu
         return new TableRoutes(
             own.Length,
             [.. own.Length > MaxLines ? lines.Append($"and {own.Length - MaxLines} more") : lines],
-            [.. TableCheck.Unmatched(spec, all)]);
+            [.. TableCheck.Unmatched(spec, all), .. TopicOwners.Check(spec, own)]);
     }
 
     /// <summary>Of a web hook only the host, since the rest of a URL may hold a token.</summary>

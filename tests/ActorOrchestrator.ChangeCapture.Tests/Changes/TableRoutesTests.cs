@@ -19,6 +19,16 @@ public sealed class TableRoutesTests
         Assert.Equal(["!shop.pays", "crmm.t"], routes.Warnings.Select(warning => warning.Reason.Split(' ')[2]));
     }
 
+    [Theory]
+    [InlineData("plain", 1)]
+    [InlineData("escaped", 0)]
+    [InlineData("shared", 0)]
+    public void Tables_that_would_share_a_topic_are_named(string names, int warnings) => Assert.Equal(
+        warnings,
+        TableRoutes.Of(
+            WrittenLog.SpecOf($"topic-names: {names}", "{ type: kafka, brokers: 'b:1' }"),
+            [new("shop", "a b"), new("shop", "a_b"), new("shop", "c")]).Warnings.Length);
+
     [Fact]
     public void A_long_list_is_cut_and_shows_no_token()
     {

@@ -97,6 +97,30 @@ public sealed class KillTests : IAsyncLifetime
         Assert.Contains("Killing n", _running["dev"].Output, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("default", false)]
+    [InlineData("group", true)]
+    public async Task The_group_can_read_the_files_of_ao_if_the_feed_says_so(string readers, bool canRead)
+    {
+        string folder = Path.Combine(_folder.FullName, "new", "out");
+        _etcd = $"http://127.0.0.1:{FreePorts.Take(1)[0]}";
+        StartEtcd();
+        Start("n1", "node", "--with", "cdc", "--name", "n1");
+        await _running["etcd"].LineAsync(line => line.Contains("ready to serve", StringComparison.Ordinal), "etcd");
+        await using var etcd = EtcdClient.Connect(_etcd);
+        await etcd.Kv.PutAsync("/s/a", "1");
+
+        await new FeedClient(etcd).ApplyAsync(FeedDefinition.Parse(
+            "name: f\nsource: { type: etcd, prefix: /s/ }\n"
+            + $"sink: {{ type: file, folder: '{folder}', readers: {readers} }}"));
+        await RealTime.UntilAsync(async () => (await new FeedClient(etcd).GetAsync("f")).Changes is 1, () => "None.");
+
+        Assert.All(
+            [Path.GetDirectoryName(folder)!, folder, Assert.Single(Directory.GetFiles(folder))],
+            path => Assert.True(
+                OperatingSystem.IsWindows() || File.GetUnixFileMode(path).HasFlag(UnixFileMode.GroupRead) == canRead));
+    }
+
     private static bool IsRead(JsonElement entry) => $"{entry.GetProperty("headers").GetProperty("op")}" is "r";
 
     private void StartEtcd() => _running["etcd"] = ToolProcess.Start(

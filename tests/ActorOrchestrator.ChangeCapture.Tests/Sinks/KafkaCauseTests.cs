@@ -20,6 +20,7 @@ public sealed class KafkaCauseTests
         await using var rig = new KafkaRig();
         BrokerTopic topic = rig.Broker.With(state => state.Create("f.shop.t"));
         _ = mayDescribe ? topic.IsReadOnly = true : rig.Broker.With(state => state.Denied.Add("f.shop.t"));
+        rig.Broker.With(state => state.Controller = mayDescribe ? 1 : 0);
         IChangeSink sink = rig.Open();
         Change[] batch = [Row(1, "a")];
 

@@ -50,7 +50,7 @@ internal sealed class BrokerApi(BrokerState state, int port, WireReader asked, W
         bool mayCreate = asked.Int8() is 1;
         return answer.NoTags().Int32(0)
             .Array([1], id => answer.Int32(id).CompactText("127.0.0.1").Int32(port).Int8(0).NoTags(), isCompact: true)
-            .CompactText(state.ClusterId).Int32(1).Array(names, Topic, isCompact: true).NoTags();
+            .CompactText(state.ClusterId).Int32(state.Controller).Array(names, Topic, isCompact: true).NoTags();
 
         void Topic(string name)
         {

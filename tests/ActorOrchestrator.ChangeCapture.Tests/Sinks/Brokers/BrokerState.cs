@@ -11,6 +11,9 @@ internal sealed class BrokerState
 
     public string ClusterId { get; set; } = "first";
 
+    /// <summary>0 for none, as librdkafka's mock has it.</summary>
+    public int Controller { get; set; } = 1;
+
     public bool CreatesTopics { get; set; } = true;
 
     public Dictionary<string, BrokerTopic> Topics { get; } = [];
@@ -25,7 +28,7 @@ internal sealed class BrokerState
 
     public ErrorCode Find(string name, bool mayCreate)
     {
-        bool collides = Topics.Keys.Any(other => other.Replace('.', '_') == name.Replace('.', '_'));
+        bool collides = Topics.Keys.Select(other => other.Replace('.', '_')).Contains(name.Replace('.', '_'));
         _ = mayCreate && CreatesTopics && !collides && !Denied.Contains(name) ? Create(name) : null;
         return Denied.Contains(name) ? ErrorCode.TopicAuthorizationFailed
             : Topics.ContainsKey(name) ? ErrorCode.NoError
