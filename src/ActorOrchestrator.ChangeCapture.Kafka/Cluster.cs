@@ -88,43 +88,44 @@ internal sealed class Cluster : IAsyncDisposable
     /// <param name="how">From the file.</param>
     /// <param name="isTrial">Whether it only asks if they could be created.</param>
     /// <param name="cancel">Gives up.</param>
-    public Task CreateAsync(
-        IEnumerable<(string Name, bool HasKeys)> topics, NewTopics how, bool isTrial, CancellationToken cancel)
+    public async Task CreateAsync(
+        (string Name, bool HasKeys)[] topics, NewTopics how, bool isTrial, CancellationToken cancel)
     {
-        return ExplainAsync(AskAsync().WaitAsync(cancel));
-
-        async Task<bool> AskAsync()
+        IEnumerable<TopicSpecification> wanted = topics.Select(topic => new TopicSpecification
         {
-            try
+            Name = topic.Name,
+            NumPartitions = how.Partitions,
+            ReplicationFactor = how.Replicas,
+            Configs = how.AreCompacted && topic.HasKeys
+                ? new(StringComparer.Ordinal) { ["cleanup.policy"] = "compact" }
+                : null,
+        });
+        var options = new CreateTopicsOptions
+        {
+            ValidateOnly = isTrial,
+            RequestTimeout = Limits.Connect,
+            OperationTimeout = Limits.Connect / 2,
+        };
+        try
+        {
+            await _admin.CreateTopicsAsync(wanted, options).WaitAsync(cancel).ConfigureAwait(false);
+        }
+        catch (CreateTopicsException some)
+        {
+            if (some.Results.Find(one => one.Error is { IsError: true, Code: not ErrorCode.TopicAlreadyExists })
+                is { } refused)
             {
-                await _admin.CreateTopicsAsync(
-                    topics.Select(topic => new TopicSpecification
-                    {
-                        Name = topic.Name,
-                        NumPartitions = how.Partitions,
-                        ReplicationFactor = how.Replicas,
-                        Configs = how.AreCompacted && topic.HasKeys
-                            ? new(StringComparer.Ordinal) { ["cleanup.policy"] = "compact" }
-                            : null,
-                    }),
-                    new CreateTopicsOptions
-                    {
-                        ValidateOnly = isTrial,
-                        RequestTimeout = Limits.Connect,
-                        OperationTimeout = Limits.Connect / 2,
-                    }).ConfigureAwait(false);
-                return true;
-            }
-            catch (CreateTopicsException some)
-            {
-                return some.Results.Find(one => one.Error is { IsError: true, Code: not ErrorCode.TopicAlreadyExists })
-                    is not { } refused
-                    ? true
-                    : throw new SinkException(
-                        $"Kafka does not create the topic {refused.Topic}: {refused.Error.Reason.TrimEnd('.')}. "
-                        + "Correct sink.create-topics, grant the login Create, or create the topic yourself.");
+                throw NotCreated(refused.Topic, refused.Error);
             }
         }
+        catch (KafkaException failure)
+        {
+            throw NotCreated(topics[0].Name, failure.Error);
+        }
+
+        SinkException NotCreated(string topic, Error error) => new(
+            $"Kafka does not create the topic {topic}: {error.Reason.TrimEnd('.')}.{_log.Hint} Correct "
+            + "sink.create-topics, grant the login Create, or create the topic yourself.");
     }
 
     public ValueTask DisposeAsync() => new(Blocking.RunAsync(_admin.Dispose));

@@ -110,7 +110,7 @@ internal sealed class ClusterCheck(Cluster cluster, FeedSpec spec, ClientOptions
 
         try
         {
-            await cluster.CreateAsync(topics.Select(name => (name, true)), how, isTrial: true, cancel)
+            await cluster.CreateAsync([.. topics.Select(name => (name, true))], how, isTrial: true, cancel)
                 .ConfigureAwait(false);
             return [];
         }

@@ -30,6 +30,9 @@ internal sealed class KafkaSink : IBuiltInSink
         _parcels = new ParcelMaker(context.Spec);
         _queue = new SendQueue(_options.HasFence);
         _window = new Pace(LeastWindowBytes, FirstWindowBytes, 2 * Limits.BatchBytes, _options.Expiry);
+
+        // What an earlier sink has sent can be lost while this one has nothing to send.
+        _topics = context.Ids is null ? null : new TopicKeeper(context, _options);
     }
 
     public int LeastChanges => Limits.FirstChunkRows;

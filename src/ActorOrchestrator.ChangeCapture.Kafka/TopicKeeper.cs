@@ -17,7 +17,7 @@ internal sealed class TopicKeeper : IAsyncDisposable
     private readonly ConcurrentDictionary<string, bool> _written = new(StringComparer.Ordinal);
     private readonly HashSet<string> _existing = new(StringComparer.Ordinal);
     private readonly CancellationTokenSource _closing = new();
-    private readonly SemaphoreSlim _isNew = new(0);
+    private readonly SemaphoreSlim _isNew = new(1);
     private readonly Task _watching;
     private ImmutableSortedDictionary<string, string> _ids;
 
@@ -113,13 +113,20 @@ internal sealed class TopicKeeper : IAsyncDisposable
 
     private async Task LookAsync(CancellationToken stop)
     {
-        await _cluster.FindAsync(Written.Take(1), stop).ConfigureAwait(false);
+        if (await _cluster.FindAsync(Written.Take(1), stop).ConfigureAwait(false) is [])
+        {
+            return;
+        }
+
         if (await _cluster.IdAsync().ConfigureAwait(false) is { } id && Differs(Whole, id))
         {
-            _ids = _ids.Clear().Add(Whole, id);
+            // An empty id is not known yet. The name stays, so that there is a topic to ask for.
+            _ids = _ids.SetItems(_ids.Keys.Select(name => KeyValuePair.Create(name, name is Whole ? id : "")));
             Note("Kafka's cluster has another id than before, so it lacks all that the feed had sent.", "'*.*'");
         }
 
+        _ids = _ids.AddRange(Written.Take(Limits.WatchedTopics).Where(name => !_ids.ContainsKey(name))
+            .Select(name => KeyValuePair.Create(name, "")));
         _context.Remember(_ids);
         foreach (TopicDescription topic in
             await _cluster.DescribeAsync([.. Written.Take(Limits.WatchedTopics)], stop).ConfigureAwait(false))
@@ -136,7 +143,8 @@ internal sealed class TopicKeeper : IAsyncDisposable
     /// <summary>Remembers the id.</summary>
     private bool Differs(string name, string id)
     {
-        bool differs = _ids.TryGetValue(name, out string? former) && !former.Equals(id, StringComparison.Ordinal);
+        bool differs = _ids.TryGetValue(name, out string? former) && former is not ""
+            && !former.Equals(id, StringComparison.Ordinal);
         _ids = _ids.SetItem(name, id);
         return differs;
     }

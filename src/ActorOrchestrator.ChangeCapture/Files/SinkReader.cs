@@ -124,10 +124,17 @@ internal static class SinkReader
             }
         }
 
+        Uri url = fields.Require("url", "https://example.com/hook").Parsed("url", Unresolved, UrlOf);
+        byte[]?[] secrets = [SecretOf(fields, "secret"), SecretOf(fields, "old-secret")];
+        if (fields.Has("old-secret"))
+        {
+            fields.Require("secret", "${env:NEW_SECRET}");
+        }
+
         return new HookSpec
         {
-            Url = fields.Require("url", "https://example.com/hook").Parsed("url", Unresolved, UrlOf),
-            Secrets = [.. ((string[])["secret", "old-secret"]).Select(name => SecretOf(fields, name)).OfType<byte[]>()],
+            Url = url,
+            Secrets = [.. secrets.OfType<byte[]>()],
             Headers = headers,
             Connections = (int)fields.Number("connections", 1, 1, 64),
             ChangesMax = (int)fields.Number("max-changes", 100, 1, Limits.BatchChanges),

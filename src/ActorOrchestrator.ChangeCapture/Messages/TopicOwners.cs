@@ -49,8 +49,10 @@ internal sealed class TopicOwners
 
     private static string Shared(FeedSpec spec, QualifiedName one, QualifiedName other) =>
         $"{one} and {other} would share the topic {MessageWriter.TopicOf(spec, one)}. "
-        + (spec.TopicNames is TopicNames.Escaped ? "Leave one out" : "Write topic-names: escaped to keep them apart")
-        + ", or write topic-names: shared to accept it.";
+        + (spec.TopicNames is TopicNames.Escaped ? "Leave one out."
+            : "Write topic-names: escaped, which gives all tables with such names new topics; if they have sent rows, "
+                + $"fill those with `ao feed snapshot {spec.Name} TABLE`.")
+        + " Or write topic-names: shared to accept it.";
 
     private void Admit(QualifiedName table)
     {

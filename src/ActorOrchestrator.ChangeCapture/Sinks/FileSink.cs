@@ -25,8 +25,8 @@ internal sealed class FileSink : IBuiltInSink, ICommittingSink
     private readonly Dictionary<string, TableFile> _files = new(StringComparer.Ordinal);
     private readonly HashSet<TableFile> _uncommitted = [];
 
-    // The number of each stem's last file. A reader may have seen a file that was taken back, so none is used twice.
-    private readonly Dictionary<string, long> _numbers = new(StringComparer.Ordinal);
+    // The name of each stem's last file. A reader may have seen a file that was taken back, so none is used twice.
+    private readonly Dictionary<string, (long Epoch, long Number)> _places = new(StringComparer.Ordinal);
     private int _open;
     private bool _hasFailed;
 
@@ -74,6 +74,13 @@ internal sealed class FileSink : IBuiltInSink, ICommittingSink
         Rune.IsLetterOrDigit(one) || one.Value is '_' or '-'
             ? $"{one}"
             : string.Concat(Encoding.UTF8.GetBytes($"{one}").Select(code => $"%{code:X2}"))));
+
+    /// <param name="end">Of a file's name, behind its stem.</param>
+    private static (long Epoch, long Number) PlaceOf(string end) => end.Split('.') is ["", var first, var second, _]
+        && long.TryParse(first, CultureInfo.InvariantCulture, out long epoch)
+        && long.TryParse(second, CultureInfo.InvariantCulture, out long number)
+            ? (epoch, number)
+            : default;
 
     private void Guarded(Action work)
     {
@@ -214,21 +221,22 @@ internal sealed class FileSink : IBuiltInSink, ICommittingSink
         _hasFailed = false;
     }
 
-    /// <summary>The number follows the highest that is there, so names keep their order when old files are deleted.
-    /// </summary>
+    /// <summary>The name follows the highest that is there, so names keep their order when old files are deleted, and
+    /// when the epochs of a new store begin again.</summary>
     private TableFile Create(string stem)
     {
-        string start = string.Create(CultureInfo.InvariantCulture, $"{stem}.{_context.Epoch:D12}.");
         string[] missing = MissingFolders();
         _flush.CreateFolder(_folder);
         Array.ForEach(missing, folder => Share(folder, UnixFileMode.GroupRead | UnixFileMode.GroupExecute));
-        long last = new DirectoryInfo(_folder).EnumerateFiles($"{start}*.jsonl")
-            .Select(file => long.TryParse(
-                file.Name.AsSpan()[start.Length..^".jsonl".Length], CultureInfo.InvariantCulture, out long n) ? n : 0)
-            .Append(_numbers.GetValueOrDefault(stem)).Max();
-        string name = string.Create(CultureInfo.InvariantCulture, $"{start}{last + 1:D6}.jsonl");
+        (long epoch, long number) = new DirectoryInfo(_folder).EnumerateFiles($"{stem}.*.jsonl")
+            .Select(file => PlaceOf(file.Name[stem.Length..])).Append(_places.GetValueOrDefault(stem))
+            .Append((_context.Epoch, 0)).Max();
+
+        // While the session holds, a higher epoch cannot be that of a successor.
+        _context.RequireSession();
+        string name = string.Create(CultureInfo.InvariantCulture, $"{stem}.{epoch:D12}.{number + 1:D6}.jsonl");
         var created = new TableFile(Path.Combine(_folder, name));
-        _numbers[stem] = last + 1;
+        _places[stem] = (epoch, number + 1);
         _uncommitted.Add(created);
         Share(created.Path, UnixFileMode.GroupRead);
         return created;

@@ -11,6 +11,9 @@ namespace ActorOrchestrator.ChangeCapture.Sinks;
 /// <summary>Posts arrays of changes. A batch that is repeated continues with the request that has failed.</summary>
 internal sealed class HookSink(SinkContext context, HookSpec hook) : IBuiltInSink
 {
+    // The request is not made smaller here: the receiver may have taken it, and knows it only by its id.
+    private const string IfSlow = " If it is only slow, lower sink.max-changes, or raise sink.timeout-seconds.";
+
     private readonly MessageWriter _messages = new(context.Spec);
     private readonly HttpClient _http = new(new SocketsHttpHandler
     {
@@ -27,6 +30,9 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : IBuiltInSin
 
     public int LeastChanges => Math.Min(hook.ChangesMax * hook.Connections, Limits.BatchChanges);
 
+    /// <summary>The same changes in another format are no repeat.</summary>
+    private (string, long) Identity => ($"{context.Identity.Feed} {context.Spec.Format}", context.Identity.Request);
+
     /// <summary>The rest of a URL may hold a token.</summary>
     private string Name => hook.Url.Authority;
 
@@ -34,7 +40,7 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : IBuiltInSin
     {
         if (!batch.Equals(_open.Batch))
         {
-            _open = (batch, HookRequests.Of(batch.Span, hook, _messages, context.Time.GetUtcNow(), context.Identity));
+            _open = (batch, HookRequests.Of(batch.Span, hook, _messages, context.Time.GetUtcNow(), Identity));
         }
 
         await Task.WhenAll(_open.Lanes.Select(SendAllAsync)).ConfigureAwait(false);
@@ -44,7 +50,8 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : IBuiltInSin
         {
             for (; lane.Count > 0; context.Answered(lane.Dequeue().Changes))
             {
-                await GuardedAsync(limit => SendAsync(lane.Peek(), limit), hook.Timeout, cancel).ConfigureAwait(false);
+                await GuardedAsync(limit => SendAsync(lane.Peek(), limit), hook.Timeout, IfSlow, cancel)
+                    .ConfigureAwait(false);
             }
         }
     }
@@ -52,7 +59,7 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : IBuiltInSin
     public async Task<ImmutableArray<Finding>> CheckAsync(
         ImmutableArray<QualifiedName> tables, CancellationToken cancel)
     {
-        await GuardedAsync(ConnectAsync, Limits.Connect, cancel).ConfigureAwait(false);
+        await GuardedAsync(ConnectAsync, Limits.Connect, "", cancel).ConfigureAwait(false);
         return [];
 
         async Task ConnectAsync(CancellationToken limit)
@@ -79,7 +86,8 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : IBuiltInSin
         return string.Concat(start.Take(length).Select(one => char.IsControl(one) ? ' ' : one)).Trim();
     }
 
-    private async Task GuardedAsync(Func<CancellationToken, Task> call, TimeSpan time, CancellationToken cancel)
+    private async Task GuardedAsync(
+        Func<CancellationToken, Task> call, TimeSpan time, string advice, CancellationToken cancel)
     {
         using var timeout = new CancellationTokenSource(time, context.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, timeout.Token);
@@ -89,7 +97,7 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : IBuiltInSin
         }
         catch (OperationCanceledException late) when (!cancel.IsCancellationRequested)
         {
-            throw new SinkException($"{Name} has not answered in time.", innerException: late);
+            throw new SinkException($"{Name} has not answered in time.{advice}", innerException: late);
         }
         catch (Exception failure) when (failure is HttpRequestException or IOException or SocketException)
         {
@@ -130,16 +138,32 @@ internal sealed class HookSink(SinkContext context, HookSpec hook) : IBuiltInSin
     {
         int status = (int)answer.StatusCode;
         RetryConditionHeaderValue? after = answer.Headers.RetryAfter;
-        string size = status is not 413 ? ""
-            : $" It had {request.Body.Length} bytes in {request.Changes} changes, the first of {request.First.Table}. "
-                + "Raise the receiver's limit, or lower sink.max-bytes.";
         bool isFinal = status is not (408 or 425 or 429 or >= 500);
-        string skip = isFinal && request.Changes is 1 ? SourceAdvice.Skip(context.Feed, request.First.Origin) : "";
         return new SinkException(
-            $"{Name} answers {status}{(text is "" ? "" : $": {text.TrimEnd('.')}")}.{size}{skip}", isFinal)
+            $"{Name} answers {status}{(text is "" ? "" : $": {text.TrimEnd('.')}")}."
+            + (isFinal ? AdviceFor(request, status) : ""),
+            isFinal)
         {
             IsTooLarge = status is 413,
             RetryAfter = after?.Delta ?? after?.Date - context.Time.GetUtcNow() ?? TimeSpan.Zero,
+        };
+    }
+
+    private string AdviceFor(HookRequest request, int status)
+    {
+        Change first = request.First;
+        string row = first.Row is null || first.Table.Key.IsEmpty ? "" : $" {ValueJson.KeyText(first.Row, _ => true)}";
+        string had = request.Changes is 1
+            ? $" It had {request.Body.Length} bytes, with one change of {first.Table}{row}."
+            : $" It had {request.Body.Length} bytes in {request.Changes} changes, the first of {first.Table}{row}.";
+        string skip = request.Changes is 1 ? SourceAdvice.Skip(context.Feed, first.Origin) : "";
+        return status switch
+        {
+            < 400 => " A redirect is not followed. Write its target as sink.url.",
+            413 when request.Changes is 1 => $"{had} Raise the receiver's limit, or drop a column.{skip}",
+            413 => $"{had} Raise the receiver's limit, or lower sink.max-bytes.",
+            400 or 422 when request.Changes > 1 => $"{had} To find the one that is refused, write sink.max-changes: 1.",
+            _ => had + skip,
         };
     }
 }

@@ -83,6 +83,18 @@ public sealed class FileSinkTests : IDisposable
     }
 
     [Fact]
+    public async Task The_files_of_a_new_store_follow_those_of_a_former_one_with_higher_epochs()
+    {
+        foreach ((int id, int epoch) in new[] { (1, 22), (2, 7), (3, 8), (4, 30) })
+        {
+            await using FileSink sink = Open(null, epoch);
+            await WriteAsync(sink, Insert("a", id));
+        }
+
+        Assert.Equal([1, 2, 3, 4], Ids(Folder));
+    }
+
+    [Fact]
     public async Task A_feed_reads_again_what_a_failed_sync_has_taken_back_and_its_checkpoint_waits()
     {
         await using Rig rig = await Rig.StartAsync(
@@ -124,9 +136,9 @@ public sealed class FileSinkTests : IDisposable
         Directory.GetFiles(folder).Order(StringComparer.Ordinal).SelectMany(File.ReadAllLines).Select(line =>
             JsonElement.Parse(line).GetProperty("after").GetProperty(column).GetInt32());
 
-    private FileSink Open(Action<string>? beforeFlush) => new(
+    private FileSink Open(Action<string>? beforeFlush, long epoch = 1) => new(
         new SinkContext(
-            WrittenLog.SpecOf("", $"{{ type: file, folder: '{Folder}' }}"), 1, () => true, TimeProvider.System,
+            WrittenLog.SpecOf("", $"{{ type: file, folder: '{Folder}' }}"), epoch, () => true, TimeProvider.System,
             TimeSpan.FromSeconds(10)),
         new DiskFlush(beforeFlush));
 

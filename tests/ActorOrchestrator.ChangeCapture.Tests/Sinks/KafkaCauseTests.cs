@@ -110,7 +110,9 @@ public sealed class KafkaCauseTests
         Assert.Empty(rig.Notes);
 
         rig.Broker.With(state => (state.Create("f.shop.t"), state.ClusterId = cluster));
-        await RepeatAsync(rig.Open(), Row(1, "b"), Row(1, "b", "u"));
+        sink = rig.Open();
+        await RealTime.UntilAsync(() => !rig.Notes.IsEmpty);
+        await RepeatAsync(sink, Row(1, "b"), Row(1, "b", "u"));
         await RealTime.UntilAsync(() => rig.KnownIds is 3);
 
         Assert.StartsWith($"AO-CAP-8207  {note}", Assert.Single(rig.Notes), StringComparison.Ordinal);

@@ -19,7 +19,7 @@ internal sealed class KafkaRig : IAsyncDisposable
 
     public ConcurrentQueue<string> Notes { get; } = new();
 
-    public int KnownIds => _ids?.Count ?? 0;
+    public int KnownIds => _ids?.Values.Count(id => id is not "") ?? 0;
 
     /// <summary>Such as <c>1=a</c>, or <c>1=</c> for a delete; values are cut to three characters.</summary>
     public string[] Story =>

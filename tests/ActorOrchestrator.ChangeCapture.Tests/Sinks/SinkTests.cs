@@ -37,8 +37,9 @@ public sealed class SinkTests
         await rig.Etcd.Kv.PutAsync("/s/f", "1");
 
         FeedView failed = await rig.UntilAsync(feed => feed.State is FeedState.Failed);
-        Assert.Equal(
-            ("AO-CAP-8201", $"{hook.Url[7..]} answers 422: no {new string('!', 197)}."), (failed.Code, failed.Reason));
+        Assert.Matches(
+            $@"^AO-CAP-8201 {hook.Url[7..]} answers 422: no !{{197}}\. .* one change of .*kv.* \(key = .?/s/f.?\)\.$",
+            $"{failed.Code} {failed.Reason}");
         HealthReport health = await rig.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync();
         Assert.Equal(HealthStatus.Degraded, health.Entries["feeds-default"].Status);
         await rig.Feeds.ResumeAsync(Rig.Feed);
@@ -64,11 +65,15 @@ public sealed class SinkTests
             await PutAsync($"old{part}");
         }
 
-        rig.Consumer.Before = async _ =>
+        // Each batch brings more new changes than it takes.
+        rig.Consumer.Before = async batch =>
         {
-            await PutAsync("hot");
-            await PutAsync("hot");
-            await Task.Delay(500);
+            for (int part = 0; part < 5 + (batch.Length / 50); part++)
+            {
+                await PutAsync("hot");
+            }
+
+            await Task.Delay(2 * batch.Length);
         };
         await rig.ApplyAsync(Source);
 
