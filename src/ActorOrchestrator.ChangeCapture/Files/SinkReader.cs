@@ -22,9 +22,9 @@ internal static class SinkReader
     private static readonly ImmutableArray<string> FixedForKafka =
     [
         "bootstrap.servers", "metadata.broker.list", "acks", "request.required.acks", "enable.idempotence",
-        "enable.gapless.guarantee", "test.mock.num.brokers", "delivery.report.only.error", "dotnet.producer.enable.delivery.reports",
-        "dotnet.producer.enable.background.poll", "plugin.library.paths", "sasl.kerberos.kinit.cmd",
-        "ssl.engine.location", "ssl.providers",
+        "enable.gapless.guarantee", "test.mock.num.brokers", "delivery.report.only.error",
+        "dotnet.producer.enable.delivery.reports", "dotnet.producer.enable.background.poll", "plugin.library.paths",
+        "sasl.kerberos.kinit.cmd", "ssl.engine.location", "ssl.providers",
     ];
 
     public static SinkSpec? Read(Fields? fields, MessageFormat format)

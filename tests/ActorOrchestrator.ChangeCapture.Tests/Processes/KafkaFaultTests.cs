@@ -37,7 +37,8 @@ public sealed class KafkaFaultTests(FeedServer fixture) : IClassFixture<FeedServ
     };
 
     private static (long Ts, long Number) SequenceOf(JsonElement change) =>
-        JsonSerializer.Deserialize<string[]>($"{change.GetProperty("source").GetProperty("sequence")}") is [var ts, var number]
+        JsonSerializer.Deserialize<string[]>($"{change.GetProperty("source").GetProperty("sequence")}")
+            is [var ts, var number]
             ? (long.Parse(ts, CultureInfo.InvariantCulture), long.Parse(number, CultureInfo.InvariantCulture))
             : throw new FormatException($"{change}");
 

@@ -36,7 +36,8 @@ public sealed class KafkaCauseTests
     public async Task A_row_that_a_topic_never_takes_fails_with_topic_key_and_cause()
     {
         await using var rig = new KafkaRig();
-        rig.Broker.With(state => (state.Create("f.shop.t").MaxBytes = 900, state.Create("f.shop.u").IsCompacted = true));
+        rig.Broker.With(state => state.Create("f.shop.t").MaxBytes = 900);
+        rig.Broker.With(state => state.Create("f.shop.u").IsCompacted = true);
 
         SinkException large = await RefusedAsync(rig.Open(), Row(1, "a"), Row(2, new('x', 2_000)), Row(3, "c"));
         SinkException keyless = await RefusedAsync(rig.Open(), Row(1, "a", "u", hasKey: false));
