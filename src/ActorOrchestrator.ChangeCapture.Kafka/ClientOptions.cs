@@ -18,6 +18,7 @@ internal sealed class ClientOptions
     {
         // What a suspended capture still holds has expired by the time that another one can have the feed.
         Expiry = context.SessionTtl / 2;
+        HasPartitionRules = context.Spec.Rules.Any(rule => !rule.Partition.IsEmpty);
         _all["client.id"] = $"ao-{context.Feed}";
 
         // A topic that is missing is reported as that only if its messages have not expired before.
@@ -51,6 +52,8 @@ internal sealed class ClientOptions
     /// <summary>After this time a message is given up.</summary>
     public TimeSpan Expiry { get; }
 
+    public bool HasPartitionRules { get; }
+
     public bool HasFence => _all.ContainsKey(Fence);
 
     public bool HasProtocol => _all.ContainsKey("security.protocol");
@@ -62,6 +65,9 @@ internal sealed class ClientOptions
         .Where(one => one.Key is not (Fence or "enable.idempotence" or "allow.auto.create.topics")
             && !one.Key.StartsWith("dotnet.", StringComparison.Ordinal))
         .Append(new("allow.auto.create.topics", "false"));
+
+    public bool AreSameAs(ClientOptions other) =>
+        HasPartitionRules == other.HasPartitionRules && _all.SequenceEqual(other._all);
 
     private static string Milliseconds(TimeSpan time) =>
         time.TotalMilliseconds.ToString("0", CultureInfo.InvariantCulture);

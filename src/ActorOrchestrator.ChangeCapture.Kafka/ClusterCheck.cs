@@ -26,7 +26,7 @@ internal sealed class ClusterCheck(Cluster cluster, FeedSpec spec, ClientOptions
         string[] names =
         [
             .. tables.Where(_ => spec.Format is not MessageFormat.Outbox)
-                .Select(table => MessageWriter.TopicOf(spec, table)).Concat(spec.SendsDdl ? [spec.Name] : [])
+                .Select(table => TopicName.Of(spec, table)).Concat(spec.SendsDdl ? [spec.Name] : [])
                 .Distinct(StringComparer.Ordinal),
         ];
         string[] existing = [.. all.Topics.Where(topic => !topic.Error.IsError).Select(topic => topic.Topic)

@@ -17,6 +17,9 @@ internal sealed class Parcel(Message message, Change change)
 
     public long Size => RecordBytes + (Message.Key?.LongLength ?? 0) + (Message.Value?.LongLength ?? 0);
 
+    /// <summary>Of the part of its key that chooses the partition; null if the whole key does.</summary>
+    public int? Hash { get; init; }
+
     /// <summary>Whether only its key is left.</summary>
     public bool IsCut { get; set; }
 

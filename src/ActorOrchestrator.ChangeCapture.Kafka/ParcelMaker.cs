@@ -46,10 +46,11 @@ internal sealed class ParcelMaker(FeedSpec spec) : IDisposable
             }
 
             Message message = MessageOf(change, now);
-            parcels.Add(new Parcel(message, change));
+            int? hash = _messages.PartitionOf(change) is { } part ? Murmur2.Of(AsConnectWrites(part)) : null;
+            parcels.Add(new Parcel(message, change) { Hash = hash });
             if (change.Kind is ChangeKind.Delete && _messages.HasTombstones && message.Key is not null)
             {
-                parcels.Add(new Parcel(message with { Value = null }, change));
+                parcels.Add(new Parcel(message with { Value = null }, change) { Hash = hash });
             }
         }
 

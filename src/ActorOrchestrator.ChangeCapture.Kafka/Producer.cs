@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text;
 using Confluent.Kafka;
 
@@ -8,16 +9,20 @@ namespace ActorOrchestrator.ChangeCapture.Kafka;
 internal sealed class Producer : IDisposable
 {
     private readonly IProducer<byte[]?, byte[]?> _producer;
+
+    // Of the round's keys. librdkafka asks for a partition only by topic and key, perhaps later on its own thread.
+    private readonly ConcurrentDictionary<(string Topic, string Key), int> _hashes = new();
     private bool _hasFenced;
 
     /// <exception cref="SinkException">An option is invalid.</exception>
     public Producer(ClientOptions options)
     {
         (Options, Log) = (options, new ClientLog(options));
-        _producer = ClientLog.Build(new ProducerBuilder<byte[]?, byte[]?>(options.ForProducer)
+        ProducerBuilder<byte[]?, byte[]?> builder = new ProducerBuilder<byte[]?, byte[]?>(options.ForProducer)
             .SetErrorHandler((_, error) => Log.Take(error))
-            .SetLogHandler((_, line) => Log.Take(line))
-            .Build);
+            .SetLogHandler((_, line) => Log.Take(line));
+        _producer =
+            ClientLog.Build((options.HasPartitionRules ? builder.SetDefaultPartitioner(Choose) : builder).Build);
     }
 
     public ClientOptions Options { get; }
@@ -36,6 +41,7 @@ internal sealed class Producer : IDisposable
             await BeginAsync(requireSession).ConfigureAwait(false);
         }
 
+        _hashes.Clear();
         var receipts = new Receipts();
         int sent = 0;
         for (bool goesOn = true; goesOn && sent < round.Count; sent++)
@@ -78,6 +84,9 @@ internal sealed class Producer : IDisposable
     /// <summary>Drops what is still queued.</summary>
     public void Dispose() => _producer.Dispose();
 
+    private Partition Choose(string topic, int partitions, ReadOnlySpan<byte> key, bool isNull) =>
+        (_hashes.TryGetValue((topic, Convert.ToBase64String(key)), out int hash) ? hash : Murmur2.Of(key)) % partitions;
+
     private async Task BeginAsync(Action requireSession)
     {
         if (!_hasFenced)
@@ -97,6 +106,11 @@ internal sealed class Producer : IDisposable
         foreach ((string name, string value) in parcel.Message.Headers)
         {
             (record.Headers ??= []).Add(name, Encoding.UTF8.GetBytes(value));
+        }
+
+        if (parcel.Hash is { } hash)
+        {
+            _hashes[(parcel.Topic, Convert.ToBase64String(parcel.Message.Key!))] = hash;
         }
 
         receipts.Begin();

@@ -9,7 +9,7 @@ internal sealed class ProducerShelf
 
     /// <returns>Null if none is kept for this feed with these options.</returns>
     public Producer? Take(string feed, ClientOptions options) =>
-        Remove(feed, kept => kept.Options.ForProducer.SequenceEqual(options.ForProducer));
+        Remove(feed, kept => kept.Options.AreSameAs(options));
 
     /// <summary>For as long as a broker keeps an idle connection, and with it a request that it has not read.</summary>
     public void Keep(string feed, Producer producer, TimeProvider time)

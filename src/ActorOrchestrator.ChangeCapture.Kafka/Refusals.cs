@@ -84,7 +84,7 @@ internal static class Refusals
 
     public static string Missing(string topic, IEnumerable<string> others) => RivalOf(topic, others) is { } rival
         ? $"Kafka does not create the topic {topic} beside {rival}, since their names differ only in . and _. "
-            + "Move one of the two to a feed of another name."
+            + "Give one of the two tables another topic by a rule."
         : $"The topic {topic} does not exist. Create it, or write sink.create-topics.";
 
     /// <summary>The topic that keeps Kafka from creating this one; null for none.</summary>

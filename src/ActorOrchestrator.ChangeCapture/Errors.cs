@@ -134,8 +134,8 @@ internal static class Errors
         new(
             "AO-CAP-8205",
             "A table is incompatible with the feed.",
-            "A column rule names an unknown column or removes a key, an outbox lacks columns, two tables would share a "
-                + "topic, or the table is system-versioned.",
+            "A rule names an unknown column, removes a key or cannot be evaluated, an outbox lacks columns, two tables "
+                + "would share a topic, or the table is system-versioned.",
             "Correct the file or the table, as the message says."),
         new(
             "AO-CAP-8206",
@@ -152,6 +152,11 @@ internal static class Errors
             "A topic may not suit the feed.",
             "It is missing, its name collides with another, or it is compacted and the feed has no fence.",
             "Do what the message says. The check passes all the same."),
+        new(
+            "AO-CAP-8209",
+            "Earlier rows were sent by other rules.",
+            "The feed's rules or topic names were changed after it had begun.",
+            "Type `ao feed snapshot NAME TABLE`, and remove the rows that a consumer should no longer have."),
         new(
             "AO-CAP-8301",
             "There is no such feed.",

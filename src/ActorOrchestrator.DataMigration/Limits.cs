@@ -213,12 +213,6 @@ internal static class Limits
     /// <summary>Characters of other names.</summary>
     public const int NameLength = 64;
 
-    /// <summary>Characters of an expression that chooses rows: each row pays for them.</summary>
-    public const int ExpressionLength = 4_096;
-
-    /// <summary>Parentheses within each other in an expression.</summary>
-    public const int ExpressionDepth = 50;
-
     /// <summary>Characters of a pattern for names, which have 64 themselves.</summary>
     public const int PatternLength = 256;
 

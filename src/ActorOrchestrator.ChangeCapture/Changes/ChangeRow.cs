@@ -23,6 +23,10 @@ public sealed class ChangeRow
         }
     }
 
+    /// <summary>The same values in a table of the same columns.</summary>
+    internal ChangeRow(ChangeTable table, ChangeRow row) =>
+        (Table, _values, SizeBytes) = (table, row._values, row.SizeBytes);
+
     /// <summary>Its table.</summary>
     public ChangeTable Table { get; }
 

@@ -3,7 +3,7 @@ using ActorOrchestrator.ChangeCapture.Messages;
 
 namespace ActorOrchestrator.ChangeCapture;
 
-/// <summary>A table as it was at the time of a change, after the feed's column rules. Immutable.</summary>
+/// <summary>A table as it was at the time of a change, after the feed's rules. Immutable.</summary>
 /// <param name="schema">The database.</param>
 /// <param name="name">The table.</param>
 /// <param name="columns">The columns, in table order.</param>
@@ -20,10 +20,14 @@ public sealed class ChangeTable(
     /// <summary>The columns, in their order.</summary>
     public ImmutableArray<ChangeColumn> Columns => columns;
 
-    /// <summary>The indexes of the primary key's columns; empty if there is none.</summary>
+    /// <summary>The indexes of the columns of the primary key, or of the key that a rule gives; empty for none.
+    /// </summary>
     public ImmutableArray<int> Key => key;
 
     internal QualifiedName Id => new(schema, name);
+
+    /// <summary>The indexes of the key's columns that choose a partition; empty for all of them.</summary>
+    internal ImmutableArray<int> Partition { get; init; } = [];
 
     internal ImmutableArray<JsonEncodedText> JsonNames { get; } =
         [.. columns.Select(column => JsonEncodedText.Encode(column.Name, ValueJson.Options.Encoder))];

@@ -43,6 +43,10 @@ internal sealed class ColumnRules
             && !rules.Any(rule => rule.Clear.Contains(column, StringComparer.OrdinalIgnoreCase));
     }
 
+    /// <summary>Whether a column that is sent still tells rows apart, or is even sent as it is.</summary>
+    public bool Keeps(QualifiedName table, string column, bool orHashes) =>
+        TreatmentOf(column, RulesOf(table)) <= (orHashes ? Treatment.Hash : Treatment.Keep);
+
     /// <summary>What a source has to read of each column. A value that is not sent cannot stop the feed.</summary>
     public ImmutableArray<ColumnNeed> NeedsOf(ChangeTable table)
     {

@@ -8,7 +8,7 @@ internal static class TableCheck
 {
     public static IEnumerable<Finding> Of(FeedSpec spec, ImmutableArray<ChangeTable> tables)
     {
-        var rules = new ColumnRules(spec);
+        var rules = new RowRules(spec);
         return
         [
             .. tables.Select(table => Misfit(spec, rules, table)).OfType<Finding>().Take(Limits.Notes),
@@ -31,7 +31,11 @@ internal static class TableCheck
         // Once the feed has a table, such a column rule is an error.
         IEnumerable<string> early = tables.Any(spec.Filter.Passes) ? []
             : spec.Columns.Select(rule => $"The column rule for {rule.Table} matches no table of the feed.");
-        return idle.Concat(early).Select(reason => new Finding("AO-CAP-8125", reason) { IsWarning = true });
+        IEnumerable<string> unused = spec.Rules
+            .Where(rule => !tables.Any(table => spec.Filter.Passes(table) && rule.Table.Matches(table)))
+            .Select(rule => $"The rule for {rule.Table} matches no table of the feed.");
+        return idle.Concat(early).Concat(unused)
+            .Select(reason => new Finding("AO-CAP-8125", reason) { IsWarning = true });
     }
 
     public static Finding WithoutKey(QualifiedName table) =>
@@ -40,7 +44,7 @@ internal static class TableCheck
             IsWarning = true,
         };
 
-    private static Finding? Misfit(FeedSpec spec, ColumnRules rules, ChangeTable table)
+    private static Finding? Misfit(FeedSpec spec, RowRules rules, ChangeTable table)
     {
         try
         {

@@ -172,7 +172,8 @@ public sealed class FeedStart
     }
 
     /// <summary>After these transactions.</summary>
-    /// <param name="position">A GTID set, a revision of etcd, or a <see cref="FeedView.Position"/>.</param>
+    /// <param name="position">A GTID set, a revision of etcd, a <see cref="FeedView.Position"/>, or the JSON of the
+    /// offset that Debezium has stored.</param>
     public static FeedStart After(string position)
     {
         ArgumentNullException.ThrowIfNull(position);

@@ -117,17 +117,13 @@ internal static class FeedEdits
 
     private static string PositionOf(string typed, FeedRecord feed)
     {
-        if (feed.TypeOf("source") is "etcd")
+        try
         {
-            return long.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out _)
-                ? typed
-                : throw Refused($"'{typed}' is not a revision.");
+            return StartPosition.Of(typed, isEtcd: feed.TypeOf("source") is "etcd");
         }
-
-        string gtids = typed[(typed.LastIndexOf('=') + 1)..];
-        return gtids is not "" && (GtidSet.TryParse(ServerFlavor.MariaDb, gtids, out GtidSet? set)
-            || GtidSet.TryParse(ServerFlavor.MySql, gtids, out set))
-            ? $"{new BinlogCheckpoint(null, set)}"
-            : throw Refused($"'{typed}' is not a GTID set, such as 0-1-5 or 3e11fa47-71ca-11e1-9e33-c80aa9429562:1-5.");
+        catch (FormatException wrong)
+        {
+            throw Refused(wrong.Message);
+        }
     }
 }

@@ -58,6 +58,12 @@ internal static class FeedReader
             fields.Wrong("format", $"Only file, http and kafka have a format; {sink.Type} gets typed changes.");
         }
 
+        ImmutableArray<RowRule> rules =
+        [
+            .. fields.Children("rules").Select(rule => RuleReader.Read(rule, TableOf(rule), format, sink))
+                .OfType<RowRule>(),
+        ];
+        string? start = Start(fields, source);
         fields.End();
         return source is null || sink is null || reading.Mistakes.Count > 0
             ? throw Invalid(subject, reading.Mistakes)
@@ -67,6 +73,8 @@ internal static class FeedReader
                 Source = source,
                 Tables = tables,
                 Columns = columns,
+                Rules = rules,
+                Start = start,
                 HashKey = hashKey,
                 HasSnapshot = hasSnapshot,
                 SendsDdl = sendsDdl,
@@ -95,11 +103,29 @@ internal static class FeedReader
         return rules;
     }
 
+    private static string? Start(Fields fields, SourceSpec? source)
+    {
+        try
+        {
+            return fields.WordOrJson("start").Trim() is not "" and var typed
+                ? StartPosition.Of(typed, isEtcd: source is EtcdSpec)
+                : null;
+        }
+        catch (FormatException wrong)
+        {
+            fields.Wrong("start", wrong.Message);
+            return null;
+        }
+    }
+
+    private static TableRule? TableOf(Fields rule) =>
+        rule.Require("table", "shop.customers").Word("table") is not "" and var text
+            ? Parse(rule, "table", text)
+            : null;
+
     private static ColumnRule? Rule(Fields fields)
     {
-        TableRule? table = fields.Require("table", "shop.customers").Word("table") is not "" and var text
-            ? Parse(fields, "table", text)
-            : null;
+        TableRule? table = TableOf(fields);
         ImmutableArray<string>[] lists =
             [.. ((string[])["keep", "drop", "mask", "hash", "clear"]).Select(fields.Words)];
         fields.End();

@@ -16,6 +16,11 @@ internal sealed class FeedSpec
 
     public ImmutableArray<ColumnRule> Columns { get; init; } = [];
 
+    public ImmutableArray<RowRule> Rules { get; init; } = [];
+
+    /// <summary>Where a feed that has never had a position begins; null for the end of the log.</summary>
+    public string? Start { get; init; }
+
     public string HashKey { get; init; } = "";
 
     /// <summary>Whether the rows of a table are sent when it becomes part of the feed.</summary>
@@ -30,6 +35,34 @@ internal sealed class FeedSpec
     public TopicNames TopicNames { get; init; }
 
     public required SinkSpec Sink { get; init; }
+
+    /// <summary>Each field comes from the last rule that matches the table and has it.</summary>
+    public RowRule RuleOf(QualifiedName table) => Rules.Where(rule => rule.Table.Matches(table)).Aggregate(
+        new RowRule(TableRule.Of(table)),
+        (found, rule) => found with
+        {
+            Topic = rule.Topic ?? found.Topic,
+            Key = rule.Key.IsEmpty ? found.Key : rule.Key,
+            Partition = rule.Partition.IsEmpty ? found.Partition : rule.Partition,
+            Operations = rule.Operations.IsEmpty ? found.Operations : rule.Operations,
+            Where = rule.Where ?? found.Where,
+        });
+}
+
+/// <summary>Which changes of some tables are sent, and where to. What is null or empty is not set.</summary>
+internal sealed record RowRule(TableRule Table)
+{
+    /// <summary>With <c>{feed}</c>, <c>{schema}</c> and <c>{table}</c>.</summary>
+    public string? Topic { get; init; }
+
+    public ImmutableArray<string> Key { get; init; } = [];
+
+    /// <summary>Columns of the key.</summary>
+    public ImmutableArray<string> Partition { get; init; } = [];
+
+    public ImmutableArray<ChangeKind> Operations { get; init; } = [];
+
+    public string? Where { get; init; }
 }
 
 /// <summary>What becomes of the characters in a table's name that Kafka does not allow.</summary>

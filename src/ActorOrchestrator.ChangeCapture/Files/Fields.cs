@@ -37,6 +37,9 @@ internal sealed class Fields(JsonObject node, string path, Reading reading)
     /// <summary>A value as it is written, without asking for it.</summary>
     public string Peek(string name) => $"{node[name]}";
 
+    /// <summary>A single value, or a mapping as its JSON.</summary>
+    public string WordOrJson(string name) => Find(name) is JsonObject mapping ? mapping.ToJsonString() : Word(name);
+
     public void Wrong(string name, string what)
     {
         long line = reading.File?.LineOf(node[name] ?? node) ?? 0;

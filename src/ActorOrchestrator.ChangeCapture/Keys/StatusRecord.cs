@@ -37,6 +37,9 @@ internal sealed record StatusRecord : StoredRecord
     /// <summary>The filter whose tables have been snapshotted, or wait for it in the checkpoint.</summary>
     public ImmutableArray<string> Tables { get; init; } = [];
 
+    /// <summary>A digest of the rules by which rows have been sent; null for none.</summary>
+    public string? Rules { get; init; }
+
     public long RequestDone { get; init; }
 
     /// <summary>No change that waits is older; null if none waits.</summary>

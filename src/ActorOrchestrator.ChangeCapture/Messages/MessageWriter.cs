@@ -11,8 +11,6 @@ namespace ActorOrchestrator.ChangeCapture.Messages;
 /// <summary>Makes the messages of a feed in its format. For one thread at a time.</summary>
 internal sealed class MessageWriter : IDisposable
 {
-    private const int TopicChars = 249;
-
     private readonly FeedSpec _spec;
     private readonly Utf8JsonWriter _json = new(Stream.Null, ValueJson.Options);
     private readonly TableCache<ChangeTable, string> _topics;
@@ -22,7 +20,7 @@ internal sealed class MessageWriter : IDisposable
     public MessageWriter(FeedSpec spec)
     {
         _spec = spec;
-        _topics = new(table => TopicOf(spec, table.Id));
+        _topics = new(table => TopicName.Of(spec, table.Id));
     }
 
     /// <summary>Whether a delete is followed by a message without a value, which compaction needs.</summary>
@@ -32,12 +30,6 @@ internal sealed class MessageWriter : IDisposable
     public bool Sends(Change change) =>
         _spec.Format is not MessageFormat.Outbox || change.Kind is not (ChangeKind.Update or ChangeKind.Delete);
 
-    /// <summary>Kafka's topic for the rows of a table.</summary>
-    public static string TopicOf(FeedSpec spec, QualifiedName table) => spec.Format is MessageFormat.Outbox
-        ? "outbox.event.{aggregatetype}"
-        : spec.TopicNames is TopicNames.Escaped ? Topic($"{spec.Name}.{Escaped(table.Schema)}.{Escaped(table.Table)}")
-        : Topic($"{spec.Name}.{table.Schema}.{table.Table}");
-
     /// <exception cref="FeedException">AO-CAP-8205: the table is not an outbox. AO-CAP-8206.</exception>
     public Message MessageOf(Change change, DateTimeOffset now) =>
         Guarded(change, now, static (writer, change, now) => writer.MakeMessage(change, now));
@@ -46,18 +38,17 @@ internal sealed class MessageWriter : IDisposable
     public byte[]? KeyOf(Change change) =>
         Guarded(change, default, static (writer, change, _) => writer.MakeKey(change));
 
+    /// <summary>The part of the key that chooses the partition, written as a key is.</summary>
+    /// <returns>Null if the whole key does.</returns>
+    public byte[]? PartitionOf(Change change) => change.Table.Partition.IsEmpty ? null : Guarded(
+        change, default, static (writer, change, _) =>
+            writer.Bytes(change.Row!, static (json, row) => ValueJson.WriteColumns(json, row, row.Table.Partition)));
+
     /// <summary>One line of JSON, for a sink that has neither topics nor headers. Valid until the next call.</summary>
     public ReadOnlySpan<byte> EntryOf(Change change, DateTimeOffset now) =>
         Guarded(change, now, static (writer, change, now) => writer.MakeEntry(change, now));
 
     public void Dispose() => _json.Dispose();
-
-    /// <summary>Only what Kafka allows in a name.</summary>
-    private static string Topic(string name) => string.Concat(
-        name.Take(TopicChars).Select(one => char.IsAsciiLetterOrDigit(one) || one is '.' or '-' ? one : '_'));
-
-    private static string Escaped(string name) => string.Concat(name.Select(one =>
-        char.IsAsciiLetterOrDigit(one) || one is '_' or '-' ? $"{one}" : $"_u{(int)one:x4}"));
 
     /// <summary>JSON is written again, on one line; other text becomes a string, and bytes base64.</summary>
     private static void WritePayload(Utf8JsonWriter json, byte[]? payload)
@@ -139,7 +130,7 @@ internal sealed class MessageWriter : IDisposable
 
         OutboxColumns at = _outboxes[change.Table];
         return new Message(
-            Topic($"outbox.event.{OutboxColumns.TextAt(row, at.AggregateType)}"),
+            TopicName.Allowed($"outbox.event.{OutboxColumns.TextAt(row, at.AggregateType)}"),
             MakeKey(change),
             OutboxColumns.BytesAt(row, at.Payload),
             [("id", OutboxColumns.TextAt(row, at.Id)), ("type", OutboxColumns.TextAt(row, at.Type)), ts]);

@@ -32,8 +32,9 @@ internal sealed class TopicOwners
     /// <param name="spec">The feed.</param>
     /// <param name="tables">Its tables.</param>
     public static IEnumerable<Finding> Check(FeedSpec spec, IEnumerable<QualifiedName> tables) =>
-        tables.Where(_ => AreNeeded(spec))
-            .GroupBy(table => MessageWriter.TopicOf(spec, table), StringComparer.Ordinal)
+        tables.Where(table => AreNeeded(spec) && TopicName.SourceOf(spec, table) is not null)
+            .DistinctBy(table => TopicName.SourceOf(spec, table))
+            .GroupBy(table => TopicName.Of(spec, table), StringComparer.Ordinal)
             .Where(topic => topic.Skip(1).Any()).Take(Limits.Notes)
             .Select(topic => new Finding(Code, Shared(spec, topic.First(), topic.Last())));
 
@@ -48,28 +49,28 @@ internal sealed class TopicOwners
     }
 
     private static string Shared(FeedSpec spec, QualifiedName one, QualifiedName other) =>
-        $"{one} and {other} would share the topic {MessageWriter.TopicOf(spec, one)}. "
+        $"{one} and {other} would share the topic {TopicName.Of(spec, one)}. "
         + (spec.TopicNames is TopicNames.Escaped ? "Leave one out."
             : "Write topic-names: escaped, which gives all tables with such names new topics; if they have sent rows, "
                 + $"fill those with `ao feed snapshot {spec.Name} TABLE`.")
-        + " Or write topic-names: shared to accept it.";
+        + " Or give one a topic by a rule, or write topic-names: shared to accept it.";
 
     private void Admit(QualifiedName table)
     {
-        if (!AreNeeded(_spec) || _admitted.Contains(table))
+        if (!AreNeeded(_spec) || _admitted.Contains(table) || TopicName.SourceOf(_spec, table) is not { } source)
         {
             return;
         }
 
-        string topic = MessageWriter.TopicOf(_spec, table);
-        if (_owners.TryGetValue(topic, out QualifiedName owner))
+        string topic = TopicName.Of(_spec, table);
+        if (_owners.TryGetValue(topic, out QualifiedName owner) && TopicName.SourceOf(_spec, owner) != source)
         {
             throw new FeedException(Code, Shared(_spec, owner, table));
         }
 
-        if (_owners.Count < _limit)
+        if (_admitted.Count < _limit)
         {
-            _owners.Add(topic, table);
+            _owners.TryAdd(topic, table);
             _admitted.Add(table);
         }
     }

@@ -45,10 +45,12 @@ internal static class ValueJson
         json.WriteEndObject();
     }
 
-    public static void WriteKey(Utf8JsonWriter json, ChangeRow row)
+    public static void WriteKey(Utf8JsonWriter json, ChangeRow row) => WriteColumns(json, row, row.Table.Key);
+
+    public static void WriteColumns(Utf8JsonWriter json, ChangeRow row, ImmutableArray<int> columns)
     {
         json.WriteStartObject();
-        foreach (int at in row.Table.Key)
+        foreach (int at in columns)
         {
             json.WritePropertyName(row.Table.JsonNames[at]);
             Write(json, row[at], row.Table.Columns[at]);

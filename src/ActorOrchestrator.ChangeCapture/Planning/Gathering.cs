@@ -85,9 +85,12 @@ internal sealed class Gathering
             long moved = 0;
             foreach (Change change in CollectionsMarshal.AsSpan(changes)[_taken..])
             {
+                // What rules have made of one change stays together, since a status knows it only by its number.
+                bool isFull = moved >= room && !(_taken > 0 && IsSame(changes[_taken - 1], change));
+
                 // A truncate is a batch of its own, since a sink may send the rows of one batch side by side.
                 if (batch is [var first, ..]
-                    && (moved >= room || first.Kind is ChangeKind.Truncate || change.Kind is ChangeKind.Truncate))
+                    && (isFull || first.Kind is ChangeKind.Truncate || change.Kind is ChangeKind.Truncate))
                 {
                     break;
                 }
@@ -100,6 +103,8 @@ internal sealed class Gathering
             Weight -= moved;
             return moved;
         }
+
+        private static bool IsSame(Change one, Change other) => (one.Ts, one.Number) == (other.Ts, other.Number);
     }
 }
 

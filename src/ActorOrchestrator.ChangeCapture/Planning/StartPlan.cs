@@ -26,6 +26,12 @@ internal static class StartPlan
             cursor = cursor with { Lineage = new ColumnGuard(spec, cursor.Lineage).Lineage };
         }
 
+        if (spec.Start is not null && cursor is { Position: null, Ts: 0 } && status.RequestDone is 0)
+        {
+            cursor = Restart(cursor, new FeedRequest { From = spec.Start });
+        }
+
+        status = WithRules(status, spec);
         if (spec.HasSnapshot && !spec.Tables.SequenceEqual(status.Tables, StringComparer.Ordinal))
         {
             cursor = SnapshotPlan.Queue(cursor, new SnapshotJob { Tables = spec.Tables, Except = status.Tables });
@@ -62,6 +68,22 @@ internal static class StartPlan
     /// <summary>See <see cref="SentMark.File"/>.</summary>
     public static string FileOf(FeedRecord feed, StatusRecord status) => Convert.ToHexStringLower(
         XxHash64.Hash(Encoding.UTF8.GetBytes($"{feed.Spec}"), status.RequestDone));
+
+    /// <summary>What was sent stays where the former rules have put it, which no consumer could tell.</summary>
+    private static StatusRecord WithRules(StatusRecord status, FeedSpec spec)
+    {
+        string text = string.Concat(spec.Rules.Select(rule => string.Join(
+            '\0', rule.Table, rule.Topic, string.Join(',', rule.Key), string.Join(',', rule.Partition),
+            string.Join(',', rule.Operations), rule.Where, ""))) + (spec.TopicNames is TopicNames.Escaped ? "_u" : "");
+        string? rules = text is "" ? null : Convert.ToHexStringLower(XxHash64.Hash(Encoding.UTF8.GetBytes(text)));
+        var note = new Finding(
+            "AO-CAP-8209",
+            "The feed's rules or topic names have changed. Rows that were sent keep their former topic, key and "
+            + $"partition. Type `ao feed snapshot {spec.Name} TABLE` to send them by the new ones, and remove those "
+            + "that a consumer should no longer have.");
+        bool isWorthANote = status.Checkpoint.Ts > 0 && !string.Equals(rules, status.Rules, StringComparison.Ordinal);
+        return (isWorthANote ? NoteList.Add(status, note) : status) with { Rules = rules };
+    }
 
     /// <summary>A snapshot of all tables makes those that wait needless. The column rules are compared with the server
     /// again, because of the gap.</summary>

@@ -12,7 +12,7 @@ namespace ActorOrchestrator.ChangeCapture.Running;
 internal sealed class Delivery(
     CaptureScope scope, FeedSpec spec, SinkWriter writer, StatusBoard board, TopicOwners topics)
 {
-    private readonly ColumnRules _rules = new(spec);
+    private readonly RowRules _rules = new(spec);
 
     // Its result is completed in turn, once the commit is over.
     private volatile TaskCompletionSource<TaskCompletionSource> _commit = new();
@@ -149,7 +149,7 @@ internal sealed class Delivery(
             if (_sent?.Covers(change) is not true)
             {
                 topics.Admit(change);
-                changes.Add(_rules.Apply(change));
+                _rules.Apply(change, changes);
             }
         }
 

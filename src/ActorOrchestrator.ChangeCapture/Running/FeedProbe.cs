@@ -46,15 +46,21 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
     /// <exception cref="FeedException">The source cannot be read.</exception>
     public async IAsyncEnumerable<string> TailAsync([EnumeratorCancellation] CancellationToken stop)
     {
-        var rules = new ColumnRules(spec);
+        var rules = new RowRules(spec);
         using var messages = new MessageWriter(spec);
         Cursor start = await _source.BeginAsync(new Cursor(), stop).ConfigureAwait(false);
         yield return "";
         await foreach (Piece piece in _source.ReadAsync(start, stop).ConfigureAwait(false))
         {
-            foreach (Change change in piece.Changes.Where(messages.Sends))
+            List<Change> sent = [];
+            foreach (Change change in piece.Changes)
             {
-                yield return Encoding.UTF8.GetString(messages.EntryOf(rules.Apply(change), scope.Time.GetUtcNow()));
+                rules.Apply(change, sent);
+            }
+
+            foreach (Change change in sent.Where(messages.Sends))
+            {
+                yield return Encoding.UTF8.GetString(messages.EntryOf(change, scope.Time.GetUtcNow()));
             }
         }
     }

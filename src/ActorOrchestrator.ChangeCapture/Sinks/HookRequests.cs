@@ -22,7 +22,8 @@ internal static class HookRequests
         {
             if (messages.Sends(change))
             {
-                long lane = lanes.Length is 1 ? 0 : XxHash32.HashToUInt32(messages.KeyOf(change)) % lanes.Length;
+                byte[]? key = lanes.Length is 1 ? null : messages.PartitionOf(change) ?? messages.KeyOf(change);
+                long lane = lanes.Length is 1 ? 0 : XxHash32.HashToUInt32(key) % lanes.Length;
                 string name = NameOf(change, messages, identity.Request);
                 lanes[lane].Add(messages.EntryOf(change, now), change, name);
             }
@@ -43,9 +44,11 @@ internal static class HookRequests
     /// <summary>What tells a change from all others of its feed, and is the same in a repeat. Chunks of a snapshot can
     /// share a ts, and one that is asked for again must not be taken for a repeat.</summary>
     private static string NameOf(Change change, MessageWriter messages, long request) =>
-        string.Join(' ', change.Ts, change.Origin.Gtid, change.Table, change.Number, change.Kind is ChangeKind.Snapshot
-            ? string.Join(' ', request, Convert.ToBase64String(messages.KeyOf(change) ?? []), '\n')
-            : "\n");
+        string.Join(
+            ' ', change.Ts, change.Origin.Gtid, change.Table, change.Number, change.Kind,
+            change.Kind is ChangeKind.Snapshot
+                ? string.Join(' ', request, Convert.ToBase64String(messages.KeyOf(change) ?? []), '\n')
+                : "\n");
 
     private sealed class Lane(HookSpec hook, string feed)
     {

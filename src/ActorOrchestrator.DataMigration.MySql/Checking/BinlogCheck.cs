@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
-using ActorOrchestrator.DataMigration.Values.Expressions;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Schemas.Expressions;
 using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;

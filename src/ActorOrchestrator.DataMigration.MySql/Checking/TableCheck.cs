@@ -2,7 +2,7 @@ using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.MySql.Source;
 using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.DataMigration.Schemas;
-using ActorOrchestrator.DataMigration.Values.Expressions;
+using ActorOrchestrator.MySql.Schemas.Expressions;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;

@@ -1,5 +1,5 @@
 using ActorOrchestrator.DataMigration.Configuration.Reading;
-using ActorOrchestrator.DataMigration.Values.Expressions;
+using ActorOrchestrator.MySql.Schemas.Expressions;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Rules;
 
@@ -47,9 +47,9 @@ internal static class ExpressionRules
 
     private static string? WhyNot(string text)
     {
-        if (text.Length > Limits.ExpressionLength)
+        if (text.Length > SqlExpression.MostCharacters)
         {
-            return $"has {text.Length} characters. The limit is {Limits.ExpressionLength}.";
+            return $"has {text.Length} characters. The limit is {SqlExpression.MostCharacters}.";
         }
 
         try

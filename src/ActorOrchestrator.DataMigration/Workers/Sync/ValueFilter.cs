@@ -1,6 +1,6 @@
 using ActorOrchestrator.DataMigration.Configuration;
-using ActorOrchestrator.DataMigration.Values.Expressions;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
+using ActorOrchestrator.MySql.Schemas.Expressions;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 

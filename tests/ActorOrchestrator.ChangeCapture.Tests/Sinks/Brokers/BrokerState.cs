@@ -80,7 +80,7 @@ internal sealed class BrokerState
         BrokerRecord RecordOf(WireReader record)
         {
             _ = (record.Int8(), record.Signed(), record.Signed());
-            return new(name, record.Field(), record.Field())
+            return new(name, partition, record.Field(), record.Field())
             {
                 OpenFor = id is null ? null : producer,
                 IsCommitted = id is null,
@@ -99,7 +99,7 @@ internal sealed record BrokerTopic(long Id, int Partitions)
     public bool IsReadOnly { get; set; }
 }
 
-internal sealed record BrokerRecord(string Topic, string? Key, string? Value)
+internal sealed record BrokerRecord(string Topic, int Partition, string? Key, string? Value)
 {
     /// <summary>The producer whose transaction has not ended.</summary>
     public long? OpenFor { get; set; }

@@ -1,4 +1,4 @@
-using ActorOrchestrator.DataMigration.Values.Expressions;
+using ActorOrchestrator.MySql.Schemas.Expressions;
 
 namespace ActorOrchestrator.DataMigration.Tests.Values.Expressions;
 

@@ -1,9 +1,12 @@
-namespace ActorOrchestrator.DataMigration.Values.Expressions;
+namespace ActorOrchestrator.MySql.Schemas.Expressions;
 
 /// <summary>A condition on the columns of a row, such as <c>status = 'test' AND id % 2 = 0</c>, or a value that is
 /// worked out from them.</summary>
 internal sealed class SqlExpression
 {
+    /// <summary>Of an expression in a file that chooses rows: each row pays for them.</summary>
+    public const int MostCharacters = 4_096;
+
     private readonly Func<SqlValue[], SqlValue> _evaluate;
 
     private SqlExpression(ExpressionParser parser)

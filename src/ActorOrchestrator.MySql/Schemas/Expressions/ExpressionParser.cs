@@ -1,9 +1,11 @@
 using System.Numerics;
+using ActorOrchestrator.MySql.Schemas.Ddl;
+using ActorOrchestrator.MySql.Schemas.Values;
 using Node = System.Func<
-    ActorOrchestrator.DataMigration.Values.Expressions.SqlValue[],
-    ActorOrchestrator.DataMigration.Values.Expressions.SqlValue>;
+    ActorOrchestrator.MySql.Schemas.Expressions.SqlValue[],
+    ActorOrchestrator.MySql.Schemas.Expressions.SqlValue>;
 
-namespace ActorOrchestrator.DataMigration.Values.Expressions;
+namespace ActorOrchestrator.MySql.Schemas.Expressions;
 
 /// <summary>Reads an expression with MySQL's precedence of operators: OR, AND, NOT, comparisons, sums, products, signs.
 /// </summary>
@@ -11,6 +13,9 @@ namespace ActorOrchestrator.DataMigration.Values.Expressions;
 /// <see cref="StoredExpression"/> has the exceptions.</remarks>
 internal sealed class ExpressionParser(string text)
 {
+    /// <summary>Parentheses within each other.</summary>
+    private const int MostDepth = 50;
+
     private readonly DdlReader _reader = new(text);
     private readonly List<ExpressionColumn> _columns = [];
     private int _depth;
@@ -285,9 +290,9 @@ internal sealed class ExpressionParser(string text)
     /// <summary>Who writes a thousand parentheses must not end the process.</summary>
     private T Deeper<T>(Func<T> read)
     {
-        if (++_depth > Limits.ExpressionDepth)
+        if (++_depth > MostDepth)
         {
-            throw _reader.Expected($"at most {Limits.ExpressionDepth} nested parentheses and signs");
+            throw _reader.Expected($"at most {MostDepth} nested parentheses and signs");
         }
 
         T result = read();

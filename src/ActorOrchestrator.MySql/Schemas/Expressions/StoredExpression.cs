@@ -1,4 +1,6 @@
-namespace ActorOrchestrator.DataMigration.Values.Expressions;
+using ActorOrchestrator.MySql.Schemas.Ddl;
+
+namespace ActorOrchestrator.MySql.Schemas.Expressions;
 
 /// <summary>What is different in expressions whose result is stored, and not only asked whether it is true.</summary>
 internal static class StoredExpression

@@ -1,6 +1,7 @@
 using System.Numerics;
+using ActorOrchestrator.MySql.Schemas.Values;
 
-namespace ActorOrchestrator.DataMigration.Values.Expressions;
+namespace ActorOrchestrator.MySql.Schemas.Expressions;
 
 /// <summary>What operators do with values. NULL makes the result unknown; what makes no sense is a
 /// <see cref="FormatException"/>, since a guess could leave out the wrong rows.</summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
+using ActorOrchestrator.MySql.Schemas.Values;
 
-namespace ActorOrchestrator.DataMigration.Values.Expressions;
+namespace ActorOrchestrator.MySql.Schemas.Expressions;
 
 /// <summary>A value within an expression.</summary>
 internal abstract record SqlValue

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using ActorOrchestrator.MySql.Schemas.Values;
 
-namespace ActorOrchestrator.DataMigration.Values.Expressions;
+namespace ActorOrchestrator.MySql.Schemas.Expressions;
 
 /// <summary>The way to one value in a document, such as <c>$.items[0].id</c>.</summary>
 internal sealed partial class JsonPath

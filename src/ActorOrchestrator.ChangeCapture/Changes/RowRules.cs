@@ -1,0 +1,104 @@
+using ActorOrchestrator.ChangeCapture.Files;
+
+namespace ActorOrchestrator.ChangeCapture.Changes;
+
+/// <summary>Turns a change of the source into those that the sink gets: the column rules first, then the condition,
+/// the key and the kinds of operations. Pure; for one thread at a time.</summary>
+internal sealed class RowRules
+{
+    private readonly FeedSpec _spec;
+    private readonly ColumnRules _columns;
+    private readonly TableCache<ChangeTable, Shape> _shapes;
+
+    public RowRules(FeedSpec spec)
+    {
+        (_spec, _columns) = (spec, new ColumnRules(spec));
+        _shapes = new(ShapeOf);
+    }
+
+    /// <summary>A table as the sink gets it.</summary>
+    /// <exception cref="FeedException">AO-CAP-8205: a rule does not fit it.</exception>
+    public ChangeTable Apply(ChangeTable table) => _shapes[_columns.Apply(table)].Table;
+
+    /// <summary>Adds none, one, or a delete and an insert of the same number.</summary>
+    /// <exception cref="FeedException">AO-CAP-8205: a rule does not fit its table or its row.</exception>
+    public void Apply(Change change, List<Change> sent)
+    {
+        change = _columns.Apply(change);
+        if (_spec.Rules.IsEmpty || change.Row is null)
+        {
+            sent.Add(change);
+            return;
+        }
+
+        Shape shape = _shapes[change.Table];
+        (ChangeRow? before, ChangeRow? after) = (shape.Admit(change.Before), shape.Admit(change.After));
+        if (change.Kind is not ChangeKind.Update || RowKeys.Comparer.Equals(before, after))
+        {
+            Add(change.Kind, before, after);
+        }
+        else if (change.Before is null)
+        {
+            // Without the old row, which etcd may have compacted, it is unknown whether a consumer has the key.
+            Add(ChangeKind.Delete, after is null ? shape.Of(change.After) : null, null);
+            Add(ChangeKind.Update, null, after);
+        }
+        else if (_spec.Format is not MessageFormat.Outbox)
+        {
+            // The row enters or leaves the condition, or gets another key.
+            Add(ChangeKind.Delete, before, null);
+            Add(ChangeKind.Insert, null, after);
+        }
+
+        void Add(ChangeKind kind, ChangeRow? old, ChangeRow? now)
+        {
+            if ((old ?? now) is not null && shape.Sends(kind))
+            {
+                sent.Add(change with { Kind = kind, Table = shape.Table, Before = old, After = now });
+            }
+        }
+    }
+
+    private Shape ShapeOf(ChangeTable table)
+    {
+        RowRule rule = _spec.RuleOf(table.Id);
+        ImmutableArray<int> key = rule.Key.IsEmpty ? table.Key : [.. rule.Key.Select(name => Find("key", name))];
+        ImmutableArray<int> partition = [.. rule.Partition.Select(name => Find("partition", name))];
+        if (partition.Except(key).ToArray() is [var outside, ..])
+        {
+            throw new FeedException(
+                "AO-CAP-8205",
+                $"The partition of {table} goes by {table.Columns[outside].Name}, which is not part of its key, so the "
+                + "changes of one key could overtake each other. Add the column to the rule's key.");
+        }
+
+        return new Shape(
+            rule.Key.IsEmpty && partition.IsEmpty
+                ? table
+                : new ChangeTable(table.Schema, table.Name, table.Columns, key) { Partition = partition },
+            rule.Where is null ? null : new RowCondition(rule.Where, name => Find("where", name)),
+            rule.Operations);
+
+        int Find(string field, string name) =>
+            !_columns.Keeps(table.Id, name, orHashes: field is not "where")
+                ? throw new FeedException(
+                    "AO-CAP-8205",
+                    $"The {field} of a rule names {table}.{name}, whose values a column rule takes away. Keep the "
+                    + "column, or correct the rule.")
+            : table.IndexOf(name) is >= 0 and var at ? at
+            : throw new FeedException(
+                "AO-CAP-8205",
+                $"The {field} of a rule names {name}, but {table} has no such column. Correct the rule.");
+    }
+
+    private sealed record Shape(ChangeTable Table, RowCondition? Where, ImmutableArray<ChangeKind> Operations)
+    {
+        public bool Sends(ChangeKind kind) =>
+            Operations.IsEmpty || kind is ChangeKind.Snapshot || Operations.Contains(kind);
+
+        public ChangeRow? Of(ChangeRow? row) => row is null || row.Table == Table ? row : new ChangeRow(Table, row);
+
+        /// <returns>Null if the condition does not hold.</returns>
+        public ChangeRow? Admit(ChangeRow? row) => row is null || Where?.Holds(row) is false ? null : Of(row);
+    }
+}

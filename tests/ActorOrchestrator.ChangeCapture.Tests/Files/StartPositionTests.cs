@@ -1,0 +1,37 @@
+using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Planning;
+using ActorOrchestrator.ChangeCapture.Tests.Sources;
+
+namespace ActorOrchestrator.ChangeCapture.Tests.Files;
+
+/// <summary>Goal: a feed begins where its file says, once. Method: offsets in the forms that Debezium stores.</summary>
+[Trait(Tier.Name, Tier.Unit)]
+public sealed class StartPositionTests
+{
+    private const string Server = "3e11fa47-71ca-11e1-9e33-c80aa9429562";
+
+    [Theory]
+    [InlineData("0-1-5", "mariadb=0-1-5")]
+    [InlineData("""{"file":"b.000001","pos":9,"gtids":"0-54623-4","row":3,"event":4}""", "mariadb=0-54623-4")]
+    [InlineData($$"""'{"ts_sec":1,"gtids":"{{Server}}:1-4"}'""", $"mysql={Server}:1-4")]
+    [InlineData("""{"gtids":"0-1-5","snapshot":"INITIAL","snapshot_completed":true}""", "mariadb=0-1-5")]
+    public void A_new_feed_starts_there_and_one_that_has_run_keeps_its_position(string start, string position)
+    {
+        string? From(StatusRecord status) =>
+            StartPlan.Apply(status, new WrittenLog().Feed, WrittenLog.SpecOf($"start: {start}")).Checkpoint.Position;
+
+        Assert.Equal(position, From(new StatusRecord()));
+        Assert.Equal("mariadb=0-1-9", From(new() { Checkpoint = new() { Position = "mariadb=0-1-9" } }));
+        Assert.Null(From(new StatusRecord { RequestDone = 1 }));
+    }
+
+    [Theory]
+    [InlineData("binlog.000001:4", "is not a GTID set")]
+    [InlineData("""{"file":"b.000001","pos":9}""", "has no gtids")]
+    [InlineData("""{"gtids":"0-1-5","snapshot":true}""", "middle of a snapshot")]
+    [InlineData("""{"gtids":"0-1-5","snapshot":"INITIAL","snapshot_completed":false}""", "middle of a snapshot")]
+    [InlineData("'{gtids'", "is not JSON")]
+    public void A_start_that_would_lose_rows_is_refused(string start, string why) => Assert.Contains(
+        why, Assert.Throws<FeedException>(() => WrittenLog.SpecOf($"start: {start}")).Message,
+        StringComparison.Ordinal);
+}
