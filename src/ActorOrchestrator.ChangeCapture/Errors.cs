@@ -154,9 +154,9 @@ internal static class Errors
             "Do what the message says. The check passes all the same."),
         new(
             "AO-CAP-8209",
-            "Earlier rows were sent by other rules.",
-            "The feed's rules or topic names were changed after it had begun.",
-            "Type `ao feed snapshot NAME TABLE`, and remove the rows that a consumer should no longer have."),
+            "A change of the file does not reach what the feed has sent.",
+            "Its rules, its topic names or its start were changed after it had begun.",
+            "Type `ao feed snapshot NAME TABLE` for new rules, or `ao feed resume NAME --from POSITION` for a start."),
         new(
             "AO-CAP-8301",
             "There is no such feed.",

@@ -16,6 +16,21 @@ internal sealed class RowRules
         _shapes = new(ShapeOf);
     }
 
+    /// <summary>Rules match by name, so a rename would send the rows that one has kept back, or send them elsewhere.
+    /// </summary>
+    /// <exception cref="FeedException">AO-CAP-8205: the new name has another rule.</exception>
+    public static void Follow(FeedSpec spec, QualifiedName table, QualifiedName renamed)
+    {
+        if (spec.Filter.Passes(table) && spec.Filter.Passes(renamed) && spec.RuleOf(table).Effect is not "" and var old
+            && !old.Equals(spec.RuleOf(renamed).Effect, StringComparison.Ordinal))
+        {
+            throw new FeedException(
+                "AO-CAP-8205",
+                $"{table} is renamed to {renamed}, which takes it out of its rule. Add the same rule for the new name, "
+                + "leave that name out of tables, or remove the rule of the old one.");
+        }
+    }
+
     /// <summary>A table as the sink gets it.</summary>
     /// <exception cref="FeedException">AO-CAP-8205: a rule does not fit it.</exception>
     public ChangeTable Apply(ChangeTable table) => _shapes[_columns.Apply(table)].Table;

@@ -11,7 +11,8 @@ internal static class TableCheck
         var rules = new RowRules(spec);
         return
         [
-            .. tables.Select(table => Misfit(spec, rules, table)).OfType<Finding>().Take(Limits.Notes),
+            .. tables.Select(table => Misfit(spec, rules, table)).OfType<Finding>().OrderBy(one => one.IsWarning)
+                .Take(Limits.Notes),
             .. spec.Columns.SelectMany(rule => tables.IsEmpty ? [] : Misspelled(rule, tables)),
             .. tables.Where(table => spec.HasSnapshot && table.Key.IsEmpty).Take(Limits.Notes)
                 .Select(table => WithoutKey(table.Id)),
@@ -50,7 +51,13 @@ internal static class TableCheck
         {
             ChangeTable sent = rules.Apply(table);
             _ = spec.Format is MessageFormat.Outbox ? OutboxColumns.Of(sent) : null;
-            return null;
+            bool isUnique = spec.RuleOf(table.Id).Key.IsEmpty || (!table.Key.IsEmpty
+                && table.Key.All(at => sent.Key.Contains(sent.IndexOf(table.Columns[at].Name))));
+            return isUnique ? null : new Finding(
+                "AO-CAP-8205",
+                $"The key of the rule for {table} lacks columns of a primary key. Unless it is unique and never NULL, "
+                + "rows replace and delete each other at the consumer.")
+            { IsWarning = true };
         }
         catch (FeedException misfit)
         {

@@ -18,7 +18,7 @@ internal sealed class FeedSpec
 
     public ImmutableArray<RowRule> Rules { get; init; } = [];
 
-    /// <summary>Where a feed that has never had a position begins; null for the end of the log.</summary>
+    /// <summary>Where a feed that has sent nothing begins; null for the end of the log.</summary>
     public string? Start { get; init; }
 
     public string HashKey { get; init; } = "";
@@ -63,6 +63,11 @@ internal sealed record RowRule(TableRule Table)
     public ImmutableArray<ChangeKind> Operations { get; init; } = [];
 
     public string? Where { get; init; }
+
+    /// <summary>All that it does, for comparing; empty if it does nothing.</summary>
+    public string Effect => string.Join(
+        '\0', Topic, string.Join(',', Key), string.Join(',', Partition), string.Join(',', Operations), Where)
+        .TrimEnd('\0');
 }
 
 /// <summary>What becomes of the characters in a table's name that Kafka does not allow.</summary>

@@ -40,6 +40,9 @@ internal sealed record StatusRecord : StoredRecord
     /// <summary>A digest of the rules by which rows have been sent; null for none.</summary>
     public string? Rules { get; init; }
 
+    /// <summary>The start of the file that it has answered last; null for none.</summary>
+    public string? Start { get; init; }
+
     public long RequestDone { get; init; }
 
     /// <summary>No change that waits is older; null if none waits.</summary>

@@ -20,18 +20,14 @@ internal static class StartPlan
     /// <summary>Doing it twice is as good as once.</summary>
     public static StatusRecord Apply(StatusRecord status, FeedRecord feed, FeedSpec spec)
     {
-        Cursor cursor = status.Checkpoint;
         if (spec.Source is MySqlSpec)
         {
-            cursor = cursor with { Lineage = new ColumnGuard(spec, cursor.Lineage).Lineage };
+            Lineage? lineage = new ColumnGuard(spec, status.Checkpoint.Lineage).Lineage;
+            status = status with { Checkpoint = status.Checkpoint with { Lineage = lineage } };
         }
 
-        if (spec.Start is not null && cursor is { Position: null, Ts: 0 } && status.RequestDone is 0)
-        {
-            cursor = Restart(cursor, new FeedRequest { From = spec.Start });
-        }
-
-        status = WithRules(status, spec);
+        status = WithStart(WithRules(status, spec), spec);
+        Cursor cursor = status.Checkpoint;
         if (spec.HasSnapshot && !spec.Tables.SequenceEqual(status.Tables, StringComparer.Ordinal))
         {
             cursor = SnapshotPlan.Queue(cursor, new SnapshotJob { Tables = spec.Tables, Except = status.Tables });
@@ -69,12 +65,29 @@ internal static class StartPlan
     public static string FileOf(FeedRecord feed, StatusRecord status) => Convert.ToHexStringLower(
         XxHash64.Hash(Encoding.UTF8.GetBytes($"{feed.Spec}"), status.RequestDone));
 
+    /// <summary>A slip in it can be corrected for as long as nothing has been sent.</summary>
+    private static StatusRecord WithStart(StatusRecord status, FeedSpec spec)
+    {
+        if (spec.Start is null || spec.Start.Equals(status.Start, StringComparison.Ordinal))
+        {
+            return status;
+        }
+
+        var note = new Finding(
+            "AO-CAP-8209",
+            "The new start has no effect, since the feed has sent changes. To go there all the same, type "
+            + $"`ao feed resume {spec.Name} --from {spec.Start}`.");
+        status = status with { Start = spec.Start };
+        return status.Changes > 0
+            ? NoteList.Add(status, note)
+            : status with { Checkpoint = Restart(status.Checkpoint, new FeedRequest { From = spec.Start }) };
+    }
+
     /// <summary>What was sent stays where the former rules have put it, which no consumer could tell.</summary>
     private static StatusRecord WithRules(StatusRecord status, FeedSpec spec)
     {
-        string text = string.Concat(spec.Rules.Select(rule => string.Join(
-            '\0', rule.Table, rule.Topic, string.Join(',', rule.Key), string.Join(',', rule.Partition),
-            string.Join(',', rule.Operations), rule.Where, ""))) + (spec.TopicNames is TopicNames.Escaped ? "_u" : "");
+        string text = string.Concat(spec.Rules.Select(rule => $"{rule.Table}\0{rule.Effect}\n"))
+            + (spec.TopicNames is TopicNames.Escaped ? "_u" : "");
         string? rules = text is "" ? null : Convert.ToHexStringLower(XxHash64.Hash(Encoding.UTF8.GetBytes(text)));
         var note = new Finding(
             "AO-CAP-8209",

@@ -151,7 +151,20 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
         {
             var writer = new SinkWriter(scope, context, sink, board, StartPlan.FileOf(feed, board.Status));
             _delivery = new Delivery(scope, spec, writer, board, topics);
-            await _delivery.RunAsync(source, stop, abort).ConfigureAwait(false);
+            try
+            {
+                await _delivery.RunAsync(source, stop, abort).ConfigureAwait(false);
+            }
+            catch (FeedException failure) when (board.Status is { Changes: 0, Checkpoint.Proof: null, Start: { } start }
+                && start.Equals(board.Status.Checkpoint.Position, StringComparison.Ordinal))
+            {
+                // The source's own advice is for a feed that has had a history.
+                throw new FeedException(
+                    failure.Code,
+                    $"The feed has not got past start: {start}. If that is a slip, only correct it, and apply the "
+                    + $"file. Otherwise: {failure.Reason}",
+                    failure.IsFinal, failure);
+            }
         }
     }
 

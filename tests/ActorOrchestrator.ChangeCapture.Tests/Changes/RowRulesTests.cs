@@ -121,6 +121,23 @@ public sealed class RowRulesTests
         Assert.StartsWith("AO-CAP-8209", Assert.Single(log.Status.Notes), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_rename_out_of_a_rule_stops_the_feed_until_the_new_name_has_it()
+    {
+        const string Rename = "RENAME TABLE t TO u";
+
+        Assert.Throws<FeedException>(() => new WrittenLog("rules: [{ table: shop.t, where: id > 0 }]").Run(Rename));
+        Assert.NotEmpty(new WrittenLog("rules: [{ table: shop.?, where: id > 0 }]").Run(Rename).Snapshots);
+    }
+
+    [Theory]
+    [InlineData("v", 1)]
+    [InlineData("v, id", 0)]
+    public void The_check_warns_of_a_key_that_may_not_be_unique(string key, int warnings) => Assert.Equal(
+        warnings,
+        TableCheck.Of(WrittenLog.SpecOf($"rules: [{{ table: shop.t, key: [{key}] }}]"), [Table])
+            .Count(one => one.IsWarning));
+
     private static Change Update(long? before, long? after) => new(
         ChangeKind.Update, Table, new(Table, 1L, before), new(Table, 1L, after), new(1, DateTimeOffset.UnixEpoch));
 

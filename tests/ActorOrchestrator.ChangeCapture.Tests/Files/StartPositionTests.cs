@@ -15,14 +15,18 @@ public sealed class StartPositionTests
     [InlineData("""{"file":"b.000001","pos":9,"gtids":"0-54623-4","row":3,"event":4}""", "mariadb=0-54623-4")]
     [InlineData($$"""'{"ts_sec":1,"gtids":"{{Server}}:1-4"}'""", $"mysql={Server}:1-4")]
     [InlineData("""{"gtids":"0-1-5","snapshot":"INITIAL","snapshot_completed":true}""", "mariadb=0-1-5")]
-    public void A_new_feed_starts_there_and_one_that_has_run_keeps_its_position(string start, string position)
+    public void A_feed_starts_there_unless_it_has_sent_changes(string start, string position)
     {
-        string? From(StatusRecord status) =>
-            StartPlan.Apply(status, new WrittenLog().Feed, WrittenLog.SpecOf($"start: {start}")).Checkpoint.Position;
+        (string?, int) From(StatusRecord status) =>
+            StartPlan.Apply(status, new WrittenLog().Feed, WrittenLog.SpecOf($"start: {start}")) is var next
+                ? (next.Checkpoint.Position, next.Notes.Length)
+                : default;
+        var begun = new StatusRecord { Checkpoint = new() { Position = "mariadb=0-1-9" }, Start = "mariadb=0-1-8" };
 
-        Assert.Equal(position, From(new StatusRecord()));
-        Assert.Equal("mariadb=0-1-9", From(new() { Checkpoint = new() { Position = "mariadb=0-1-9" } }));
-        Assert.Null(From(new StatusRecord { RequestDone = 1 }));
+        Assert.Equal((position, 0), From(new StatusRecord()));
+        Assert.Equal((position, 0), From(begun));
+        Assert.Equal(("mariadb=0-1-9", 0), From(begun with { Start = position }));
+        Assert.Equal(("mariadb=0-1-9", 1), From(begun with { Changes = 1 }));
     }
 
     [Theory]

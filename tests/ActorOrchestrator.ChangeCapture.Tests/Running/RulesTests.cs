@@ -32,6 +32,23 @@ public sealed class RulesTests(FeedServer fixture) : IClassFixture<FeedServer>
     }
 
     [Fact]
+    public async Task A_start_that_the_server_lacks_is_corrected_and_a_snapshot_has_rows_whose_updates_are_left_out()
+    {
+        await Writers.FillAsync(Server, "o", 7);
+        string? start = await Server.ScalarAsync("SELECT @@gtid_binlog_pos");
+        await Server.ExecuteAsync("USE o; UPDATE t SET v = 1; UPDATE t SET v = 2 WHERE b < 6; DELETE FROM t LIMIT 1");
+        string feed = $"{Rig.Source(Server)}tables: [o.t]\nrules: [{{ table: o.t, operations: [insert] }}]\nstart: ";
+        await using Rig rig = await Rig.StartAsync($"{feed}0-1-99999999");
+        FeedView wrong = await rig.UntilAsync(one => one.State is FeedState.Warning or FeedState.Failed);
+
+        await rig.ApplyAsync(feed + start);
+
+        await RealTime.UntilAsync(() => rig.Consumer.Changes.Length > 0);
+        Assert.StartsWith("The feed has not got past start", wrong.Reason, StringComparison.Ordinal);
+        Assert.Equal(await Writers.RowsAsync(Server, "o"), rig.Consumer.Rows);
+    }
+
+    [Fact]
     public async Task Shards_share_a_topic_whose_partitions_are_those_of_the_parent_from_an_offset_on()
     {
         await Server.ExecuteAsync(

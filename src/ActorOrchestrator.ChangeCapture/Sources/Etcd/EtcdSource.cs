@@ -144,7 +144,7 @@ internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChange
     };
 
     /// <summary>A key that was changed after the cursor is left to the watch; all others are as they were there.
-    /// </summary>
+    /// Where a rule may leave its change out, it is sent as it is now.</summary>
     private async Task<Piece> ChunkAsync(Cursor cursor, CancellationToken stop)
     {
         var plan = new SnapshotPlan(cursor.Snapshots[0], [_table.Id]);
@@ -160,9 +160,10 @@ internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChange
             ? SnapshotPlan.NextRows(_chunkKeys, page.Kvs.Count, page.CalculateSize(), context.Room())
             : Limits.FirstChunkRows;
         ChangeOrigin origin = OriginAt(cursor.Ts, context.Time.GetUtcNow());
+        long newest = context.Spec.RuleOf(table).Operations.IsEmpty ? cursor.Ts : long.MaxValue;
         Change[] rows =
         [
-            .. page.Kvs.Where(pair => pair.ModRevision <= cursor.Ts).Select((pair, number) =>
+            .. page.Kvs.Where(pair => pair.ModRevision <= newest).Select((pair, number) =>
                 new Change(ChangeKind.Snapshot, _table, null, RowOf(pair), origin) { Number = number }),
         ];
         after = page.More ? [Convert.ToHexString(page.Kvs[^1].Key.Span)] : [];

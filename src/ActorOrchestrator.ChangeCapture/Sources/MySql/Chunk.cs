@@ -12,7 +12,8 @@ namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 /// <param name="advance">Moves a cursor past them.</param>
 internal sealed class Chunk(QualifiedName table, List<ChangeRow> rows, GtidSet? high, Func<Cursor, Cursor> advance)
 {
-    private HashSet<ChangeRow>? _unchanged;
+    // Each row by its key, as it is to be sent; null if it is not.
+    private Dictionary<ChangeRow, ChangeRow?>? _latest;
 
     public QualifiedName Table => table;
 
@@ -30,11 +31,22 @@ internal sealed class Chunk(QualifiedName table, List<ChangeRow> rows, GtidSet? 
 
     public bool IsReached(GtidSet read) => high is null || read.Contains(high);
 
-    public void Changed(ChangeRow row) => (_unchanged ??= new(rows, RowKeys.Comparer)).Remove(row);
+    /// <summary>Whether a changed row stays, with its new values, since a rule may leave its change out.</summary>
+    public bool KeepsChanged { get; init; }
+
+    public void Changed(Change change)
+    {
+        _latest ??= rows.DistinctBy(row => row, RowKeys.Comparer)
+            .ToDictionary(row => row, ChangeRow? (row) => row, RowKeys.Comparer);
+        if (change.Row is { } row && _latest.ContainsKey(row))
+        {
+            _latest[row] = KeepsChanged ? change.After : null;
+        }
+    }
 
     public Piece Send(Cursor cursor, ChangeOrigin origin) => new(
         [
-            .. rows.Where(row => _unchanged?.Contains(row) ?? true).Select((row, number) =>
+            .. rows.Select(row => _latest is null ? row : _latest[row]).OfType<ChangeRow>().Select((row, number) =>
                 new Change(ChangeKind.Snapshot, row.Table, null, row, origin) { Number = number }),
         ],
         advance(cursor),

@@ -112,7 +112,10 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first) : IDi
 
         await _server.QueryAsync("COMMIT", stop).ConfigureAwait(false);
         GtidSet high = await _server.LoggedAsync(stop).ConfigureAwait(false);
-        return new Chunk(table, rows, high, at => plan.Advance(at, table, last, rows.Count));
+        return new Chunk(table, rows, high, at => plan.Advance(at, table, last, rows.Count))
+        {
+            KeepsChanged = !context.Spec.RuleOf(table).Operations.IsEmpty,
+        };
     }
 
     /// <returns>The place after the rows; empty at the end of the table.</returns>

@@ -222,6 +222,11 @@ internal sealed class LogWindow
             _guard.Follow(_created is not null && query.ChangesRows ? new TableStep.Selected(step.Table, null) : step);
         }
 
+        foreach (TableStep.Renamed rename in steps.OfType<TableStep.Renamed>().Where(_ => !_isSkipping))
+        {
+            RowRules.Follow(_spec, rename.Table, rename.To);
+        }
+
         // The rows of a chunk may have the columns of before or after it, so they are read again.
         bool isOutside = own is [] && !head.Tables.IsEmpty
             && !steps.OfType<TableStep.Renamed>().Any(rename => _spec.Filter.Passes(rename.To))

@@ -49,9 +49,9 @@ internal sealed class WaitingChunks
         _owed--;
         foreach (Chunk chunk in _chunks)
         {
-            if (chunk.Table == change.Table.Id && change.Row is { } row)
+            if (chunk.Table == change.Table.Id)
             {
-                chunk.Changed(row);
+                chunk.Changed(change);
             }
         }
     }
