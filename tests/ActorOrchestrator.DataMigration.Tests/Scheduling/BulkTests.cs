@@ -51,12 +51,17 @@ public sealed class BulkTests
         long busy = bench.Allocated;
         bench.Settle();
 
-        bench.Tester.Put(
-            bench.Keys.Reports, new ReportId("w00", new SubtaskId("s000", "task1")),
-            new ReportRecord("w00", 1, Stage.Running));
-        bench.Tester.Tick();
+        // A collection that another test causes can add some KiB to the count of one tick, but not of all.
+        long idle = Enumerable.Range(1, 5).Min(task =>
+        {
+            bench.Tester.Put(
+                bench.Keys.Reports, new ReportId("w00", new SubtaskId("s000", $"task{task}")),
+                new ReportRecord("w00", 1, Stage.Running));
+            bench.Tester.Tick();
+            return bench.Allocated;
+        });
 
-        Assert.True(bench.Allocated * 20 < busy, $"{bench.Allocated} of {busy} bytes.");
+        Assert.True(idle * 20 < busy, $"{idle} of {busy} bytes.");
     }
 
     [Fact]
