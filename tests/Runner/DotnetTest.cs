@@ -6,7 +6,8 @@ namespace ActorOrchestrator.TestRunner;
 /// <summary>Runs <c>dotnet test</c> for one project, so that a project that crashes or finds nothing is seen.
 /// </summary>
 /// <param name="folder">Gets the results and the output of each project.</param>
-internal sealed class DotnetTest(string folder)
+/// <param name="temporary">The temporary folder of the tests; null for that of the system.</param>
+internal sealed class DotnetTest(string folder, string? temporary)
 {
     public async Task<ProjectResult> RunAsync(Job job, CancellationToken cancellation)
     {
@@ -32,6 +33,10 @@ internal sealed class DotnetTest(string folder)
         start.Environment["DOTNET_TC_CallCountThreshold"] = "0x2000";
         start.Environment["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0";
         start.Environment["DOTNET_gcConcurrent"] = "0";
+        if (temporary is not null)
+        {
+            start.Environment["TMPDIR"] = temporary;
+        }
 
         long began = Stopwatch.GetTimestamp();
         using Process process = Process.Start(start)!;

@@ -68,7 +68,8 @@ async Task<int> RunAsync()
     }
 
     Console.WriteLine($"Testing {jobs.Length} projects; results go to {folder} …");
-    var dotnet = new DotnetTest(folder);
+    using var scratch = ScratchFolder.TryCreate();
+    var dotnet = new DotnetTest(folder, scratch?.Path);
     ImmutableArray<ProjectResult> results = await RunJobsAsync(jobs);
     results = results.AddRange(await RunJobsAsync(Plan.Repetitions(jobs, results, selection.Rounds)));
     if (stop.IsCancellationRequested)
@@ -80,6 +81,7 @@ async Task<int> RunAsync()
     var report = new Report(results, IsFiltered: selection.Filter is not null);
     Console.WriteLine($"{Stopwatch.GetElapsedTime(began).TotalSeconds,6:0} s  in all");
     Console.WriteLine(string.Join(Environment.NewLine, report.Lines()));
+    scratch?.IsKept = !report.HasPassed;
     return report.HasPassed ? 0 : 1;
 
     Task<ImmutableArray<ProjectResult>> RunJobsAsync(ImmutableArray<Job> some) =>
