@@ -39,7 +39,12 @@ app.MapPost("/tenants/{id}/sync", async (string id, IJobs<Tenant> jobs) =>
     }
     catch (JobException failure)
     {
-        return Results.Problem(failure.Message, statusCode: failure.IsOutcomeUnknown ? 504 : 503);
+        return Results.Problem(failure.Message, statusCode: failure switch
+        {
+            { IsOutcomeUnknown: true } => 504,
+            { ExceptionType: not null } => 422, // The actor has replied with a Status.Failure.
+            _ => 503,
+        });
     }
 });
 

@@ -14,11 +14,13 @@ internal sealed record JobChange(JobStatus Job, JobOrder Order, string? Member)
     {
         (JobOrder.Pause, JobState.Paused) => " is paused already.",
         (JobOrder.Pause, JobState.Finished) => " has finished, and stays stopped until it is resumed.",
+        (JobOrder.Pause, JobState.Failed) => " has failed, and stays stopped until it is resumed.",
         (JobOrder.Pause, _) => " is asked to stop until it is resumed. It keeps its checkpoint.",
         (JobOrder.Resume, JobState.Running or JobState.Retrying or JobState.Waiting) =>
             " is not paused, so nothing changes.",
         (JobOrder.Resume, _) => " is asked to run again, from its checkpoint.",
-        (JobOrder.Move, JobState.Paused or JobState.Finished) => $" is pinned to {Member}, for when it is resumed.",
+        (JobOrder.Move, JobState.Paused or JobState.Finished or JobState.Failed) =>
+            $" is pinned to {Member}, for when it is resumed.",
         (JobOrder.Move, _) when IsThere(Job) => $" is on {Member} already, and is pinned to it.",
         (JobOrder.Move, _) => $" is asked to move to {Member}, and is pinned to it. It moves when there is room.",
         _ => " may run on any member. It moves only if that evens out the load.",
@@ -46,9 +48,9 @@ internal sealed record JobChange(JobStatus Job, JobOrder Order, string? Member)
     /// <summary>Whether the job has followed.</summary>
     public bool HasHappened(JobStatus now) => Order switch
     {
-        JobOrder.Pause => now is { Member: null, State: JobState.Paused or JobState.Finished },
+        JobOrder.Pause => now is { Member: null, State: JobState.Paused or JobState.Finished or JobState.Failed },
         JobOrder.Resume => now.State is JobState.Running or JobState.Finished,
-        JobOrder.Move => IsThere(now) || now.State is JobState.Paused or JobState.Finished,
+        JobOrder.Move => IsThere(now) || now.State is JobState.Paused or JobState.Finished or JobState.Failed,
         _ => true,
     };
 

@@ -20,7 +20,7 @@ internal static class Health
     /// <param name="hasMembers">Whether any member of its cluster runs.</param>
     public static HealthState Of(JobStatus job, bool hasMembers) => job.State switch
     {
-        JobState.Stuck => HealthState.Failed,
+        JobState.Stuck or JobState.Failed => HealthState.Failed,
         JobState.Waiting when !hasMembers => HealthState.NoWorker,
         JobState.Waiting or JobState.Stopping => HealthState.Waiting,
         JobState.Retrying => HealthState.Retrying,

@@ -7,7 +7,7 @@ internal static class JobViews
 {
     /// <summary>Whether it does not do what is wanted of it.</summary>
     public static bool NeedsAttention(this JobStatus job) =>
-        job.State is JobState.Stuck or JobState.Retrying or JobState.Waiting;
+        job.State is JobState.Stuck or JobState.Failed or JobState.Retrying or JobState.Waiting;
 
     public static string Name(this JobStatus job) => $"{job.Kind}/{job.Id}";
 
@@ -15,7 +15,7 @@ internal static class JobViews
     public static IEnumerable<JobStatus> WorstFirst(this IEnumerable<JobStatus> jobs) =>
         jobs.OrderBy(job => job.State switch
         {
-            JobState.Stuck => 0,
+            JobState.Stuck or JobState.Failed => 0,
             JobState.Retrying => 1,
             JobState.Waiting => 2,
             _ => 3,
@@ -47,7 +47,7 @@ internal static class JobViews
 
     /// <summary>One for each kind and state, so that a thousand failing jobs do not hide everything else.</summary>
     public static IEnumerable<Concern> ConcernsOf(IEnumerable<JobStatus> jobs) =>
-        jobs.Where(NeedsAttention).GroupBy(job => (job.Kind, job.State))
+        jobs.Where(NeedsAttention).GroupBy(job => (job.Kind, job.State, job.IsQuarantined))
             .Select(same => ConcernOf(same.First(), same.Count()));
 
     /// <summary>Its message without the code, which is shown apart.</summary>
@@ -61,6 +61,7 @@ internal static class JobViews
         (Severity severity, string? code, string why) = first.State switch
         {
             JobState.Stuck => (Severity.Error, "AO-JOB-0312", $"{first.Reason}. Restart {first.Member}."),
+            JobState.Failed => (Severity.Error, first.IsQuarantined ? "AO-JOB-0315" : "AO-JOB-0311", first.Reason),
             JobState.Retrying => (Severity.Warning, "AO-JOB-0311", first.LastError ?? ""),
             _ => (Severity.Warning, (string?)null, $"{first.Reason}."),
         };

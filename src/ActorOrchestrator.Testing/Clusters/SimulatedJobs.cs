@@ -8,6 +8,19 @@ internal sealed class SimulatedJobs<TValue>(IJobs<TValue> jobs, VirtualTime time
     public Task PutAsync(string id, TValue value, CancellationToken cancel = default) =>
         Run(() => jobs.PutAsync(id, value, cancel));
 
+    public Task<bool> TryAddAsync(string id, TValue value, CancellationToken cancel = default) =>
+        Run(() => jobs.TryAddAsync(id, value, cancel));
+
+    public Task<JobStatus> WaitAsync(string id, CancellationToken cancel = default) =>
+        Run(() => jobs.WaitAsync(id, cancel));
+
+    public Task RestartAsync(string id, CancellationToken cancel = default) => Run(() => jobs.RestartAsync(id, cancel));
+
+    public Task ResetAsync(string id, CancellationToken cancel = default) => Run(() => jobs.ResetAsync(id, cancel));
+
+    public Task ResetAsync<TCheckpoint>(string id, TCheckpoint checkpoint, CancellationToken cancel = default) =>
+        Run(() => jobs.ResetAsync(id, checkpoint, cancel));
+
     public Task<bool> DeleteAsync(string id, CancellationToken cancel = default) =>
         Run(() => jobs.DeleteAsync(id, cancel));
 
@@ -26,6 +39,12 @@ internal sealed class SimulatedJobs<TValue>(IJobs<TValue> jobs, VirtualTime time
 
     public Task<TReply> AskAsync<TReply>(string id, object message, CancellationToken cancel = default) =>
         Run(() => jobs.AskAsync<TReply>(id, message, cancel));
+
+    public Task<TReply> AskAsync<TReply>(
+        string id, object message, TimeSpan timeout, CancellationToken cancel = default) =>
+        Run(() => jobs.AskAsync<TReply>(id, message, timeout, cancel));
+
+    public Akka.Actor.IActorRef RefOf(string id) => jobs.RefOf(id);
 
     public Task SendAsync(string id, object message, CancellationToken cancel = default) =>
         Run(() => jobs.SendAsync(id, message, cancel));

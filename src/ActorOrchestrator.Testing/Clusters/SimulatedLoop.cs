@@ -1,3 +1,4 @@
+using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Running.Loops;
 
 namespace ActorOrchestrator.Testing.Clusters;
@@ -12,10 +13,16 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
     private readonly List<SimulatedLoop> _watchers = [];
     private bool _isRunning;
     private bool _hasBegun;
+    private bool _isClosed;
+    private bool _isAwaiting;
+    private FailureResponse _response;
 
     public Loop Loop { get; private set; } = null!;
 
     public bool HasEnded { get; private set; }
+
+    /// <summary>The job's mailbox, if the loop stands in for the actor of a job.</summary>
+    public JobMailbox? JobMailbox { get; init; }
 
     public IPeer Self => this;
 
@@ -44,7 +51,27 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
 
     public void Deliver(object message, Action<object>? onReply = null) => Tell(new Delivered(message, onReply), this);
 
-    public void StopInTurn() => Tell(new Poisoned(), this);
+    public void Offer(JobMessage message) =>
+        Tell(new Delivered(message.Payload, message.Reply) { Accepted = message }, this);
+
+    public void StopAfterHandler()
+    {
+        _isClosed = true;
+        Tell(new Poisoned(), this);
+    }
+
+    /// <summary>Stands for an asynchronous handler: no message is handled until it continues, and it never continues if
+    /// the loop is stopped first.</summary>
+    public void Await(TimeSpan time, Action continuation)
+    {
+        _isAwaiting = true;
+        process.Later(time, () =>
+        {
+            _isAwaiting = false;
+            Guarded(continuation);
+            Run();
+        });
+    }
 
     public void Remind(string name, TimeSpan after, ILocalMessage message)
     {
@@ -108,7 +135,7 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
     private void OnChildEnded(SimulatedLoop child, Exception? cause)
     {
         _children.Remove(child);
-        Tell(new ChildEnded(child, cause), this);
+        Tell(new ChildEnded(child, cause) { Response = child._response }, this);
         if (cause is not null && Loop.ChildrenEndTogether)
         {
             foreach (SimulatedLoop other in _children.ToArray())
@@ -132,25 +159,24 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
     {
         EnsureBegun();
         _isRunning = false;
-        if (HasEnded || !_mailbox.TryDequeue(out (object Message, IPeer From) next))
+        if (HasEnded || _isAwaiting || !_mailbox.TryDequeue(out (object Message, IPeer From) next))
         {
             return;
         }
 
-        if (next.Message is Poisoned)
+        if (_isClosed)
         {
             End(null);
             return;
         }
 
         process.OnMessage?.Invoke(Loop, next.Message);
-        Guarded(() =>
+        JobMessage? accepted = (next.Message as Delivered)?.Accepted;
+        if (accepted is null || JobMailbox!.TryBegin(accepted))
         {
-            if (!Loop.Handle(next.Message, next.From))
-            {
-                throw new InvalidOperationException($"{Loop.GetType().Name} does not know {next.Message}.");
-            }
-        });
+            Guarded(() => Handle(next.Message, next.From), accepted);
+        }
+
         if (!HasEnded && _mailbox.Count > 0)
         {
             _isRunning = true;
@@ -158,7 +184,15 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
         }
     }
 
-    private void Guarded(Action action)
+    private void Handle(object message, IPeer from)
+    {
+        if (!Loop.Handle(message, from))
+        {
+            throw new InvalidOperationException($"{Loop.GetType().Name} does not know {message}.");
+        }
+    }
+
+    private void Guarded(Action action, JobMessage? accepted = null)
     {
         try
         {
@@ -170,12 +204,18 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
         catch (Exception fault)
         {
             process.Faults.Add(fault);
+            accepted?.Reply?.Invoke(MessageFailure.Of(MessageFailure.Threw, fault));
+            _response = accepted is null ? FailureResponse.RestartWithBackoff : FailureResponse.RestartAtOnce;
             End(fault);
         }
     }
 
     /// <summary>What an application's actor would get, for a loop that stands in for one.</summary>
-    public sealed record Delivered(object Payload, Action<object>? Reply) : IInnerMessage;
+    public sealed record Delivered(object Payload, Action<object>? Reply) : IInnerMessage
+    {
+        /// <summary>Null if it does not come from the job's mailbox.</summary>
+        public JobMessage? Accepted { get; init; }
+    }
 
     private sealed record Poisoned : IInnerMessage;
 }

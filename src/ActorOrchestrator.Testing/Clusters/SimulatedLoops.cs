@@ -32,7 +32,7 @@ internal sealed class SimulatedLoops(VirtualTime time, ProcessGate gate, Random 
 
     public SimulatedLoop Start(string name, LoopSpec spec, IPeer parent, SimulatedLoop? above)
     {
-        var loop = new SimulatedLoop(this, name, parent, above);
+        var loop = new SimulatedLoop(this, name, parent, above) { JobMailbox = (spec as JobActorSpec)?.Mailbox };
         _all.Add(loop);
         loop.Begin(Wrap(spec));
         return loop;

@@ -58,6 +58,7 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
         };
         _root = Loops.Start(new OrchestratorSpec(Setting), this);
         _sender = new MessageSender(Setting, send => _root.Tell(send, this), CancellationToken.None);
+        _ = DeclaredJobs.PutAsync(Setting, CancellationToken.None);
     }
 
     public string Name { get; }

@@ -76,7 +76,7 @@ public sealed partial class TestCluster
 
     internal SimulatedProcess StartProcess(TestMember member)
     {
-        var options = new OrchestratorOptions();
+        var options = new OrchestratorOptions { FindsCrashingJobs = false };
         _configure?.Invoke(options);
         member.Configure?.Invoke(options);
         if (options.Reactors.Count == 0 && !options.HasJobs)

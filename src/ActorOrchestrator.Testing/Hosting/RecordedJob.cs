@@ -40,6 +40,10 @@ internal sealed class RecordedJob(IJob owner, ByteString value, ByteString? chec
 
     public ByteString? Checkpoint => _checkpoint;
 
+    public ByteString? LastCheckpoint => _checkpoint;
+
+    public long Restarts { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
     public IReadOnlyList<ByteString> Saves
     {
         get

@@ -143,6 +143,7 @@ public sealed class TestHost
         options.RestartInterval = TimeSpan.FromMilliseconds(10);
         options.CampaignRate = 100;
         options.TakeoverDelay = TimeSpan.Zero;
+        options.FindsCrashingJobs = false;
 
         // The exit code of the process belongs to the tests.
         options.StopHostOnFailure = false;

@@ -1,10 +1,10 @@
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
-using ActorOrchestrator.Running.Actors;
+using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Testing.Hosting;
 using Akka.Actor;
-using Akka.Event;
 
 namespace ActorOrchestrator.Testing;
 
@@ -23,8 +23,9 @@ public static class TestJob
 }
 
 /// <summary>A job without an orchestrator, for the test of one actor or method. Thread-safe.</summary>
-/// <remarks>Values and checkpoints are encoded and decoded as for etcd, so a type that does not survive that shows
-/// here. A save is refused as by a real job: if it is too large, and after the job was lost.</remarks>
+/// <remarks>The actor is started, supervised and stopped by the same code as in production, with the same mailbox.
+/// Values and checkpoints are encoded and decoded as for etcd; messages are not. A save is refused as by a real job: if
+/// it is too large, and after the job was lost.</remarks>
 /// <typeparam name="TValue">What is put for the job.</typeparam>
 /// <typeparam name="TCheckpoint">Its progress.</typeparam>
 /// <example><code>
@@ -38,8 +39,9 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     private readonly ICodec<TValue> _values;
     private readonly ICodec<TCheckpoint> _checkpoints;
     private readonly RecordedJob _recorded;
+    private readonly FenceGate _gate = new(below: null, static () => true);
     private volatile TypedJob<TValue, TCheckpoint> _typed;
-    private volatile IActorRef? _actor;
+    private volatile TestJobRef? _actor;
 
     /// <param name="value">What was put for it.</param>
     /// <param name="checkpoint">What an earlier instance has saved.</param>
@@ -50,7 +52,9 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
         ICodec<TCheckpoint>? checkpoints = null)
     {
         ArgumentNullException.ThrowIfNull(value);
-        (_values, _checkpoints) = (values ?? new CheckedJson<TValue>(), checkpoints ?? new CheckedJson<TCheckpoint>());
+        (_values, _checkpoints) = (
+            values ?? SingletonCodec<TValue>.TryCreate() ?? (ICodec<TValue>)new CheckedJson<TValue>(),
+            checkpoints ?? new CheckedJson<TCheckpoint>());
         _recorded = new RecordedJob(
             this, _values.Encode(value), checkpoint is null ? null : _checkpoints.Encode(checkpoint));
         _typed = new TypedJob<TValue, TCheckpoint>(_recorded, _values, _checkpoints);
@@ -91,6 +95,16 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     /// <inheritdoc/>
     public TCheckpoint? Checkpoint => _typed.Checkpoint;
 
+    /// <inheritdoc/>
+    public TCheckpoint? LastCheckpoint => _typed.LastCheckpoint;
+
+    /// <summary>The decider, the stop message, the timeouts and the limit of attempts. Set them before the start.
+    /// </summary>
+    public JobOptions Options { get; } = new();
+
+    /// <summary>How often the actor has failed; see <see cref="JobStatus.Restarts"/>.</summary>
+    public long Restarts => _recorded.Restarts;
+
     /// <summary>The last 10,000 saves that were accepted, oldest first, as a next instance would read them.</summary>
     public IReadOnlyList<TCheckpoint> Saves => [.. _recorded.Saves.Select(bytes => _checkpoints.Read(bytes.Span))];
 
@@ -108,28 +122,24 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     }
 
     /// <summary>Starts the job's actor, with the job and <see cref="Services"/> for its constructor.</summary>
-    /// <remarks>If it throws while it handles a message, it is restarted at once from the last save. When it has
-    /// stopped, the job is lost.</remarks>
+    /// <remarks>If it throws or stops without being asked, a new actor continues from the last save, with the messages
+    /// that were waiting. The sender of the message that has failed gets a <see cref="Status.Failure"/>. Failures are
+    /// logged to the actor system.</remarks>
     /// <param name="system">Such as the <c>Sys</c> of a TestKit.</param>
+    /// <returns>A reference that stays valid across restarts. It terminates when the job has ended, which is then lost.
+    /// </returns>
     /// <exception cref="InvalidOperationException">The job has had an actor already.</exception>
     public IActorRef Start<TActor>(ActorSystem system)
-        where TActor : ActorBase
-    {
-        ArgumentNullException.ThrowIfNull(system);
-        if (_actor is not null)
-        {
-            throw new InvalidOperationException(
-                "This job has had an actor. For the next owner, type new TestJob<…>(job.Value, job.Saves[^1]).");
-        }
+        where TActor : ActorBase => Run(system, new JobKind("test", Options, Bind) { Actor = typeof(TActor) });
 
-        IActorRef actor = system.ActorOf(ActorProducer.PropsOf(typeof(TActor), Services, () =>
-        {
-            _typed = new TypedJob<TValue, TCheckpoint>(_recorded, _values, _checkpoints);
-            return this;
-        }));
-        _actor = actor;
-        _ = SuperviseAsync(system, actor);
-        return actor;
+    /// <summary>Starts the job's actor from <see cref="Props"/>, as <c>AddJobProps</c> does.</summary>
+    /// <param name="system">Such as the <c>Sys</c> of a TestKit.</param>
+    /// <param name="props">Called for each instance.</param>
+    /// <inheritdoc cref="Start{TActor}" path="/remarks|/returns|/exception"/>
+    public IActorRef Start(ActorSystem system, Func<IJob<TValue, TCheckpoint>, Props> props)
+    {
+        ArgumentNullException.ThrowIfNull(props);
+        return Run(system, new JobKind("test", Options, Bind) { Props = job => props((IJob<TValue, TCheckpoint>)job) });
     }
 
     /// <summary>Asks the job to end, as before a hand-over: <see cref="Stopping"/> fires, and the actor gets
@@ -137,15 +147,16 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     public void AskToStop()
     {
         _recorded.AskToStop();
-        _actor?.Tell(new StopJob(), ActorRefs.NoSender);
+        _actor?.Command(new TestJobLoop.Stop(Payload: null));
     }
 
     /// <summary>Takes the job away, as the end of a session does: <see cref="Lost"/> fires, saves are refused, and the
-    /// actor is stopped without a <see cref="StopJob"/>.</summary>
+    /// actor is stopped when its running handler has returned, without a <see cref="StopJob"/>.</summary>
     public void Lose()
     {
         _recorded.Lose();
-        (_actor as IInternalActorRef)?.Stop();
+        _gate.Close();
+        _actor?.Command(new TestJobLoop.Stop(PoisonPill.Instance));
     }
 
     /// <summary>Changes <see cref="Value"/> and sends the actor <see cref="JobChanged"/>, as a put does if
@@ -154,21 +165,27 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     {
         ArgumentNullException.ThrowIfNull(value);
         _recorded.Value = _values.Encode(value);
-        _actor?.Tell(new JobChanged(), ActorRefs.NoSender);
+        _actor?.Command(new TestJobLoop.Change());
     }
 
-    private async Task SuperviseAsync(ActorSystem system, IActorRef actor)
+    private TestJobRef Run(ActorSystem system, JobKind kind)
     {
-        var listener = new ActorReply(actor, message =>
+        ArgumentNullException.ThrowIfNull(system);
+        if (_actor is not null)
         {
-            if (message is UnhandledMessage { Message: StopJob } unhandled && unhandled.Recipient.Equals(actor))
-            {
-                actor.Tell(PoisonPill.Instance, ActorRefs.NoSender);
-            }
-        });
-        system.EventStream.Subscribe<UnhandledMessage>(listener);
-        await actor.WatchAsync(CancellationToken.None).ConfigureAwait(false);
-        system.EventStream.Unsubscribe(listener);
-        _recorded.Lose();
+            throw new InvalidOperationException(
+                "This job has had an actor. For the next owner, use new TestJob<…>(job.Value, job.Saves[^1]).");
+        }
+
+        var instruments = new Instruments("test");
+        var spec = new TestJobSpec(
+            TestJobSetting.Of(system, this, instruments), kind, _recorded, _gate, instruments.Dispose);
+        return _actor = new TestJobRef(system.ActorOf(TestJobActor.Props(spec)), Id);
+    }
+
+    private TypedJob<TValue, TCheckpoint> Bind(IUntypedJob instance)
+    {
+        _typed = new TypedJob<TValue, TCheckpoint>(_recorded, _values, _checkpoints);
+        return new TypedJob<TValue, TCheckpoint>(new RecordedInstance(instance, _recorded), _values, _checkpoints);
     }
 }

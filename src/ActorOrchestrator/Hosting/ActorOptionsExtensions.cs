@@ -1,5 +1,6 @@
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Options;
+using Akka;
 using Akka.Actor;
 using Akka.Hosting;
 
@@ -16,7 +17,7 @@ public static class ActorOptionsExtensions
     /// <para>The actor starts as soon as the job is put through <see cref="IJobs{TValue}"/>. Its constructor can ask
     /// for the <see cref="IJob{TValue, TCheckpoint}"/>, and for services.</para>
     /// <para>If it throws, or stops without <see cref="StopJob"/> or <see cref="IJob{TValue}.Finish"/>, it is
-    /// restarted from its checkpoint.</para>
+    /// restarted from its checkpoint, and the new actor gets the messages that were still waiting.</para>
     /// </remarks>
     /// <typeparam name="TActor">Runs one job.</typeparam>
     /// <typeparam name="TValue">What is put for each job.</typeparam>
@@ -38,11 +39,69 @@ public static class ActorOptionsExtensions
         this OrchestratorOptions options, string kind, Action<JobOptions<TValue>>? configure = null)
         where TActor : ActorBase => Add(options, KindOf(kind, configure) with { Actor = typeof(TActor) });
 
+    /// <summary>Adds a kind of jobs whose actors are made from <see cref="Props"/> instead of by the container, for
+    /// example to choose a dispatcher or a mailbox.</summary>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="kind">Letters, digits and hyphens; part of the keys.</param>
+    /// <param name="props">Called for each instance. It must return quickly, and must not describe a router.</param>
+    /// <param name="configure">Sets capacity, labels, weights and timeouts.</param>
+    /// <param name="checkpoints">Encodes a checkpoint; null for JSON.</param>
+    public static OrchestratorOptions AddJobProps<TValue, TCheckpoint>(
+        this OrchestratorOptions options, string kind, Func<IJob<TValue, TCheckpoint>, Props> props,
+        Action<JobOptions<TValue>>? configure = null, ICodec<TCheckpoint>? checkpoints = null)
+    {
+        ArgumentNullException.ThrowIfNull(props);
+        return Add(options, KindOf(kind, configure, checkpoints) with
+        {
+            Props = job => props((IJob<TValue, TCheckpoint>)job),
+        });
+    }
+
+    /// <summary>Adds a kind of jobs whose actors are made from <see cref="Props"/>, and save nothing.</summary>
+    /// <inheritdoc cref="AddJobProps{TValue, TCheckpoint}" path="/param"/>
+    public static OrchestratorOptions AddJobProps<TValue>(
+        this OrchestratorOptions options, string kind, Func<IJob<TValue>, Props> props,
+        Action<JobOptions<TValue>>? configure = null)
+    {
+        ArgumentNullException.ThrowIfNull(props);
+        return Add(options, KindOf(kind, configure) with { Props = job => props((IJob<TValue>)job) });
+    }
+
+    /// <summary>Adds the <see cref="IJobs{TValue}"/> of a kind that other processes run. A process that has only
+    /// clients takes no part in the election.</summary>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="kind">As in the processes that run it.</param>
+    /// <param name="configure">Sets the codec, the weights and the needed labels, and declares jobs.</param>
+    public static OrchestratorOptions AddJobClient<TValue>(
+        this OrchestratorOptions options, string kind, Action<JobOptions<TValue>>? configure = null) =>
+        Add(options, KindOf(kind, configure));
+
+    /// <summary>Adds one actor for the whole service, which runs on any process that has added it. On each of them,
+    /// <see cref="IRequiredActor{TActor}"/> leads to it.</summary>
+    /// <remarks>It is the only job of a kind, and both have this name. So it has a job's options and status, and other
+    /// processes reach it with <c>AddJobClient&lt;NotUsed&gt;(name)</c>. Its constructor can ask for an
+    /// <see cref="IJob{TValue, TCheckpoint}"/> whose value is <see cref="NotUsed"/>.</remarks>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="name">Letters, digits and hyphens; the same in every process.</param>
+    /// <param name="configure">Sets labels, timeouts and supervision.</param>
+    /// <param name="checkpoints">Encodes a checkpoint; null for JSON.</param>
+    public static OrchestratorOptions AddSingleton<TActor, TCheckpoint>(
+        this OrchestratorOptions options, string name, Action<JobOptions<NotUsed>>? configure = null,
+        ICodec<TCheckpoint>? checkpoints = null)
+        where TActor : ActorBase => AddSingleton(options, KindOf(name, configure, checkpoints), typeof(TActor));
+
+    /// <summary>Adds one actor for the whole service that saves nothing. It can ask for an <see cref="IJob"/>.
+    /// </summary>
+    /// <inheritdoc cref="AddSingleton{TActor, TCheckpoint}" path="/remarks|/param"/>
+    public static OrchestratorOptions AddSingleton<TActor>(
+        this OrchestratorOptions options, string name, Action<JobOptions<NotUsed>>? configure = null)
+        where TActor : ActorBase => AddSingleton(options, KindOf(name, configure), typeof(TActor));
+
     /// <summary>Adds a kind of jobs that are one method each.</summary>
     /// <param name="options">Of the orchestrator.</param>
     /// <param name="kind">Letters, digits and hyphens; part of the keys.</param>
-    /// <param name="run">Returns when <see cref="IJob.Stopping"/> has fired. If it returns before, the job has
-    /// finished; if it throws, it is restarted from its checkpoint.</param>
+    /// <param name="run">Returns when <see cref="IJob.Stopping"/> has fired. If it returns before, or never
+    /// reads that token, the job has finished. If it throws, it is restarted from its checkpoint.</param>
     /// <param name="configure">Sets capacity, labels, weights and timeouts.</param>
     /// <param name="checkpoints">Encodes a checkpoint; null for JSON.</param>
     public static OrchestratorOptions AddJobs<TValue, TCheckpoint>(
@@ -72,7 +131,7 @@ public static class ActorOptionsExtensions
     /// <remarks>
     /// <para>Its constructor can ask for an <see cref="IJob"/>, and for services. Before the leadership is given up it
     /// gets <see cref="StopJob"/>, and has <see cref="OrchestratorOptions.ResignDrain"/> to end. If it throws or stops
-    /// earlier, it is restarted.</para>
+    /// earlier, it is restarted. For options, labels or a checkpoint, use <c>AddSingleton</c>.</para>
     /// <para>If a message is not delivered, or may have been lost on its way, its sender gets a
     /// <see cref="Status.Failure"/> with a <see cref="JobException"/>, which an <c>Ask</c> throws.</para>
     /// </remarks>
@@ -99,8 +158,19 @@ public static class ActorOptionsExtensions
         ArgumentNullException.ThrowIfNull(options);
         name ??= typeof(T).Name;
         ArgumentException.ThrowIfNullOrEmpty(name);
-        options.Messages.Add(InputCodec.Of(name, codec ?? new CheckedJson<T>()));
+        codec ??= SingletonCodec<T>.TryCreate() ?? (ICodec<T>)new CheckedJson<T> { DetectsRenames = false };
+        options.Messages.Add(InputCodec.Of(name, codec) with { FindFault = FindFault });
         return options;
+
+        string? FindFault()
+        {
+            if (typeof(T).IsAbstract)
+            {
+                return "a message must have exactly the registered type, so register each class that is sent";
+            }
+
+            return codec is CheckedJson<T> ? CheckedJson<T>.FindFault() : null;
+        }
     }
 
     /// <summary>Adds a reactor that is an actor: it gets a <see cref="ReactorTick"/>, and replies with a
@@ -142,12 +212,19 @@ public static class ActorOptionsExtensions
         return options;
     }
 
+    private static OrchestratorOptions AddSingleton(OrchestratorOptions options, JobKind kind, Type actor)
+    {
+        kind.Options.Declared[kind.Name] = NotUsed.Instance;
+        return Add(options, kind with { Actor = actor, IsSingleton = true });
+    }
+
     private static JobKind KindOf<TValue>(string kind, Action<JobOptions<TValue>>? configure)
     {
         ArgumentNullException.ThrowIfNull(kind);
         var options = new JobOptions<TValue>();
         configure?.Invoke(options);
-        ICodec<TValue> values = options.Codec ??= new CheckedJson<TValue>();
+        ICodec<TValue> values = options.Codec ??=
+            SingletonCodec<TValue>.TryCreate() ?? (ICodec<TValue>)new CheckedJson<TValue>();
         return new JobKind(kind, options, job => new TypedJob<TValue>(job, values));
     }
 
@@ -157,6 +234,10 @@ public static class ActorOptionsExtensions
         JobKind plain = KindOf(kind, configure);
         ICodec<TValue> values = ((JobOptions<TValue>)plain.Options).Codec!;
         checkpoints ??= new CheckedJson<TCheckpoint>();
-        return plain with { Bind = job => new TypedJob<TValue, TCheckpoint>(job, values, checkpoints) };
+        return plain with
+        {
+            Bind = job => new TypedJob<TValue, TCheckpoint>(job, values, checkpoints),
+            Checkpoints = checkpoints,
+        };
     }
 }

@@ -71,7 +71,8 @@ public static class ActorOrchestratorExtensions
     }
 
     /// <summary>The defaults for each actor system that has orchestrators.</summary>
-    internal static Config AnySystem => DrainPhase.Defaults.WithFallback(ReactorDispatcher.Config);
+    internal static Config AnySystem =>
+        DrainPhase.Defaults.WithFallback(ReactorDispatcher.Config).WithFallback(GuestSystem.Config);
 
     /// <summary>The HOCON of an actor system that is there for orchestrators alone.</summary>
     internal static Config OwnSystem => AnySystem.WithFallback(TicklessScheduler.Hocon);

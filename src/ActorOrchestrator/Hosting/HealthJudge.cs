@@ -29,9 +29,12 @@ internal static class HealthJudge
             _ => null,
         };
 
-        // A job that fails is no reason to keep requests away from its process.
-        IEnumerable<HealthFinding> ofJobs = status.Troubles.Where(trouble => !trouble.IsFatal)
-            .Select(trouble => new HealthFinding(HealthStatus.Degraded, trouble.Code, trouble.Reason, trouble.Since));
+        // A job that fails is no reason to keep requests away from its process, unless other processes can run it.
+        IEnumerable<HealthFinding> ofJobs =
+            from trouble in status.Troubles
+            where !trouble.IsFatal
+            let health = trouble.BlocksReadiness ? HealthStatus.Unhealthy : HealthStatus.Degraded
+            select new HealthFinding(health, trouble.Code, trouble.Reason, trouble.Since);
         return whole is { } finding
             ? [finding, .. status.Trees.SelectMany(Ready).Where(found => found.Status is HealthStatus.Unhealthy)]
             : [.. status.Trees.SelectMany(Ready).Concat(ofJobs).OrderBy(found => found.Status)];

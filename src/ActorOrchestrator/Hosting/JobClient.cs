@@ -1,10 +1,12 @@
 using System.Text;
+using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Hosting;
+using Google.Protobuf;
 
 namespace ActorOrchestrator;
 
@@ -84,7 +86,51 @@ public sealed class JobClient
 
     /// <inheritdoc cref="IJobs{TValue}.ResumeAsync"/>
     public Task ResumeAsync(string kind, string id, CancellationToken cancel = default) =>
-        ChangeAsync(kind, id, spec => spec with { Paused = false, Finished = false }, cancel);
+        ChangeAsync(kind, id, spec => spec.Reopened() with { Paused = false }, cancel);
+
+    /// <inheritdoc cref="IJobs{TValue}.RestartAsync"/>
+    public Task RestartAsync(string kind, string id, CancellationToken cancel = default)
+    {
+        // Chosen once, so that a write whose answer was lost is not counted twice.
+        long? generation = null;
+        return ChangeAsync(
+            kind, id, spec => spec.Reopened() with { Generation = generation ??= spec.Generation + 1 }, cancel);
+    }
+
+    /// <inheritdoc cref="IJobs{TValue}.ResetAsync(string, CancellationToken)" path="/remarks|/exception"/>
+    /// <summary>Stops a job, replaces or deletes its checkpoint, and lets it run again unless it was paused, finished
+    /// or failed.</summary>
+    /// <param name="kind">Of the job.</param>
+    /// <param name="id">The job.</param>
+    /// <param name="checkpoint">As UTF-8 text, which is JSON by default; null to delete it.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="timeout">How long the job's holder is waited for.</param>
+    /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
+    public Task ResetAsync(
+        string kind, string id, string? checkpoint, TimeProvider time, TimeSpan timeout,
+        CancellationToken cancel = default) =>
+        ResetToAsync(kind, id, checkpoint is null ? null : ByteString.CopyFromUtf8(checkpoint), time, timeout, cancel);
+
+    /// <summary>Cordons a process: it keeps its jobs and gets no others, until it ends or is uncordoned.</summary>
+    /// <param name="member">The member id of a process that runs jobs.</param>
+    /// <param name="isCordoned">False to uncordon it.</param>
+    /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
+    /// <exception cref="JobException">AO-JOB-0301: there is no such process.</exception>
+    public async Task CordonAsync(string member, bool isCordoned = true, CancellationToken cancel = default)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(member);
+        Dictionary<string, KeyState> offers =
+            await Guarded(mayWrite: false, () => ReadAsync(_keys.Offers, null, cancel)).ConfigureAwait(false);
+        if (!offers.TryGetValue(member, out KeyState? offer))
+        {
+            string all = offers.Count == 0 ? "none" : ListText.Of(offers.Keys.Order(StringComparer.Ordinal));
+            throw new JobException("AO-JOB-0301", $"No process {member} runs jobs. Those that do: {all}.");
+        }
+
+        EtcdKey key = _keys.Cordon(member);
+        RequestOp change = isCordoned ? TxnParts.Put(key, ByteString.Empty, offer.LeaseId) : TxnParts.Delete(key);
+        await Guarded(mayWrite: true, () => SendAsync(new() { Success = { change } }, cancel)).ConfigureAwait(false);
+    }
 
     /// <inheritdoc cref="IJobs{TValue}.MoveAsync" path="/summary"/>
     /// <param name="kind">Of the job.</param>
@@ -120,21 +166,112 @@ public sealed class JobClient
                 ? [.. AbleToRun(kind, spec, await ReadAsync(_keys.Offers, null, cancel).ConfigureAwait(false))]
                 : []);
 
-    /// <summary>Adds a job, or gives it another value. One that has finished runs again then.</summary>
-    internal Task PutAsync(string kind, string id, JobSpec wanted, CancellationToken cancel) => UpdateAsync(
-        JobKeys.PathOf(kind, id),
-        job => job.Spec switch
-        {
-            { Deleted: true } => throw Deleting(job),
-            { } old => wanted with
+    /// <summary>Adds a job, or gives it another value. One that has finished or failed runs again then.</summary>
+    /// <param name="kind">Of the job.</param>
+    /// <param name="id">The job.</param>
+    /// <param name="wanted">Its value, weight and needs.</param>
+    /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
+    /// <param name="reconcile">Makes the bytes to store from the stored ones and the wanted ones.</param>
+    internal Task PutAsync(
+        string kind, string id, JobSpec wanted, CancellationToken cancel,
+        Func<ByteString, ByteString, ByteString>? reconcile = null)
+    {
+        return UpdateAsync(
+            JobKeys.PathOf(kind, id),
+            job => job.Spec switch
             {
-                Pin = old.Pin,
-                Paused = old.Paused,
-                Finished = old.Finished && old.Value == wanted.Value,
+                { Deleted: true } => throw Deleting(job),
+                { } old => Replace(old),
+                null => wanted,
             },
-            null => wanted,
-        },
-        cancel);
+            cancel);
+
+        JobSpec Replace(JobSpec old)
+        {
+            ByteString value = reconcile?.Invoke(old.Value, wanted.Value) ?? wanted.Value;
+            JobSpec kept = value == old.Value ? old : old.Reopened();
+            return kept with { Value = value, Weight = wanted.Weight, Needs = wanted.Needs };
+        }
+    }
+
+    /// <inheritdoc cref="IJobs{TValue}.TryAddAsync"/>
+    internal async Task<bool> TryAddAsync(string kind, string id, JobSpec wanted, CancellationToken cancel)
+    {
+        bool isAbsent = false;
+        await UpdateAsync(JobKeys.PathOf(kind, id), AddIfAbsent, cancel).ConfigureAwait(false);
+        return isAbsent;
+
+        JobSpec? AddIfAbsent(StoredJob job)
+        {
+            isAbsent = job.SpecKey is null;
+            return job.Spec is { Deleted: true } ? throw Deleting(job) : isAbsent ? wanted : null;
+        }
+    }
+
+    /// <inheritdoc cref="IJobs{TValue}.WaitAsync"/>
+    internal async Task<JobStatus> WaitAsync(string kind, string id, TimeProvider time, CancellationToken cancel)
+    {
+        for (int polls = 0; ; polls++)
+        {
+            try
+            {
+                JobStatus job = await GetStatusAsync(kind, id, cancel).ConfigureAwait(false)
+                    ?? throw new JobException("AO-JOB-0301", $"There is no job {kind}/{id}.");
+                if (job.State is JobState.Finished or JobState.Failed)
+                {
+                    return job;
+                }
+            }
+            catch (JobException failure) when (failure.InnerException is EtcdException cause
+                && StoreFailure.Of(cause).Class is not ErrorClass.Permanent)
+            {
+                // The job outlives an outage of etcd, and so does the wait for it.
+            }
+
+            await Task.Delay(Backoff.Doubled(FirstPoll, 2 * LastPoll, polls), time, cancel).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Only the holder may write a checkpoint, so the job is paused until it has none.</summary>
+    internal Task ResetToAsync(
+        string kind, string id, ByteString? checkpoint, TimeProvider time, TimeSpan timeout,
+        CancellationToken cancel) => Guarded(mayWrite: true, async () =>
+        {
+            ArgumentNullException.ThrowIfNull(time);
+            StoredValues.RequireCheckpointSize(id, checkpoint ?? ByteString.Empty);
+            bool? wasPaused = null;
+            long start = time.GetTimestamp();
+            for (int polls = 0; ; polls++)
+            {
+                await ChangeAsync(kind, id, Pause, cancel).ConfigureAwait(false);
+                StoredJob job = await ReadAsync(JobKeys.PathOf(kind, id), cancel).ConfigureAwait(false);
+                if (job is { ClaimKey: null, Spec: { Paused: true, Deleted: false } spec })
+                {
+                    JobSpec restored = spec with { Paused = wasPaused is true || spec.Failed is not null };
+                    TxnRequest reset = _txns.Reset(job, checkpoint, restored);
+                    if ((await SendAsync(reset, cancel).ConfigureAwait(false)).Succeeded)
+                    {
+                        return true;
+                    }
+                }
+
+                if (time.GetElapsedTime(start) >= timeout)
+                {
+                    throw new JobException(
+                        "AO-JOB-0304",
+                        $"{kind}/{id} has not stopped yet. It stays paused, and keeps its checkpoint. Reset it again "
+                        + "when it has stopped, and then resume it.");
+                }
+
+                await Task.Delay(Backoff.Doubled(FirstPoll, LastPoll, polls), time, cancel).ConfigureAwait(false);
+            }
+
+            JobSpec Pause(JobSpec spec)
+            {
+                wasPaused ??= spec.Paused;
+                return spec with { Paused = true };
+            }
+        });
 
     /// <summary>Marks a job as deleted, and waits until its keys are gone. Its holder removes them, or this does when
     /// there is none.</summary>

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Deciding.Jobs;
 
 namespace ActorOrchestrator.Hosting;
 
@@ -18,14 +19,24 @@ internal static class JobRules
             }
         }
 
+        foreach (InputCodec message in options.Messages)
+        {
+            if (message.FindFault() is { } why)
+            {
+                yield return new OptionFault(
+                    "AO-CFG-0001", $"The message type {TypeNames.Of(message.Type)} cannot be sent: {why}.");
+            }
+        }
+
+        IEnumerable<JobKind> singletons = options.LeaderActors.Concat(options.Jobs.Where(kind => kind.IsSingleton));
         IEnumerable<string> twice =
         [
             .. OptionRules.Twice(options.Jobs.Concat(options.LeaderActors).Select(kind => kind.Name))
                 .Select(same => $"Several kinds of jobs or leader's actors are called {same}. Rename all but one."),
-            .. OptionRules.Twice(options.LeaderActors.Select(kind => kind.Actor!.FullName!))
-                .Select(same => $"{same} is added twice as the leader's actor. Its proxy could lead only to one."),
+            .. OptionRules.Twice(singletons.Select(kind => kind.Actor!.FullName!))
+                .Select(same => $"{same} is added twice as a singleton. Its proxy could lead only to one."),
             .. OptionRules.Twice(options.Messages.Select(message => message.Name))
-                .Select(same => $"Several messages are called {same}. Type o.AddMessage<T>(\"another name\")."),
+                .Select(same => $"Several messages are called {same}. Call o.AddMessage<T>(\"another name\")."),
         ];
         foreach (string fault in twice)
         {
@@ -66,6 +77,49 @@ internal static class JobRules
         if (kind.Options.RestartDelay.TotalMilliseconds is < 1 or > 3_600_000)
         {
             yield return $"RestartDelay = {kind.Options.RestartDelay}. Allowed: 1 millisecond to 1 hour.";
+        }
+
+        if (kind.Options.MaxAttempts < 1)
+        {
+            yield return $"MaxAttempts = {kind.Options.MaxAttempts}. Allowed: 1 or more, or null for no limit.";
+        }
+
+        if (kind.Options.KeepFinished is { TotalSeconds: < 1 } or { TotalDays: > 3_653 })
+        {
+            yield return $"KeepFinished = {kind.Options.KeepFinished}. Allowed: 1 second to 10 years.";
+        }
+
+        if (kind.Options is { KeepFinished: not null, Declared.Count: > 0 })
+        {
+            yield return "a declared job would run again at the next start after KeepFinished has deleted it. "
+                + "Remove one of the two.";
+        }
+
+        if (kind.Options is { Decider: null } or { StopMessage: null })
+        {
+            yield return "Decider and StopMessage must not be null.";
+        }
+
+        foreach ((string id, object value) in kind.Options.Declared)
+        {
+            if (FaultOfDeclared(kind, id, value) is { } fault)
+            {
+                yield return $"the declared job {id} cannot be stored. {fault}";
+            }
+        }
+    }
+
+    private static string? FaultOfDeclared(JobKind kind, string id, object value)
+    {
+        try
+        {
+            _ = JobKeys.PathOf(kind.Name, id);
+            _ = JobSpecs.Of(kind, id, value);
+            return null;
+        }
+        catch (Exception fault) when (fault is JobException or ArgumentException)
+        {
+            return fault.Message;
         }
     }
 }

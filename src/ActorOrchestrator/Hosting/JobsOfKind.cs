@@ -2,6 +2,7 @@ using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Running.Context;
+using Akka.Actor;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Hosting;
@@ -13,9 +14,7 @@ namespace ActorOrchestrator.Hosting;
 internal class JobsOfKind<TValue>(
     Func<IEnumerable<(OrchestratorSetting Setting, MessageSender Sender)>> find, string? kind) : IJobs<TValue>
 {
-    private const int MaxValueBytes = 64 * 1024;
-    private const int MaxWeight = 1_000_000;
-    private const int MaxNeedsLength = 4_096;
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromDays(1);
 
     private Bound? _bound;
 
@@ -24,22 +23,32 @@ internal class JobsOfKind<TValue>(
     public Task PutAsync(string id, TValue value, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(value);
-        JobOptions<TValue> options = Own.Options;
-        ByteString bytes = options.Codec!.Encode(value);
-        int weight = options.Weight(value);
-        string[] needs = [.. options.Needs(value).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
-        if (bytes.Length > MaxValueBytes || weight is < 1 or > MaxWeight
-            || needs.Sum(one => one.Length) > MaxNeedsLength)
-        {
-            throw new JobException(
-                "AO-JOB-0302",
-                $"The job {id} has a value of {bytes.Length} bytes, a weight of {weight}, and {needs.Length} labels. "
-                + $"Allowed: {MaxValueBytes} bytes, a weight of 1 to {MaxWeight}, labels of "
-                + $"{MaxNeedsLength} characters.");
-        }
+        return Own.Client.PutAsync(Own.Kind, id, JobSpecs.Of(Own.Of, id, value), cancel, Own.Options.Reconcile);
+    }
 
-        var spec = new JobSpec(Weight: weight, Needs: needs.Length > 0 ? needs : null) { Value = bytes };
-        return Own.Client.PutAsync(Own.Kind, id, spec, cancel);
+    public Task<bool> TryAddAsync(string id, TValue value, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(value);
+        return Own.Client.TryAddAsync(Own.Kind, id, JobSpecs.Of(Own.Of, id, value), cancel);
+    }
+
+    public Task<JobStatus> WaitAsync(string id, CancellationToken cancel = default) =>
+        Own.Client.WaitAsync(Own.Kind, id, Own.Setting.Time, cancel);
+
+    public Task RestartAsync(string id, CancellationToken cancel = default) =>
+        Own.Client.RestartAsync(Own.Kind, id, cancel);
+
+    public Task ResetAsync(string id, CancellationToken cancel = default) => ResetToAsync(id, null, cancel);
+
+    public Task ResetAsync<TCheckpoint>(string id, TCheckpoint checkpoint, CancellationToken cancel = default)
+    {
+        ArgumentNullException.ThrowIfNull(checkpoint);
+        ICodec<TCheckpoint> codec = Own.Of.Checkpoints as ICodec<TCheckpoint> ?? (Own.Of.IsClient
+            ? new CheckedJson<TCheckpoint>()
+            : throw new ArgumentException(
+                $"The jobs of the kind {Own.Kind} have no checkpoint of type {TypeNames.Of(typeof(TCheckpoint))}.",
+                nameof(checkpoint)));
+        return ResetToAsync(id, codec.Encode(checkpoint), cancel);
     }
 
     public Task<bool> DeleteAsync(string id, CancellationToken cancel = default) => Own.Client.DeleteAsync(
@@ -60,17 +69,36 @@ internal class JobsOfKind<TValue>(
     public Task<ImmutableArray<JobStatus>> ListAsync(CancellationToken cancel = default) =>
         Own.Client.ListAsync(Own.Kind, cancel);
 
-    public async Task<TReply> AskAsync<TReply>(string id, object message, CancellationToken cancel = default)
+    public Task<TReply> AskAsync<TReply>(string id, object message, CancellationToken cancel = default) =>
+        AskWithinAsync<TReply>(id, message, limit: null, cancel);
+
+    public Task<TReply> AskAsync<TReply>(
+        string id, object message, TimeSpan timeout, CancellationToken cancel = default)
     {
-        object? reply = await Own.Sender.SendAsync(JobKeys.PathOf(Own.Kind, id), message, wantsReply: true, cancel)
-            .ConfigureAwait(false);
-        return reply is TReply expected ? expected : throw new JobException(
-            "AO-JOB-0323", $"{id} has replied with {reply!.GetType().Name} instead of {typeof(TReply).Name}.",
-            isOutcomeUnknown: true);
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(timeout, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout, MaxTimeout);
+        return AskWithinAsync<TReply>(id, message, timeout, cancel);
     }
 
     public Task SendAsync(string id, object message, CancellationToken cancel = default) =>
-        Own.Sender.SendAsync(JobKeys.PathOf(Own.Kind, id), message, wantsReply: false, cancel);
+        Own.Sender.SendAsync(JobKeys.PathOf(Own.Kind, id), message, wantsReply: false, limit: null, cancel);
+
+    public IActorRef RefOf(string id) => Own.Sender.Refs?.Of(JobKeys.PathOf(Own.Kind, id))
+        ?? throw new NotSupportedException("An IActorRef needs an actor system. Test it with TestHosts.");
+
+    private async Task<TReply> AskWithinAsync<TReply>(
+        string id, object message, TimeSpan? limit, CancellationToken cancel)
+    {
+        object? reply = await Own.Sender
+            .SendAsync(JobKeys.PathOf(Own.Kind, id), message, wantsReply: true, limit, cancel).ConfigureAwait(false);
+        return reply is TReply expected ? expected : throw new JobException(
+            "AO-JOB-0323",
+            $"{id} has replied with {TypeNames.Of(reply!.GetType())} instead of {TypeNames.Of(typeof(TReply))}.",
+            isOutcomeUnknown: true);
+    }
+
+    private Task ResetToAsync(string id, ByteString? checkpoint, CancellationToken cancel) => Own.Client.ResetToAsync(
+        Own.Kind, id, checkpoint, Own.Setting.Time, Own.Setting.ForwardTimeout + Own.Options.StopTimeout, cancel);
 
     private Bound Bind()
     {
@@ -81,7 +109,7 @@ internal class JobsOfKind<TValue>(
                from JobKind one in setting.Options.Jobs
                where one.Options is JobOptions<TValue> && (kind ?? one.Name).Equals(one.Name, StringComparison.Ordinal)
                select new Bound(
-                   one.Name, (JobOptions<TValue>)one.Options, setting, started.Sender,
+                   one, setting, started.Sender,
                    new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations)),
         ];
         string type = typeof(TValue).Name;
@@ -89,14 +117,19 @@ internal class JobsOfKind<TValue>(
         {
             [var only] => only,
             [] => throw new InvalidOperationException(
-                $"No orchestrator that has started has jobs {(kind is null ? "" : $"\"{kind}\" ")}of {type}. Type "
-                + $"o.AddJobs<MyActor, {type}>(\"{kind ?? "kind"}\"), and use them after the host has started."),
+                $"No orchestrator that has started has jobs {(kind is null ? "" : $"\"{kind}\" ")}of {type}. Call "
+                + $"o.AddJobs<MyActor, {type}>(\"{kind ?? "kind"}\") or AddJobClient, and use them after the host "
+                + "has started."),
             _ => throw new InvalidOperationException(
                 $"Several kinds of jobs have {type}: {ListText.Of(fitting.Select(one => one.Kind))}. Name one: "
                 + $"[FromKeyedServices(\"{fitting[0].Kind}\")] IJobs<{type}> jobs."),
         };
     }
 
-    private sealed record Bound(
-        string Kind, JobOptions<TValue> Options, OrchestratorSetting Setting, MessageSender Sender, JobClient Client);
+    private sealed record Bound(JobKind Of, OrchestratorSetting Setting, MessageSender Sender, JobClient Client)
+    {
+        public string Kind => Of.Name;
+
+        public JobOptions Options => Of.Options;
+    }
 }

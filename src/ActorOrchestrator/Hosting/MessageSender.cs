@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Jobs;
@@ -14,12 +15,22 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
 {
     private const long MaxBytes = 64 * 1024 * 1024;
 
+    // W3C Trace Context asks for this much to be passed on.
+    private const int MaxTraceStateLength = 512;
+
+    // The end of a call's own timeout is kept for learning that its message was not delivered.
+    private static readonly TimeSpan TimeForRefusal = TimeSpan.FromSeconds(1);
+
     private int _waiting;
     private long _bytes;
 
+    /// <summary>Null without an actor system.</summary>
+    public JobRefs? Refs { get; set; }
+
     /// <summary>See <see cref="Send"/>. A refusal is told before this returns.</summary>
     public void Send(
-        string to, object message, Action<JobException?> onOutcome, Replied? onReply, CancellationToken cancel)
+        string to, object message, Action<JobException?> onOutcome, Replied? onReply, CancellationToken cancel,
+        TimeSpan? holdTime = null)
     {
         Envelope envelope;
         try
@@ -33,11 +44,17 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
             return;
         }
 
+        if (Activity.Current is { IdFormat: ActivityIdFormat.W3C } span)
+        {
+            string? state = span.TraceStateString is { Length: <= MaxTraceStateLength } fitting ? fitting : null;
+            envelope = envelope with { Trace = span.Id, TraceState = state };
+        }
+
         int waiting = Interlocked.Increment(ref _waiting);
         long bytes = Interlocked.Add(ref _bytes, envelope.Body.Length);
         if (waiting <= Limits.PendingGroups && bytes <= MaxBytes && !ended.IsCancellationRequested)
         {
-            tell(new Send(envelope, Settle, onReply, cancel));
+            tell(new Send(envelope, Settle, onReply, cancel) { HoldTime = holdTime });
             return;
         }
 
@@ -55,23 +72,34 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
         }
     }
 
+    /// <param name="to">The path of a job.</param>
+    /// <param name="message">Of a registered type.</param>
+    /// <param name="wantsReply">Whether a reply is waited for.</param>
+    /// <param name="limit">The time for delivery and reply together; null for the defaults of the two.</param>
+    /// <param name="cancel">Stops waiting.</param>
     /// <returns>The reply; null if none is wanted.</returns>
-    public async Task<object?> SendAsync(string to, object message, bool wantsReply, CancellationToken cancel)
+    public async Task<object?> SendAsync(
+        string to, object message, bool wantsReply, TimeSpan? limit, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(message);
         cancel.ThrowIfCancellationRequested();
         TaskCompletionSource<object?> outcome = new(setting.Continuations), reply = new(setting.Continuations);
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancel, ended);
         using var abandoned = new CancellationTokenSource();
-        Send(to, message, failure => outcome.TrySetResult(failure), wantsReply ? OnReply : null, abandoned.Token);
-        TimeSpan timeout = setting.Options.AskTimeout;
+        TimeSpan? holdTime = limit > 2 * TimeForRefusal ? limit - TimeForRefusal : limit / 2;
+        TimeSpan began = setting.Now, timeout = limit ?? setting.Options.AskTimeout;
+        Send(
+            to, message, failure => outcome.TrySetResult(failure), wantsReply ? OnReply : null, abandoned.Token,
+            holdTime);
         try
         {
-            object? result = await outcome.Task.WaitAsync(setting.ForwardTimeout + timeout, setting.Time, over.Token)
-                .ConfigureAwait(false);
+            object? result = await outcome.Task
+                .WaitAsync(limit ?? (setting.ForwardTimeout + timeout), setting.Time, over.Token).ConfigureAwait(false);
             if (result is null && wantsReply)
             {
-                result = await reply.Task.WaitAsync(timeout, setting.Time, over.Token).ConfigureAwait(false);
+                TimeSpan left = limit is null ? timeout : timeout - (setting.Now - began);
+                left = left > TimeSpan.Zero ? left : TimeSpan.Zero;
+                result = await reply.Task.WaitAsync(left, setting.Time, over.Token).ConfigureAwait(false);
             }
 
             return result is JobException failure ? throw failure : result;
@@ -80,7 +108,8 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
         {
             cancel.ThrowIfCancellationRequested();
             string what = outcome.Task.IsCompleted ? "was delivered, and has no reply" : "may have been delivered";
-            string why = late is TimeoutException ? $"AskTimeout ({timeout}) is over" : "the actor system has ended";
+            string name = limit is null ? "AskTimeout" : "its timeout";
+            string why = late is TimeoutException ? $"{name} ({timeout}) is over" : "the actor system has ended";
             throw new JobException(
                 "AO-JOB-0322", $"{message.GetType().Name} for {to} {what}: {why}.", isOutcomeUnknown: true);
         }

@@ -5,6 +5,7 @@ using ActorOrchestrator.Api.Commands;
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
@@ -89,7 +90,11 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         _root = system.ActorOf(OrchestratorActor.Props(new OrchestratorSpec(_setting)), "ao-" + IdText.Escape(Name));
         _systemEnded = SystemOrchestrators.Of(system).Ended;
         Sender = new MessageSender(_setting, send => _root.Tell(send, ActorRefs.NoSender), _systemEnded);
-        _setting.Options.LeaderActors.ForEach(leader => StartProxy(system, leader));
+        if (_setting.Options.HasJobs)
+        {
+            StartJobs(system);
+        }
+
         _services?.GetService<OrchestratorDirectory>()?.Started(this);
         SystemOrchestrators.Of(system).Add(this);
         _stop = new OrchestratorStop(this, system, _services?.GetService<IHostApplicationLifetime>());
@@ -187,15 +192,30 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         }
     }
 
-    private void StartProxy(ActorSystem system, JobKind leader)
+    private void StartJobs(ActorSystem system)
     {
-        IActorRef proxy = system.ActorOf(
-            LeaderProxyActor.Props(leader.Name, Setting, Sender), $"ao-{Name}.{leader.Name}");
-        if (!ActorRegistry.For(system).TryRegister(leader.Actor!, proxy))
+        JobRefs refs = Sender.Refs = new JobRefs(system, Setting, Sender);
+        foreach (JobKind leader in Setting.Options.LeaderActors)
         {
-            throw new InvalidOperationException(
-                $"AO-CFG-0005  Akka's registry has a {leader.Actor!.Name} already, so IRequiredActor could not lead to "
-                + $"the leader's actor \"{leader.Name}\". Do not start or register that actor yourself.");
+            Register(leader, refs.Of(leader.Name));
+            system.ActorOf(LeaderProxyActor.Props(refs.Of(leader.Name)), $"ao-{Name}.{leader.Name}");
+        }
+
+        foreach (JobKind singleton in Setting.Options.Jobs.Where(kind => kind.IsSingleton))
+        {
+            Register(singleton, refs.Of(JobKeys.PathOf(singleton.Name, singleton.Name)));
+        }
+
+        _ = DeclaredJobs.PutAsync(Setting, _systemEnded);
+
+        void Register(JobKind kind, IActorRef proxy)
+        {
+            if (!ActorRegistry.For(system).TryRegister(kind.Actor!, proxy))
+            {
+                throw new InvalidOperationException(
+                    $"AO-CFG-0005  Akka's registry has a {kind.Actor!.Name} already, so IRequiredActor could not lead "
+                    + $"to the singleton \"{kind.Name}\". Do not start or register that actor yourself.");
+            }
         }
     }
 
@@ -217,6 +237,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     {
         OrchestratorOptionsValidator.Require(Name, options, _services);
         _services?.GetService<TestHook>()?.Invoke(this, options, _instruments);
+        options.Build ??= Assembly.GetEntryAssembly()?.ManifestModule.ModuleVersionId.ToString("N");
         JobDefaults.Apply(options, Name, () => Setting);
         TimeProvider time = _services?.GetService<TimeProvider>() ?? TimeProvider.System;
         int seed = _services?.GetService<Random>()?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue);

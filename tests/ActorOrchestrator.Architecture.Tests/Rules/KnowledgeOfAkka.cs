@@ -53,7 +53,7 @@ internal static partial class KnowledgeOfAkka
     // Beside hosting: where the core meets the application's own actors and tasks, and what Akka loads by its name.
     [GeneratedRegex(
         @"/Hosting/|/Running/Actors/|/(IOrchestrator|OrchestratorOptions\.Adding|EventHub|LeadershipBoard)\.cs$"
-            + @"|/Jobs/(JobKind|TypedJob|JobInstance)\.cs$"
+            + @"|/Jobs/(JobKind|JobOptions|TypedJob|JobInstance)\.cs$|/IJobs\.cs$"
             + @"|\.Cluster/\w+/(Etcd(Lease|Arbiter|Discovery|Formation)|OwnerSerializer)\.cs$",
         RegexOptions.ExplicitCapture,
         1000)]

@@ -48,13 +48,13 @@ public sealed class JobActorTests
     }
 
     [Fact]
-    public async Task An_actor_that_throws_is_restarted_and_degrades_its_process()
+    public async Task An_actor_that_throws_in_its_own_work_is_restarted_and_degrades_its_process()
     {
         await using JobService service = await JobService.StartAsync(
             o => Adder.AddTo(o, jobs => jobs.RestartDelay = TimeSpan.FromMilliseconds(10)));
         await service.Jobs().PutAsync("x", "v");
 
-        await service.Jobs().SendAsync("x", new Do("throw"));
+        await service.Jobs().SendAsync("x", new Do("throw later"));
 
         JobStatus status = await service.UntilAsync("x", job => job is { Restarts: 1, State: JobState.Running });
         Assert.Equal("InvalidOperationException: boom", status.LastError);

@@ -135,6 +135,7 @@ internal sealed class Adder : ReceiveActor
         Receive<Add>(add => Sender.Tell(new Sum(total = (total * 31 % 1_000_003) + add.Number, job.MemberId)));
         Receive<JobChanged>(_ => journal.Enqueue($"{job.Id} is now {job.Value}"));
         Receive<Do>(order => order.What is "throw", _ => throw new InvalidOperationException("boom"));
+        Receive<Do>(order => order.What is "throw later", _ => Self.Tell(new Do("throw")));
         Receive<Do>(order => order.What is "finish", _ => job.Finish());
         Receive<Do>(order => order.What is "stop", _ => Context.Stop(Self));
         Receive<Do>(order => order.What is "fail", _ => Sender.Tell(new Status.Failure(new FormatException("no"))));

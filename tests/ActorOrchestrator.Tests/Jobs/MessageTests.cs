@@ -48,13 +48,14 @@ public sealed class MessageTests
         await service.Jobs().PauseAsync("paused");
         await service.UntilAsync("paused", job => job.State is JobState.Paused);
 
-        await FailsAsync("x", 5, "AO-JOB-0320", false, "Type o.AddMessage<Int32>()");
+        await FailsAsync("x", 5, "AO-JOB-0320", false, "Call o.AddMessage<Int32>()");
         await FailsAsync("x", new Do(new string('x', 300_000)), "AO-JOB-0302", false, "Allowed: up to 262144");
         await FailsAsync("\ud800", new Add(1), "AO-JOB-0302", false, "surrogate");
         await FailsAsync("y", new Add(1), "AO-JOB-0301", false, "there is no such job");
         await FailsAsync("paused", new Add(1), "AO-JOB-0321", false, "it is paused");
-        await FailsAsync("x", new Do("fail"), "AO-JOB-0323", true, "FormatException: no");
-        await FailsAsync("x", new Do("stranger"), "AO-JOB-0323", true, "Type o.AddMessage<Uri>()");
+        await FailsAsync("x", new Do("fail"), "AO-JOB-0323", false, "FormatException: no");
+        await FailsAsync("x", new List<Sum>(), "AO-JOB-0320", false, "Call o.AddMessage<List<Sum>>()");
+        await FailsAsync("x", new Do("stranger"), "AO-JOB-0323", true, "Call o.AddMessage<Uri>()");
 
         async Task FailsAsync(string id, object message, string code, bool isUnknown, string text)
         {

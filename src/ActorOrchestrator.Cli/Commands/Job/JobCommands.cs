@@ -72,7 +72,8 @@ internal sealed class JobPause() : JobCommand(
 
 /// <summary><c>ao job resume</c>.</summary>
 internal sealed class JobResume() : JobCommand(
-    "resume", "Runs a paused or finished job again, from its checkpoint.", "ao job resume counters c01 --root /demo/")
+    "resume", "Runs a paused, finished or failed job again, from its checkpoint.",
+    "ao job resume counters c01 --root /demo/")
 {
     /// <inheritdoc/>
     protected override (JobOrder Order, string? Member) OrderOf(ParseResult arguments) => (JobOrder.Resume, null);

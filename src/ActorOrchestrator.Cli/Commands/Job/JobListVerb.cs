@@ -19,7 +19,7 @@ internal sealed class JobListVerb : JobVerb
         Number("--limit", "At most so many rows, 0 for all; 50 in a table on a terminal, else all.");
 
     public JobListVerb()
-        : base("list", "Shows who runs which job; exits with 5 if one waits, retries or is stuck.",
+        : base("list", "Shows who runs which job; exits with 5 if one waits, retries, is stuck or has failed.",
             "ao job list --state retrying --root /demo/")
     {
         Add(_kind);

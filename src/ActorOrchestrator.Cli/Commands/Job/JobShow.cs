@@ -5,7 +5,7 @@ namespace ActorOrchestrator.Cli.Commands.Job;
 
 /// <summary><c>ao job show</c>.</summary>
 internal sealed class JobShow() : OneJobVerb(
-    "show", "Shows a job with its value and checkpoint; exits with 5 if it waits, retries or is stuck.",
+    "show", "Shows a job with its value and checkpoint; exits with 5 if it waits, retries, is stuck or has failed.",
     "ao job show counters c01 --root /demo/")
 {
     /// <inheritdoc/>
@@ -18,7 +18,7 @@ internal sealed class JobShow() : OneJobVerb(
             ("since", job.Since), ("reason", Values.Some(job.Reason)), ("pinnedTo", job.PinnedTo),
             ("token", job.Member is null ? null : job.Token), ("weight", job.Weight), ("restarts", job.Restarts),
             ("lastError", job.LastError), ("failedAt", job.FailedAt), ("nextTry", job.NextTry), ("value", job.Value),
-            ("checkpoint", job.Checkpoint),
+            ("checkpoint", job.Checkpoint), ("savedAt", job.SavedAt), ("crashes", job.Crashes > 0 ? job.Crashes : null),
         ];
         bool isForPeople = call.Settings.Output is OutputFormat.Table;
         call.Print(Report.One([.. facts.Where(fact => fact.Value is not null || !isForPeople)]));

@@ -12,7 +12,8 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
     /// <summary>The noun with its verbs.</summary>
     public static Command Tree() => new("job", "The jobs of an application: who runs what.")
     {
-        new JobListVerb(), new JobShow(), new JobPause(), new JobResume(), new JobMove(), new JobDelete(),
+        new JobListVerb(), new JobShow(), new JobPause(), new JobResume(), new JobMove(), new JobRestart(),
+        new JobReset(), new JobDelete(), new JobCordon(isCordoned: true), new JobCordon(isCordoned: false),
     };
 
     /// <inheritdoc/>

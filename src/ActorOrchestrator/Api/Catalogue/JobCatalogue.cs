@@ -23,18 +23,17 @@ internal static class JobCatalogue
             "The stored form of a job cannot be read.",
             "Its type does not survive as JSON, has changed so that older values do not fit, or a newer release has "
                 + "written it.",
-            "Run a program that can read it, or put a new value. To drop a checkpoint, delete the job and put it "
-                + "again."),
+            "Run a program that can read it, or put a new value. To replace or drop a checkpoint, run ao job reset."),
         new(
             "AO-JOB-0304",
-            "The job is being deleted.",
-            "Its keys are removed when it has ended, which it has not yet.",
-            "Wait until it is gone. If its process has died, that takes until the session expires."),
+            "The job has not stopped yet.",
+            "It is being deleted or reset, which happens only after its instance has ended.",
+            "Wait until it has ended. If its process has died, that takes until the session expires."),
         new(
             "AO-JOB-0305",
             "etcd fails the requests of jobs.",
             "It cannot be reached, is full, or refuses the keys below __ao__/jobs/; the message has its error.",
-            "Mend what that error names. Claims and saves are retried for as long as the session holds."),
+            "Fix what that error names. Claims and saves are retried for as long as the session holds."),
         new(
             "AO-JOB-0310",
             "This instance has lost its job.",
@@ -44,7 +43,8 @@ internal static class JobCatalogue
             "AO-JOB-0311",
             "A job or the leader's actor has failed.",
             "Its code threw, its actor stopped unasked, or its constructor needs a service that the container lacks.",
-            "Read the error in the log or with ao job show. It is restarted from its checkpoint, with growing pauses."),
+            "Read the error in the log or with ao job show. It is restarted from its checkpoint, with exponential "
+                + "backoff. A job in the state failed is not restarted until you run ao job resume."),
         new(
             "AO-JOB-0312",
             "A job or the leader's actor does not end.",
@@ -54,32 +54,51 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0313",
             "Some jobs fit on no process.",
-            "No process runs their kind, has their labels, or has capacity left.",
-            "Type ao job list for the reasons. Start such a process, raise a Capacity, or type ao job delete."),
+            "No process runs their kind, has their labels and has capacity left, or all that do are cordoned.",
+            "Run ao job list for the reasons. Start such a process, raise a Capacity, or run ao job delete."),
         new(
             "AO-JOB-0314",
             "etcd is nearly full.",
             "Each checkpoint and each message stays in its history until that is compacted.",
             "Start etcd with --auto-compaction-retention=5m, compact and defragment it now, or save less often."),
         new(
+            "AO-JOB-0315",
+            "A job is quarantined because it crashes its process.",
+            "Several processes in a row have died just after they started this job, for example because they ran out "
+                + "of memory or stack.",
+            "Find the job with ao job list --state failed. Fix the cause, then run ao job resume or put a new value."),
+        new(
+            "AO-JOB-0316",
+            "This process fails jobs that other processes can run.",
+            "Its build, its configuration or its access to a dependency differs from theirs. It is not ready, and "
+                + "gets only one job on trial from time to time.",
+            "Fix the error that the message names, or roll the deploy back."),
+        new(
+            "AO-JOB-0317",
+            "A leader actor does not run, because the leader lacks it.",
+            "The processes have different leader actors, and no single process has all of them.",
+            "Use AddSingleton, which runs on any process that has it, or add the leader actor to every process."),
+        new(
             "AO-JOB-0320",
             "A message or a reply has a type that is not registered, or cannot be encoded or decoded.",
             "Only registered types travel, so that a name from etcd never chooses a class.",
-            "Type o.AddMessage<T>() for messages and replies, in every process."),
+            "Call o.AddMessage<T>() for messages and replies, in every process."),
         new(
             "AO-JOB-0321",
             "A message was not delivered.",
-            "Its receiver is paused, finished or no actor, did not run in time, or too many messages wait.",
+            "Its receiver is paused, finished, failed or not an actor, did not run in time, has a full mailbox, or was "
+                + "lost before it began the message.",
             "It is safe to send it again."),
         new(
             "AO-JOB-0322",
             "A message may have been delivered, and has no reply.",
-            "The actor failed, did not reply in time, or its process died.",
+            "The handler threw an exception, the actor did not reply in time, or its process died.",
             "Find out whether it took effect before you send it again, or make repeating it harmless."),
         new(
             "AO-JOB-0323",
             "An actor got a message, and did not reply as expected.",
             "It replied with a Status.Failure, with another type, or with one that is not registered.",
-            "Mend what the message names. The actor may have acted on the message."),
+            "A Status.Failure is the actor's answer, and JobException.ExceptionType has its type. Otherwise fix the "
+                + "reply; the actor may have acted on the message."),
     ];
 }

@@ -1,9 +1,12 @@
+using System.Runtime.CompilerServices;
+using Akka.Actor;
+
 namespace ActorOrchestrator;
 
 /// <summary>The jobs of one kind, from any process. Thread-safe.</summary>
 /// <remarks>
-/// <para>The container has it for each kind that <c>AddJobs</c> has added. If several kinds have the same type of
-/// value, it is keyed by the kind: <c>[FromKeyedServices("tenants")]</c>.</para>
+/// <para>The container has it for each kind that was added, also by <c>AddJobClient</c>. If several kinds have the
+/// same type of value, it is keyed by the kind: <c>[FromKeyedServices("tenants")]</c>.</para>
 /// <para>Changes need etcd, but no leader. Each returns when etcd has it, and the job follows a moment later. What
 /// fails throws a <see cref="JobException"/>.</para>
 /// </remarks>
@@ -20,6 +23,35 @@ public interface IJobs<in TValue>
     /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
     Task PutAsync(string id, TValue value, CancellationToken cancel = default);
 
+    /// <summary>Adds a job unless one with this id exists, in whatever state.</summary>
+    /// <returns>False if it existed. That includes a job that this call has added in an attempt whose answer was lost.
+    /// </returns>
+    /// <inheritdoc cref="PutAsync" path="/param"/>
+    Task<bool> TryAddAsync(string id, TValue value, CancellationToken cancel = default) => throw Unsupported();
+
+    /// <summary>Waits until a job is <see cref="JobState.Finished"/> or <see cref="JobState.Failed"/>. It keeps waiting
+    /// while the job is paused or etcd is unavailable.</summary>
+    /// <returns>The final status, with the value and the checkpoint.</returns>
+    /// <exception cref="JobException">AO-JOB-0301: there is no such job, or it was deleted meanwhile.</exception>
+    Task<JobStatus> WaitAsync(string id, CancellationToken cancel = default) => throw Unsupported();
+
+    /// <summary>Stops a job gracefully, and starts it again from its checkpoint. It ends a backoff, and also runs a
+    /// finished or failed job again. A paused job stays paused.</summary>
+    Task RestartAsync(string id, CancellationToken cancel = default) => throw Unsupported();
+
+    /// <summary>Stops a job, deletes its checkpoint, and lets it run again unless it was paused, finished or failed.
+    /// Returns when the checkpoint is gone.</summary>
+    /// <remarks>The job is paused meanwhile. If the call fails or is cancelled, the job may stay paused.</remarks>
+    /// <exception cref="JobException">AO-JOB-0304: the job has not stopped in time, and keeps its checkpoint.
+    /// </exception>
+    Task ResetAsync(string id, CancellationToken cancel = default) => throw Unsupported();
+
+    /// <summary>Stops a job, replaces its checkpoint, and lets it run again unless it was paused, finished or failed.
+    /// </summary>
+    /// <inheritdoc cref="ResetAsync(string, CancellationToken)" path="/remarks|/exception"/>
+    Task ResetAsync<TCheckpoint>(string id, TCheckpoint checkpoint, CancellationToken cancel = default) =>
+        throw Unsupported();
+
     /// <summary>Stops a job, and then removes it with its checkpoint. Returns when both are done.</summary>
     /// <remarks>A job must not await its own deletion, which waits for it: see <see cref="IJob{TValue}.Finish"/>.
     /// </remarks>
@@ -29,7 +61,7 @@ public interface IJobs<in TValue>
     /// <summary>Stops a job until it is resumed. It keeps its checkpoint.</summary>
     Task PauseAsync(string id, CancellationToken cancel = default);
 
-    /// <summary>Runs a paused or finished job again, from its checkpoint.</summary>
+    /// <summary>Runs a paused, finished or failed job again, from its checkpoint.</summary>
     Task ResumeAsync(string id, CancellationToken cancel = default);
 
     /// <summary>Keeps a job on one process, whenever that process is there and has room and labels for it.</summary>
@@ -47,8 +79,8 @@ public interface IJobs<in TValue>
 
     /// <summary>Sends a message to the actor of a job, wherever it runs, and waits for its reply.</summary>
     /// <remarks>It is delivered at most once, and after the earlier messages of this process to that job. While the job
-    /// moves or restarts, the message is held for as long as a follower's write would be: 20 seconds by default. The
-    /// actor then has <see cref="OrchestratorOptions.AskTimeout"/> to reply.</remarks>
+    /// moves or restarts, or its mailbox is full, the message is held for as long as a follower's write would be: 20
+    /// seconds by default. The actor then has <see cref="OrchestratorOptions.AskTimeout"/> to reply.</remarks>
     /// <param name="id">The job.</param>
     /// <param name="message">Its type and that of the reply need <c>AddMessage</c>.</param>
     /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
@@ -56,7 +88,58 @@ public interface IJobs<in TValue>
     /// it.</exception>
     Task<TReply> AskAsync<TReply>(string id, object message, CancellationToken cancel = default);
 
-    /// <summary>Sends a message without a reply. Completes when the process that runs the job has taken it.</summary>
-    /// <inheritdoc cref="AskAsync" path="/param|/exception"/>
+    /// <summary>Sends a message and waits for its reply, with a timeout of its own.</summary>
+    /// <param name="id">The job.</param>
+    /// <param name="message">Its type and that of the reply need <c>AddMessage</c>.</param>
+    /// <param name="timeout">For the delivery and the reply together; up to one day.</param>
+    /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
+    /// <inheritdoc cref="AskAsync{TReply}(string, object, CancellationToken)" path="/exception"/>
+    Task<TReply> AskAsync<TReply>(string id, object message, TimeSpan timeout, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>Sends a message without a reply. Completes when it is in the job's mailbox, where it survives restarts,
+    /// moves and graceful shutdowns, but not a crash or a lost session.</summary>
+    /// <inheritdoc cref="AskAsync{TReply}(string, object, CancellationToken)" path="/param|/exception"/>
     Task SendAsync(string id, object message, CancellationToken cancel = default);
+
+    /// <summary>Sends a message to every job of the kind that is not paused, finished, failed or being deleted.
+    /// </summary>
+    /// <returns>The error for each job that has not accepted it, by id; empty if all have.</returns>
+    async Task<ImmutableDictionary<string, JobException>> BroadcastAsync(
+        object message, CancellationToken cancel = default)
+    {
+        // At 256 KiB each, these stay within what may wait in one process.
+        const int SendsAtOnce = 200;
+        ArgumentNullException.ThrowIfNull(message);
+        var failures = ImmutableDictionary.Create<string, JobException>(StringComparer.Ordinal);
+        IEnumerable<JobStatus> receivers = (await ListAsync(cancel).ConfigureAwait(false))
+            .Where(job => job.State is JobState.Running or JobState.Waiting or JobState.Retrying);
+        foreach (JobStatus[] some in receivers.Chunk(SendsAtOnce))
+        {
+            await Task.WhenAll(some.Select(job => SendToAsync(job.Id))).ConfigureAwait(false);
+        }
+
+        return failures;
+
+        async Task SendToAsync(string id)
+        {
+            try
+            {
+                await SendAsync(id, message, cancel).ConfigureAwait(false);
+            }
+            catch (JobException failure)
+            {
+                ImmutableInterlocked.TryAdd(ref failures, id, failure);
+            }
+        }
+    }
+
+    /// <summary>An actor reference that follows the job wherever it runs, for <c>Tell</c>, <c>Ask</c>, <c>Forward</c>
+    /// and <c>PipeTo</c>. The job need not exist yet.</summary>
+    /// <remarks>A sender gets the first reply to each message, or a <see cref="Status.Failure"/> with a
+    /// <see cref="JobException"/>. The reference never terminates, so watching it has no effect.</remarks>
+    IActorRef RefOf(string id) => throw Unsupported();
+
+    private NotSupportedException Unsupported([CallerMemberName] string member = "") =>
+        new($"{GetType().Name} does not implement {member}.");
 }

@@ -22,6 +22,8 @@ public interface IJob
 
     /// <summary>Fires when the instance is asked to end: it may finish its step, and save. Also fires with
     /// <see cref="Lost"/>.</summary>
+    /// <remarks>A method that never reads it cannot stop early: when it returns, the job has finished, and it is not
+    /// moved for balance.</remarks>
     CancellationToken Stopping { get; }
 
     /// <summary>Fires when the instance must not act any more: at the local deadline of the session, before another
@@ -61,6 +63,10 @@ public interface IJob<out TValue, TCheckpoint> : IJob<TValue>
 {
     /// <summary>What had been saved when this instance started; the default of its type if nothing had.</summary>
     TCheckpoint? Checkpoint { get; }
+
+    /// <summary>The last checkpoint that etcd has accepted; <see cref="Checkpoint"/> until this instance saves. A child
+    /// actor that Akka restarts within the instance resumes from this one.</summary>
+    TCheckpoint? LastCheckpoint => Checkpoint;
 
     /// <summary>Stores the progress, and completes when etcd has it. While etcd is away, it waits.</summary>
     /// <remarks>Of saves that wait together, only the last is written. An orderly stop writes those that were not

@@ -9,7 +9,11 @@ public sealed class JobException : Exception
     /// <summary>Such as AO-JOB-0301.</summary>
     public string Code { get; }
 
-    /// <summary>Whether the change may have been made, or the message delivered. If false, it was not and never will
-    /// be, so it is safe to try again.</summary>
+    /// <summary>Whether the change may have been made, or the message delivered. If false, either it was not and
+    /// never will be, so it is safe to try again, or the actor has replied with a <c>Status.Failure</c>.</summary>
     public bool IsOutcomeUnknown { get; }
+
+    /// <summary>The full name of the exception type that the actor threw, or replied with in a <c>Status.Failure</c>.
+    /// Null for all other errors.</summary>
+    public string? ExceptionType { get; internal init; }
 }

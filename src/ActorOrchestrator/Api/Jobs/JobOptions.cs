@@ -1,3 +1,8 @@
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Api.Keys;
+using Akka.Actor;
+using Google.Protobuf;
+
 namespace ActorOrchestrator;
 
 /// <summary>How this process runs the jobs of one kind.</summary>
@@ -8,7 +13,7 @@ public class JobOptions
     }
 
     /// <summary>The total weight of the jobs of this kind that this process takes.</summary>
-    /// <value>The default is no limit; 0 for a process that only puts jobs and sends messages.</value>
+    /// <value>The default is no limit. A process that never runs the kind can use <c>AddJobClient</c>.</value>
     public int Capacity { get; set; } = int.MaxValue;
 
     /// <summary>What this process has, such as <c>gpu</c> or <c>region=eu</c>; see
@@ -30,6 +35,44 @@ public class JobOptions
     /// to a minute or this value, whichever is longer.</summary>
     /// <value>The default is 1 second; 1 millisecond to 1 hour.</value>
     public TimeSpan RestartDelay { get; set; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>Decides what follows when the actor throws in a handler, or a child escalates a failure.</summary>
+    /// <remarks>
+    /// <see cref="Directive.Resume"/> keeps the actor and its state. <see cref="Directive.Restart"/> starts a new one
+    /// from the checkpoint: at once if the message came from outside, and otherwise with backoff.
+    /// <see cref="Directive.Escalate"/> always restarts with backoff. <see cref="Directive.Stop"/> ends the job as
+    /// <see cref="JobState.Failed"/>. A constructor that throws is always retried with backoff.
+    /// </remarks>
+    /// <value>The default is <see cref="Directive.Restart"/> for every exception.</value>
+    public Func<Exception, Directive> Decider { get; set; } = static _ => Directive.Restart;
+
+    /// <summary>The message that asks the actor to stop itself, such as <see cref="PoisonPill.Instance"/>.</summary>
+    /// <value>The default is a <see cref="StopJob"/>.</value>
+    public object StopMessage { get; set; } = new StopJob();
+
+    /// <summary>Whether running jobs are moved to even out the load. New jobs go to the least loaded process either
+    /// way.</summary>
+    /// <value>The default is true.</value>
+    public bool Balance { get; set; } = true;
+
+    /// <summary>How often a job may fail, on all processes together, before it is <see cref="JobState.Failed"/>.
+    /// Exceptions in the handlers of messages from outside do not count.</summary>
+    /// <value>The default is null: no limit. At least 1.</value>
+    public int? MaxAttempts { get; set; }
+
+    /// <summary>How long a finished job is kept before it is deleted. Failed jobs are always kept.</summary>
+    /// <value>The default is null: it is kept until it is deleted by hand. 1 second to 10 years.</value>
+    public TimeSpan? KeepFinished { get; set; }
+
+    /// <summary>The jobs of <see cref="JobOptions{TValue}.Declare"/>, by id.</summary>
+    internal Dictionary<string, object> Declared { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Encodes a value, and asks for its weight and the labels that it needs.</summary>
+    internal virtual (ByteString Bytes, int Weight, IEnumerable<string> Needs) Describe(object value) =>
+        (ByteString.Empty, 1, []);
+
+    /// <inheritdoc cref="StoredValues.Reconcile"/>
+    internal virtual ByteString Reconcile(ByteString stored, ByteString written) => written;
 }
 
 /// <summary>How the jobs of one kind are stored, placed and run.</summary>
@@ -52,4 +95,23 @@ public sealed class JobOptions<TValue> : JobOptions
     /// </summary>
     /// <value>The default is none.</value>
     public Func<TValue, IEnumerable<string>> Needs { get; set; } = static _ => [];
+
+    /// <summary>Declares a job that this process puts once, as soon as it reaches etcd. Unlike a call of
+    /// <c>PutAsync</c> at startup, this lets the service start while etcd is down.</summary>
+    /// <remarks>Removing the declaration does not delete the job.</remarks>
+    /// <param name="id">1 to 256 characters.</param>
+    /// <param name="value">Up to 64 KiB when it is encoded.</param>
+    /// <exception cref="ArgumentException">The id is already declared.</exception>
+    public JobOptions<TValue> Declare(string id, TValue value)
+    {
+        ArgumentNullException.ThrowIfNull(value);
+        Declared.Add(id, value);
+        return this;
+    }
+
+    internal override (ByteString Bytes, int Weight, IEnumerable<string> Needs) Describe(object value) =>
+        (Codec!.Encode((TValue)value), Weight((TValue)value), Needs((TValue)value));
+
+    internal override ByteString Reconcile(ByteString stored, ByteString written) =>
+        StoredValues.Reconcile(Codec!, stored, written);
 }

@@ -31,6 +31,15 @@ public sealed record JobStatus(string Kind, string Id, JobState State)
     /// <summary>When it starts again; null unless it is <see cref="JobState.Retrying"/>.</summary>
     public DateTimeOffset? NextTry { get; init; }
 
+    /// <summary>When it last saved a checkpoint; null if it has not. A save shows here within 5 seconds.</summary>
+    public DateTimeOffset? SavedAt { get; init; }
+
+    /// <summary>How many processes in a row have ended without releasing it. Ten minutes of running reset it.</summary>
+    public int Crashes { get; init; }
+
+    /// <summary>Whether it is <see cref="JobState.Failed"/> because it crashes the processes that run it.</summary>
+    public bool IsQuarantined { get; init; }
+
     /// <summary>The process that it was moved to by hand; null if it may run anywhere.</summary>
     public string? PinnedTo { get; init; }
 
@@ -48,7 +57,7 @@ public sealed record JobStatus(string Kind, string Id, JobState State)
 [System.Text.Json.Serialization.JsonConverter(typeof(System.Text.Json.Serialization.JsonStringEnumConverter<JobState>))]
 public enum JobState
 {
-    /// <summary>No process holds it; <see cref="JobStatus.Reason"/> says why.</summary>
+    /// <summary>It does not run yet; <see cref="JobStatus.Reason"/> says why.</summary>
     Waiting,
 
     /// <summary>A process runs it.</summary>
@@ -68,4 +77,9 @@ public enum JobState
 
     /// <summary>It has said that it is done. It runs again only when it is resumed, or gets another value.</summary>
     Finished,
+
+    /// <summary>It has used up its attempts, was stopped by its decider, or crashes its process;
+    /// <see cref="JobStatus.Reason"/> says which. It runs again only when it is resumed, or gets another value.
+    /// </summary>
+    Failed,
 }

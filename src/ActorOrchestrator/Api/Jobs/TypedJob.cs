@@ -69,19 +69,28 @@ internal sealed class TypedJob<TValue, TCheckpoint>(
     IUntypedJob job, ICodec<TValue> values, ICodec<TCheckpoint> checkpoints)
     : TypedJob<TValue>(job, values), IJob<TValue, TCheckpoint>
 {
-    // With 100 saves in a transaction, several of the largest still fit into etcd's request.
-    private const int MaxBytes = 256 * 1024;
+    private readonly Lock _lock = new();
+
+    // Carries the members that only another version of the program knows from each save to the next.
+    private ByteString? _previous = job.Checkpoint;
 
     public TCheckpoint? Checkpoint { get; } =
         job.Checkpoint is { } saved ? Read(checkpoints, saved, "checkpoint") : default;
+
+    public TCheckpoint? LastCheckpoint =>
+        Untyped.LastCheckpoint is { } saved ? Read(checkpoints, saved, "checkpoint") : default;
 
     public Task SaveAsync(TCheckpoint checkpoint)
     {
         ArgumentNullException.ThrowIfNull(checkpoint);
         ByteString bytes = checkpoints.Encode(checkpoint);
-        return bytes.Length <= MaxBytes ? Untyped.SaveAsync(bytes) : throw new JobException(
-            "AO-JOB-0302",
-            $"The checkpoint of {Id} has {bytes.Length} bytes. Allowed: up to {MaxBytes}. Store the data elsewhere, "
-            + "and save where it is.");
+        lock (_lock)
+        {
+            bytes = StoredValues.Merge(checkpoints, _previous, bytes);
+            StoredValues.RequireCheckpointSize(Id, bytes);
+            _previous = bytes;
+        }
+
+        return Untyped.SaveAsync(bytes);
     }
 }

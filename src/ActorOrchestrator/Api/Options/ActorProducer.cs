@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Api.Options;
 /// <summary>Makes an application's actor from a scope of the container. It runs on that actor's own thread, so a slow
 /// constructor holds up nothing else, and one that throws fails only its actor.</summary>
 /// <param name="actor">Its type.</param>
-/// <param name="services">The scope.</param>
+/// <param name="services">The scope, unless there is a job, which has its own.</param>
 /// <param name="job">Makes the job, which the constructor gets if it asks for it; null if there is none.</param>
 internal sealed class ActorProducer(Type actor, IServiceProvider services, Func<IJob>? job) : IIndirectActorProducer
 {
@@ -23,7 +23,8 @@ internal sealed class ActorProducer(Type actor, IServiceProvider services, Func<
         IJob? made = job?.Invoke();
         bool isAskedFor = actor.GetConstructors().SelectMany(constructor => constructor.GetParameters())
             .Any(parameter => parameter.ParameterType.IsInstanceOfType(made));
-        return (ActorBase)ActivatorUtilities.CreateInstance(services, actor, isAskedFor ? [made!] : []);
+        return (ActorBase)ActivatorUtilities.CreateInstance(
+            made?.Services ?? services, actor, isAskedFor ? [made!] : []);
     }
 
     public void Release(ActorBase actor)

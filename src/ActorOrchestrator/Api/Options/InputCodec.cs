@@ -6,6 +6,10 @@ namespace ActorOrchestrator.Api.Options;
 internal sealed record InputCodec(
     string Name, Type Type, Action<object, IBufferWriter<byte>> Write, Func<byte[], object> Read)
 {
+    /// <summary>Why no message of the type can be sent; null if one can. It is asked when the options are checked.
+    /// </summary>
+    public Func<string?> FindFault { get; init; } = static () => null;
+
     public static InputCodec Of<T>(string name, ICodec<T> codec) => new(
         name, typeof(T), (input, to) => codec.Write((T)input, to),
         bytes => codec.Read(bytes) ?? throw new FormatException("The codec returned null."));

@@ -179,6 +179,16 @@ public sealed partial class OrchestratorOptions
     /// <summary>Whether it needs a host of jobs. A leader's actor is run by that, too.</summary>
     internal bool HasJobs => Jobs.Count + LeaderActors.Count > 0;
 
+    /// <summary>Whether it is more than a client of jobs.</summary>
+    internal bool RunsJobs => LeaderActors.Count > 0 || Jobs.Exists(kind => !kind.IsClient);
+
+    /// <summary>Whether repeated crashes start the search for a job that causes them. The test kit turns that off,
+    /// because it would delay the jobs of the processes that a test kills on purpose.</summary>
+    internal bool FindsCrashingJobs { get; set; } = true;
+
+    /// <summary>Tells the members of two builds apart; null if the build is unknown.</summary>
+    internal string? Build { get; set; }
+
     /// <summary>See <c>AddActor</c>.</summary>
     internal List<ActorRegistration> Shells { get; } = [];
 

@@ -7,6 +7,9 @@ namespace ActorOrchestrator;
 /// <param name="Since">How long the problem has lasted.</param>
 public sealed record Trouble(string Code, string Reason, bool IsFatal, TimeSpan Since)
 {
+    /// <summary>Whether the member is not ready because of it, although a restart would not help.</summary>
+    internal bool BlocksReadiness { get; init; }
+
     /// <summary>The code and the reason.</summary>
     public override string ToString() => $"{Code}  {Reason}";
 }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
+using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Options;
 using Google.Protobuf;
 
@@ -15,6 +16,9 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
 
     /// <summary>The receiver does not run there, or is ending.</summary>
     public const char NotHere = 'N';
+
+    /// <summary>The receiver's mailbox is full.</summary>
+    public const char Full = 'F';
 
     /// <summary>The type is not registered there, or the message cannot be decoded.</summary>
     public const char Unreadable = 'T';
@@ -51,11 +55,11 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
     /// <exception cref="JobException">It cannot travel.</exception>
     public Envelope Pack(string to, object message)
     {
-        string type = message.GetType().Name;
+        string type = TypeNames.Of(message.GetType());
         if (!_byType.TryGetValue(message.GetType(), out InputCodec? codec))
         {
             throw new JobException(
-                "AO-JOB-0320", $"{type} is not registered. Type o.AddMessage<{type}>() in every process.");
+                "AO-JOB-0320", $"{type} is not registered. Call o.AddMessage<{type}>() in every process.");
         }
 
         var body = new ArrayBufferWriter<byte>();
@@ -77,22 +81,28 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
     /// <summary>Packs a reply. One that is a failure, or cannot travel, becomes its text.</summary>
     public Envelope PackReply(long ask, object reply)
     {
-        string failure;
+        MessageFailure failure;
         try
         {
-            if (reply is not Exception fault)
+            if (reply is not (Exception or MessageFailure))
             {
                 return Pack("", reply) with { Ask = ask };
             }
 
-            failure = $"{fault.GetType().Name}: {fault.Message}";
+            failure = reply as MessageFailure ?? MessageFailure.Of(MessageFailure.Rejected, (Exception)reply);
         }
         catch (JobException refused)
         {
-            failure = $"its reply cannot travel. {refused.Message}";
+            failure = new MessageFailure(Outcome: null, $"its reply cannot be sent. {refused.Message}");
         }
 
-        return new Envelope("", "", Encoding.UTF8.GetBytes(failure[..Math.Min(failure.Length, 2_000)]), ask);
+        return new Envelope("", "", Encoding.UTF8.GetBytes(Shortened(failure.Text)), ask)
+        {
+            Outcome = failure.Outcome,
+            ExceptionType = failure.ExceptionType is { } type ? Shortened(type) : null,
+        };
+
+        static string Shortened(string text) => text[..Math.Min(text.Length, 2_000)];
     }
 
     /// <returns>The message, or a <see cref="JobException"/> that says why there is none.</returns>
@@ -101,9 +111,8 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
         bool isReply = envelope.To is "";
         if (envelope.Type is "")
         {
-            string failure = Encoding.UTF8.GetString(envelope.Body);
-            return new JobException(
-                "AO-JOB-0323", $"The actor got the message, and failed: {failure}", isOutcomeUnknown: true);
+            string text = Encoding.UTF8.GetString(envelope.Body);
+            return new MessageFailure(envelope.Outcome, text, envelope.ExceptionType).ToException();
         }
 
         try

@@ -8,6 +8,9 @@ namespace ActorOrchestrator.Deciding.Jobs;
 /// <remarks>The leader watches <see cref="Plan"/>. What changes often lies outside it, so it wakes nobody.</remarks>
 internal sealed class JobKeys
 {
+    /// <summary>The name of the cordon among a member's assignments. No job has it, because it has no slash.</summary>
+    public const string CordonName = "cordon";
+
     private const int MaxIdLength = 256;
 
     private readonly string _root;
@@ -33,6 +36,8 @@ internal sealed class JobKeys
 
     /// <summary>By member id.</summary>
     public KeyFamily<string, Offer> Offers { get; }
+
+    public KeyPrefix OffersPrefix => KeyPrefix.Own($"{Plan}offer");
 
     public KeyFamily<string, Claim> Claims { get; }
 
@@ -84,6 +89,16 @@ internal sealed class JobKeys
     public KeyPrefix AssignmentsOf(string member) => KeyPrefix.Own($"{Plan}assign/{IdText.Escape(member)}");
 
     public EtcdKey Checkpoint(string path) => EtcdKey.Of($"{_root}checkpoint/{path}");
+
+    /// <summary>The messages that wait for the next owner of a job or of a leader actor.</summary>
+    public EtcdKey Backlog(string address) => EtcdKey.Of($"{_root}backlog/{address}");
+
+    /// <summary>Written with each claim and deleted with each release, so a version above 1 shows that an owner has
+    /// ended without a release.</summary>
+    public EtcdKey Unreleased(string path) => EtcdKey.Of($"{_root}unreleased/{path}");
+
+    /// <summary>Exists while a member is cordoned. It lies where both the leader and that member watch.</summary>
+    public EtcdKey Cordon(string member) => Assignment(member, CordonName).Key;
 
     /// <summary>Rewritten by every transaction of a session. While it exists, the session takes letters.</summary>
     public EtcdKey Marker(long lease) => EtcdKey.Of($"{_root}commit/{Hex(lease)}");

@@ -6,8 +6,8 @@ namespace ActorOrchestrator.Deciding.Jobs;
 /// <remarks>It keeps an index of its keys, and plans only the kinds that a change concerns. A job is reassigned at
 /// once, also while it still runs: its next member waits for the claim.</remarks>
 /// <param name="keys">Of the orchestrator.</param>
-/// <param name="onUnplaced">Told how many jobs fit nowhere, when that changes.</param>
-internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor, IDisposable
+/// <param name="onCounted">Told how many jobs fit nowhere, and how many are quarantined.</param>
+internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IReactor, IDisposable
 {
     // Each move for balance pauses a job that was well, so only so many are under way.
     private const int MaxMoving = 64;
@@ -18,11 +18,21 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
     // Longer than a rolling restart takes; older displacements say nothing about the next one.
     private static readonly TimeSpan HopMemory = TimeSpan.FromMinutes(30);
 
+    // Two builds that run side by side for longer than this, without a change, are not a deploy.
+    private static readonly TimeSpan DeployPause = TimeSpan.FromMinutes(5);
+
+    private readonly JobExpiry _expiry = new(keys);
+    private readonly HashSet<string> _cordoned = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _quarantined = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Dictionary<string, Entry>> _kinds = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (Offer Offer, long Joined)> _offers = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _loads = new(StringComparer.Ordinal);
     private readonly HashSet<string> _due = new(StringComparer.Ordinal);
+
+    // The kinds that are to be balanced. A job that finishes adds none: the others would be interrupted for nothing.
     private readonly HashSet<string> _uneven = new(StringComparer.Ordinal);
+    private TimeSpan _deployEndsAt;
+    private bool _wasDeploying;
     private TimeSpan _settledAt;
     private bool _isLoaded;
     private int _unplaced;
@@ -35,43 +45,65 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
             Take(change.Key, change.After, context.Elapsed);
         }
 
-        _isLoaded = true;
+        bool isDeploying = context.Elapsed < _deployEndsAt
+            && _offers.Values.DistinctBy(one => one.Offer.Build, StringComparer.Ordinal).Skip(1).Any();
+        if (!_isLoaded || isDeploying != _wasDeploying)
+        {
+            _uneven.UnionWith(_kinds.Keys);
+        }
+
+        (_isLoaded, _wasDeploying) = (true, isDeploying);
         bool isSettled = context.Elapsed >= _settledAt && !_offers.Values.Any(one => one.Offer.Draining);
         List<PatchGroup> groups = [];
         foreach (string kind in _due.Union(isSettled ? _uneven : [], StringComparer.Ordinal).ToList())
         {
             int before = groups.Count;
-            Plan(kind, isSettled, context.Now, groups);
+            Plan(kind, isSettled && _uneven.Contains(kind), context.Now, groups);
             if (groups.Count == before)
             {
                 _due.Remove(kind);
             }
         }
 
-        // What is committed brings the next tick. The timer is for what is refused, and for the end of the settling.
+        groups.AddRange(_expiry.DeleteExpired(context.Now).Take(Limits.GroupsPerTick));
+
+        // What is committed brings the next tick. The timer is for what is refused, and for the ends of waits.
+        TimeSpan?[] timers =
+        [
+            groups.Count > 0 || (_uneven.Count > 0 && !isSettled) ? Settling / 4 : null,
+            isDeploying ? _deployEndsAt - context.Elapsed : null,
+            _expiry.TimeUntilNext(context.Now),
+        ];
         return new TickResult.Continue([.. groups.Take(Limits.GroupsPerTick)])
         {
-            RequeueAfter = groups.Count > 0 || (_uneven.Count > 0 && !isSettled) ? Settling / 4 : null,
-            Effects = [new Effect(() => onUnplaced(_unplaced))],
+            RequeueAfter = timers.Min(),
+            Effects = [new Effect(() => onCounted(_unplaced, _quarantined.Count))],
         };
     }
 
-    public void Dispose() => onUnplaced(0);
+    public void Dispose() => onCounted(0, 0);
 
     private void Take(EtcdKey key, KeyState? state, TimeSpan now)
     {
         if (keys.Claims.TryParse(key, out string? path))
         {
-            Change(path, job => job.Holder = Read(state, keys.Claims)?.Member, isDue: false);
+            Claim? claim = Read(state, keys.Claims);
+            Change(path, job => job.Claim = claim, isDue: claim is { IsFailing: true });
         }
         else if (keys.Specs.TryParse(key, out path))
         {
             // One that cannot be read stays where it is, and its member reports that.
-            Change(path, job => job.Want(state is null ? null : Read(state, keys.Specs) ?? new(), state?.ModRevision));
+            TakeSpec(path, state is null ? null : Read(state, keys.Specs) ?? new(), state?.ModRevision);
         }
         else if (keys.Assignments.TryParse(key, out string? both)
             && IdText.Unescape(JobKeys.Split(both).First) is { } member)
         {
+            if (JobKeys.Split(both).Others is JobKeys.CordonName)
+            {
+                Include(_cordoned, member, state is not null);
+                OnMembersChanged(now);
+            }
+
             Change(JobKeys.Split(both).Others, job => Assign(job, member, state, keys.Assignments));
         }
         else if (keys.Waits.TryParse(key, out path))
@@ -86,8 +118,44 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
                 _offers[offering] = (offer, state!.CreateRevision);
             }
 
-            _settledAt = now + Settling;
-            _due.UnionWith(_kinds.Keys);
+            OnMembersChanged(now);
+        }
+    }
+
+    private void OnMembersChanged(TimeSpan now)
+    {
+        (_settledAt, _deployEndsAt) = (now + Settling, now + DeployPause);
+        _due.UnionWith(_kinds.Keys);
+        _uneven.UnionWith(_kinds.Keys);
+    }
+
+    private void TakeSpec(string path, JobSpec? spec, long? revision)
+    {
+        _expiry.Take(path, spec);
+        Include(_quarantined, path, spec is { Quarantined: true });
+        Change(path, job =>
+        {
+            bool hasEnded = spec is { Finished: true } or { Failed: not null };
+            bool changesLoad = spec is not { ShouldRun: true } || spec.Weight != job.Weight
+                || !string.Equals(spec.Pin, job.Pin, StringComparison.Ordinal);
+            if (job.Spec is { ShouldRun: true } && changesLoad && !hasEnded)
+            {
+                _uneven.Add(JobKeys.KindOf(path));
+            }
+
+            job.Want(spec, revision);
+        });
+    }
+
+    private static void Include(HashSet<string> set, string name, bool isIncluded)
+    {
+        if (isIncluded)
+        {
+            set.Add(name);
+        }
+        else
+        {
+            set.Remove(name);
         }
     }
 
@@ -112,7 +180,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
         }
 
         change(job);
-        if (job is { Spec: null, Holder: null, Places.Count: 0 })
+        if (job is { Spec: null, Claim: null, Places.Count: 0 })
         {
             jobs.Remove(path);
         }
@@ -150,11 +218,15 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
         foreach (Entry job in _kinds[kind].Values)
         {
             (job.Member, Assignment? place) = job.Places is [var first, ..] ? first : default;
-            job.Hops = place is not null && now - place.At < HopMemory ? place.Hops : 0;
+            Assignment? recent = place is not null && now - place.At < HopMemory ? place : null;
+            bool isInPlace = string.Equals(job.Member, job.Claim?.Member, StringComparison.Ordinal);
+            (job.Hops, job.FailedOn) = (recent?.Hops ?? 0, recent?.FailedOn ?? []);
+            job.IsFailing = isInPlace && job.Claim is { IsFailing: true } && job.Spec is { ShouldRun: true };
+            job.IsImmovable = job.Claim is { IsImmovable: true };
             if (job.NeedsMember)
             {
                 wanted.Add(job);
-                moving += job.Member is null || string.Equals(job.Member, job.Holder, StringComparison.Ordinal) ? 0 : 1;
+                moving += job.Member is null || isInPlace ? 0 : 1;
             }
             else if (place is not null)
             {
@@ -163,10 +235,9 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
         }
 
         PlacementPlan plan = Placement.Plan(wanted, CandidatesFor(kind), mayBalance ? MaxMoving - moving : 0);
-        _uneven.Remove(kind);
-        if (plan.IsUneven)
+        if (mayBalance && !plan.IsUneven && plan.Moves.All(move => move.To is null))
         {
-            _uneven.Add(kind);
+            _uneven.Remove(kind);
         }
 
         var moves = plan.Moves.ToDictionary(move => move.Job);
@@ -175,7 +246,10 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
             Move? move = moves.GetValueOrDefault(job);
             if (move is not null && (move.To is not null || !job.WaitsFor(move.Why)))
             {
-                groups.Add(Write(job, move.To, new Assignment(job.Revision, move.Why, move.Hops, now)));
+                groups.Add(Write(job, move.To, new Assignment(job.Revision, move.Why, move.Hops, now)
+                {
+                    FailedOn = job.FailedOn.Length > 0 ? job.FailedOn : null,
+                }));
             }
             else if (job.Places.Count > 1 || job.Places[0].Value.Revision != job.Revision)
             {
@@ -184,12 +258,26 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
         }
     }
 
-    private IEnumerable<Candidate> CandidatesFor(string kind) =>
-        from member in _offers.OrderBy(one => one.Key, StringComparer.Ordinal)
-        let offer = member.Value.Offer.Kinds.GetValueOrDefault(kind)
-        where offer is not null && !member.Value.Offer.Draining
-        select new Candidate(
-            member.Key, offer.Capacity, offer.Labels, member.Value.Joined, _loads.GetValueOrDefault(member.Key));
+    private IEnumerable<Candidate> CandidatesFor(string kind)
+    {
+        // The new build is the one whose first member joined last. Members of the old one may restart meanwhile.
+        var builds = _offers.Values.Where(one => one.Offer.Kinds.GetValueOrDefault(kind) is { Capacity: > 0 })
+            .GroupBy(one => one.Offer.Build, StringComparer.Ordinal).ToList();
+        bool isDeploying = _wasDeploying && builds.Count > 1;
+        string? newBuild = builds.MaxBy(build => build.Min(one => one.Joined))?.Key;
+        return from member in _offers.OrderBy(one => one.Key, StringComparer.Ordinal)
+               let offer = member.Value.Offer.Kinds.GetValueOrDefault(kind)
+               where offer is not null && !member.Value.Offer.Draining
+               let isNew = string.Equals(member.Value.Offer.Build, newBuild, StringComparison.Ordinal)
+               select new Candidate(
+                   member.Key, offer.Capacity, offer.Labels, member.Value.Joined, _loads.GetValueOrDefault(member.Key))
+               {
+                   Fitness = offer.Fitness,
+                   NoBalancing = offer.NoBalancing,
+                   IsCordoned = _cordoned.Contains(member.Key),
+                   IsIncoming = isDeploying && isNew,
+               };
+    }
 
     /// <summary>Leaves a job with this one assignment, or with none.</summary>
     private PatchGroup Write(Entry job, string? member, Assignment? assignment)
@@ -214,7 +302,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int> onUnplaced) : IReactor
         /// <summary>Of the last spec that it had.</summary>
         public long Revision { get; private set; }
 
-        public string? Holder { get; set; }
+        public Claim? Claim { get; set; }
 
         public List<(string? Member, Assignment Value)> Places { get; } = [];
 

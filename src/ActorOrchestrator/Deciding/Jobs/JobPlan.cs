@@ -19,12 +19,15 @@ internal static class JobPlan
         { IsHeld: false, IsWanted: false } => JobStep.Forget,
         { IsHeld: false } => job.IsStale ? JobStep.Claim : JobStep.Wait,
 
-        // That a job has finished or was deleted is settled before it is handed over.
-        { IsStale: true } when job.IsWanted || job.HasFinished => JobStep.Claim,
+        // That a job has finished or was deleted is settled before it is handed over. What becomes of its messages
+        // depends on its spec too.
+        { IsStale: true } when job.IsWanted || job.HasFinished || job.HasMessages => JobStep.Claim,
         { Spec.Deleted: true, IsStale: false } => JobStep.Purge,
-        { HasFinished: true, IsOutdated: false, Spec.Finished: false } => JobStep.Finish,
+        { HasFinished: true, IsOutdated: false, Spec: { Finished: false, Failed: null } } => JobStep.Finish,
         { IsWanted: false } => JobStep.Release,
         { Exists: false } or { Spec.ShouldRun: false } or { IsBackingOff: true } => JobStep.Wait,
+        { IsWaitingForProbation: true } => JobStep.Wait,
+        { HasBacklog: true } => JobStep.TakeBacklog,
         _ => JobStep.Start,
     };
 }
@@ -48,16 +51,24 @@ internal readonly record struct JobFacts
 
     public bool HasInstance { get; init; }
 
-    /// <summary>Whether the last instance has another value than the spec.</summary>
+    /// <summary>Whether the last instance has another value than the spec, or a restart was requested.</summary>
     public bool IsOutdated { get; init; }
 
-    /// <summary>Whether the last instance has said that the job is done.</summary>
+    /// <summary>Whether the last instance has said that the job is done, or the job has failed for good.</summary>
     public bool HasFinished { get; init; }
 
     /// <summary>Whether a checkpoint or a report waits.</summary>
     public bool HasWrites { get; init; }
 
     public bool IsBackingOff { get; init; }
+
+    /// <summary>Whether its mailbox has messages.</summary>
+    public bool HasMessages { get; init; }
+
+    /// <summary>Whether etcd has messages that an earlier owner has left.</summary>
+    public bool HasBacklog { get; init; }
+
+    public bool IsWaitingForProbation { get; init; }
 }
 
 internal enum JobStep
@@ -66,6 +77,7 @@ internal enum JobStep
 
     /// <summary>Claim it if it is free, and read it.</summary>
     Claim,
+    TakeBacklog,
     Start,
     Save,
     Finish,

@@ -18,8 +18,32 @@ internal sealed record JobSpec(
     [JsonIgnore]
     public ByteString Value { get; init; } = ByteString.Empty;
 
+    /// <summary>Why it has failed for good. It is then paused too, which is what release 0.3.0 sees.</summary>
+    public string? Failed { get; init; }
+
+    /// <summary>Whether it has failed because it crashes its process.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Quarantined { get; init; }
+
+    /// <summary>When the leader deletes it, if it has finished.</summary>
+    public DateTimeOffset? ExpiresAt { get; init; }
+
+    /// <summary>Counts the requests for a restart.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Generation { get; init; }
+
     [JsonIgnore]
     public bool ShouldRun => !Paused && !Finished && !Deleted;
+
+    /// <summary>The spec without the marks of an end. A pause by hand stays.</summary>
+    public JobSpec Reopened() => this with
+    {
+        Paused = Paused && Failed is null,
+        Finished = false,
+        Failed = null,
+        Quarantined = false,
+        ExpiresAt = null,
+    };
 
     private sealed class SpecCodec : ICodec<JobSpec>
     {
@@ -46,20 +70,67 @@ internal sealed record JobSpec(
 }
 
 /// <summary>What a member runs. It writes this under its session.</summary>
-internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining = false);
+internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining = false)
+{
+    /// <summary>The names of its leader actors. Null for release 0.3.0, as are the members below.</summary>
+    public string[]? LeaderActors { get; init; }
+
+    /// <summary>The names of the application's reactors that it runs as the leader.</summary>
+    public string[]? LeaderReactors { get; init; }
+
+    /// <summary>Whether it takes part in the election, and can place jobs.</summary>
+    public bool? IsCandidate { get; init; }
+
+    /// <summary>Differs between two builds of a program.</summary>
+    public string? Build { get; init; }
+}
 
 /// <summary>What a member offers to the jobs of one kind.</summary>
-internal sealed record KindOffer(int Capacity, string[] Labels);
+internal sealed record KindOffer(int Capacity, string[] Labels)
+{
+    /// <summary>Whether its running jobs must not be moved for balance.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NoBalancing { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public Fitness Fitness { get; init; }
+}
+
+/// <summary>Whether a member can run the jobs of a kind, by its own experience. The numbers are stored.</summary>
+internal enum Fitness
+{
+    Fit = 0,
+
+    /// <summary>It gets only jobs that no other member takes.</summary>
+    Unfit = 1,
+
+    /// <summary>It gets one job, to find out whether it has recovered.</summary>
+    OnTrial = 2,
+}
 
 /// <summary>Where the leader wants a job. It is a wish: only the claim keeps a job from running twice.</summary>
 /// <param name="Revision">Of the job's spec, so that the member learns of its changes.</param>
 /// <param name="Why">For people.</param>
 /// <param name="Hops">How often in a row it has had to leave a member.</param>
 /// <param name="At">When it was last moved.</param>
-internal sealed record Assignment(long Revision, string Why, int Hops, DateTimeOffset At);
+internal sealed record Assignment(long Revision, string Why, int Hops, DateTimeOffset At)
+{
+    /// <summary>The members on which it has failed, by the create revisions of their offers. So a process that is
+    /// restarted under the same name gets a new chance.</summary>
+    public long[]? FailedOn { get; init; }
+}
 
 /// <summary>Who holds a job, under its session. The key's create revision is the fencing token.</summary>
-internal sealed record Claim(string Member, DateTimeOffset Since, string Why);
+internal sealed record Claim(string Member, DateTimeOffset Since, string Why)
+{
+    /// <summary>Whether the job keeps failing on this member, and should be tried on another.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFailing { get; init; }
+
+    /// <summary>Whether a move for balance would lose work, or disturb the search for the cause of a crash.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsImmovable { get; init; }
+}
 
 /// <summary>The failures of a job. Its holder writes this.</summary>
 /// <param name="Token">Of that holder: <paramref name="NextTry"/> and <paramref name="Stuck"/> end with its claim.
@@ -71,7 +142,16 @@ internal sealed record Claim(string Member, DateTimeOffset Since, string Why);
 /// <param name="Stuck">Whether it does not end.</param>
 internal sealed record JobReport(
     long Token = 0, long Restarts = 0, string? Error = null, DateTimeOffset? FailedAt = null,
-    DateTimeOffset? NextTry = null, bool Stuck = false);
+    DateTimeOffset? NextTry = null, bool Stuck = false)
+{
+    /// <summary>The failures that count towards <see cref="JobOptions.MaxAttempts"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Attempts { get; init; }
+
+    public DateTimeOffset? SavedAt { get; init; }
+
+    public CrashRecord? Crash { get; init; }
+}
 
 /// <summary>Messages from one session to another.</summary>
 /// <param name="Version">Of the format.</param>
@@ -80,6 +160,10 @@ internal sealed record JobReport(
 internal sealed record JobLetter(int Version, long From, Envelope[] Messages)
 {
     public const int Format = 1;
+
+    /// <summary>Whether the sender understands the verdict <see cref="Envelopes.Full"/>; release 0.3.0 does not.
+    /// </summary>
+    public bool ReadsFull { get; init; }
 }
 
 /// <summary>One message or reply.</summary>
@@ -87,7 +171,19 @@ internal sealed record JobLetter(int Version, long From, Envelope[] Messages)
 /// <param name="Type">The name from <c>AddMessage</c>; empty for a failure, whose body is its text.</param>
 /// <param name="Body">As the type's codec made it.</param>
 /// <param name="Ask">Pairs a reply with its message; 0 if none is wanted.</param>
-internal sealed record Envelope(string To, string Type, byte[] Body, long Ask);
+internal sealed record Envelope(string To, string Type, byte[] Body, long Ask)
+{
+    /// <summary>The sender's W3C <c>traceparent</c>.</summary>
+    public string? Trace { get; init; }
+
+    public string? TraceState { get; init; }
+
+    /// <summary>Of a failure; see <see cref="MessageFailure"/>.</summary>
+    public string? Outcome { get; init; }
+
+    /// <summary>Of a failure; see <see cref="MessageFailure"/>.</summary>
+    public string? ExceptionType { get; init; }
+}
 
 /// <summary>The stored forms of jobs.</summary>
 [JsonSourceGenerationOptions(
@@ -99,4 +195,5 @@ internal sealed record Envelope(string To, string Type, byte[] Body, long Ask);
 [JsonSerializable(typeof(Claim))]
 [JsonSerializable(typeof(JobReport))]
 [JsonSerializable(typeof(JobLetter))]
+[JsonSerializable(typeof(Backlog))]
 internal sealed partial class JobJson : JsonSerializerContext;

@@ -11,10 +11,14 @@ namespace ActorOrchestrator.Deciding.Jobs;
 internal sealed class JobTxns(JobKeys keys)
 {
     /// <summary>Claims a job if it is free and still assigned to the member. Either way, reads it; see
-    /// <see cref="StoredJob.Of"/>.</summary>
+    /// <see cref="StoredJob.OfClaim"/>.</summary>
     public TxnRequest Claim(string path, Claim claim, long lease)
     {
         EtcdKey key = keys.Claims.At(path).Key;
+        RequestOp[] reads =
+        [
+            TxnParts.Read(keys.Unreleased(path)), TxnParts.Read(keys.Backlog(path), withValue: true), .. Reads(path),
+        ];
         return new TxnRequest
         {
             Compare =
@@ -23,8 +27,11 @@ internal sealed class JobTxns(JobKeys keys)
                 Created(keys.Specs.At(path).Key).NotEqualTo(0),
                 Created(keys.Assignment(claim.Member, path).Key).NotEqualTo(0),
             },
-            Success = { Reads(path).Prepend(TxnParts.Put(key, keys.Claims.Form.Codec.Encode(claim), lease)) },
-            Failure = { Reads(path) },
+            Success =
+            {
+                PutClaim(path, claim, lease), TxnParts.Put(keys.Unreleased(path), ByteString.Empty, lease: 0), reads,
+            },
+            Failure = { reads },
         };
     }
 
@@ -41,26 +48,64 @@ internal sealed class JobTxns(JobKeys keys)
 
         if (report is not null)
         {
-            save.Success.Add(TxnParts.Put(keys.Reports.At(path).Key, keys.Reports.Form.Codec.Encode(report), lease: 0));
+            save.Success.Add(PutReport(path, report));
         }
 
         return save;
     }
 
-    public TxnRequest Release(string path, long token)
+    public RequestOp PutClaim(string path, Claim claim, long lease) =>
+        TxnParts.Put(keys.Claims.At(path).Key, keys.Claims.Form.Codec.Encode(claim), lease);
+
+    public RequestOp PutReport(string path, JobReport report) =>
+        TxnParts.Put(keys.Reports.At(path).Key, keys.Reports.Form.Codec.Encode(report), lease: 0);
+
+    /// <summary>Deletes the backlog. Its messages are delivered only afterwards, so a crash cannot repeat them.
+    /// </summary>
+    public TxnRequest TakeBacklog(string path, long token)
     {
-        TxnRequest release = Held(path, token);
+        TxnRequest take = Held(path, token);
+        take.Success.Add(TxnParts.Delete(keys.Backlog(path)));
+        return take;
+    }
+
+    /// <param name="path">The job.</param>
+    /// <param name="token">Of the claim.</param>
+    /// <param name="backlog">The messages for the next owner; null if there are none.</param>
+    /// <param name="report">Null if it has not changed.</param>
+    public TxnRequest Release(string path, long token, ByteString? backlog, JobReport? report)
+    {
+        TxnRequest release = Save(path, token, checkpoint: null, report);
         release.Success.Add(TxnParts.Delete(keys.Claims.At(path).Key));
+        release.Success.Add(TxnParts.Delete(keys.Unreleased(path)));
+        if (backlog is not null)
+        {
+            release.Success.Add(TxnParts.Put(keys.Backlog(path), backlog, lease: 0));
+        }
+
         return release;
     }
 
-    /// <summary>Marks a job as finished, unless its spec has changed.</summary>
-    public TxnRequest Finish(string path, long token, KeyState spec, JobSpec value)
+    /// <summary>Marks a job as finished or failed, unless its spec has changed.</summary>
+    public TxnRequest Finish(string path, long token, KeyState spec, JobSpec ended)
     {
         TxnRequest finish = Held(path, token);
         finish.Compare.Add(TxnParts.IsAt(spec.Key, spec.ModRevision));
-        finish.Success.Add(TxnParts.Put(spec.Key, JobSpec.Codec.Encode(value with { Finished = true }), lease: 0));
+        finish.Success.Add(TxnParts.Put(spec.Key, JobSpec.Codec.Encode(ended), lease: 0));
         return finish;
+    }
+
+    /// <summary>Replaces the checkpoint of a job that nobody holds, unless its spec has changed.</summary>
+    /// <param name="job">As it was read.</param>
+    /// <param name="checkpoint">Null to delete it.</param>
+    /// <param name="spec">What the spec becomes.</param>
+    public TxnRequest Reset(StoredJob job, ByteString? checkpoint, JobSpec spec)
+    {
+        TxnRequest reset = Finish(job.Path, token: 0, job.SpecKey!, spec);
+        EtcdKey key = keys.Checkpoint(job.Path);
+        reset.Success.Add(checkpoint is null ? TxnParts.Delete(key) : TxnParts.Put(key, checkpoint, lease: 0));
+        reset.Success.Add(PutReport(job.Path, job.Report with { SavedAt = null, Attempts = 0 }));
+        return reset;
     }
 
     /// <summary>Removes all keys of a job, unless its spec has changed.</summary>
@@ -72,6 +117,7 @@ internal sealed class JobTxns(JobKeys keys)
         TxnRequest purge = Held(path, token);
         purge.Compare.Add(TxnParts.IsAt(spec.Key, spec.ModRevision));
         purge.Success.AddRange(KeysOf(path).Select(TxnParts.Delete));
+        purge.Success.Add([TxnParts.Delete(keys.Backlog(path)), TxnParts.Delete(keys.Unreleased(path))]);
         return purge;
     }
 

@@ -12,6 +12,10 @@ namespace ActorOrchestrator.Deciding.Jobs;
 /// those first that were displaced once, and a job that is displaced again goes to the newest member, which has been
 /// restarted already.
 /// </para>
+/// <para>
+/// A deploy is recognized by members of different builds. During it nothing moves for balance, and displaced jobs go
+/// to the new build, so each job moves once. Only one job moves early, to show whether a new member can run the kind.
+/// </para>
 /// </remarks>
 internal sealed class Placement
 {
@@ -29,6 +33,7 @@ internal sealed class Placement
         var placement = new Placement(members);
         List<Placeable> homeless = placement.Keep(jobs);
         placement.FollowPins(jobs);
+        placement.MoveFailing(jobs);
         long total = jobs.Sum(job => (long)job.Weight);
         foreach (Placeable job in homeless.OrderByDescending(job => job.Needs.Length)
             .ThenByDescending(job => job.Hops).ThenByDescending(job => job.Weight))
@@ -62,28 +67,50 @@ internal sealed class Placement
     {
         foreach (Placeable job in jobs)
         {
-            if (SeatOf(job.Pin) is { } wanted && SeatOf(job.Member) is { } now && wanted != now && wanted.Takes(job)
-                && now.Remove(job))
+            if (SeatOf(job.Pin) is { } wanted && SeatOf(job.Member) is { } now && wanted != now
+                && wanted.IsOpenTo(job) && now.Remove(job))
             {
                 Assign(job, wanted, "it was moved there by hand", hops: 0);
             }
         }
     }
 
+    // A job that has failed on every member stays where it is, and is retried there.
+    private void MoveFailing(IEnumerable<Placeable> jobs)
+    {
+        foreach (Placeable job in jobs.Where(job => job.IsFailing))
+        {
+            if (SeatOf(job.Member) is { } now && !job.IsPinnedTo(now.Of.Id)
+                && Lightest(_seats.Values.Where(seat => seat != now && seat.Suits(job))) is { } next
+                && now.Remove(job))
+            {
+                long[] present = [.. job.FailedOn.Where(joined => _seats.Values.Any(seat => seat.Of.Joined == joined))];
+                job.FailedOn = [.. present.Union([now.Of.Joined])];
+                Assign(job, next, $"it failed on {now.Of.Id}", hops: 0);
+            }
+        }
+    }
+
+    private static Seat? Lightest(IEnumerable<Seat> seats) =>
+        seats.MinBy(seat => (seat.Load, seat.Of.OtherLoad, -seat.Of.Joined));
+
     private void Place(Placeable job, long total)
     {
-        if (SeatOf(job.Pin) is { } pinned && pinned.Takes(job))
+        if (SeatOf(job.Pin) is { } pinned && pinned.IsOpenTo(job))
         {
             Assign(job, pinned, "it was moved there by hand", hops: 0);
             return;
         }
 
         long share = (total + _seats.Count - 1) / Math.Max(1, _seats.Count);
-        IEnumerable<Seat> open = _seats.Values.Where(seat => seat.Takes(job));
-        Seat? best = job.Hops > 0
-            ? open.Where(seat => seat.Load + job.Weight <= share).MaxBy(seat => seat.Of.Joined)
-            : null;
-        best ??= open.MinBy(seat => (seat.Load, seat.Of.OtherLoad, -seat.Of.Joined));
+        IEnumerable<Seat> suitable = _seats.Values.Where(seat => seat.Suits(job));
+        Seat? best = Lightest(suitable.Where(seat => seat.Of.IsIncoming));
+        if (best is null && job.Hops > 0)
+        {
+            best = suitable.Where(seat => seat.Load + job.Weight <= share).MaxBy(seat => seat.Of.Joined);
+        }
+
+        best ??= Lightest(suitable) ?? Lightest(_seats.Values.Where(seat => seat.IsOpenTo(job)));
         if (best is null)
         {
             _moves.Add(new Move(job, null, WhyNowhere(job), job.Hops));
@@ -102,7 +129,8 @@ internal sealed class Placement
     /// <returns>Whether a move is left that the budget did not allow.</returns>
     private bool Balance(int budget)
     {
-        while (FindMove() is var (job, from, to))
+        bool isDeploying = _seats.Values.Any(seat => seat.Of.IsIncoming);
+        while ((FindTrial() ?? (isDeploying ? null : FindMove())) is var (job, from, to))
         {
             if (budget-- <= 0)
             {
@@ -110,10 +138,30 @@ internal sealed class Placement
             }
 
             from.Remove(job);
-            Assign(job, to, $"{from.Of.Id} had more load", hops: 0);
+            string why = to.NeedsTrial ? "it is the first job of its kind there" : $"{from.Of.Id} had more load";
+            Assign(job, to, why, hops: 0);
         }
 
         return false;
+    }
+
+    private (Placeable Job, Seat From, Seat To)? FindTrial()
+    {
+        foreach (Seat untried in _seats.Values.Where(seat => seat.NeedsTrial))
+        {
+            // A job that has reached the new build must not move again.
+            foreach (Seat other in _seats.Values.Where(seat => !seat.Of.IsIncoming || untried.IsOnTrial)
+                .OrderByDescending(seat => seat.Load))
+            {
+                if (other.Jobs.Where(job => MayLeave(job, other) && !job.IsFailing && untried.Suits(job))
+                    .MinBy(job => (job.FailedOn.Length, job.Weight)) is { } found && !other.IsOnTrial)
+                {
+                    return (found, other, untried);
+                }
+            }
+        }
+
+        return null;
     }
 
     private (Placeable Job, Seat From, Seat To)? FindMove()
@@ -125,7 +173,7 @@ internal sealed class Placement
             {
                 Seat heavy = byLoad[i];
                 long gap = heavy.Load - light.Load;
-                if (heavy.Jobs.Where(job => MayLeave(job, heavy) && job.Weight < gap && light.Takes(job))
+                if (heavy.Jobs.Where(job => MayLeave(job, heavy) && job.Weight < gap && light.Suits(job))
                     .MinBy(job => (job.Hops != 1, job.Hops, Math.Abs(gap - (2L * job.Weight)))) is { } found)
                 {
                     return (found, heavy, light);
@@ -137,13 +185,19 @@ internal sealed class Placement
     }
 
     private static bool MayLeave(Placeable job, Seat seat) =>
-        job.Weight > 0 && !string.Equals(job.Pin, seat.Of.Id, StringComparison.Ordinal);
+        job.Weight > 0 && !job.IsImmovable && !job.IsPinnedTo(seat.Of.Id)
+        && seat.Of is { IsCordoned: false, NoBalancing: false };
 
     private string WhyNowhere(Placeable job)
     {
         if (!_seats.Values.Any(seat => seat.Of.Capacity > 0))
         {
             return "no process runs jobs of this kind";
+        }
+
+        if (_seats.Values.Any(seat => seat.Takes(job)))
+        {
+            return "every process that could run it is cordoned";
         }
 
         return _seats.Values.Any(seat => seat.HasLabels(job))
@@ -171,6 +225,20 @@ internal sealed class Placement
         public bool HasLabels(Placeable job) => job.Needs.Length == 0 || job.Needs.All(member.Labels.Contains);
 
         public bool Takes(Placeable job) => Load + job.Weight <= member.Capacity && HasLabels(job);
+
+        public bool IsOnTrial => member.Fitness is Fitness.OnTrial;
+
+        public bool NeedsTrial => Load == 0 && (IsOnTrial || member.IsIncoming);
+
+        public bool IsOpenTo(Placeable job) => !member.IsCordoned && Takes(job);
+
+        /// <summary>Whether the job can be expected to run here.</summary>
+        public bool Suits(Placeable job) => IsOpenTo(job) && member.Fitness switch
+        {
+            Fitness.Fit => !job.FailedOn.Contains(member.Joined),
+            Fitness.OnTrial => Load == 0,
+            _ => false,
+        };
 
         public void Add(Placeable job)
         {
@@ -203,6 +271,17 @@ internal class Placeable(string path)
 
     /// <summary>How often in a row it has had to leave a member, of late.</summary>
     public int Hops { get; set; }
+
+    /// <summary>Whether it keeps failing on <see cref="Member"/>.</summary>
+    public bool IsFailing { get; set; }
+
+    /// <summary>See <see cref="Claim.IsImmovable"/>.</summary>
+    public bool IsImmovable { get; set; }
+
+    /// <summary>The <see cref="Candidate.Joined"/> of the members on which it has failed recently.</summary>
+    public long[] FailedOn { get; set; } = [];
+
+    public bool IsPinnedTo(string member) => string.Equals(Pin, member, StringComparison.Ordinal);
 }
 
 /// <summary>A member that offers the kind.</summary>
@@ -211,7 +290,18 @@ internal class Placeable(string path)
 /// <param name="Labels">What it has.</param>
 /// <param name="Joined">Larger for a newer one.</param>
 /// <param name="OtherLoad">How many jobs it has in all; it decides between equals.</param>
-internal sealed record Candidate(string Id, int Capacity, string[] Labels, long Joined, long OtherLoad = 0);
+internal sealed record Candidate(string Id, int Capacity, string[] Labels, long Joined, long OtherLoad = 0)
+{
+    public Fitness Fitness { get; init; }
+
+    /// <summary>Whether it keeps its jobs, and gets no others.</summary>
+    public bool IsCordoned { get; init; }
+
+    public bool NoBalancing { get; init; }
+
+    /// <summary>Whether a deploy is in progress, and this member has the new build.</summary>
+    public bool IsIncoming { get; init; }
+}
 
 /// <summary>Where a job goes, and why. Without a member, why it fits nowhere.</summary>
 internal sealed record Move(Placeable Job, string? To, string Why, int Hops);

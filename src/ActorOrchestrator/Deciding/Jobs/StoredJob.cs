@@ -15,7 +15,23 @@ internal sealed record StoredJob(
         ? new JobException("AO-JOB-0303", $"The key {SpecKey.Key} cannot be read: {bad.Reason}")
         : null;
 
+    public Claim? Claim => ValueOf(ClaimKey, Keys.Claims);
+
     public JobReport Report => ValueOf(ReportKey, Keys.Reports) ?? new JobReport();
+
+    /// <summary>The messages that an earlier owner has left. Only a claim reads them.</summary>
+    public KeyState? BacklogKey { get; init; }
+
+    /// <summary>Whether the owner before the current one ended without a release. Only a claim reads it.</summary>
+    public bool WasAbandoned { get; init; }
+
+    /// <summary>From the answer to <see cref="JobTxns.Claim"/>.</summary>
+    public static StoredJob OfClaim(JobKeys keys, string path, IList<ResponseOp> responses) =>
+        Of(keys, path, responses) with
+        {
+            WasAbandoned = StateOf(responses[^6]) is { Version: > 1 },
+            BacklogKey = StateOf(responses[^5]),
+        };
 
     /// <summary>From an answer that ends with <see cref="JobTxns.Reads"/>.</summary>
     public static StoredJob Of(JobKeys keys, string path, IEnumerable<ResponseOp> responses)
@@ -30,7 +46,7 @@ internal sealed record StoredJob(
     public JobStatus StatusOf(KeyState? wait)
     {
         (JobSpec spec, JobReport report) = (Spec ?? new JobSpec(), Report);
-        Claim? claim = ValueOf(ClaimKey, Keys.Claims);
+        Claim? claim = Claim;
         bool isCurrent = report.Token == ClaimKey?.CreateRevision;
         string waits = ValueOf(wait, Keys.Waits)?.Why ?? "no process has taken it yet";
         (JobState state, string reason) = (spec, ClaimKey) switch
@@ -38,9 +54,12 @@ internal sealed record StoredJob(
             _ when isCurrent && report.Stuck => (JobState.Stuck, "it was asked to stop, and does not end"),
             ({ Deleted: true }, _) => (JobState.Stopping, "it is being deleted"),
             ({ Finished: true }, _) => (JobState.Finished, ""),
+            ({ Failed: { } why }, _) => (JobState.Failed, why),
             ({ Paused: true }, null) => (JobState.Paused, ""),
             ({ Paused: true }, _) => (JobState.Stopping, "it is being paused"),
             (_, null) => (JobState.Waiting, waits),
+            _ when isCurrent && report.Crash is { IsWaiting: true } crash => (JobState.Waiting,
+                $"its process has crashed {crash.Crashes} times in a row, so the jobs start one after the other"),
             _ when isCurrent && report.NextTry is not null => (JobState.Retrying, claim?.Why ?? ""),
             _ => (JobState.Running, claim?.Why ?? ""),
         };
@@ -54,6 +73,9 @@ internal sealed record StoredJob(
             LastError = report.Error,
             FailedAt = report.FailedAt,
             NextTry = state is JobState.Retrying ? report.NextTry : null,
+            SavedAt = report.SavedAt,
+            Crashes = report.Crash?.Crashes ?? 0,
+            IsQuarantined = spec.Quarantined,
             PinnedTo = spec.Pin,
             Weight = spec.Weight,
         };

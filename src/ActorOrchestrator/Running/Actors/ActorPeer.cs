@@ -4,16 +4,11 @@ using Akka.Actor;
 namespace ActorOrchestrator.Running.Actors;
 
 /// <summary>An actor as a loop sees it.</summary>
-internal sealed class ActorPeer(IActorRef actor) : IGuest, IEquatable<ActorPeer>
+internal sealed class ActorPeer(IActorRef actor) : IPeer, IEquatable<ActorPeer>
 {
     public IActorRef Actor => actor;
 
     public void Tell(ILocalMessage message, IPeer from) => actor.Tell(message, ((ActorPeer)from).Actor);
-
-    public void Deliver(object message, Action<object>? onReply = null) =>
-        actor.Tell(message, onReply is null ? ActorRefs.NoSender : new ActorReply(actor, onReply));
-
-    public void StopInTurn() => actor.Tell(PoisonPill.Instance, ActorRefs.NoSender);
 
     public bool Equals(ActorPeer? other) => other is not null && actor.Equals(other.Actor);
 

@@ -1,5 +1,4 @@
 using System.Reflection;
-using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Running.Campaign;
 using ActorOrchestrator.Running.Jobs;
 using ActorOrchestrator.Running.Loops;
@@ -26,6 +25,7 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
     private readonly ActorPeer _parent;
     private readonly Loop _loop;
     private readonly Dictionary<IActorRef, Exception> _causes = [];
+    private readonly HashSet<IGuest> _guests = [];
     private bool _hasEnded;
 
     protected LoopActor(LoopSpec spec)
@@ -46,8 +46,19 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
 
     void ICarrier.Forget(string name) => Timers.Cancel(name);
 
-    IPeer ICarrier.Start(string name, LoopSpec spec) =>
-        new ActorPeer(Context.Watch(Context.ActorOf(PropsOf(spec), name)));
+    IPeer ICarrier.Start(string name, LoopSpec spec)
+    {
+        if (spec is not (JobActorSpec or ReactorActorSpec))
+        {
+            return new ActorPeer(Context.Watch(Context.ActorOf(PropsOf(spec), name)));
+        }
+
+        var system = GuestSystem.Of(Context.System);
+        var guest = new ActorGuest(system, (GuestSpec)spec, Self);
+        _guests.Add(guest);
+        system.Supervisor.Tell(new GuestSupervisorActor.Start(name, guest));
+        return guest;
+    }
 
     void ICarrier.Watch(IPeer peer) => Context.Watch(((ActorPeer)peer).Actor);
 
@@ -75,6 +86,11 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
         {
             _causes.Remove(terminated.ActorRef, out Exception? cause);
             message = new ChildEnded(new ActorPeer(terminated.ActorRef), cause);
+        }
+
+        if (message is ChildEnded { Child: IGuest guest })
+        {
+            _guests.Remove(guest);
         }
 
         if (!_loop.Handle(message, new ActorPeer(Sender)))
@@ -111,7 +127,6 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
         TxnSpec txn => TxnActor.Props(txn),
         MirrorSpec mirror => MirrorActor.Props(mirror),
         JobHostSpec jobs => JobHostActor.Props(jobs),
-        JobActorSpec job => ActorProducer.PropsOf(job.Actor, job.Services, job.Job),
         ActorSpec actor => actor.Props,
         _ => throw new InvalidOperationException($"{spec.GetType()} has no actor."),
     };
@@ -121,6 +136,11 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
         if (!_hasEnded)
         {
             _hasEnded = true;
+            foreach (IGuest guest in _guests)
+            {
+                guest.StopAfterHandler();
+            }
+
             _loop.End();
         }
     }

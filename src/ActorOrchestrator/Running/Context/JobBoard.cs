@@ -21,11 +21,11 @@ internal sealed class JobBoard(TimeProvider time)
         };
 
     /// <returns>Whether it is new.</returns>
-    public bool Set(string code, string subject, string reason, bool isFatal = false)
+    public bool Set(string code, string subject, string reason, bool isFatal = false, bool blocksReadiness = false)
     {
         bool isKnown = _troubles.TryGetValue((code, subject), out (Trouble, TimeSpan At) known);
-        _troubles[(code, subject)] =
-            (new Trouble(code, reason, isFatal, TimeSpan.Zero), isKnown ? known.At : time.GetElapsedTime(0));
+        var trouble = new Trouble(code, reason, isFatal, TimeSpan.Zero) { BlocksReadiness = blocksReadiness };
+        _troubles[(code, subject)] = (trouble, isKnown ? known.At : time.GetElapsedTime(0));
         return !isKnown;
     }
 

@@ -19,6 +19,12 @@ internal static class JobDefaults
         }
 
         options.Root ??= options.Reactors is [var first, ..] ? first.Prefix : KeyPrefix.Of($"/{name}/");
+        if (!options.RunsJobs && !options.Reactors.Exists(reactor => reactor.Scope is ReactorScope.Owner))
+        {
+            // A client stays out of the election.
+            return;
+        }
+
         var keys = new JobKeys(new ReservedKeys(options.Root, options.ReservedPath).Root);
         var reactor = new ReactorOptions
         {
@@ -28,21 +34,28 @@ internal static class JobDefaults
             ShardSegments = 1,
         };
         options.Reactors.Add(new ReactorRegistration(
-            Placer, keys.Plan, ReactorScope.Owner, reactor, _ => new JobPlacer(keys, count => Tell(setting(), count)))
+            Placer, keys.Plan, ReactorScope.Owner, reactor,
+            _ => new JobPlacer(keys, (unplaced, quarantined) => Tell(setting().Jobs, unplaced, quarantined)))
         {
             IsBuiltIn = true,
         });
     }
 
-    private static void Tell(OrchestratorSetting setting, int unplaced)
+    private static void Tell(JobBoard board, int unplaced, int quarantined)
     {
-        if (unplaced == 0)
+        Show("AO-JOB-0313", unplaced, "jobs that fit on no process");
+        Show("AO-JOB-0315", quarantined, "jobs that are quarantined because they crash their process");
+
+        void Show(string code, int count, string what)
         {
-            setting.Jobs.Clear("AO-JOB-0313", Placer);
-        }
-        else
-        {
-            setting.Jobs.Set("AO-JOB-0313", Placer, $"jobs that fit on no process: {unplaced}; ao job list says why");
+            if (count == 0)
+            {
+                board.Clear(code, Placer);
+            }
+            else
+            {
+                board.Set(code, Placer, $"{what}: {count}; ao job list says why");
+            }
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Running.Diagnostics;
@@ -7,6 +8,8 @@ namespace ActorOrchestrator.Running.Diagnostics;
 internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
 {
     private readonly ILogger _log = log;
+
+    public ActivitySource Activities => instruments.Activities;
 
     public void Started(string kind, string job, long token)
     {
@@ -43,7 +46,9 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
     public partial void Stuck(string code, string job);
 
     [LoggerMessage(
-        304, LogLevel.Warning, "{Code} {Job} has not ended within {Timeout}, and may not act or save any more.",
+        304, LogLevel.Warning,
+        "{Code} {Job} has not ended within {Timeout}, and may not act or save any more. Either its code is still "
+            + "running, or its actor has stashed or ignored the stop message; see JobOptions.StopMessage.",
         EventName = "JobStopTimedOut")]
     public partial void StopTimedOut(string code, string job, TimeSpan timeout);
 
@@ -51,14 +56,21 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
     public partial void Troubled(string code, string reason);
 
     [LoggerMessage(
-        306, LogLevel.Warning, "{Code} Nobody waits to be told of a message that failed: {Reason}",
-        EventName = "MessageFailed")]
+        306, LogLevel.Warning, "{Code} A fire-and-forget message failed: {Reason}", EventName = "MessageFailed")]
     public partial void MessageFailed(string code, string reason);
 
     [LoggerMessage(
         307, LogLevel.Error, "{Code} The jobs of this process end with its session, since their host has failed.",
         EventName = "JobHostFailed")]
     public partial void HostFailed(string code, Exception? fault);
+
+    [LoggerMessage(
+        308, LogLevel.Warning, "{Code} {Count} accepted messages for {Job} are lost or may be lost: {Reason}.",
+        EventName = "MessagesDropped")]
+    public partial void MessagesDropped(string code, int count, string job, string reason);
+
+    [LoggerMessage(309, LogLevel.Error, "{Code} {Job} is not retried any more: {Reason}", EventName = "JobGivenUp")]
+    public partial void GivenUp(string code, string job, string reason);
 
     private static KeyValuePair<string, object?> Kind(string kind) => new("kind", kind);
 

@@ -1,6 +1,7 @@
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Etcd.Protocol;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Running.Jobs;
 
@@ -8,14 +9,21 @@ namespace ActorOrchestrator.Running.Jobs;
 /// says.</summary>
 internal sealed class HeldJob : IDisposable
 {
+    // Writing the time with every save would double what a busy job adds to etcd's history.
+    private static readonly TimeSpan SavedAtInterval = TimeSpan.FromSeconds(5);
+
     private readonly JobHost _host;
     private readonly JobTxns _txns;
     private readonly JobRunner _runner;
     private readonly Action<HeldJob> _onChanged;
     private StoredJob? _stored;
     private JobReport _written = new();
+    private Claim? _claim;
+    private ClaimHealth? _health;
     private ClaimWatchClient? _rival;
     private long _token;
+    private long _generation;
+    private DateTimeOffset? _unreportedSave;
     private bool _isStale = true;
     private bool _isInBatch;
 
@@ -26,16 +34,26 @@ internal sealed class HeldJob : IDisposable
         _runner = new JobRunner(host, kind, path, OnRunnerChanged);
     }
 
+    public required Backlogs Backlogs { get; init; }
+
+    public required KindFitness Fitness { get; init; }
+
+    public required ProbationSchedule Probations { get; init; }
+
     public string Path { get; }
 
     /// <summary>Null if it is not assigned to this member.</summary>
     public Assignment? Assignment { get; set; }
 
     /// <summary>Whether an instance runs, and was not asked to end.</summary>
-    public bool IsRunning => _runner.TakesMessages;
+    public bool IsRunning => _runner.IsRunning;
 
     /// <summary>Whether its instance runs on although the member is draining; see <see cref="JobDrain"/>.</summary>
     public bool IsKept { get; set; }
+
+    private JobFailures Failures => _runner.Failures;
+
+    private Claim? WantedClaim => _health?.Annotate(_claim!);
 
     private JobFacts Facts => new()
     {
@@ -45,11 +63,18 @@ internal sealed class HeldJob : IDisposable
         Exists = _stored?.SpecKey is not null,
         Spec = _stored?.Spec,
         HasInstance = !_runner.IsIdle,
-        IsOutdated = _stored?.Spec is { } spec && _runner.Instance is { } last && last.Value != spec.Value,
-        HasFinished = _runner.HasFinished,
-        HasWrites = _runner.Instance?.HasSave is true || _runner.Report != _written,
-        IsBackingOff = _runner.IsBackingOff,
+        IsOutdated = _stored?.Spec is { } spec && _runner.Instance is { } last
+            && (last.Value != spec.Value || _generation != spec.Generation),
+        HasFinished = _runner.HasFinished || Failures.FinalFailure is not null,
+        HasWrites = _runner.Instance?.HasSave is true || Failures.Report != _written
+            || (_health is not null && WantedClaim != _claim),
+        IsBackingOff = Failures.IsBackingOff,
+        HasMessages = _runner.IsIdle && !_runner.Mailbox.IsEmpty,
+        HasBacklog = _stored?.BacklogKey is not null,
+        IsWaitingForProbation = Failures.Report.Crash is { IsWaiting: true },
     };
+
+    public bool HasRunFor(TimeSpan time) => IsRunning && _host.Setting.Now - Failures.StartedAt >= time;
 
     /// <summary>Its keys may have changed.</summary>
     public void Refresh()
@@ -61,7 +86,7 @@ internal sealed class HeldJob : IDisposable
     /// <summary>The claim is gone, or cannot be relied on.</summary>
     public void Lose()
     {
-        _token = 0;
+        EndClaim();
         _runner.Lose();
         Refresh();
     }
@@ -83,14 +108,17 @@ internal sealed class HeldJob : IDisposable
                 // The process was frozen after its claim. The end of the session is on its way.
                 return JobStep.Wait;
             case JobStep.Start when _stored!.Malformed is { } malformed:
-                _runner.Fail(malformed);
+                // An unreadable spec cannot be marked as failed, so the attempts must not run out.
+                Failures.Fail(malformed, maxAttempts: null);
                 return Advance();
             case JobStep.Start:
-                _runner.Start(_host.Session!.Gate, _token, _stored.Spec!.Value, _stored.Checkpoint);
+                (_generation, Failures.FinalFailure) = (_stored.Spec!.Generation, null);
+                _runner.Start(_host.Session!.Gate, _token, _stored.Spec.Value, _stored.Checkpoint);
+                _health!.OnStarted();
                 return Advance();
             case JobStep.Forget:
                 _rival?.Dispose();
-                _runner.Recover();
+                Failures.Recover();
                 _host.Forget(Path);
                 return step;
             default:
@@ -104,10 +132,11 @@ internal sealed class HeldJob : IDisposable
         (TxnRequest request, TxnBatch.Answered then) = step switch
         {
             JobStep.Claim => Claim(),
+            JobStep.TakeBacklog => (_txns.TakeBacklog(Path, _token), OnBacklogTaken),
             JobStep.Save => Save(),
-            JobStep.Finish => (_txns.Finish(Path, _token, _stored!.SpecKey!, _stored.Spec!), OnFinished),
-            JobStep.Purge => (_txns.Purge(Path, _token, _stored!.SpecKey!), (_, _) => _isStale = true),
-            JobStep.Release => (_txns.Release(Path, _token), (_, _) => (_token, _isStale) = (0, true)),
+            JobStep.Finish => (_txns.Finish(Path, _token, _stored!.SpecKey!, Ended(_stored.Spec!)), OnFinished),
+            JobStep.Purge => Purge(),
+            JobStep.Release => Release(),
             _ => throw new InvalidOperationException($"{step} writes nothing."),
         };
         _isInBatch = true;
@@ -125,7 +154,14 @@ internal sealed class HeldJob : IDisposable
     private void OnRunnerChanged()
     {
         _isStale |= _runner.IsIdle;
+        _health?.OnRunnerChanged();
         _onChanged(this);
+    }
+
+    private void EndClaim()
+    {
+        _health?.End();
+        (_token, _health) = (0, null);
     }
 
     private (TxnRequest, TxnBatch.Answered) Claim()
@@ -144,13 +180,11 @@ internal sealed class HeldJob : IDisposable
             return;
         }
 
-        (StoredJob? before, _stored) = (_stored, StoredJob.Of(_host.Keys, Path, response.Responses));
+        (StoredJob? before, _stored) = (_stored, StoredJob.OfClaim(_host.Keys, Path, response.Responses));
         long token = _stored.ClaimKey is { } own && own.LeaseId == _host.Lease ? own.CreateRevision : 0;
         if (token != _token)
         {
-            _runner.Lose();
-            _runner.Adopt(_stored.Report);
-            (_token, _written) = (token, _runner.Report with { Stuck = false });
+            BeginClaim(token);
         }
 
         if (token == 0 && _stored.ClaimKey is { } other)
@@ -159,21 +193,55 @@ internal sealed class HeldJob : IDisposable
         }
 
         _runner.HasFinished &= _stored.Spec is not { Finished: true };
-        if (_stored.Spec is { } spec && spec.Value != before?.Spec?.Value && Facts.IsOutdated)
+        if (_stored.Spec is { } spec && (spec.Value, spec.Generation) != (before?.Spec?.Value, before?.Spec?.Generation)
+            && Facts.IsOutdated)
         {
-            OnValueChanged(spec);
+            OnSpecChanged(spec);
         }
     }
 
-    private void OnValueChanged(JobSpec spec)
+    private void BeginClaim(long token)
     {
+        EndClaim();
+        _runner.Lose();
+        _runner.HasFinished = false;
+        Failures.Adopt(_stored!.Report);
+        (_token, _written, _claim) = (token, Failures.Report with { Stuck = false }, _stored.Claim);
+        if (token != 0)
+        {
+            _health = new ClaimHealth(_host, _runner, Fitness, () => _onChanged(this));
+            _health.Begin(_stored.WasAbandoned, Probations);
+        }
+    }
+
+    private void OnSpecChanged(JobSpec spec)
+    {
+        Failures.Report = Failures.Report with { Attempts = 0 };
         if (_runner.IsIdle)
         {
-            _runner.Recover();
+            Failures.Recover();
         }
-        else if (!_runner.Kind.Options.RestartOnChange && _runner.TakesMessages)
+        else if (!_runner.Kind.Options.RestartOnChange && _runner.IsRunning && _generation == spec.Generation)
         {
             _runner.Change(spec.Value);
+        }
+    }
+
+    private void OnBacklogTaken(TxnResponse? response, long revision)
+    {
+        if (response is { Succeeded: false })
+        {
+            Lose();
+        }
+        else if (response is not null && _token != 0)
+        {
+            // Release 0.3.0 deletes a job without its backlog, which a later job of the same id must not get.
+            if (_stored!.BacklogKey!.ModRevision > _stored.SpecKey!.CreateRevision)
+            {
+                Backlogs.Unpack(_runner, _stored.BacklogKey.Value);
+            }
+
+            _stored = _stored with { BacklogKey = null };
         }
     }
 
@@ -181,9 +249,18 @@ internal sealed class HeldJob : IDisposable
     {
         JobInstance? instance = _runner.Instance;
         JobInstance.PendingSave? save = instance?.TakeSave();
-        JobReport? report = _runner.Report == _written ? null : _runner.Report with { Token = _token };
-        _written = _runner.Report;
-        return (_txns.Save(Path, _token, save?.Checkpoint, report), OnSaved);
+        if (save is not null)
+        {
+            NoteSave();
+        }
+
+        TxnRequest request = _txns.Save(Path, _token, save?.Checkpoint, TakeReport());
+        if (WantedClaim is { } claim && claim != _claim)
+        {
+            request.Success.Add(_txns.PutClaim(Path, _claim = claim, _host.Lease));
+        }
+
+        return (request, OnSaved);
 
         void OnSaved(TxnResponse? response, long revision)
         {
@@ -201,9 +278,88 @@ internal sealed class HeldJob : IDisposable
         }
     }
 
+    private JobReport? TakeReport()
+    {
+        JobReport? report = Failures.Report == _written ? null : Failures.Report with { Token = _token };
+        _written = Failures.Report;
+        return report;
+    }
+
+    private void NoteSave()
+    {
+        DateTimeOffset now = _host.Setting.Time.GetUtcNow();
+        bool hasTimer = _unreportedSave is not null;
+        _unreportedSave = now;
+        if (Failures.Report.SavedAt is not { } reported || (now - reported).Duration() >= SavedAtInterval)
+        {
+            ReportSave();
+        }
+        else if (!hasTimer)
+        {
+            _host.After($"#saved {Path}", SavedAtInterval, () =>
+            {
+                ReportSave();
+                _onChanged(this);
+            });
+        }
+    }
+
+    private void ReportSave()
+    {
+        Failures.Report = Failures.Report with { SavedAt = _unreportedSave ?? Failures.Report.SavedAt };
+        _unreportedSave = null;
+    }
+
+    private JobSpec Ended(JobSpec spec) => Failures.FinalFailure is { } why
+        ? spec with { Paused = true, Failed = why, Quarantined = _health!.IsGuilty }
+        : spec with
+        {
+            Finished = true,
+            ExpiresAt = _host.Setting.Time.GetUtcNow() + _runner.Kind.Options.KeepFinished,
+        };
+
     private void OnFinished(TxnResponse? response, long revision)
     {
-        _runner.HasFinished &= response is not { Succeeded: true };
         _isStale = true;
+        if (response is not { Succeeded: true })
+        {
+            return;
+        }
+
+        if (Failures.FinalFailure is { } why)
+        {
+            _host.Telemetry.GivenUp(_health is { IsGuilty: true } ? "AO-JOB-0315" : "AO-JOB-0311", Path, why);
+        }
+
+        if (_health is { IsGuilty: true })
+        {
+            _health.OnQuarantined(Probations);
+        }
+
+        (_runner.HasFinished, Failures.FinalFailure) = (false, null);
+    }
+
+    private (TxnRequest, TxnBatch.Answered) Purge()
+    {
+        _runner.Discard(_runner.Mailbox.TakeAll(), "the job was deleted");
+        return (_txns.Purge(Path, _token, _stored!.SpecKey!), (_, _) => _isStale = true);
+    }
+
+    private (TxnRequest, TxnBatch.Answered) Release()
+    {
+        string? whyOff = _stored?.Spec is { ShouldRun: false } spec ? Post.WhyOff(spec) : null;
+        (ByteString Value, int Count)? backlog = Backlogs.Pack(_runner, whyOff);
+        ReportSave();
+        return (_txns.Release(Path, _token, backlog?.Value, TakeReport()), OnReleased);
+
+        void OnReleased(TxnResponse? response, long revision)
+        {
+            EndClaim();
+            _isStale = true;
+            if (backlog is var (_, count) && response is not { Succeeded: true })
+            {
+                Backlogs.OnUnconfirmed(_runner, count);
+            }
+        }
     }
 }

@@ -4,17 +4,20 @@ using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd.Protocol;
+using Google.Protobuf;
 using static ActorOrchestrator.Running.Mirror.MirrorProtocol;
 
 namespace ActorOrchestrator.Running.Jobs;
 
 /// <summary>The jobs of this member: it offers itself, follows its assignments, and gathers what its jobs write.
 /// </summary>
-internal sealed class HeldJobs(JobHost host)
+internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers members)
 {
     private readonly Dictionary<string, JobKind> _kinds =
-        host.Setting.Options.Jobs.ToDictionary(kind => kind.Name, StringComparer.Ordinal);
+        host.Setting.Options.Jobs.Where(kind => !kind.IsClient).ToDictionary(kind => kind.Name, StringComparer.Ordinal);
 
+    private readonly Dictionary<string, KindFitness> _fitness = new(StringComparer.Ordinal);
+    private readonly ProbationSchedule _probation = new(host);
     private readonly KeyPrefix _folder = host.Keys.AssignmentsOf(host.Setting.MemberId);
     private readonly Dictionary<string, Assignment> _assigned = new(StringComparer.Ordinal);
     private readonly Dictionary<string, HeldJob> _jobs = new(StringComparer.Ordinal);
@@ -25,8 +28,13 @@ internal sealed class HeldJobs(JobHost host)
     private JobDrain? _drain;
     private Action? _unfollow;
     private bool _isOfferDue;
+    private ByteString? _offered;
+    private bool _isCordoned;
 
     public bool IsEmpty => _jobs.Count == 0;
+
+    /// <summary>Writes the offer if it has changed.</summary>
+    public void RenewOffer() => _isOfferDue = true;
 
     /// <summary>The session has changed, or the drain has begun.</summary>
     public void OnStanding(bool isSessionOver)
@@ -56,6 +64,7 @@ internal sealed class HeldJobs(JobHost host)
         {
             _unfollow?.Invoke();
             _assigned.Clear();
+            _offered = null;
             _unfollow = host.Session is null || _kinds.Count == 0
                 ? null
                 : host.Follow("assignments", _folder, OnAssignments);
@@ -67,7 +76,12 @@ internal sealed class HeldJobs(JobHost host)
         if (_isOfferDue)
         {
             _isOfferDue = false;
-            batch.Add(OfferRequest(), static (_, _) => { });
+            WriteOffer(batch);
+        }
+
+        foreach (KindFitness fitness in _fitness.Values)
+        {
+            fitness.Fill(batch);
         }
 
         _drain?.Fill(batch);
@@ -97,6 +111,12 @@ internal sealed class HeldJobs(JobHost host)
         foreach (KeyChange change in mirrored.Changes)
         {
             string path = Encoding.UTF8.GetString(change.Key.Span[start..]);
+            if (path is JobKeys.CordonName)
+            {
+                _isCordoned = change.After is not null;
+                continue;
+            }
+
             _assigned.Remove(path);
             if (change.After?.Read(host.Keys.Assignments.Form) is Lookup<Assignment>.Found found
                 && host.Keys.Assignments.TryParse(change.Key, out _))
@@ -124,7 +144,12 @@ internal sealed class HeldJobs(JobHost host)
                 return;
             }
 
-            _jobs[path] = job = new HeldJob(host, kind, path, Advance);
+            _jobs[path] = job = new HeldJob(host, kind, path, Advance)
+            {
+                Backlogs = backlogs,
+                Fitness = FitnessOf(name),
+                Probations = _probation,
+            };
         }
 
         job.Assignment = _assigned.GetValueOrDefault(path);
@@ -163,15 +188,61 @@ internal sealed class HeldJobs(JobHost host)
         return step;
     }
 
-    private TxnRequest OfferRequest()
+    private KindFitness FitnessOf(string kind)
     {
-        var offer = new Offer(
-            _kinds.Values.ToDictionary(
-                kind => kind.Name, kind => new KindOffer(kind.Options.Capacity, [.. kind.Options.Labels]),
-                StringComparer.Ordinal),
-            host.IsDraining);
-        EtcdKey key = host.Keys.Offers.At(host.Setting.MemberId).Key;
-        RequestOp put = TxnParts.Put(key, host.Keys.Offers.Form.Codec.Encode(offer), host.Lease);
-        return new TxnRequest { Success = { put } };
+        if (!_fitness.TryGetValue(kind, out KindFitness? fitness))
+        {
+            _fitness[kind] = fitness = new KindFitness(host, kind, HasRunFor, RenewOffer);
+        }
+
+        return fitness;
+
+        bool HasRunFor(TimeSpan time) => _jobs.Values.Any(job => job.Fitness == _fitness[kind] && job.HasRunFor(time));
+    }
+
+    private void WriteOffer(TxnBatch batch)
+    {
+        ByteString offer = host.Keys.Offers.Form.Codec.Encode(MakeOffer());
+        if (offer == _offered)
+        {
+            return;
+        }
+
+        string member = host.Setting.MemberId;
+        var request = new TxnRequest { Success = { TxnParts.Put(host.Keys.Offers.At(member).Key, offer, host.Lease) } };
+        if (_offered is null && _isCordoned)
+        {
+            // The cordon has expired with the previous session, and is to last as long as the process.
+            request.Success.Add(TxnParts.Put(host.Keys.Cordon(member), ByteString.Empty, host.Lease));
+        }
+
+        _offered = offer;
+        batch.Add(request, static (_, _) => { });
+    }
+
+    private Offer MakeOffer()
+    {
+        OrchestratorOptions options = host.Setting.Options;
+        IEnumerable<JobKind> offered =
+            _kinds.Values.Where(kind => !kind.IsSingleton || !members.MayRunLeaderActor(kind.Name));
+        var kinds = offered.ToDictionary(
+            kind => kind.Name,
+            kind => new KindOffer(kind.Options.Capacity, [.. kind.Options.Labels])
+            {
+                NoBalancing = !kind.Options.Balance,
+                Fitness = _fitness.GetValueOrDefault(kind.Name)?.Fitness ?? Fitness.Fit,
+            },
+            StringComparer.Ordinal);
+        return new Offer(kinds, host.IsDraining)
+        {
+            LeaderActors = [.. options.LeaderActors.Select(kind => kind.Name)],
+            LeaderReactors =
+            [
+                .. options.Reactors.Where(reactor => reactor is { Scope: ReactorScope.Owner, IsBuiltIn: false })
+                    .Select(reactor => reactor.Name),
+            ],
+            IsCandidate = host.IsCandidate,
+            Build = options.Build,
+        };
     }
 }

@@ -49,7 +49,6 @@ internal sealed class Inbox(JobHost host)
     /// <returns>The verdict, and what delivers the message or gives it up.</returns>
     public (char Verdict, Action<bool>? Settle) Judge(Envelope envelope, long from)
     {
-        Envelopes codecs = host.Setting.Envelopes;
         if (envelope.To is "")
         {
             return (Envelopes.Taken, OnReply);
@@ -60,35 +59,40 @@ internal sealed class Inbox(JobHost host)
             return (Envelopes.NotHere, null);
         }
 
-        if (runner.Kind.Actor is null)
+        if (!runner.Kind.IsActor)
         {
             return (Envelopes.NoActor, null);
         }
 
-        object message = codecs.Unpack(envelope);
-        if (message is JobException unreadable)
+        if (!runner.Mailbox.HasRoom)
+        {
+            return (Envelopes.Full, null);
+        }
+
+        JobMessage message = Decode(envelope, from);
+        if (message.Payload is JobException unreadable)
         {
             host.Telemetry.Troubled(unreadable.Code, $"a message for {envelope.To} is refused. {unreadable.Message}");
             return (Envelopes.Unreadable, null);
         }
 
-        Action<object?, Action<object>?> deliver = runner.Reserve();
-        return (Envelopes.Taken, isSent => deliver(isSent ? message : null, envelope.Ask == 0 ? null : SendReply));
+        return (Envelopes.Taken, runner.Reserve(message));
 
         void OnReply(bool isSent)
         {
-            if (isSent && _asks.Remove(envelope.Ask, out Replied? onReply))
+            if (isSent)
             {
-                onReply(codecs.Unpack(envelope));
+                Resolve(envelope);
             }
         }
-
-        void SendReply(object reply)
-        {
-            Envelope packed = codecs.PackReply(envelope.Ask, reply);
-            host.Later(() => Reply(from, packed));
-        }
     }
+
+    /// <returns>A message whose payload is a <see cref="JobException"/> if it cannot be decoded.</returns>
+    public JobMessage Decode(Envelope envelope, long from) =>
+        new(host.Setting.Envelopes.Unpack(envelope), envelope, from)
+        {
+            Reply = envelope.Ask == 0 ? null : ReplyTo(envelope.Ask, from),
+        };
 
     public void Fill(TxnBatch batch)
     {
@@ -96,7 +100,7 @@ internal sealed class Inbox(JobHost host)
         {
             _letters.Remove(state.Key);
             (char Verdict, Action<bool>? Settle)[] judged = Envelopes.Read(state.Value) is { } letter
-                ? [.. letter.Messages.Select(envelope => Judge(envelope, letter.From))]
+                ? JudgeAll(letter)
                 : [];
             var answer = new TxnRequest
             {
@@ -116,6 +120,43 @@ internal sealed class Inbox(JobHost host)
                     || (response is not null && StoredJob.StateOf(response.Responses[0]) is { Version: 2 });
                 Array.ForEach(judged, one => one.Settle?.Invoke(isTaken));
             });
+        }
+    }
+
+    // The actor empties its mailbox meanwhile, and a later message must not overtake one that was refused.
+    private (char Verdict, Action<bool>? Settle)[] JudgeAll(JobLetter letter)
+    {
+        HashSet<string> full = new(StringComparer.Ordinal);
+        var judged = new (char Verdict, Action<bool>? Settle)[letter.Messages.Length];
+        foreach ((int index, Envelope envelope) in letter.Messages.Index())
+        {
+            judged[index] = full.Contains(envelope.To) ? (Envelopes.Full, null) : Judge(envelope, letter.From);
+            if (judged[index].Verdict is Envelopes.Full)
+            {
+                full.Add(envelope.To);
+                judged[index].Verdict = letter.ReadsFull ? Envelopes.Full : Envelopes.NotHere;
+            }
+        }
+
+        return judged;
+    }
+
+    // A sender in this process gets its reply also after the end of the session.
+    private Action<object> ReplyTo(long ask, long from)
+    {
+        bool isLocal = from == host.Lease;
+        return reply =>
+        {
+            Envelope packed = host.Setting.Envelopes.PackReply(ask, reply);
+            host.Later(isLocal ? () => Resolve(packed) : () => Reply(from, packed));
+        };
+    }
+
+    private void Resolve(Envelope reply)
+    {
+        if (_asks.Remove(reply.Ask, out Replied? onReply))
+        {
+            onReply(host.Setting.Envelopes.Unpack(reply));
         }
     }
 

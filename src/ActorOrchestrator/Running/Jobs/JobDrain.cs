@@ -77,7 +77,8 @@ internal sealed class JobDrain(JobHost host, Func<bool> isReassigned, Action<Hel
         }
 
         bool Stays(KeyValue offer) =>
-            KeyState.Of(offer).Read(host.Keys.Offers.Form) is Lookup<Offer>.Found { Value.Draining: false };
+            KeyState.Of(offer).Read(host.Keys.Offers.Form) is Lookup<Offer>.Found { Value: var member }
+            && member is { Draining: false, Kinds.Count: > 0 };
     }
 
     private void EndWait(int slice)

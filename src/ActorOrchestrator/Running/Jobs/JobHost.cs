@@ -12,7 +12,7 @@ namespace ActorOrchestrator.Running.Jobs;
 /// <summary>What the parts of the host of jobs share. All of them run on its loop.</summary>
 internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
 {
-    private readonly Dictionary<IPeer, Action<Exception?>> _children = [];
+    private readonly Dictionary<IPeer, Action<ChildEnded>> _children = [];
     private long _made;
 
     public OrchestratorSetting Setting => setting;
@@ -30,6 +30,12 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
     public long Lease => Session?.Session.LeaseId ?? 0;
 
     public bool IsDraining { get; set; }
+
+    /// <summary>Whether this process takes part in the election.</summary>
+    public bool IsCandidate { get; set; }
+
+    /// <summary>When the current session began, if an earlier one of this process had ended; else null.</summary>
+    public TimeSpan? ReconnectedAt { get; set; }
 
     /// <summary>Whether an instance was cut off since the drain began.</summary>
     public bool IsCutOff { get; set; }
@@ -51,14 +57,18 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
         carrier.TellParent(new JobHostProtocol.Restored(session, reason));
     }
 
+    public void TellRoot(ILocalMessage message) => carrier.TellParent(message);
+
     public void Forget(string name) => carrier.Forget(name);
 
     /// <param name="name">For people; it is made unique.</param>
     /// <param name="spec">What starts.</param>
-    /// <param name="onEnded">Told what it threw; null if it was stopped.</param>
-    public IPeer Start(string name, LoopSpec spec, Action<Exception?> onEnded)
+    /// <param name="onEnded">Called on the loop.</param>
+    public IPeer Start(string name, LoopSpec spec, Action<ChildEnded> onEnded)
     {
-        IPeer child = carrier.Start($"{Uri.EscapeDataString(name.Replace('/', '-'))}-{++_made}", spec);
+        // The supervisor of the application's actors numbers them itself.
+        string escaped = Uri.EscapeDataString(name.Replace('/', '-'));
+        IPeer child = carrier.Start(spec is GuestSpec ? escaped : $"{escaped}-{++_made}", spec);
         _children[child] = onEnded;
         return child;
     }
@@ -67,9 +77,9 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
 
     public void OnChildEnded(ChildEnded ended)
     {
-        if (_children.Remove(ended.Child, out Action<Exception?>? onEnded))
+        if (_children.Remove(ended.Child, out Action<ChildEnded>? onEnded))
         {
-            onEnded(ended.Cause);
+            onEnded(ended);
         }
     }
 
@@ -103,19 +113,19 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
         }
 
         // Without it, jobs would run on and never hear that they are to move.
-        void OnEnded(Exception? cause)
+        void OnEnded(ChildEnded ended)
         {
             if (isOpen)
             {
-                throw new InvalidOperationException($"The watch {name} has ended.", cause);
+                throw new InvalidOperationException($"The watch {name} has ended.", ended.Cause);
             }
         }
     }
 
     /// <summary>Degrades the process until the board is cleared, and logs it once. Thread-safe.</summary>
-    public void Trouble(string code, string subject, string reason)
+    public void Trouble(string code, string subject, string reason, bool blocksReadiness = false)
     {
-        if (setting.Jobs.Set(code, subject, reason))
+        if (setting.Jobs.Set(code, subject, reason, blocksReadiness: blocksReadiness))
         {
             Telemetry.Troubled(code, reason);
         }

@@ -22,20 +22,24 @@ internal sealed class JobHostLoop : Loop
     private readonly JobHost _host;
     private readonly HeldJobs _jobs;
     private readonly LeaderJob[] _leaders;
+    private readonly OtherMembers _members;
     private readonly Inbox _inbox;
     private readonly Post _post;
     private readonly QuotaClient _quota;
     private BatchClient? _batches;
     private Draining _draining;
     private bool _isFlushDue;
+    private bool _hasHadSession;
 
     public JobHostLoop(ICarrier carrier, OrchestratorSetting setting)
     {
         _carrier = carrier;
         _host = new JobHost(carrier, setting);
-        _jobs = new HeldJobs(_host);
-        _leaders = [.. setting.Options.LeaderActors.Select(kind => new LeaderJob(_host, kind))];
         _inbox = new Inbox(_host);
+        var backlogs = new Backlogs(_host, _inbox);
+        _members = new OtherMembers(_host, () => _jobs!.RenewOffer());
+        _jobs = new HeldJobs(_host, backlogs, _members);
+        _leaders = [.. setting.Options.LeaderActors.Select(kind => new LeaderJob(_host, backlogs, kind))];
         _post = new Post(_host, _inbox);
         _inbox.Reply = _post.Reply;
         _quota = new QuotaClient(_host);
@@ -66,6 +70,9 @@ internal sealed class JobHostLoop : Loop
             case Standing standing:
                 OnStanding(standing);
                 break;
+            case IResignReply:
+                // The next Standing says what has come of it.
+                return true;
             case FlushDue:
                 _isFlushDue = false;
                 Flush();
@@ -104,6 +111,8 @@ internal sealed class JobHostLoop : Loop
         bool isNewSession = !ReferenceEquals(standing.Session, _host.Session);
         bool isNewDrain = standing.IsDraining != _host.IsDraining;
         (_host.Session, _host.IsDraining) = (standing.Session, standing.IsDraining);
+        _host.IsCandidate = standing.IsCandidate;
+        _jobs.RenewOffer();
         if (isNewSession || isNewDrain)
         {
             _jobs.OnStanding(isNewSession);
@@ -115,8 +124,12 @@ internal sealed class JobHostLoop : Loop
             _batches = standing.Session is null ? null : new BatchClient(_host, standing.Session);
             _batches?.Watch();
             _inbox.OnSession();
+            _members.OnSession();
+            _host.ReconnectedAt = _hasHadSession ? _host.Setting.Now : null;
+            _hasHadSession |= standing.Session is not null;
         }
 
+        _members.OnLeader(standing.Leader);
         Array.ForEach(_leaders, leader => leader.OnTenure(standing.Tenure));
     }
 
@@ -133,6 +146,7 @@ internal sealed class JobHostLoop : Loop
         {
             var batch = new TxnBatch();
             _inbox.Fill(batch);
+            Array.ForEach(_leaders, leader => leader.Fill(batch));
             _jobs.Fill(batch);
             if (batch.Parts.Count > 0)
             {
@@ -149,7 +163,7 @@ internal sealed class JobHostLoop : Loop
 
     private void ContinueDrain()
     {
-        if (_draining is Draining.Jobs && _jobs.IsEmpty && _host.Running.Count == 0)
+        if (_draining is Draining.Jobs && _jobs.IsEmpty && _leaders.All(leader => leader.IsIdle))
         {
             _draining = Draining.Messages;
             _host.After("#drain", LastMessages, HandOver);

@@ -10,7 +10,18 @@ internal static class JobHostProtocol
     /// <param name="Session">Null while jobs may not run.</param>
     /// <param name="Tenure">Null while the leader's actors may not run.</param>
     /// <param name="IsDraining">Whether everything is to be handed over; <see cref="HandedOver"/> follows.</param>
-    public sealed record Standing(SessionStarted? Session, Leading? Tenure, bool IsDraining) : IInnerMessage;
+    public sealed record Standing(SessionStarted? Session, Leading? Tenure, bool IsDraining) : IInnerMessage
+    {
+        /// <summary>The lease of the leader's session; null if there is no leader.</summary>
+        public long? Leader { get; init; }
+
+        /// <summary>Whether this process takes part in the election.</summary>
+        public bool IsCandidate { get; init; }
+    }
+
+    /// <summary>Whether this process is to place the jobs although it does not lead, because the leader has none.
+    /// </summary>
+    public sealed record Deputize(bool IsDeputy) : IInnerMessage;
 
     /// <summary>No instance runs any more, and no claim is held.</summary>
     /// <param name="IsOrderly">Whether each instance could end by itself, and save.</param>
@@ -27,7 +38,11 @@ internal static class JobHostProtocol
     /// <param name="Cancel">Once it has fired, the message is not sent unless it is on its way.</param>
     public sealed record Send(
         Envelope Envelope, Action<JobException?> OnOutcome, Replied? OnReply, CancellationToken Cancel)
-        : IInnerMessage;
+        : IInnerMessage
+    {
+        /// <summary>How long the message may wait for its receiver; null for the default.</summary>
+        public TimeSpan? HoldTime { get; init; }
+    }
 }
 
 /// <summary>Takes a reply, which has a type of the application's.</summary>

@@ -22,6 +22,8 @@ internal sealed class JobInstance : IUntypedJob
     private volatile ByteString _value;
     private volatile ByteString _seen;
     private volatile bool _isFinished;
+    private volatile bool _hasReadStopping;
+    private volatile ByteString? _saved;
     private PendingSave? _pending;
 
     /// <param name="setting">Of the orchestrator.</param>
@@ -59,7 +61,19 @@ internal sealed class JobInstance : IUntypedJob
 
     public bool IsFenced => !_gate.IsOpen;
 
-    public CancellationToken Stopping => _stopping.Token;
+    public ByteString? LastCheckpoint => _saved ?? Checkpoint;
+
+    /// <summary>Whether the job's code can notice a request to stop.</summary>
+    public bool HasReadStopping => _hasReadStopping;
+
+    public CancellationToken Stopping
+    {
+        get
+        {
+            _hasReadStopping = true;
+            return _stopping.Token;
+        }
+    }
 
     public CancellationToken Lost => _lost.Token;
 
@@ -123,6 +137,7 @@ internal sealed class JobInstance : IUntypedJob
     {
         if (isWritten)
         {
+            _saved = save?.Checkpoint ?? _saved;
             save?.Done.SetResult();
         }
         else

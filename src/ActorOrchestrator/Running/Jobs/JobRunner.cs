@@ -6,7 +6,7 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Running.Jobs;
 
-/// <summary>Runs the instances of one job or leader's actor, one after the other, and paces them after failures.
+/// <summary>Runs the instances of one job or leader's actor, one after the other, and passes them its messages.
 /// </summary>
 /// <remarks>An instance ends in steps: it is asked; after its timeout it is lost; a moment later it is stuck. It counts
 /// as running until its code has ended and its services are disposed of.</remarks>
@@ -16,19 +16,16 @@ namespace ActorOrchestrator.Running.Jobs;
 /// <param name="onChanged">Called whenever one of the properties may have changed.</param>
 internal sealed class JobRunner(JobHost host, JobKind kind, string address, Action onChanged)
 {
-    private const int MaxErrorLength = 1_000;
-
-    // An instance that has run for this long has recovered.
-    private static readonly TimeSpan Stable = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
-
     // Code that observes Lost needs a moment to return.
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
     private Phase _phase;
     private IGuest? _actor;
-    private int _reserved;
-    private int _failures;
+    private object _stopMessage = kind.Options.StopMessage;
+
+    // Counts the losses of the job, so that a message accepted before one is not delivered after it.
+    private int _losses;
+    private bool _isLost;
 
     private enum Phase
     {
@@ -44,28 +41,30 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
 
     public JobKind Kind => kind;
 
+    public string Address => address;
+
+    public JobMailbox Mailbox { get; } = new();
+
+    public JobFailures Failures { get; } = new(host, kind, address, onChanged);
+
     /// <summary>The one that runs, or that ran last: its save may still wait.</summary>
     public JobInstance? Instance { get; private set; }
 
     public bool IsIdle => _phase is Phase.Idle;
 
-    public bool TakesMessages => _phase is Phase.Running && Instance!.IsHeld;
+    /// <summary>Whether an instance runs, and was not asked to end.</summary>
+    public bool IsRunning => _phase is Phase.Running && Instance!.IsHeld;
+
+    /// <summary>While it is set, new messages stay with their senders, so that they cannot overtake a backlog.
+    /// </summary>
+    public bool AwaitsBacklog { get; set; }
+
+    public bool TakesMessages => IsRunning && !AwaitsBacklog;
 
     /// <summary>Whether the last instance has said that the job is done.</summary>
     public bool HasFinished { get; set; }
 
-    public bool IsBackingOff => Report.NextTry is not null;
-
-    public JobReport Report { get; private set; } = new();
-
     private bool IsLeaderActor => !address.Contains('/', StringComparison.Ordinal);
-
-    /// <summary>Begins with a new claim, and goes on counting from what earlier holders have reported.</summary>
-    public void Adopt(JobReport stored)
-    {
-        Report = stored with { Token = 0, NextTry = null, Stuck = Report.Stuck };
-        HasFinished = false;
-    }
 
     public void Start(FenceGate gate, long token, ByteString value, ByteString? checkpoint)
     {
@@ -76,60 +75,66 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
             Token = token,
             Checkpoint = checkpoint,
         };
-        (_phase, HasFinished, _reserved, Report) = (Phase.Running, false, 0, Report with { NextTry = null });
+        (_phase, HasFinished, _isLost, Mailbox.IsSuspended) = (Phase.Running, false, false, false);
+        Failures.OnStarted();
         host.Running[address] = this;
         host.Telemetry.Started(kind.Name, address, token);
-        if (_failures > 0)
+        if (!kind.IsActor)
         {
-            Remind(Stable, Recover);
+            _ = instance.RunAsync(kind, fault => host.Later(() => OnEnded(fault, FailureResponse.RestartWithBackoff)));
+            return;
         }
 
-        if (kind.Actor is null)
+        var spec = new JobActorSpec(kind, () => kind.Bind(instance), Mailbox, host.Telemetry.Activities)
         {
-            _ = instance.RunAsync(kind, fault => host.Later(() => OnEnded(fault)));
-        }
-        else
-        {
-            var spec = new JobActorSpec(kind.Actor, instance.Services, () => kind.Bind(instance));
-            _actor = (IGuest)host.Start(address, spec, OnEnded);
-        }
+            OnResumed = fault => host.Later(() => Failures.OnResumed(fault)),
+        };
+        _actor = (IGuest)host.Start(address, spec, ended => OnEnded(ended.Cause, ended.Response));
+        Array.ForEach(Mailbox.ToArray(), _actor.Offer);
     }
 
     /// <summary>Asks the instance to end, unless it was asked before.</summary>
-    public void Stop(TimeSpan timeout)
+    /// <remarks>The actor works on its accepted messages for half of the time. The rest of the time is for the handler
+    /// that is running then and for the stop message. The next instance gets the remaining messages.</remarks>
+    /// <param name="timeout">How long it may take.</param>
+    /// <param name="message">Null for the stop message of the kind.</param>
+    public void Stop(TimeSpan timeout, object? message = null)
     {
-        if (_phase is Phase.Running)
+        if (_phase is not Phase.Running)
         {
-            _phase = Phase.Closing;
-            Remind(timeout, () => OnStopTimedOut(timeout));
-            AskIfDelivered();
+            return;
         }
+
+        (_phase, _stopMessage) = (Phase.Closing, message ?? kind.Options.StopMessage);
+        Remind(timeout / 2, () =>
+        {
+            Mailbox.IsSuspended = true;
+            Remind(timeout / 2, () => OnStopTimedOut(timeout));
+        });
+        AskIfDelivered();
     }
 
     /// <summary>Ends the instance at once, since another process may have the job.</summary>
     public void Lose()
     {
+        (_isLost, Mailbox.IsSuspended) = (true, true);
+        _losses++;
         Instance?.Lose();
         Instance?.Settle(Instance.TakeSave(), isWritten: false);
-        if (_phase is Phase.Idle or Phase.Disposing)
+        DiscardAsLost(Mailbox.TakeAll());
+        if (_phase is not (Phase.Idle or Phase.Disposing))
         {
-            return;
+            CutOff();
         }
-
-        if (_actor is not null)
-        {
-            host.Stop(_actor);
-        }
-
-        CutOff();
     }
 
-    /// <summary>The host has ended, and with it the instance's actor.</summary>
+    /// <summary>The host has ended. Its carrier stops the instance's actor.</summary>
     public void Abandon()
     {
         host.Setting.Jobs.Clear("AO-JOB-0311", address);
         host.Setting.Jobs.Clear("AO-JOB-0312", address);
         host.Telemetry.Ended(kind.Name, address, "lost");
+        DiscardAsLost(Mailbox.TakeAll());
         _ = Instance!.EndAsync(thrown =>
         {
             if (thrown is not null)
@@ -146,44 +151,64 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         _actor?.Deliver(new JobChanged());
     }
 
-    /// <summary>Takes a message that is delivered later. An orderly stop waits for it.</summary>
-    /// <returns>Called once: delivers the message, or gives it up if it is null.</returns>
-    public Action<object?, Action<object>?> Reserve()
+    /// <summary>Adds a message to the mailbox, whether or not an instance runs.</summary>
+    public void Accept(JobMessage message)
     {
-        JobInstance instance = Instance!;
-        _reserved++;
-        return (message, onReply) =>
+        Mailbox.Add(message);
+        if (_phase is Phase.Running or Phase.Closing)
         {
-            if (ReferenceEquals(instance, Instance))
-            {
-                if (message is not null && instance.IsHeld)
-                {
-                    _actor?.Deliver(message, onReply);
-                }
+            _actor?.Offer(message);
+        }
+    }
 
-                _reserved--;
-                AskIfDelivered();
+    /// <summary>Keeps room for a message until its receipt is committed. A graceful stop waits for that.</summary>
+    /// <returns>Called once, with whether the sender has been told that the message is accepted.</returns>
+    public Action<bool> Reserve(JobMessage message)
+    {
+        int losses = _losses;
+        Mailbox.Reserve(message);
+        return isAccepted =>
+        {
+            Mailbox.EndReservation(message);
+            if (isAccepted && losses == _losses)
+            {
+                Accept(message);
+            }
+            else if (isAccepted)
+            {
+                DiscardAsLost([message]);
+            }
+
+            AskIfDelivered();
+            if (IsIdle)
+            {
+                onChanged();
             }
         };
     }
 
-    /// <summary>Reports a failure, and lets the next instance wait.</summary>
-    public void Fail(Exception fault)
+    /// <summary>Reports accepted messages that will never be handled: to their senders, or else in the log.</summary>
+    public void Discard(IReadOnlyCollection<JobMessage> messages, string why)
     {
-        TimeSpan first = kind.Options.RestartDelay;
-        TimeSpan delay = host.Pauses.Around(Backoff.Doubled(first, first > MaxDelay ? first : MaxDelay, _failures++));
-        Note(fault);
-        Report = Report with { NextTry = Report.FailedAt + delay };
-        host.Setting.Jobs.Set("AO-JOB-0311", address, $"{address} has failed: {Report.Error}");
-        Remind(delay, () => Report = Report with { NextTry = null });
+        var failure = new MessageFailure(
+            MessageFailure.Undelivered, $"The message for {address} was not delivered: {why}.");
+        foreach (JobMessage message in messages)
+        {
+            message.Reply?.Invoke(failure);
+        }
+
+        if (messages.Count(message => message.Reply is null) is > 0 and var unheard)
+        {
+            host.Telemetry.MessagesDropped("AO-JOB-0321", unheard, address, why);
+        }
     }
 
-    /// <summary>Forgets the failures: the job has run well for a while, has another value, or is not here any more.
-    /// </summary>
-    public void Recover()
+    private void DiscardAsLost(JobMessage[] messages)
     {
-        (_failures, Report) = (0, Report with { NextTry = null });
-        host.Setting.Jobs.Clear("AO-JOB-0311", address);
+        if (messages.Length > 0)
+        {
+            Discard(messages, "its process has lost the job");
+        }
     }
 
     private void Wake(JobInstance instance)
@@ -202,11 +227,11 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
 
     private void AskIfDelivered()
     {
-        if (_phase is Phase.Closing && _reserved == 0)
+        if (_phase is Phase.Closing && !Mailbox.HasReservations)
         {
             _phase = Phase.Asked;
             Instance!.AskToStop();
-            _actor?.Deliver(new StopJob());
+            _actor?.Deliver(_stopMessage);
         }
     }
 
@@ -214,7 +239,6 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     {
         host.Telemetry.StopTimedOut("AO-JOB-0310", address, timeout);
         Instance!.Lose();
-        _actor?.StopInTurn();
         CutOff();
     }
 
@@ -224,42 +248,50 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         if (_phase is not Phase.Lost)
         {
             _phase = Phase.Lost;
+            _actor?.StopAfterHandler();
             Remind(Grace, OnStuck);
         }
     }
 
     private void OnStuck()
     {
-        Report = Report with { Stuck = true };
+        Failures.Report = Failures.Report with { Stuck = true };
         host.Telemetry.Stuck("AO-JOB-0312", address);
         host.Setting.Jobs.Set("AO-JOB-0312", address, $"{address} was asked to stop, and does not end", isFatal: true);
     }
 
-    private void OnEnded(Exception? fault)
+    private void OnEnded(Exception? fault, FailureResponse response)
     {
         JobInstance instance = Instance!;
         bool isHeld = instance.IsHeld;
         bool isUnasked = _phase is Phase.Running or Phase.Closing && isHeld && !instance.IsFinished;
-        if (isUnasked && kind.Actor is not null)
+
+        // A method that has never looked at Stopping cannot have returned because of it.
+        bool hasReturned = !kind.IsActor && fault is null && isHeld && (isUnasked || !instance.HasReadStopping);
+        if (isUnasked && kind.IsActor)
         {
             fault ??= new InvalidOperationException(
                 "The actor has stopped without being asked. If Akka has stopped it, the log says why."
-                + (IsLeaderActor ? "" : " If the job is done, type job.Finish()."));
+                + (IsLeaderActor ? "" : " If the job is done, call job.Finish()."));
         }
 
         // Whoever is asked to end may do so by the exception of a token.
         fault = fault is OperationCanceledException && !isUnasked ? null : fault;
-        bool isFinished = instance.IsFinished || (isUnasked && fault is null);
+        bool isFinished = instance.IsFinished || hasReturned;
         (_phase, _actor) = (Phase.Disposing, null);
         instance.ForgetUnseenValue();
         Remind(kind.Options.StopTimeout + Grace, OnStuck);
-        _ = instance.EndAsync(thrown => host.Later(() => OnDisposed(fault ?? thrown, isHeld, isUnasked, isFinished)));
+        _ = instance.EndAsync(thrown => host.Later(
+            () => OnDisposed(fault ?? thrown, isHeld, isFinished, isUnasked && !isFinished ? response : null)));
     }
 
-    private void OnDisposed(Exception? fault, bool wasHeld, bool wasUnasked, bool isFinished)
+    /// <param name="fault">What the instance or its services have thrown.</param>
+    /// <param name="wasHeld">Whether it had the job until its end.</param>
+    /// <param name="isFinished">Whether the job is done.</param>
+    /// <param name="response">What follows a fault; null if the instance was to end anyway.</param>
+    private void OnDisposed(Exception? fault, bool wasHeld, bool isFinished, FailureResponse? response)
     {
         (_phase, HasFinished) = (Phase.Idle, isFinished);
-        Report = Report with { Stuck = false };
         host.Running.Remove(address);
         host.Forget(address);
         host.Setting.Jobs.Clear("AO-JOB-0312", address);
@@ -269,35 +301,19 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
             (_, false) => "lost",
             _ => HasFinished ? "finished" : "stopped",
         });
-        if (fault is not null && wasUnasked && !isFinished)
+        if (_isLost)
         {
-            Fail(fault);
-        }
-        else
-        {
-            Recover();
-            if (fault is not null)
-            {
-                Note(fault);
-            }
+            // The actor's stash has come back since the loss.
+            DiscardAsLost(Mailbox.TakeAll());
         }
 
+        // A leader actor has no status in which it could stay failed.
+        bool mustRetry = IsLeaderActor && response is FailureResponse.GiveUp;
+        Failures.OnEnded(fault, mustRetry ? FailureResponse.RestartWithBackoff : response, isFinished);
         onChanged();
     }
 
-    private void Note(Exception fault)
-    {
-        string error = fault is JobException ? fault.Message : $"{fault.GetType().Name}: {fault.Message}";
-        host.Telemetry.Failed("AO-JOB-0311", address, fault);
-        Report = Report with
-        {
-            Restarts = Report.Restarts + 1,
-            Error = error.Length > MaxErrorLength ? error[..MaxErrorLength] : error,
-            FailedAt = host.Setting.Time.GetUtcNow(),
-        };
-    }
-
-    // A runner has one timer: each phase replaces that of the one before.
+    // An instance has one timer: each phase replaces that of the one before.
     private void Remind(TimeSpan after, Action action)
     {
         (Phase phase, JobInstance? instance) = (_phase is Phase.Closing ? Phase.Asked : _phase, Instance);

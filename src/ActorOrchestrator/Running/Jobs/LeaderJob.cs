@@ -1,66 +1,176 @@
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Leading;
+using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
 using Google.Protobuf;
 using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Jobs;
 
-/// <summary>Runs one leader's actor while this process leads. The tenure is its claim: the leadership is not given back
-/// while an instance runs.</summary>
+/// <summary>Runs one leader's actor while this process leads. The leadership term is its claim: the leadership is not
+/// given back while an instance runs, or while accepted messages are not yet stored for the next leader.</summary>
 internal sealed class LeaderJob
 {
     // The leadership goes after ResignDrain in any case, so an actor that is late is lost a little earlier.
     private const double ShareOfResignDrain = 0.8;
 
     private readonly JobHost _host;
+    private readonly Backlogs _backlogs;
     private readonly JobRunner _runner;
-    private Leading? _tenure;
-    private LeaderWork? _work;
+    private readonly EtcdKey _backlogKey;
 
-    public LeaderJob(JobHost host, JobKind kind)
+    // The term in which the actor is to run, and the one in which it has run. The second ends later.
+    private Leading? _wanted;
+    private Leading? _term;
+    private LeaderWork? _work;
+    private ByteString? _backlog;
+    private bool _isInBatch;
+
+    public LeaderJob(JobHost host, Backlogs backlogs, JobKind kind)
     {
-        _host = host;
+        (_host, _backlogs) = (host, backlogs);
         _runner = new JobRunner(host, kind, kind.Name, Advance);
+        _backlogKey = host.Keys.Backlog(kind.Name);
     }
+
+    /// <summary>Whether nothing of a leadership term is left.</summary>
+    public bool IsIdle => _term is null;
+
+    private bool IsTermOver => _term is not null && !ReferenceEquals(_term, _wanted);
 
     /// <param name="tenure">Null if this process does not lead, or is to give the leadership back.</param>
     public void OnTenure(Leading? tenure)
     {
-        if (ReferenceEquals(tenure, _tenure))
+        if (!ReferenceEquals(tenure, _wanted))
+        {
+            _wanted = tenure;
+            _runner.Stop(_host.Setting.Options.ResignDrain * ShareOfResignDrain);
+        }
+
+        Advance();
+    }
+
+    public void Fill(TxnBatch batch)
+    {
+        if (_term is null || _isInBatch || !batch.HasRoom)
         {
             return;
         }
 
-        _tenure = tenure;
-        _runner.Stop(_host.Setting.Options.ResignDrain * ShareOfResignDrain);
-        if (_runner.IsIdle)
+        if (IsTermOver && _runner.IsIdle && !_runner.Mailbox.HasReservations)
         {
-            _runner.Recover();
+            Store(batch);
         }
-
-        Advance();
+        else if (!IsTermOver && _runner.AwaitsBacklog && _term.Gate.IsOpen)
+        {
+            Load(batch);
+        }
     }
 
     public void End() => _work?.Dispose();
 
     private void Advance()
     {
-        if (!_runner.IsIdle)
+        if (!_runner.IsIdle || (IsTermOver && !TryEndTerm()))
         {
             return;
         }
 
+        if (_wanted is { Gate.IsOpen: true } && !_runner.Failures.IsBackingOff
+            && (_work ??= ((ILeaderWorks)_host.Setting.Board).Begin()) is not null)
+        {
+            // The actor does not wait for the backlog; only new messages do.
+            _runner.AwaitsBacklog |= _term is null;
+            _term = _wanted;
+            _runner.Start(_term.Gate, _term.Token.CreateRevision, ByteString.Empty, checkpoint: null);
+        }
+    }
+
+    private bool TryEndTerm()
+    {
+        if (_isInBatch || _runner.Mailbox.HasReservations)
+        {
+            return false;
+        }
+
+        if (!_term!.Gate.IsOpen || _host.Session is null)
+        {
+            _runner.Lose();
+        }
+
+        if (!_runner.Mailbox.IsEmpty)
+        {
+            return false;
+        }
+
         _work?.Dispose();
-        _work = null;
-        if (_tenure is null)
+        (_work, _term, _backlog) = (null, null, null);
+        _runner.Failures.Recover();
+        return true;
+    }
+
+    // Reading and deleting are separate requests, because a request may be applied twice.
+    private void Load(TxnBatch batch)
+    {
+        RequestOp step = _backlog is null ? TxnParts.Read(_backlogKey, withValue: true) : TxnParts.Delete(_backlogKey);
+        Send(batch, step, response =>
         {
-            _runner.Recover();
-        }
-        else if (_tenure.Gate.IsOpen && !_runner.IsBackingOff
-            && ((ILeaderWorks)_host.Setting.Board).Begin() is { } work)
+            if (response is null)
+            {
+                return;
+            }
+
+            if (!response.Succeeded)
+            {
+                // The term is over. Closing its gate now keeps this request from being repeated until that is known.
+                _term!.Gate.Close();
+            }
+            else if (_backlog is { } taken)
+            {
+                _backlogs.Unpack(_runner, taken);
+                (_backlog, _runner.AwaitsBacklog) = (null, false);
+            }
+            else
+            {
+                _backlog = StoredJob.StateOf(response.Responses[0])?.Value;
+                _runner.AwaitsBacklog = _backlog is not null;
+            }
+        });
+    }
+
+    private void Store(TxnBatch batch)
+    {
+        if (_backlogs.Pack(_runner, whyOff: null) is not var (value, count))
         {
-            _work = work;
-            _runner.Start(_tenure.Gate, _tenure.Token.CreateRevision, ByteString.Empty, checkpoint: null);
+            Advance();
+            return;
         }
+
+        Send(batch, TxnParts.Put(_backlogKey, value, lease: 0), response =>
+        {
+            if (response is not { Succeeded: true })
+            {
+                _backlogs.OnUnconfirmed(_runner, count);
+            }
+        });
+    }
+
+    private void Send(TxnBatch batch, RequestOp step, Action<TxnResponse?> then)
+    {
+        FenceToken leader = _term!.Token;
+        var request = new TxnRequest
+        {
+            Compare = { Guard.CreateRevision(KeyRange.Single(leader.Key.Bytes)).EqualTo(leader.CreateRevision) },
+            Success = { step },
+        };
+        _isInBatch = true;
+        batch.Add(request, (response, _) =>
+        {
+            _isInBatch = false;
+            then(response);
+            Advance();
+        });
     }
 }

@@ -26,6 +26,9 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan LastPause = TimeSpan.FromMilliseconds(250);
 
+    // Each try is a write to etcd.
+    private static readonly TimeSpan LastPauseIfFull = TimeSpan.FromSeconds(1);
+
     // A dead owner shows only by its silence: the letter is withdrawn, and the owner looked up again.
     private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LastTimeout = TimeSpan.FromSeconds(2);
@@ -100,7 +103,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         }
 
         _waiting++;
-        route.Waiting.AddLast((send, host.Setting.Now + host.Setting.ForwardTimeout));
+        route.Waiting.AddLast((send, host.Setting.Now + (send.HoldTime ?? host.Setting.ForwardTimeout)));
         MakeDue(route);
     }
 
@@ -121,7 +124,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         }
 
         DropExpired(route);
-        DeliverHere(route);
+        bool isFullHere = DeliverHere(route) is Envelopes.Full;
         if (route.Waiting.Count == 0)
         {
             route.Tries = 0;
@@ -135,7 +138,11 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
 
         route.IsBusy = true;
         long? owner = route.ReplyTo ?? (route.IsJob ? route.Owner : host.Setting.Board.Leader?.Token.LeaseId);
-        if (host.Session is null)
+        if (isFullHere)
+        {
+            WaitForRoom(route, host.Running[route.Address].Mailbox);
+        }
+        else if (host.Session is null)
         {
             Retry(route, "this process has no session with etcd");
         }
@@ -163,15 +170,50 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         }
     }
 
-    private void DeliverHere(Route route)
+    /// <returns>The verdict on the first message that is left.</returns>
+    private char DeliverHere(Route route)
     {
-        while ((route.ReplyTo ?? host.Lease) == host.Lease && route.Waiting.First?.Value is var (send, _)
-            && inbox.Judge(send.Envelope, host.Lease) is (not Envelopes.NotHere and var verdict, var settle))
+        while ((route.ReplyTo ?? host.Lease) == host.Lease && route.Waiting.First?.Value is var (send, _))
         {
+            (char verdict, Action<bool>? settle) = inbox.Judge(send.Envelope, host.Lease);
+            if (verdict is Envelopes.NotHere or Envelopes.Full)
+            {
+                return verdict;
+            }
+
             route.Waiting.RemoveFirst();
             settle?.Invoke(true);
             Settle(send, FailureOf(verdict, route, send));
         }
+
+        return Envelopes.NotHere;
+    }
+
+    // The timer is for messages that expire, and for a job that leaves this process.
+    private void WaitForRoom(Route route, JobMailbox mailbox)
+    {
+        bool isWaiting = true;
+        route.Why = "its mailbox is full";
+        host.After($"#post {route.Address}", LastPause, Wake);
+        mailbox.NotifyOnRoom(() => host.Later(Wake));
+
+        void Wake()
+        {
+            if (isWaiting)
+            {
+                isWaiting = false;
+                Free(route);
+            }
+        }
+    }
+
+    // The window follows the receiver's pace, so that a backlog is not written to etcd again and again.
+    private void RetryWhenFull(Route route, int accepted)
+    {
+        (route.Window, route.Why) = (Math.Max(1, 2 * accepted), "its mailbox is full");
+        route.Tries = accepted > 0 ? Math.Max(0, route.Tries - 1) : route.Tries + 1;
+        TimeSpan pause = Backoff.Doubled(FirstPause, LastPauseIfFull, route.Tries);
+        host.After($"#post {route.Address}", pause, () => Free(route));
     }
 
     private void Retry(Route route, string why)
@@ -228,11 +270,12 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         Free(route);
     }
 
-    private static string WhyOff(JobSpec? spec) => spec switch
+    public static string WhyOff(JobSpec? spec) => spec switch
     {
         null => "there is no such job",
         { Deleted: true } => "it is being deleted",
         { Finished: true } => "it has finished",
+        { Failed: not null } => "it has failed",
         _ => "it is paused",
     };
 
@@ -246,13 +289,17 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         {
             routes.Add(route);
             DropExpired(route);
-            while (HasRoom() && route.Waiting.First?.Value is var (send, deadline))
+            int window = route.ReplyTo is null ? route.Window : LetterMessages;
+            while (window-- > 0 && HasRoom() && route.Waiting.First?.Value is var (send, deadline))
             {
                 route.Waiting.RemoveFirst();
                 sent.Add((route, send, deadline));
 
                 // JSON may escape each character of a name as six.
-                bytes += send.Envelope.Body.Length + (6 * (send.Envelope.To.Length + send.Envelope.Type.Length)) + 64;
+                Envelope envelope = send.Envelope;
+                int names = envelope.To.Length + envelope.Type.Length + (envelope.TraceState?.Length ?? 0)
+                    + (envelope.ExceptionType?.Length ?? 0);
+                bytes += envelope.Body.Length + (6 * names) + 128;
             }
         }
 
@@ -261,8 +308,9 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
             _ready.Remove(lease);
         }
 
+        Envelope[] messages = [.. sent.Select(one => one.Send.Envelope)];
         _client.Send(
-            lease, new JobLetter(JobLetter.Format, host.Lease, [.. sent.Select(one => one.Send.Envelope)]),
+            lease, new JobLetter(JobLetter.Format, host.Lease, messages) { ReadsFull = true },
             routes.Exists(route => route.Tries > 0) ? LastTimeout : FirstTimeout,
             delivery =>
             {
@@ -278,6 +326,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     {
         string verdicts = delivery is Delivery.Answered answered ? answered.Value.ToStringUtf8() : "";
         List<(Route Route, Send Send, TimeSpan Deadline)> back = [];
+        HashSet<Route> full = [];
         for (int i = 0; i < sent.Count; i++)
         {
             (Route route, Send send, _) = sent[i];
@@ -289,13 +338,17 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
                     $"The message for {route.Address} may have been delivered; etcd has failed: {lost.Failure.Message}",
                     isOutcomeUnknown: true, lost.Failure));
             }
-            else if (delivery is Delivery.Answered && verdict is not Envelopes.NotHere)
+            else if (delivery is Delivery.Answered && verdict is not (Envelopes.NotHere or Envelopes.Full))
             {
                 Settle(send, FailureOf(verdict, route, send));
             }
             else
             {
                 back.Add(sent[i]);
+                if (verdict is Envelopes.Full)
+                {
+                    full.Add(route);
+                }
             }
         }
 
@@ -304,7 +357,11 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         HashSet<Route> bounced = [.. back.Select(one => one.Route)];
         foreach (Route route in routes)
         {
-            if (bounced.Contains(route))
+            if (full.Contains(route))
+            {
+                RetryWhenFull(route, sent.Count(one => one.Route == route) - back.Count(one => one.Route == route));
+            }
+            else if (bounced.Contains(route))
             {
                 Retry(route, delivery is Delivery.Failed failed
                     ? $"etcd has failed ({failed.Failure.Message})"
@@ -312,7 +369,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
             }
             else
             {
-                route.Tries = 0;
+                (route.Tries, route.Window) = (0, Math.Min(2 * route.Window, JobMailbox.MaxMessages));
                 Free(route);
             }
         }
@@ -373,6 +430,9 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         public bool IsDue { get; set; }
 
         public int Tries { get; set; }
+
+        /// <summary>How many messages one letter carries for this receiver.</summary>
+        public int Window { get; set; } = JobMailbox.MaxMessages;
 
         /// <summary>Why the last try has failed.</summary>
         public string Why { get; set; } = "it is not running";

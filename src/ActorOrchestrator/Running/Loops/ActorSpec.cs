@@ -1,3 +1,6 @@
+using System.Diagnostics;
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Deciding.Jobs;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Running.Loops;
@@ -20,8 +23,17 @@ internal abstract record GuestSpec : LoopSpec
 /// <summary>An actor whose Props the application has made.</summary>
 internal sealed record ActorSpec(Props Props) : GuestSpec;
 
+/// <summary>The actor of a reactor.</summary>
+internal sealed record ReactorActorSpec(Props Props) : GuestSpec;
+
 /// <summary>The actor of a job, or a leader's actor.</summary>
-/// <param name="Actor">Its type.</param>
-/// <param name="Services">For its constructor.</param>
-/// <param name="Job">Makes its job. It runs users' codecs, so it is called on the actor's thread.</param>
-internal sealed record JobActorSpec(Type Actor, IServiceProvider Services, Func<IJob> Job) : GuestSpec;
+/// <param name="Kind">Has its type or its Props, and its options.</param>
+/// <param name="Job">Makes its job. It runs users' codecs, so it is not called by a loop.</param>
+/// <param name="Mailbox">Has the messages that it is offered.</param>
+/// <param name="Activities">For the spans of those messages.</param>
+internal sealed record JobActorSpec(JobKind Kind, Func<IJob> Job, JobMailbox Mailbox, ActivitySource Activities)
+    : GuestSpec
+{
+    /// <summary>Called on any thread with an exception after which the actor continues.</summary>
+    public required Action<Exception> OnResumed { get; init; }
+}

@@ -29,4 +29,8 @@ internal interface ICarrier
 /// <summary>A child, or somebody who is watched, has ended.</summary>
 /// <param name="Child">Who.</param>
 /// <param name="Cause">What it threw; null if it was stopped.</param>
-internal sealed record ChildEnded(IPeer Child, Exception? Cause) : IInnerMessage;
+internal sealed record ChildEnded(IPeer Child, Exception? Cause) : IInnerMessage
+{
+    /// <summary>What is to follow, if the child was the actor of a job and has thrown.</summary>
+    public FailureResponse Response { get; init; }
+}

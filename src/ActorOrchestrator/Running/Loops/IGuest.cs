@@ -1,3 +1,5 @@
+using ActorOrchestrator.Deciding.Jobs;
+
 namespace ActorOrchestrator.Running.Loops;
 
 /// <summary>A child that was started from a <see cref="GuestSpec"/>: an application's actor.</summary>
@@ -8,7 +10,24 @@ internal interface IGuest : IPeer
     /// exception. Null for no sender.</param>
     void Deliver(object message, Action<object>? onReply = null);
 
-    /// <summary>Stops it behind the messages that it has. Unlike <see cref="ICarrier.Stop"/>, this waits for a handler
-    /// that awaits something, so the actor's end proves that its code has ended.</summary>
-    void StopInTurn();
+    /// <summary>Queues a message of the job's mailbox. It stays in that mailbox until the actor begins it.</summary>
+    void Offer(JobMessage message);
+
+    /// <summary>Stops the actor when its running handler has returned. The actor of a job gets no further message.
+    /// </summary>
+    /// <remarks>Akka's own stop drops the rest of an asynchronous handler, including its <c>finally</c> blocks. After
+    /// this one, the actor's end proves that its code has ended.</remarks>
+    void StopAfterHandler();
+}
+
+/// <summary>What is to follow the failure of a job's actor.</summary>
+internal enum FailureResponse
+{
+    RestartWithBackoff,
+
+    /// <summary>A message from outside was at fault, so there is no reason to wait.</summary>
+    RestartAtOnce,
+
+    /// <summary>The application's decider has ended the job.</summary>
+    GiveUp,
 }

@@ -60,7 +60,7 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
         return true;
     }
 
-    // An actor has ended before its parent does.
+    // The carrier stops the reactor's actor after its running handler.
     public override void End()
     {
         _stopping?.Dispose();
@@ -141,8 +141,9 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
     private Current BeginReactor()
     {
         ReactorInstance instance = spec.NewReactor();
-        var actor =
-            instance.Reactor is ActorReactor own ? (IGuest)carrier.Start("actor", new ActorSpec(own.Props)) : null;
+        var actor = instance.Reactor is ActorReactor own
+            ? (IGuest)carrier.Start("reactor", new ReactorActorSpec(own.Props))
+            : null;
         LossSignal lost = spec.NewSignal();
         CancellationTokenRegistration onClosed = spec.Gate.Closed.UnsafeRegister(
             _ =>
@@ -170,7 +171,7 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
         {
             // It may use its services until it has ended.
             (_isDisposing, _stopping) = (true, (actor, Dispose));
-            actor.StopInTurn();
+            actor.StopAfterHandler();
         }
         else
         {

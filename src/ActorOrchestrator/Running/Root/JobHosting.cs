@@ -7,7 +7,8 @@ namespace ActorOrchestrator.Running.Root;
 
 /// <summary>Keeps the host of jobs running, and tells it what may run.</summary>
 internal sealed class JobHosting(
-    ICarrier carrier, OrchestratorSetting setting, RootState state, Shutdown shutdown, Supervisor supervisor)
+    ICarrier carrier, OrchestratorSetting setting, RootState state, Trees trees, Shutdown shutdown,
+    Supervisor supervisor)
 {
     private IPeer? _host;
     private Standing? _told;
@@ -16,7 +17,7 @@ internal sealed class JobHosting(
     {
         if (setting.Options.HasJobs)
         {
-            state.HasJobs = !state.IsLeaving;
+            (state.HasJobs, state.IsDeputy) = (!state.IsLeaving, false);
             (_host, _told) = (carrier.Start(state.NameChild("jobs"), new JobHostSpec(setting)), null);
         }
     }
@@ -32,6 +33,10 @@ internal sealed class JobHosting(
             case HandedOver handed when state.HasJobs:
                 state.HasJobs = false;
                 shutdown.OnJobsEnded(handed.IsOrderly);
+                return true;
+            case Deputize deputize:
+                state.IsDeputy = deputize.IsDeputy;
+                trees.Plan();
                 return true;
             case Restored restored when ReferenceEquals(restored.Session, state.Session):
                 setting.Telemetry.SessionLost("AO-WAT-2006", restored.Reason);
@@ -58,10 +63,13 @@ internal sealed class JobHosting(
 
         var session = state.IsSchemaRight ? state.Session : null;
         var tenure = state is { IsSchemaRight: true, IsLeading: true } ? state.Tenure : null;
+        long? leader = state.Leader?.Token.LeaseId;
+        bool isCandidate = !state.IsEvicted && setting.Options.RunsJobs;
         if (_told is null || !ReferenceEquals(session, _told.Session) || !ReferenceEquals(tenure, _told.Tenure)
-            || state.IsLeaving != _told.IsDraining)
+            || state.IsLeaving != _told.IsDraining || leader != _told.Leader || isCandidate != _told.IsCandidate)
         {
-            carrier.Send(_host, _told = new Standing(session, tenure, state.IsLeaving));
+            _told = new Standing(session, tenure, state.IsLeaving) { Leader = leader, IsCandidate = isCandidate };
+            carrier.Send(_host, _told);
         }
     }
 }

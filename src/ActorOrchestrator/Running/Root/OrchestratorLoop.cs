@@ -49,7 +49,7 @@ internal sealed class OrchestratorLoop : Loop
         _status = new StatusCollector(carrier, setting, _state, _trees, _listeners);
         _subscriptions = new Subscriptions(carrier, _trees);
         _router = new CommandRouter(carrier, _state, _trees, _orders);
-        _jobs = new JobHosting(carrier, setting, _state, _shutdown, _supervisor);
+        _jobs = new JobHosting(carrier, setting, _state, _trees, _shutdown, _supervisor);
         _mirrors = new Mirrors(carrier, _state);
     }
 

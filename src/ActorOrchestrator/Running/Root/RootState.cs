@@ -59,6 +59,9 @@ internal sealed class RootState(OrchestratorSetting setting)
     /// <summary>Whether the host of jobs has yet to hand over (<see cref="JobHosting"/>).</summary>
     public bool HasJobs { get; set; }
 
+    /// <summary>Whether this process places the jobs for a leader that has none (<see cref="JobHosting"/>).</summary>
+    public bool IsDeputy { get; set; }
+
     /// <summary>Whether the time for handing work over has run out (<see cref="Shutdown"/>).</summary>
     public bool IsOutOfTime { get; set; }
 

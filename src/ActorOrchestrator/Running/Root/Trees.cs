@@ -47,8 +47,10 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
         TimeSpan? earliest = null;
         foreach (TreeSlot slot in Slots)
         {
+            // Assignments are only wishes, so a deputy may write them under its own session.
+            bool isDeputed = slot.Reactor.IsBuiltIn && state.IsDeputy;
             bool isWanted = slot.OffBecause is null && !state.Hung.ContainsKey(slot)
-                && TreePlan.IsWanted(slot.Scope, facts);
+                && TreePlan.IsWanted(isDeputed ? ReactorScope.Member : slot.Scope, facts);
             if (isWanted && slot.Tree is null && slot.NotBefore > setting.Now)
             {
                 earliest = earliest < slot.NotBefore ? earliest : slot.NotBefore;
@@ -115,9 +117,9 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
         CampaignProtocol.SessionStarted session =
             slot.Scope is ReactorScope.Standalone ? state.Standalone! : state.Session!;
         var permit = new WritePermit(session.Incarnation, session.Member, session.Gate, session.Session.LeaseId);
-        if (slot.Scope is ReactorScope.Owner)
+        if (slot.Scope is ReactorScope.Owner && state.Tenure is not null)
         {
-            permit = permit with { Fence = state.Tenure!.Token, Gate = state.Tenure.Gate };
+            permit = permit with { Fence = state.Tenure.Token, Gate = state.Tenure.Gate };
         }
 
         string id = (++slot.Made).ToString(CultureInfo.InvariantCulture);

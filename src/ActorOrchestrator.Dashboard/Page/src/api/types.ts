@@ -238,7 +238,7 @@ export interface KeyHistory {
   isCompacted: boolean
 }
 
-export type JobState = 'waiting' | 'running' | 'retrying' | 'stopping' | 'stuck' | 'paused' | 'finished'
+export type JobState = 'waiting' | 'running' | 'retrying' | 'stopping' | 'stuck' | 'paused' | 'finished' | 'failed'
 
 export interface JobInfo {
   kind: string

@@ -17,6 +17,7 @@ const tones: Record<JobState, Tone> = {
   stuck: 'bad',
   paused: 'idle',
   finished: 'idle',
+  failed: 'bad',
 }
 
 const nameOf = (job: JobInfo) => `${job.kind}/${job.id}`
@@ -109,7 +110,7 @@ const Order = ({ label, job, member }: { label: string; job: JobInfo; member?: s
 )
 
 const PauseOrResume = ({ job }: { job: JobInfo }) => (
-  <Order label={['paused', 'finished', 'stopping'].includes(job.state) ? 'Resume' : 'Pause'} job={job} />
+  <Order label={['paused', 'finished', 'failed', 'stopping'].includes(job.state) ? 'Resume' : 'Pause'} job={job} />
 )
 
 function Detail({ name }: { name: string }) {

@@ -1,0 +1,55 @@
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Diagnostics;
+using Akka.Actor;
+using Akka.Event;
+using Microsoft.Extensions.Logging;
+using LogLevel = Microsoft.Extensions.Logging.LogLevel;
+
+namespace ActorOrchestrator.Testing.Hosting;
+
+/// <summary>The part of an orchestrator that a job's runner needs.</summary>
+internal static class TestJobSetting
+{
+    public static OrchestratorSetting Of(ActorSystem system, IJob job, Instruments instruments) => new()
+    {
+        Name = "test",
+        Options = new OrchestratorOptions { Root = KeyPrefix.Of("/test/") },
+        MemberId = job.MemberId,
+        Version = "",
+        Etcd = null!, // A runner makes no requests.
+        Time = job.Time,
+        Seed = 0,
+        Telemetry = new OrchestratorTelemetry(instruments, new AkkaLog(system), "test", job.MemberId, _ => default),
+        Board = new LeadershipBoard(),
+        Events = new EventHub(),
+        Fail = static (code, reason, _) => throw new InvalidOperationException($"{code}  {reason}"),
+    };
+
+    /// <summary>Publishes failures where TestKit's output and its <c>EventFilter</c> see them.</summary>
+    private sealed class AkkaLog(ActorSystem system) : ILoggerFactory, ILogger
+    {
+        public ILogger CreateLogger(string categoryName) => this;
+
+        public void AddProvider(ILoggerProvider provider) => throw new NotSupportedException();
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception,
+            Func<TState, Exception?, string> formatter)
+        {
+            string text = formatter(state, exception);
+            system.EventStream.Publish(logLevel >= LogLevel.Error
+                ? new Error(exception, nameof(TestJob), typeof(TestJob), exception?.Message ?? text)
+                : new Warning(exception, nameof(TestJob), typeof(TestJob), text));
+        }
+
+        public void Dispose()
+        {
+            // The actor system belongs to the test.
+        }
+    }
+}

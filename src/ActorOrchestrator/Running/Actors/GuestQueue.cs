@@ -1,0 +1,146 @@
+using System.Diagnostics;
+using ActorOrchestrator.Deciding.Jobs;
+using Akka.Actor;
+using Akka.Configuration;
+using Akka.Dispatch;
+using Akka.Dispatch.MessageQueues;
+using Envelope = Akka.Actor.Envelope;
+
+namespace ActorOrchestrator.Running.Actors;
+
+/// <summary>The message queue of a job's actor. It wraps the queue that Akka would have chosen.</summary>
+/// <remarks>Akka asks a queue for a message only when the previous handler has returned, including an asynchronous one.
+/// So the queue knows which message is being handled, and it can end the actor between two handlers.</remarks>
+internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue inner)
+    : IMessageQueue, IUnboundedDequeBasedMessageQueueSemantics, IBoundedDequeBasedMessageQueueSemantics
+{
+    // An actor may handle the stop message in a class of its own, which the scanner does not see.
+    private static readonly TimeSpan IgnoredStopDelay = TimeSpan.FromSeconds(1);
+
+    private readonly Stack<Envelope> _unstashed = new();
+    private volatile MessageTicket? _current;
+    private volatile bool _hasBegun;
+    private Activity? _span;
+
+    /// <summary>Whether the actor's constructor and <c>PreStart</c> have returned.</summary>
+    public bool HasBegun => _hasBegun;
+
+    public bool IsHandlerRunning => cell.TaskScheduler.CurrentMessage is not null;
+
+    // While a message is current, Akka is to ask once more, which shows that its handler has returned.
+    public bool HasMessages => _current is not null || _unstashed.Count > 0 || inner.HasMessages;
+
+    public int Count => _unstashed.Count + inner.Count;
+
+    public TimeSpan PushTimeOut => (inner as IBoundedMessageQueueSemantics)?.PushTimeOut ?? TimeSpan.Zero;
+
+    private JobMailbox Mailbox => guest.Job.Mailbox;
+
+    public void Enqueue(IActorRef receiver, Envelope envelope) => inner.Enqueue(receiver, envelope);
+
+    public void EnqueueFirst(Envelope envelope)
+    {
+        // A stashed message has not been handled yet. Akka also unstashes when the actor stops.
+        if (TicketOf(envelope) is { } ticket && ReferenceEquals(ticket.Delivered, envelope.Message))
+        {
+            ticket.IsQueued = true;
+            Mailbox.Return(ticket.Message);
+        }
+
+        _unstashed.Push(envelope);
+    }
+
+    public bool TryDequeue(out Envelope envelope)
+    {
+        EndCurrent();
+        if (!_hasBegun)
+        {
+            _hasBegun = true;
+            guest.OnConstructed(cell.Self);
+        }
+
+        if (guest.IsClosed)
+        {
+            envelope = new Envelope(PoisonPill.Instance, cell.System.DeadLetters);
+            return true;
+        }
+
+        while (TryTakeNext(out envelope))
+        {
+            if (TicketOf(envelope) is not { } ticket || !ticket.Carries(envelope.Message))
+            {
+                StopIfIgnored(envelope.Message);
+                return true;
+            }
+
+            ticket.IsQueued = false;
+            if (Mailbox.TryBegin(ticket.Message))
+            {
+                (_current, ticket.Delivered) = (ticket, envelope.Message);
+                _span = MessageSpans.Start(guest.Job.Activities, ticket.Message.Envelope);
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>Tells the sender of the current message that its handler has thrown.</summary>
+    /// <returns>False if the actor was not handling a message of the job's mailbox.</returns>
+    public bool FailCurrent(Exception cause)
+    {
+        // The current message is not at fault if its handler has returned, and a child has escalated a failure.
+        MessageTicket? failed = ReferenceEquals(_current?.Delivered, cell.CurrentMessage) ? _current : null;
+        failed?.Fail(cause);
+        _span?.SetStatus(ActivityStatusCode.Error, cause.Message);
+        EndCurrent();
+        return failed is not null;
+    }
+
+    public void CleanUp(IActorRef owner, IMessageQueue deadletters)
+    {
+        EndCurrent();
+        while (TryTakeNext(out Envelope envelope))
+        {
+            // The messages of the job's mailbox are not lost: the next instance gets them.
+            if (TicketOf(envelope)?.Carries(envelope.Message) is not true)
+            {
+                deadletters.Enqueue(owner, envelope);
+            }
+        }
+    }
+
+    private bool TryTakeNext(out Envelope envelope) =>
+        _unstashed.TryPop(out envelope) || inner.TryDequeue(out envelope);
+
+    private MessageTicket? TicketOf(Envelope envelope) =>
+        envelope.Sender is MessageTicket ticket && ticket.Guest == guest ? ticket : null;
+
+    private void EndCurrent()
+    {
+        _span?.Stop();
+        (_current, _span) = (null, null);
+    }
+
+    // An FSM or an UntypedActor drops an unknown message without calling Unhandled.
+    private void StopIfIgnored(object message)
+    {
+        if (message is StopJob && !StopJobScanner.MayHandle(guest.OwnProps.Type, cell.GetChildren()))
+        {
+            cell.System.Scheduler.ScheduleTellOnce(IgnoredStopDelay, cell.Self, PoisonPill.Instance, cell.Self);
+        }
+    }
+}
+
+/// <summary>Creates a <see cref="GuestQueue"/>. Akka loads it by its name.</summary>
+internal sealed class GuestMailboxType(Settings settings, Config config)
+    : MailboxType(settings, config), IProducesMessageQueue<GuestQueue>
+{
+    public override IMessageQueue Create(IActorRef owner, ActorSystem system)
+    {
+        var cell = (ActorCell)((ActorRefWithCell)owner).Underlying;
+        var guest = (ActorGuest)cell.Props.Arguments[0];
+        MailboxType own = system.Mailboxes.GetMailboxType(guest.OwnProps, cell.Dispatcher.Configurator.Config);
+        return guest.Queue = new GuestQueue(guest, cell, own.Create(owner, system));
+    }
+}

@@ -1,0 +1,150 @@
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Running.Loops;
+
+namespace ActorOrchestrator.Running.Jobs;
+
+/// <summary>Counts and reports the failures of one job, and paces its restarts.</summary>
+/// <param name="host">Of the process.</param>
+/// <param name="kind">What runs.</param>
+/// <param name="address">The job's path, or the name of the leader's actor.</param>
+/// <param name="onChanged">Called when a timer or the actor has changed one of the properties.</param>
+internal sealed class JobFailures(JobHost host, JobKind kind, string address, Action onChanged)
+{
+    private const int MaxErrorLength = 1_000;
+
+    // An instance that has run for this long has recovered.
+    private static readonly TimeSpan Stable = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
+
+    // Identifies the timer that is valid.
+    private int _timers;
+    private bool _isRestartAfterMessage;
+
+    public JobReport Report { get; set; } = new();
+
+    /// <summary>The consecutive failures of the job's start or own work in this process.</summary>
+    public int Consecutive { get; private set; }
+
+    /// <summary>Why the job has failed for good; null if it has not, or if that is stored already.</summary>
+    public string? FinalFailure { get; set; }
+
+    /// <summary>When the current run began, on the monotonic clock. A restart after a bad message continues a run.
+    /// </summary>
+    public TimeSpan StartedAt { get; private set; }
+
+    /// <summary>How long the last run lasted that has failed.</summary>
+    public TimeSpan Lifetime { get; private set; }
+
+    public bool IsBackingOff => Report.NextTry is not null;
+
+    /// <summary>Begins with a new claim, and continues counting from what earlier holders have reported.</summary>
+    public void Adopt(JobReport stored) =>
+        (Report, FinalFailure) = (stored with { Token = 0, NextTry = null, Stuck = Report.Stuck }, null);
+
+    public void OnStarted()
+    {
+        Report = Report with { NextTry = null };
+        if (_isRestartAfterMessage)
+        {
+            _isRestartAfterMessage = false;
+            return;
+        }
+
+        StartedAt = host.Setting.Now;
+        if (Consecutive > 0)
+        {
+            Remind(Stable, Recover);
+        }
+    }
+
+    /// <param name="fault">Null if the instance has ended well.</param>
+    /// <param name="response">What follows the fault; null if the instance was to end anyway.</param>
+    /// <param name="isFinished">Whether the job is done.</param>
+    public void OnEnded(Exception? fault, FailureResponse? response, bool isFinished)
+    {
+        Report = Report with { Stuck = false, Attempts = isFinished ? 0 : Report.Attempts };
+        if (fault is not null && response is FailureResponse.RestartWithBackoff)
+        {
+            Fail(fault, kind.Options.MaxAttempts);
+            return;
+        }
+
+        _isRestartAfterMessage = fault is not null && response is FailureResponse.RestartAtOnce;
+        if (!_isRestartAfterMessage)
+        {
+            Recover();
+        }
+
+        if (fault is not null)
+        {
+            Note(fault, restarts: 1);
+            FinalFailure = response is FailureResponse.GiveUp ? $"its decider has stopped it: {Report.Error}" : null;
+        }
+    }
+
+    /// <summary>The decider has let the actor continue.</summary>
+    public void OnResumed(Exception fault)
+    {
+        Note(fault, restarts: 0);
+        onChanged();
+    }
+
+    /// <summary>Reports a failure, and lets the next instance wait.</summary>
+    public void Fail(Exception fault, int? maxAttempts)
+    {
+        Note(fault, restarts: 1);
+        Lifetime = host.Setting.Now - StartedAt;
+        if (maxAttempts is { } limit)
+        {
+            int attempts = Report.Attempts + 1;
+            Report = Report with { Attempts = attempts < limit ? attempts : 0 };
+            if (attempts >= limit)
+            {
+                Recover();
+                FinalFailure = $"attempt {attempts} of {limit} has failed: {Report.Error}";
+                return;
+            }
+        }
+
+        TimeSpan first = kind.Options.RestartDelay;
+        TimeSpan delay = host.Pauses.Around(Backoff.Doubled(first, first > MaxDelay ? first : MaxDelay, Consecutive++));
+        Report = Report with { NextTry = Report.FailedAt + delay };
+        host.Setting.Jobs.Set("AO-JOB-0311", address, $"{address} has failed: {Report.Error}");
+        Remind(delay, () => Report = Report with { NextTry = null });
+    }
+
+    /// <summary>Forgets the failures: the job has run well for a while, has another value, or is not here any more.
+    /// </summary>
+    public void Recover()
+    {
+        (Consecutive, Report, _isRestartAfterMessage) = (0, Report with { NextTry = null }, false);
+        _timers++;
+        host.Setting.Jobs.Clear("AO-JOB-0311", address);
+    }
+
+    private void Note(Exception fault, int restarts)
+    {
+        string error = fault is JobException ? fault.Message : $"{fault.GetType().Name}: {fault.Message}";
+        host.Telemetry.Failed("AO-JOB-0311", address, fault);
+        Report = Report with
+        {
+            Restarts = Report.Restarts + restarts,
+            Error = error.Length > MaxErrorLength ? error[..MaxErrorLength] : error,
+            FailedAt = host.Setting.Time.GetUtcNow(),
+        };
+    }
+
+    private void Remind(TimeSpan after, Action action)
+    {
+        int timer = ++_timers;
+        host.After($"#failures {address}", after, () =>
+        {
+            if (timer == _timers)
+            {
+                action();
+                onChanged();
+            }
+        });
+    }
+}

@@ -1,0 +1,108 @@
+using ActorOrchestrator.Deciding.Jobs;
+using static ActorOrchestrator.Running.Jobs.JobHostProtocol;
+using static ActorOrchestrator.Running.Mirror.MirrorProtocol;
+
+namespace ActorOrchestrator.Running.Jobs;
+
+/// <summary>Follows the offers of all members, so that jobs and leader actors run whichever process has won the
+/// election.</summary>
+/// <remarks>If the leader has no jobs, the oldest member that has them places them. If the leader lacks a leader actor
+/// of another member, it resigns in favor of that member.</remarks>
+/// <param name="host">Of the process.</param>
+/// <param name="onChanged">Called when an offer has changed.</param>
+internal sealed class OtherMembers(JobHost host, Action onChanged)
+{
+    private const string Timer = "#leader", Uncovered = "AO-JOB-0317";
+
+    // A new leader needs a moment to write its offer, and to resign if it must.
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
+    // A better leader may be unable to lead for a reason that its offer does not show.
+    private static readonly TimeSpan ResignInterval = TimeSpan.FromSeconds(30);
+
+    private readonly Dictionary<EtcdKey, (Offer Offer, long Lease, long Joined)> _offers = [];
+    private Action? _unfollow;
+    private bool _isLoaded;
+    private bool _isDeputy;
+    private long? _leader;
+    private TimeSpan _leaderSince;
+    private TimeSpan _mayResignAt = TimeSpan.MinValue;
+
+    /// <summary>Whether a singleton could run beside a leader actor of the same name, which it replaces.</summary>
+    public bool MayRunLeaderActor(string name) =>
+        !_isLoaded || _offers.Values.Any(member => LeaderCoverage.MayRun(member.Offer, name));
+
+    public void OnSession()
+    {
+        _unfollow?.Invoke();
+        _offers.Clear();
+        _isLoaded = false;
+        bool isFollowed = host.Session is not null && host.Setting.Options.RunsJobs;
+        _unfollow = isFollowed ? host.Follow("offers", host.Keys.OffersPrefix, OnOffers) : null;
+        Decide();
+    }
+
+    /// <param name="leader">The lease of the leader's session; null if there is no leader.</param>
+    public void OnLeader(long? leader)
+    {
+        if (leader != _leader)
+        {
+            (_leader, _leaderSince) = (leader, host.Setting.Now);
+            Decide();
+        }
+    }
+
+    private void OnOffers(Mirrored mirrored)
+    {
+        foreach (KeyChange change in mirrored.Changes)
+        {
+            _offers.Remove(change.Key);
+            if (change.After?.Read(host.Keys.Offers.Form) is Lookup<Offer>.Found found)
+            {
+                _offers[change.Key] = (found.Value, change.After.LeaseId, change.After.CreateRevision);
+            }
+        }
+
+        _isLoaded = true;
+        Decide();
+        onChanged();
+    }
+
+    private void Decide()
+    {
+        Offer? leader = _offers.Values.FirstOrDefault(member => member.Lease == _leader).Offer;
+        bool isKnown = _isLoaded && _leader is not null && !host.IsDraining;
+        bool isSettled = isKnown && host.Setting.Now - _leaderSince >= Patience;
+        bool mustResign = isKnown && _leader == host.Lease && leader is not null
+            && _offers.Values.Any(member => LeaderCoverage.IsBetterLeader(member.Offer, leader));
+        if (mustResign && host.Setting.Now >= _mayResignAt)
+        {
+            _mayResignAt = host.Setting.Now + ResignInterval;
+            host.TellRoot(new OrchestratorProtocol.Resign("another process has a leader actor that this one lacks"));
+        }
+
+        long oldest = _offers.Values.Where(member => member.Offer is { IsCandidate: true, Draining: false })
+            .OrderBy(member => member.Joined).FirstOrDefault().Lease;
+        if ((isSettled && leader is null && oldest == host.Lease) != _isDeputy)
+        {
+            _isDeputy = !_isDeputy;
+            host.TellRoot(new Deputize(_isDeputy));
+        }
+
+        string? missing = host.Setting.Options.LeaderActors.Select(kind => kind.Name)
+            .FirstOrDefault(name => leader is null || !LeaderCoverage.MayRun(leader, name));
+        if (isSettled && missing is not null)
+        {
+            host.Trouble(Uncovered, Timer, $"the leader actor {missing} does not run, because the leader lacks it");
+        }
+        else
+        {
+            host.Setting.Jobs.Clear(Uncovered, Timer);
+        }
+
+        if ((isKnown && !isSettled) || mustResign)
+        {
+            host.After(Timer, Patience, Decide);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+using ActorOrchestrator.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorOrchestrator.Tests.Jobs.Contract;
+
+/// <summary>The <see cref="JobContract"/> on real processes and a real etcd. This process is their client.</summary>
+[Trait(Tier.Name, Tier.Slow)]
+public sealed class ProcessContractTests : JobContract
+{
+    private readonly List<ToolProcess> _workers = [];
+    private ServerProcess? _etcd;
+    private IHost? _client;
+
+    private IJobs<string> Jobs => _client!.Services.GetRequiredService<IJobs<string>>();
+
+    public override async Task InitializeAsync()
+    {
+        _etcd = await ServerProcess.StartAsync();
+        StartWorker("a");
+        string endpoint = $"{_etcd.Endpoint}";
+        _client = Hosts.Build(services => ContractWorker.AddTo(services, endpoint, "client", isClient: true));
+        await _client.StartAsync();
+        await Jobs.PutAsync(ContractWorker.Id, Folder);
+    }
+
+    public override async Task DisposeAsync()
+    {
+        await (_client?.StopAsync() ?? Task.CompletedTask);
+        _client?.Dispose();
+        foreach (ToolProcess worker in _workers)
+        {
+            await worker.DisposeAsync();
+        }
+
+        await (_etcd?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await base.DisposeAsync();
+    }
+
+    protected override Task<string> AskAsync(string what, int number = 0) =>
+        Jobs.AskAsync<string>(ContractWorker.Id, new Work(what, number));
+
+    protected override Task SendAsync(string what, int number = 0) =>
+        Jobs.SendAsync(ContractWorker.Id, new Work(what, number));
+
+    protected override async Task LoseAsync()
+    {
+        await using var etcd = EtcdClient.Connect($"{_etcd!.Endpoint}");
+        RangeResponse claims = await etcd.Kv.GetAsync(KeyRange.Prefix("/app/__ao__/jobs/plan/claim/"));
+        await etcd.Lease.RevokeAsync(claims.Kvs.Single().Lease);
+    }
+
+    protected override async Task<bool> StopAsync()
+    {
+        Signals.Send(_workers[0].Id, Signals.Terminate);
+        await _workers[0].EndAsync("the end of the first worker");
+        StartWorker("b");
+        return true;
+    }
+
+    private void StartWorker(string member) => _workers.Add(ToolProcess.Start(
+        "dotnet", [typeof(ContractWorker).Assembly.Location, nameof(ContractWorker), $"{_etcd!.Endpoint}", member]));
+}
