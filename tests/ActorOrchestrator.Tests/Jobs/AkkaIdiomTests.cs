@@ -1,7 +1,9 @@
 using ActorOrchestrator.EtcdServer;
+using ActorOrchestrator.Testing;
 using ActorOrchestrator.Tests.Hosting;
 using Akka;
 using Akka.Actor;
+using Akka.Configuration;
 using Akka.Dispatch;
 using Akka.Hosting;
 using Akka.Persistence;
@@ -106,13 +108,23 @@ public sealed class AkkaIdiomTests
     }
 
     [Theory]
-    [InlineData(typeof(Introspective), "Introspective")]
-    [InlineData(typeof(Demanding), "ActorBase")]
-    public async Task An_actor_keeps_its_type_for_its_log_unless_it_requires_a_queue(Type actor, string expected)
+    [InlineData(typeof(Introspective), "", "Introspective")]
+    [InlineData(typeof(Demanding), "priority", "ActorBase")]
+    public async Task An_actor_keeps_its_type_for_its_log_unless_it_requires_a_queue(
+        Type actor, string mailbox, string expected)
     {
-        await using JobService service = await StartAsync(_ => Props.Create(actor));
+        var system = ActorSystem.Create(
+            "test", $"akka.loglevel = OFF\npriority.mailbox-type = \"{typeof(Priority).AssemblyQualifiedName}\"");
+        try
+        {
+            IActorRef job = TestJob.Of("v").Start(system, _ => Props.Create(actor).WithMailbox(mailbox));
 
-        Assert.Equal(expected, (await service.Jobs().AskAsync<Sum>("x", new Add(0))).Member);
+            Assert.Equal(expected, (await job.Ask<Sum>(new Add(0), RealTime.Patience)).Member);
+        }
+        finally
+        {
+            await system.Terminate();
+        }
     }
 
     [Fact]
@@ -251,6 +263,11 @@ public sealed class AkkaIdiomTests
     }
 
     private sealed class Demanding : Introspective, IRequiresMessageQueue<IMultipleConsumerSemantics>;
+
+    private sealed class Priority(Settings settings, Config config) : UnboundedPriorityMailbox(settings, config)
+    {
+        protected override int PriorityGenerator(object message) => 0;
+    }
 
     private sealed class Ledger : ReceivePersistentActor
     {
