@@ -81,7 +81,7 @@ public sealed class AkkaIdiomTests
     }
 
     [Fact]
-    public async Task A_handler_returns_before_the_failure_of_a_child_ends_its_actor()
+    public async Task The_failure_of_a_child_waits_for_the_running_handler_and_is_not_blamed_on_its_message()
     {
         var journal = new Journal();
         await using JobService service = await StartAsync(_ => Props.Create(() => new Escalating(journal)));

@@ -109,9 +109,8 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
             return Directive.Stop;
         }
 
-        // A child can escalate a failure while a handler awaits something. That handler is innocent, and must return.
-        bool isHandlerRunning = queue.IsHandlerRunning;
-        bool isOfMessage = !isHandlerRunning && queue.FailCurrent(cause);
+        // No handler is running: Akka defers the failure of a child until its parent's handler has returned.
+        bool isOfMessage = queue.FailCurrent(cause);
         (Directive directive, cause) = AskDecider(cause);
         if (directive is Directive.Resume && !isOfStart)
         {
@@ -119,15 +118,14 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
             return Directive.Resume;
         }
 
-        _cause ??= cause;
+        _cause = cause;
         _response = directive switch
         {
             Directive.Stop => FailureResponse.GiveUp,
             Directive.Restart when isOfMessage => FailureResponse.RestartAtOnce,
             _ => FailureResponse.RestartWithBackoff,
         };
-        StopAfterHandler();
-        return isHandlerRunning ? Directive.Resume : Directive.Stop;
+        return Directive.Stop;
     }
 
     public void OnEnded(Exception? cause = null) =>

@@ -25,8 +25,6 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
     /// <summary>Whether the actor's constructor and <c>PreStart</c> have returned.</summary>
     public bool HasBegun => _hasBegun;
 
-    public bool IsHandlerRunning => cell.TaskScheduler.CurrentMessage is not null;
-
     // While a message is current, Akka is to ask once more, which shows that its handler has returned.
     public bool HasMessages => _current is not null || _unstashed.Count > 0 || inner.HasMessages;
 
