@@ -107,7 +107,7 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
         catch (Exception late) when (late is TimeoutException or OperationCanceledException)
         {
             cancel.ThrowIfCancellationRequested();
-            string what = outcome.Task.IsCompleted ? "was delivered, and has no reply" : "may have been delivered";
+            string what = outcome.Task.IsCompleted ? "was accepted, and has no reply" : "may have been delivered";
             string name = limit is null ? "AskTimeout" : "its timeout";
             string why = late is TimeoutException ? $"{name} ({timeout}) is over" : "the actor system has ended";
             throw new JobException(

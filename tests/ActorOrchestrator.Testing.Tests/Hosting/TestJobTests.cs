@@ -99,6 +99,22 @@ public sealed class TestJobTests() : TestKit("akka.loglevel = OFF\nakka.test.sin
         Assert.Equal(["a"], Assert.Single(job.Saves));
     }
 
+    // The helper is in this assembly, because it would keep every other actor of its process from being stopped early.
+    [Fact]
+    public async Task An_actor_that_recognizes_the_stop_message_in_another_class_gets_its_time()
+    {
+        var job = new TestJob<string, long>("value");
+        job.Options.StopTimeout = RealTime.Patience;
+        IActorRef actor = job.Start<Flusher>(Sys);
+
+        job.AskToStop();
+
+        await RealTime.Expect(actor.WatchAsync(), "the actor stops");
+        Assert.Equal([42], job.Saves);
+    }
+
+    private static bool IsStop(object message) => message is StopJob;
+
     private (TestJob<string, long> Job, IActorRef Actor) Start(long checkpoint = 0)
     {
         var job = new TestJob<string, long>("old", checkpoint)
@@ -106,5 +122,22 @@ public sealed class TestJobTests() : TestKit("akka.loglevel = OFF\nakka.test.sin
             Services = new ServiceCollection().AddSingleton(_journal).BuildServiceProvider(),
         };
         return (job, job.Start<Counter>(Sys));
+    }
+
+    private sealed class Flusher(IJob<string, long> job) : UntypedActor, IWithTimers
+    {
+        public ITimerScheduler Timers { get; set; } = null!;
+
+        protected override void OnReceive(object message)
+        {
+            if (IsStop(message))
+            {
+                Timers.StartSingleTimer("flush", "flushed", TimeSpan.FromSeconds(2));
+                return;
+            }
+
+            _ = job.SaveAsync(42);
+            Context.Stop(Self);
+        }
     }
 }

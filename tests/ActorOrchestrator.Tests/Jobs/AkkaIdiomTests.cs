@@ -25,6 +25,7 @@ public sealed class AkkaIdiomTests
         akka.remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 }
         """;
 
+    // It fails if a class of this assembly that is not an actor tests for StopJob, or uses it as a type argument.
     [Theory]
     [InlineData(typeof(Machine))]
     [InlineData(typeof(Untyped))]
@@ -78,6 +79,51 @@ public sealed class AkkaIdiomTests
 
         await Assert.ThrowsAsync<JobException>(() => replies[10]);
         Assert.Equal(29, (await replies[^1]).Total);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_persistent_actor_with_a_backlog_stops_between_two_events_and_keeps_the_order(bool handlesStop)
+    {
+        var journal = new Journal();
+        await using JobService service = await JobService.StartAsync(o => o.AddMessage<Add>().AddMessage<Sum>()
+            .AddJobProps<string>(
+                "work", job => handlesStop
+                    ? Props.Create(() => new StoppableSlowLedger(job, journal))
+                    : Props.Create(() => new SlowLedger(job, journal)),
+                jobs => jobs.StopTimeout = TimeSpan.FromSeconds(12)));
+        await service.Jobs().PutAsync("x", "v");
+        await Task.WhenAll(Enumerable.Range(0, 200).Select(i => service.Jobs().SendAsync("x", new Add(i))));
+
+        await service.Jobs().PutAsync("x", "fast");
+
+        await journal.UntilAsync("199");
+        Assert.Equal(Enumerable.Range(0, 200).Select(i => $"{i}"), journal.Where(line => line is not "stopped"));
+        Assert.InRange(journal.ToList().IndexOf("stopped"), 0, 199);
+    }
+
+    [Fact]
+    public async Task A_bounded_Akka_mailbox_drops_no_accepted_message()
+    {
+        var system = ActorSystem.Create("test", """
+            akka.loglevel = OFF
+            small.mailbox-type = "Akka.Dispatch.BoundedMailbox"
+            small { mailbox-capacity = 2, mailbox-push-timeout-time = 0s }
+            """);
+        try
+        {
+            IActorRef job = TestJob.Of("v").Start(system, _ => Props.Create<Untyped>().WithMailbox("small"));
+
+            Sum[] replies =
+                await Task.WhenAll(Enumerable.Range(0, 50).Select(i => job.Ask<Sum>(new Add(i), RealTime.Patience)));
+
+            Assert.Equal(49, replies[^1].Total);
+        }
+        finally
+        {
+            await system.Terminate();
+        }
     }
 
     [Fact]
@@ -280,6 +326,34 @@ public sealed class AkkaIdiomTests
         }
 
         public override string PersistenceId => "ledger";
+    }
+
+    /// <summary>Its backlog outlasts the stop timeout. It says whether it has stopped before it was lost.</summary>
+    private class SlowLedger : ReceivePersistentActor
+    {
+        private readonly IJob _job;
+        private readonly Journal _journal;
+
+        public SlowLedger(IJob<string> job, Journal journal)
+        {
+            (_job, _journal) = (job, journal);
+            RecoverAny(_ => { });
+            Command<Add>(add => Persist(add, _ => RunTask(async () =>
+            {
+                await RealTime.DelayAsync(TimeSpan.FromMilliseconds(job.Value is "fast" ? 0 : 100));
+                journal.Enqueue($"{add.Number}");
+            })));
+        }
+
+        public override string PersistenceId => "slow";
+
+        protected override void PostStop() => _journal.Enqueue(_job.IsHeld ? "stopped" : "lost");
+    }
+
+    private sealed class StoppableSlowLedger : SlowLedger
+    {
+        public StoppableSlowLedger(IJob<string> job, Journal journal)
+            : base(job, journal) => Command<StopJob>(_ => Context.Stop(Self));
     }
 
     private sealed class SlowToStop(Journal journal) : UntypedActor, IWithTimers

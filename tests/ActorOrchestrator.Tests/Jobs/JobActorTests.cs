@@ -134,7 +134,7 @@ public sealed class JobActorTests
     {
         var tuples = new CheckedJson<(long Row, string File)>();
         Assert.Equal((5, "a"), tuples.Read(tuples.Encode((5L, "a")).Span));
-        Assert.Equal("{}", new CheckedJson<StopJob>().Encode(new StopJob()).ToStringUtf8());
+        Assert.Equal("{}", new CheckedJson<JobChanged>().Encode(new JobChanged()).ToStringUtf8());
 
         Refused(new Position().Advance());
         Refused(new Stack<int>([1, 2]));

@@ -16,6 +16,7 @@ internal sealed class JobMailbox
     private readonly LinkedList<JobMessage> _waiting = [];
     private int _reservations;
     private long _bytes;
+    private long _accepted;
     private bool _isSuspended;
     private Action? _onRoom;
 
@@ -71,21 +72,39 @@ internal sealed class JobMailbox
     {
         lock (_lock)
         {
+            message.Sequence = ++_accepted;
             _waiting.AddLast(message.Node);
             _bytes += message.Size;
         }
     }
 
-    /// <summary>Takes back a message that the actor has stashed. Akka unstashes the last message first.</summary>
+    /// <summary>Takes back a message that the actor has stashed, at the place that it had.</summary>
     public void Return(JobMessage message)
     {
         lock (_lock)
         {
-            if (message.Node.List is null)
+            if (message.Node.List is not null)
             {
-                _waiting.AddFirst(message.Node);
-                _bytes += message.Size;
+                return;
             }
+
+            // Akka unstashes the last message first, so the search is short.
+            LinkedListNode<JobMessage>? later = _waiting.First;
+            while (later is not null && later.Value.Sequence < message.Sequence)
+            {
+                later = later.Next;
+            }
+
+            if (later is null)
+            {
+                _waiting.AddLast(message.Node);
+            }
+            else
+            {
+                _waiting.AddBefore(later, message.Node);
+            }
+
+            _bytes += message.Size;
         }
     }
 
@@ -173,6 +192,9 @@ internal sealed class JobMessage(object payload, Envelope envelope, long from)
 
     public int Size { get; } =
         envelope.Body.Length + envelope.Type.Length + (envelope.TraceState?.Length ?? 0) + Overhead;
+
+    /// <summary>Its place in the order in which the mailbox has accepted messages.</summary>
+    public long Sequence { get; set; }
 
     public LinkedListNode<JobMessage> Node => field ??= new(this);
 }

@@ -4,6 +4,7 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.Dispatch;
 using Akka.Dispatch.MessageQueues;
+using Akka.Event;
 using Envelope = Akka.Actor.Envelope;
 
 namespace ActorOrchestrator.Running.Actors;
@@ -14,13 +15,15 @@ namespace ActorOrchestrator.Running.Actors;
 internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue inner)
     : IMessageQueue, IUnboundedDequeBasedMessageQueueSemantics, IBoundedDequeBasedMessageQueueSemantics
 {
-    // An actor may handle the stop message in a class of its own, which the scanner does not see.
+    // Most actors have stopped by then, and need not be scanned.
     private static readonly TimeSpan IgnoredStopDelay = TimeSpan.FromSeconds(1);
 
     private readonly Stack<Envelope> _unstashed = new();
     private volatile MessageTicket? _current;
     private volatile bool _hasBegun;
     private Activity? _span;
+    private Envelope? _stop;
+    private bool _hasRepeatedStop;
 
     /// <summary>Whether the actor's constructor and <c>PreStart</c> have returned.</summary>
     public bool HasBegun => _hasBegun;
@@ -30,7 +33,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
 
     public int Count => _unstashed.Count + inner.Count;
 
-    public TimeSpan PushTimeOut => (inner as IBoundedMessageQueueSemantics)?.PushTimeOut ?? TimeSpan.Zero;
+    public TimeSpan PushTimeOut => TimeSpan.Zero;
 
     private JobMailbox Mailbox => guest.Job.Mailbox;
 
@@ -65,17 +68,11 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
 
         while (TryTakeNext(out envelope))
         {
-            if (TicketOf(envelope) is not { } ticket || !ticket.Carries(envelope.Message))
+            bool isDelivered = TicketOf(envelope) is { } ticket && ticket.Carries(envelope.Message)
+                ? TryBegin(ticket, ref envelope)
+                : TryPassOn(envelope);
+            if (isDelivered)
             {
-                StopIfIgnored(envelope.Message);
-                return true;
-            }
-
-            ticket.IsQueued = false;
-            if (Mailbox.TryBegin(ticket.Message))
-            {
-                (_current, ticket.Delivered) = (ticket, envelope.Message);
-                _span = MessageSpans.Start(guest.Job.Activities, ticket.Message.Envelope);
                 return true;
             }
         }
@@ -120,14 +117,66 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
         (_current, _span) = (null, null);
     }
 
-    // An FSM or an UntypedActor drops an unknown message without calling Unhandled.
-    private void StopIfIgnored(object message)
+    private bool TryBegin(MessageTicket ticket, ref Envelope envelope)
     {
-        if (message is StopJob && !StopJobScanner.MayHandle(guest.OwnProps.Type, cell.GetChildren()))
+        ticket.IsQueued = false;
+        if (Mailbox.TryBegin(ticket.Message))
         {
-            cell.System.Scheduler.ScheduleTellOnce(IgnoredStopDelay, cell.Self, PoisonPill.Instance, cell.Self);
+            (_current, ticket.Delivered) = (ticket, envelope.Message);
+            _span = MessageSpans.Start(guest.Job.Activities, ticket.Message.Envelope);
+            return true;
+        }
+
+        // While a persistent actor writes, Akka stashes all messages, and afterwards unstashes one for each that is
+        // handled. So the stop message is in the stash behind this one, and would never come out.
+        bool wasStashed = ticket.Delivered is not null;
+        if (wasStashed && !_hasRepeatedStop && _stop is { } stop && IsPersistent(guest.OwnProps.Type))
+        {
+            (envelope, _hasRepeatedStop) = (stop, true);
+            return true;
+        }
+
+        return false;
+    }
+
+    private bool TryPassOn(Envelope envelope)
+    {
+        if (envelope.Message is not StopJob && !ReferenceEquals(envelope.Message, guest.Job.Kind.Options.StopMessage))
+        {
+            return true;
+        }
+
+        // An FSM or an UntypedActor drops an unknown message without calling Unhandled. An actor with a stash may only
+        // have put it aside until its current work is done.
+        if (_stop is null && envelope.Message is StopJob && !guest.OwnProps.Type.IsAssignableTo(typeof(IActorStash)))
+        {
+            cell.System.Scheduler.Advanced.ScheduleOnce(
+                IgnoredStopDelay, () => ThreadPool.UnsafeQueueUserWorkItem(_ => StopIfIgnoring(), state: null));
+        }
+
+        _stop = envelope;
+        return !_hasRepeatedStop;
+    }
+
+    private void StopIfIgnoring()
+    {
+        try
+        {
+            if (!cell.IsTerminated && !StopJobScanner.MayHandle(guest.OwnProps.Type, cell.GetChildren()))
+            {
+                guest.Deliver(PoisonPill.Instance);
+            }
+        }
+        catch (Exception fault)
+        {
+            // An exception on the thread pool would end the process. The stop timeout still ends the actor.
+            cell.System.Log.Warning(fault, "The code of {0} could not be checked for a StopJob handler.", cell.Self);
         }
     }
+
+    // By name, because this package does not reference Akka.Persistence.
+    private static bool IsPersistent(Type? actor) =>
+        actor is not null && (actor.FullName is "Akka.Persistence.Eventsourced" || IsPersistent(actor.BaseType));
 }
 
 /// <summary>Creates a <see cref="GuestQueue"/>. Akka loads it by its name.</summary>
@@ -139,6 +188,10 @@ internal sealed class GuestMailboxType(Settings settings, Config config)
         var cell = (ActorCell)((ActorRefWithCell)owner).Underlying;
         var guest = (ActorGuest)cell.Props.Arguments[0];
         MailboxType own = system.Mailboxes.GetMailboxType(guest.OwnProps, cell.Dispatcher.Configurator.Config);
-        return guest.Queue = new GuestQueue(guest, cell, own.Create(owner, system));
+        IMessageQueue inner = own.Create(owner, system);
+
+        // A bounded queue would drop accepted messages. The job's own mailbox has the bound instead.
+        inner = inner is IBoundedMessageQueueSemantics ? new UnboundedMessageQueue() : inner;
+        return guest.Queue = new GuestQueue(guest, cell, inner);
     }
 }
