@@ -60,6 +60,9 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
         Tell(new Poisoned(), this);
     }
 
+    // Here children end before their parent does.
+    public void WhenEnded(Action action) => action();
+
     /// <summary>Stands for an asynchronous handler: no message is handled until it continues, and it never continues if
     /// the loop is stopped first.</summary>
     public void Await(TimeSpan time, Action continuation)

@@ -201,7 +201,6 @@ public static class ActorOptionsExtensions
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(make);
         options.AddReactor(name, prefix, services => new ActorReactor(make(services)), scope, configure);
-        options.Reactors[^1] = options.Reactors[^1] with { IsActor = true };
         return options;
     }
 

@@ -19,9 +19,6 @@ internal sealed record ReactorRegistration(
     /// <summary>Whether the orchestrator has added it itself.</summary>
     public bool IsBuiltIn { get; init; }
 
-    /// <summary>Whether it makes an <see cref="ActorReactor"/>.</summary>
-    public bool IsActor { get; init; }
-
     public TreeKeys KeysOf(OrchestratorOptions orchestrator, string member) =>
         TreeKeys.Of(Prefix, new ReservedKeys(Prefix, orchestrator.ReservedPath, Options.ShardSegments), member, Name);
 }

@@ -20,6 +20,8 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
     private List<(object Message, IActorRef? Sender)>? _early = [];
     private IActorRef? _actor;
     private volatile bool _isClosed;
+    private bool _hasEnded;
+    private Action? _whenEnded;
     private Exception? _cause;
     private FailureResponse _response;
 
@@ -128,8 +130,35 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
         return Directive.Stop;
     }
 
-    public void OnEnded(Exception? cause = null) =>
+    public void OnEnded(Exception? cause = null)
+    {
+        Action? whenEnded;
+        lock (_lock)
+        {
+            (_hasEnded, whenEnded) = (true, _whenEnded);
+        }
+
         owner.Tell(new ChildEnded(this, cause ?? _cause) { Response = _response }, ActorRefs.NoSender);
+        if (whenEnded is not null)
+        {
+            // It disposes of the application's services, which must not hold up the supervisor.
+            ThreadPool.UnsafeQueueUserWorkItem(static action => action(), whenEnded, preferLocal: false);
+        }
+    }
+
+    public void WhenEnded(Action action)
+    {
+        lock (_lock)
+        {
+            if (!_hasEnded)
+            {
+                _whenEnded = action;
+                return;
+            }
+        }
+
+        action();
+    }
 
     private (Directive Directive, Exception Cause) AskDecider(Exception cause)
     {

@@ -20,6 +20,15 @@ internal sealed class GuestSupervisorActor : UntypedActor
 
     protected override void PreStart() => Context.System.EventStream.Subscribe<UnhandledMessage>(Self);
 
+    // The actor system is terminating, and has stopped the children already.
+    protected override void PostStop()
+    {
+        foreach (ActorGuest guest in _guests.Values)
+        {
+            guest.OnEnded();
+        }
+    }
+
     protected override void OnReceive(object message)
     {
         switch (message)

@@ -135,14 +135,24 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         host.Setting.Jobs.Clear("AO-JOB-0312", address);
         host.Telemetry.Ended(kind.Name, address, "lost");
         DiscardAsLost(Mailbox.TakeAll());
-        _ = Instance!.EndAsync(thrown =>
+        Instance!.Lose();
+        Instance.Settle(Instance.TakeSave(), isWritten: false);
+        if (_actor is null)
+        {
+            DisposeServices();
+        }
+        else
+        {
+            _actor.WhenEnded(DisposeServices);
+        }
+
+        void DisposeServices() => _ = Instance.EndAsync(thrown =>
         {
             if (thrown is not null)
             {
                 host.Telemetry.Failed("AO-JOB-0311", address, thrown);
             }
         });
-        Instance.Settle(Instance.TakeSave(), isWritten: false);
     }
 
     public void Change(ByteString value)

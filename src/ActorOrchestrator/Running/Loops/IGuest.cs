@@ -18,6 +18,10 @@ internal interface IGuest : IPeer
     /// <remarks>Akka's own stop drops the rest of an asynchronous handler, including its <c>finally</c> blocks. After
     /// this one, the actor's end proves that its code has ended.</remarks>
     void StopAfterHandler();
+
+    /// <summary>For an owner that ends first, and so gets no <see cref="ChildEnded"/>: calls back once, on any thread,
+    /// when the actor has ended.</summary>
+    void WhenEnded(Action action);
 }
 
 /// <summary>What is to follow the failure of a job's actor.</summary>

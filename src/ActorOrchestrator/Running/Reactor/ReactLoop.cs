@@ -22,7 +22,7 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
     private readonly IdleCost _idle = new();
     private Current? _current;
     private OpenTick? _open;
-    private (IPeer Actor, Action Dispose)? _stopping;
+    private (IGuest Actor, Action Dispose)? _stopping;
     private bool _isDisposing;
     private (Tick Tick, IPeer Sender)? _waiting;
 
@@ -60,13 +60,21 @@ internal sealed class ReactLoop(ICarrier carrier, ReactorSpec spec) : Loop
         return true;
     }
 
-    // The carrier stops the reactor's actor after its running handler.
+    // The reactor's actor outlives this loop until its handler has returned, and so do its services and its tick.
     public override void End()
     {
-        _stopping?.Dispose();
-        _current = _current is null ? null : _current with { Actor = null };
         EndReactor();
-        _open?.Dispose();
+        if (_stopping is not var (actor, dispose))
+        {
+            _open?.Dispose();
+            return;
+        }
+
+        actor.WhenEnded(() =>
+        {
+            dispose();
+            _open?.Dispose();
+        });
     }
 
     private void Begin(Tick tick, IPeer state)

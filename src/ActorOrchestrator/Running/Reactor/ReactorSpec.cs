@@ -15,8 +15,5 @@ internal sealed record ReactorSpec(
     TreeContext Tree, Func<ReactorInstance> NewReactor, FenceGate Gate, Func<LossSignal> NewSignal, string MemberId)
     : LoopSpec
 {
-    /// <summary>Whether the reactor is an actor, and so a child of the loop.</summary>
-    public bool IsActor { get; init; }
-
     public override Loop Make(ICarrier carrier) => new ReactLoop(carrier, this);
 }

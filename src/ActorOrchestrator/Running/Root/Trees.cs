@@ -160,10 +160,7 @@ internal sealed class Trees(ICarrier carrier, OrchestratorSetting setting, RootS
                 HasListeners = () => setting.Events.HasListeners || options.Shells.Count > 0,
             },
             new ReactorSpec(
-                tree, () => setting.Reactors.Make(reactor), permit.Gate, setting.NewSignal, setting.MemberId)
-            {
-                IsActor = reactor.IsActor,
-            },
+                tree, () => setting.Reactors.Make(reactor), permit.Gate, setting.NewSignal, setting.MemberId),
             peer => new WatcherSpec(tree, setting.Etcd, options.RequestTimeout, peer),
             (peer, build) => new TxnSpec(tree, permit, setting.Etcd, options.TxnTimeout, $"{id}.{build}", peer),
             options.FinishTimeout)

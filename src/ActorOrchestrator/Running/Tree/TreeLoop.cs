@@ -32,7 +32,6 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
     private bool _byReactor;
     private bool _isOutOfTime;
     private bool _waitsForDisposal;
-    private Watchdog.Call? _actorEnds;
     private FinishReport _report = FinishReport.None;
 
     public override bool ChildrenEndTogether => true;
@@ -93,8 +92,6 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
                 return false;
         }
     }
-
-    public override void End() => EndWatchOfActor();
 
     private void Build()
     {
@@ -163,7 +160,6 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
             return;
         }
 
-        EndWatchOfActor();
         _waitsForDisposal = tree.Watchdog.IsBusy(() => carrier.Send(carrier.Self, new ReactorDisposed()));
         if (_waitsForDisposal)
         {
@@ -248,20 +244,8 @@ internal sealed class TreeLoop(ICarrier carrier, TreeContext tree, TreeSpec part
         }
     }
 
-    private void EndWatchOfActor()
-    {
-        _actorEnds?.Dispose();
-        _actorEnds = null;
-    }
-
     private void StopChildren()
     {
-        // The reactor's loop ends only after its actor has, so it cannot watch that itself.
-        if (parts.Reactor.IsActor && _children.Count > 0)
-        {
-            _actorEnds ??= tree.Watchdog.Enter("the stop of the reactor's actor", tree.Options.TickBudget);
-        }
-
         foreach (IPeer child in _children.Keys)
         {
             carrier.Stop(child);
