@@ -72,6 +72,12 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
     [LoggerMessage(309, LogLevel.Error, "{Code} {Job} is not retried any more: {Reason}", EventName = "JobGivenUp")]
     public partial void GivenUp(string code, string job, string reason);
 
+    [LoggerMessage(
+        310, LogLevel.Information,
+        "The code for handing over leader actors could not be precompiled, so their first pause is longer.",
+        EventName = "WarmupFailed")]
+    public partial void WarmupFailed(Exception fault);
+
     private static KeyValuePair<string, object?> Kind(string kind) => new("kind", kind);
 
     [LoggerMessage(300, LogLevel.Information, "{Job} starts here, with token {Token}.", EventName = "JobStarted")]
