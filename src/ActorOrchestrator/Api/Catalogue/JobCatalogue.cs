@@ -41,13 +41,13 @@ internal static class JobCatalogue
             "No action is needed: let the exception end the work. The next instance starts from the checkpoint."),
         new(
             "AO-JOB-0311",
-            "A job or the leader's actor has failed.",
+            "A job or a singleton actor has failed.",
             "Its code threw, its actor stopped unasked, or its constructor needs a service that the container lacks.",
             "Read the error in the log or with ao job show. It is restarted from its checkpoint, with exponential "
                 + "backoff. A job in the state failed is not restarted until you run ao job resume."),
         new(
             "AO-JOB-0312",
-            "A job or the leader's actor does not end.",
+            "A job or a singleton actor does not end.",
             "It was asked to stop, and ignores both its Stopping and its Lost token, or blocks. A job stays claimed, "
                 + "so that it never runs twice.",
             "Restart the process. Pass job.Lost to everything that the job waits for."),

@@ -45,11 +45,11 @@ internal sealed class Instruments : IDisposable
         Restarts = _meter.CreateCounter<long>(
             "actororchestrator.actor.restarts", "{restart}", "Trees that were rebuilt, by the actor that failed.");
         JobsRunning = _meter.CreateUpDownCounter<long>(
-            "actororchestrator.jobs.running", "{job}", "Instances of jobs and of the leader's actors in this process.");
+            "actororchestrator.jobs.running", "{job}", "Instances of jobs and singleton actors in this process.");
         JobEnds = _meter.CreateCounter<long>("actororchestrator.jobs.ends", "{job}", "Instances, by how they ended.");
         JobSaves = _meter.CreateCounter<long>("actororchestrator.jobs.saves", "{save}", "Checkpoints written.");
         JobMessages = _meter.CreateCounter<long>(
-            "actororchestrator.jobs.messages", "{message}", "Messages to jobs and the leader's actors, by outcome.");
+            "actororchestrator.jobs.messages", "{message}", "Messages to jobs and singleton actors, by outcome.");
         Observe();
     }
 
