@@ -1,9 +1,11 @@
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Running.Actors;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Jobs;
 using ActorOrchestrator.Running.Loops;
+using Akka.Actor;
 
 namespace ActorOrchestrator.Testing.Hosting;
 
@@ -32,6 +34,10 @@ internal sealed class TestJobLoop : Loop
         {
             case JobHost.Continuation continuation:
                 continuation.Action();
+                return true;
+            case ChildEnded { Child: ActorGuest { Queue.HasBegun: false }, Cause: { } cause } ended:
+                // As Akka logs it, so that an EventFilter for a failing constructor works.
+                _host.OnChildEnded(ended with { Cause = new ActorInitializationException(cause.Message, cause) });
                 return true;
             case ChildEnded ended:
                 _host.OnChildEnded(ended);

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Akka.Event;
 using Akka.TestKit.Xunit2;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -64,6 +65,19 @@ public sealed class TestJobTests() : TestKit("akka.loglevel = OFF\nakka.test.sin
     }
 
     [Fact]
+    public async Task A_constructor_that_throws_is_logged_as_Akka_logs_it()
+    {
+        var job = TestJob.OfLeader();
+        job.Options.MaxAttempts = 1;
+        Sys.EventStream.Subscribe(TestActor, typeof(Error));
+
+        job.Start<Unconstructible>(Sys);
+
+        var failure = Assert.IsType<ActorInitializationException>((await ExpectMsgAsync<Error>()).Cause);
+        Assert.IsType<FormatException>(failure.InnerException);
+    }
+
+    [Fact]
     public async Task An_actor_is_told_of_a_new_value()
     {
         (TestJob<string, long> job, IActorRef actor) = Start();
@@ -122,6 +136,11 @@ public sealed class TestJobTests() : TestKit("akka.loglevel = OFF\nakka.test.sin
             Services = new ServiceCollection().AddSingleton(_journal).BuildServiceProvider(),
         };
         return (job, job.Start<Counter>(Sys));
+    }
+
+    private sealed class Unconstructible : ReceiveActor
+    {
+        public Unconstructible() => throw new FormatException("The settings are wrong.");
     }
 
     private sealed class Flusher(IJob<string, long> job) : UntypedActor, IWithTimers

@@ -64,6 +64,24 @@ public sealed class LeaderHandoverTests
         Assert.Equal((42, before), (doubled, after));
     }
 
+    [Fact]
+    public async Task A_precompiled_asynchronous_method_needs_less_compilation_until_its_first_await()
+    {
+        var gate = new TaskCompletionSource<int>();
+        Precompiler.Compile(typeof(ColdAsync));
+        long before = JitInfo.GetCompiledMethodCount(currentThread: true);
+
+        Task<int> precompiled = ColdAsync.DoubleAsync(gate.Task);
+        long between = JitInfo.GetCompiledMethodCount(currentThread: true);
+        Task<int> plain = PlainAsync.DoubleAsync(gate.Task);
+        long after = JitInfo.GetCompiledMethodCount(currentThread: true);
+        gate.SetResult(21);
+
+        // Two of the saved methods are the application's own; the others are the runtime's generic code.
+        Assert.True(between - before + 2 < after - between, $"{between - before} against {after - between} methods");
+        Assert.Equal(await plain, await precompiled);
+    }
+
     private static Task<JobService> StartAsync(Blocker blocker, TimeSpan resignDrain) =>
         JobService.StartAsync(o =>
         {
@@ -85,6 +103,18 @@ public sealed class LeaderHandoverTests
     {
         [MethodImpl(MethodImplOptions.NoInlining)]
         public static int Double(int number) => number * 2;
+    }
+
+    private static class ColdAsync
+    {
+        [MethodImpl(MethodImplOptions.NoInlining)]
+        public static async Task<int> DoubleAsync(Task<int> number) => await number * 2;
+    }
+
+    private static class PlainAsync
+    {
+        [MethodImpl(MethodImplOptions.NoInlining)]
+        public static async Task<int> DoubleAsync(Task<int> number) => await number * 2;
     }
 
     private sealed class Blocker : IDisposable

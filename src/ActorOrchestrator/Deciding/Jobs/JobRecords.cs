@@ -144,6 +144,9 @@ internal sealed record JobReport(
     long Token = 0, long Restarts = 0, string? Error = null, DateTimeOffset? FailedAt = null,
     DateTimeOffset? NextTry = null, bool Stuck = false)
 {
+    /// <summary>Shared by all jobs that have nothing to report.</summary>
+    public static JobReport Empty { get; } = new();
+
     /// <summary>The failures that count towards <see cref="JobOptions.MaxAttempts"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Attempts { get; init; }

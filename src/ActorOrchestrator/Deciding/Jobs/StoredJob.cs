@@ -17,7 +17,7 @@ internal sealed record StoredJob(
 
     public Claim? Claim => ValueOf(ClaimKey, Keys.Claims);
 
-    public JobReport Report => ValueOf(ReportKey, Keys.Reports) ?? new JobReport();
+    public JobReport Report => ValueOf(ReportKey, Keys.Reports) ?? JobReport.Empty;
 
     /// <summary>The messages that an earlier owner has left. Only a claim reads them.</summary>
     public KeyState? BacklogKey { get; init; }

@@ -188,10 +188,12 @@ internal sealed class GuestMailboxType(Settings settings, Config config)
         var cell = (ActorCell)((ActorRefWithCell)owner).Underlying;
         var guest = (ActorGuest)cell.Props.Arguments[0];
         MailboxType own = system.Mailboxes.GetMailboxType(guest.OwnProps, cell.Dispatcher.Configurator.Config);
-        IMessageQueue inner = own.Create(owner, system);
+        IMessageQueue inner = own is UnboundedMailbox or UnboundedDequeBasedMailbox
+            ? new CompactQueue()
+            : own.Create(owner, system);
 
         // A bounded queue would drop accepted messages. The job's own mailbox has the bound instead.
-        inner = inner is IBoundedMessageQueueSemantics ? new UnboundedMessageQueue() : inner;
+        inner = inner is IBoundedMessageQueueSemantics ? new CompactQueue() : inner;
         return guest.Queue = new GuestQueue(guest, cell, inner);
     }
 }

@@ -13,11 +13,10 @@ internal sealed class HeldJob : IDisposable
     private static readonly TimeSpan SavedAtInterval = TimeSpan.FromSeconds(5);
 
     private readonly JobHost _host;
-    private readonly JobTxns _txns;
     private readonly JobRunner _runner;
     private readonly Action<HeldJob> _onChanged;
     private StoredJob? _stored;
-    private JobReport _written = new();
+    private JobReport _written = JobReport.Empty;
     private Claim? _claim;
     private ClaimHealth? _health;
     private ClaimWatchClient? _rival;
@@ -30,7 +29,6 @@ internal sealed class HeldJob : IDisposable
     public HeldJob(JobHost host, JobKind kind, string path, Action<HeldJob> onChanged)
     {
         (_host, Path, _onChanged) = (host, path, onChanged);
-        _txns = new JobTxns(host.Keys);
         _runner = new JobRunner(host, kind, path, OnRunnerChanged);
     }
 
@@ -50,6 +48,8 @@ internal sealed class HeldJob : IDisposable
 
     /// <summary>Whether its instance runs on although the member is draining; see <see cref="JobDrain"/>.</summary>
     public bool IsKept { get; set; }
+
+    private JobTxns Txns => _host.Txns;
 
     private JobFailures Failures => _runner.Failures;
 
@@ -132,9 +132,9 @@ internal sealed class HeldJob : IDisposable
         (TxnRequest request, TxnBatch.Answered then) = step switch
         {
             JobStep.Claim => Claim(),
-            JobStep.TakeBacklog => (_txns.TakeBacklog(Path, _token), OnBacklogTaken),
+            JobStep.TakeBacklog => (Txns.TakeBacklog(Path, _token), OnBacklogTaken),
             JobStep.Save => Save(),
-            JobStep.Finish => (_txns.Finish(Path, _token, _stored!.SpecKey!, Ended(_stored.Spec!)), OnFinished),
+            JobStep.Finish => (Txns.Finish(Path, _token, _stored!.SpecKey!, Ended(_stored.Spec!)), OnFinished),
             JobStep.Purge => Purge(),
             JobStep.Release => Release(),
             _ => throw new InvalidOperationException($"{step} writes nothing."),
@@ -170,7 +170,7 @@ internal sealed class HeldJob : IDisposable
         _rival?.Dispose();
         _rival = null;
         var claim = new Claim(_host.Setting.MemberId, _host.Setting.Time.GetUtcNow(), Assignment?.Why ?? "");
-        return (_txns.Claim(Path, claim, _host.Lease), OnRead);
+        return (Txns.Claim(Path, claim, _host.Lease), OnRead);
     }
 
     private void OnRead(TxnResponse? response, long revision)
@@ -192,6 +192,8 @@ internal sealed class HeldJob : IDisposable
             _rival = new ClaimWatchClient(_host, other, revision, Refresh);
         }
 
+        // These two are decoded, and their bytes would stay for as long as the job runs.
+        _stored = _stored with { ClaimKey = null, ReportKey = null };
         _runner.HasFinished &= _stored.Spec is not { Finished: true };
         if (_stored.Spec is { } spec && (spec.Value, spec.Generation) != (before?.Spec?.Value, before?.Spec?.Generation)
             && Facts.IsOutdated)
@@ -206,7 +208,8 @@ internal sealed class HeldJob : IDisposable
         _runner.Lose();
         _runner.HasFinished = false;
         Failures.Adopt(_stored!.Report);
-        (_token, _written, _claim) = (token, Failures.Report with { Stuck = false }, _stored.Claim);
+        (_token, _claim) = (token, _stored.Claim);
+        _written = Failures.Report.Stuck ? Failures.Report with { Stuck = false } : Failures.Report;
         if (token != 0)
         {
             _health = new ClaimHealth(_host, _runner, Fitness, () => _onChanged(this));
@@ -254,10 +257,10 @@ internal sealed class HeldJob : IDisposable
             NoteSave();
         }
 
-        TxnRequest request = _txns.Save(Path, _token, save?.Checkpoint, TakeReport());
+        TxnRequest request = Txns.Save(Path, _token, save?.Checkpoint, TakeReport());
         if (WantedClaim is { } claim && claim != _claim)
         {
-            request.Success.Add(_txns.PutClaim(Path, _claim = claim, _host.Lease));
+            request.Success.Add(Txns.PutClaim(Path, _claim = claim, _host.Lease));
         }
 
         return (request, OnSaved);
@@ -342,7 +345,7 @@ internal sealed class HeldJob : IDisposable
     private (TxnRequest, TxnBatch.Answered) Purge()
     {
         _runner.Discard(_runner.Mailbox.TakeAll(), "the job was deleted");
-        return (_txns.Purge(Path, _token, _stored!.SpecKey!), (_, _) => _isStale = true);
+        return (Txns.Purge(Path, _token, _stored!.SpecKey!), (_, _) => _isStale = true);
     }
 
     private (TxnRequest, TxnBatch.Answered) Release()
@@ -350,7 +353,7 @@ internal sealed class HeldJob : IDisposable
         string? whyOff = _stored?.Spec is { ShouldRun: false } spec ? Post.WhyOff(spec) : null;
         (ByteString Value, int Count)? backlog = Backlogs.Pack(_runner, whyOff);
         ReportSave();
-        return (_txns.Release(Path, _token, backlog?.Value, TakeReport()), OnReleased);
+        return (Txns.Release(Path, _token, backlog?.Value, TakeReport()), OnReleased);
 
         void OnReleased(TxnResponse? response, long revision)
         {

@@ -26,6 +26,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
     private readonly Queue<HeldJob> _writers = new();
     private readonly HashSet<HeldJob> _queued = [];
     private JobDrain? _drain;
+    private Action<HeldJob>? _advance;
     private Action? _unfollow;
     private bool _isOfferDue;
     private ByteString? _offered;
@@ -144,7 +145,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
                 return;
             }
 
-            _jobs[path] = job = new HeldJob(host, kind, path, Advance)
+            _jobs[path] = job = new HeldJob(host, kind, path, _advance ??= Advance)
             {
                 Backlogs = backlogs,
                 Fitness = FitnessOf(name),

@@ -21,7 +21,8 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     private int _timers;
     private bool _isRestartAfterMessage;
 
-    public JobReport Report { get; set; } = new();
+    /// <summary>An equal value does not replace it, so a job does not keep a copy of what it has written.</summary>
+    public JobReport Report { get; set => field = value == field ? field : value; } = JobReport.Empty;
 
     /// <summary>The consecutive failures of the job's start or own work in this process.</summary>
     public int Consecutive { get; private set; }

@@ -19,6 +19,8 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
 
     public JobKeys Keys { get; } = new(setting.Reserved.Root);
 
+    public JobTxns Txns => field ??= new JobTxns(Keys);
+
     public JobTelemetry Telemetry => setting.Telemetry.Jobs;
 
     public Pauses Pauses { get; } = new(new Random(setting.Seed));
@@ -30,6 +32,10 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
     public long Lease => Session?.Session.LeaseId ?? 0;
 
     public bool IsDraining { get; set; }
+
+    /// <summary>Whether messages are refused instead of held while their receivers do not run. It is set during a
+    /// drain, because a stopping job that waits for such a message would lose its last save.</summary>
+    public bool HasStoppedHolding { get; set; }
 
     /// <summary>Whether this process takes part in the election.</summary>
     public bool IsCandidate { get; set; }

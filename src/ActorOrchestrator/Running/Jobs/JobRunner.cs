@@ -109,7 +109,11 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         Remind(timeout / 2, () =>
         {
             Mailbox.IsSuspended = true;
-            Remind(timeout / 2, () => OnStopTimedOut(timeout));
+            Remind(timeout / 4, () =>
+            {
+                host.HasStoppedHolding |= host.IsDraining;
+                Remind(timeout / 4, () => OnStopTimedOut(timeout));
+            });
         });
         AskIfDelivered();
     }

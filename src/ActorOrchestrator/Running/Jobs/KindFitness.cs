@@ -71,7 +71,7 @@ internal sealed class KindFitness(JobHost host, string kind, Func<TimeSpan, bool
         {
             _isPollDue = false;
             string path = _witness;
-            batch.Add(new TxnRequest { Success = { new JobTxns(host.Keys).Reads(path) } }, (response, _) =>
+            batch.Add(new TxnRequest { Success = { host.Txns.Reads(path) } }, (response, _) =>
             {
                 host.After($"#fitness {kind}", Poll * (_isProven ? 5 : 1), () => _isPollDue = true);
                 if (response is not null && Fitness is not Fitness.Fit)

@@ -219,6 +219,13 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     private void Retry(Route route, string why)
     {
         (route.Owner, route.Why) = (null, why);
+        if (host.HasStoppedHolding && route.ReplyTo is null)
+        {
+            Refuse(route, route.Waiting.Count, $"{why}, and this process is stopping");
+            Free(route);
+            return;
+        }
+
         host.After($"#post {route.Address}", Backoff.Doubled(FirstPause, LastPause, route.Tries++), () => Free(route));
     }
 
