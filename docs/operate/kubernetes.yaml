@@ -67,7 +67,6 @@ spec:
             - --listen-peer-urls=http://0.0.0.0:2380
             - --initial-advertise-peer-urls=http://$(POD).ao-etcd:2380
             - --initial-cluster=ao-etcd-0=http://ao-etcd-0.ao-etcd:2380,ao-etcd-1=http://ao-etcd-1.ao-etcd:2380,ao-etcd-2=http://ao-etcd-2.ao-etcd:2380
-            - --auto-compaction-retention=1h
           env:
             - name: POD
               valueFrom:

@@ -97,4 +97,4 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "etcd has used {{ $value | humanizePercentage }} of its quota. Compact it, or raise --quota-backend-bytes."
+          summary: "etcd has used {{ $value | humanizePercentage }} of its quota. Run ao store reclaim, delete keys, or raise --quota-backend-bytes."

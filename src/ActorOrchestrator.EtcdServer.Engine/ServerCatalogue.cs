@@ -82,5 +82,21 @@ internal static class ServerCatalogue
             + "swapped, memory has failed, or the server has a bug.",
             "Type ao store alarm list. Remove the member that it names, and add it with an empty folder. If it names "
             + "member 0, no majority agrees: restore a backup."),
+        new(
+            "AO-SRV-7015",
+            "The store has reached its quota.",
+            "Its keys fill it, or its retention keeps more history than fits. Reads and deletes still work.",
+            "Delete keys, run ao store reclaim, or restart the server with a larger quota and enough memory for it. "
+            + "The alarm clears when the store is below 95% of its quota."),
+        new(
+            "AO-SRV-7016",
+            "The store may not fit into memory.",
+            "All keys and their history are in memory, and need about twice their size there.",
+            "Give the process more memory, or set a smaller quota. Without a setting, the quota fits the memory."),
+        new(
+            "AO-SRV-7017",
+            "The server has run out of memory.",
+            "The store was written under a larger memory limit, or the rest of the process has used the memory.",
+            "Start it with a larger limit; its folder is intact. Then run ao store reclaim, or delete keys."),
     ];
 }

@@ -29,6 +29,17 @@ internal static partial class ServerLog
     [LoggerMessage(7014, LogLevel.Error, "{Code} CORRUPT alarm: at entry {Index}, the data differs at {Members}.")]
     public static partial void Corrupt(ILogger log, string code, long index, string members);
 
+    [LoggerMessage(
+        7015, LogLevel.Error,
+        "{Code} NOSPACE alarm: writes are refused. The store has {Bytes} bytes, of which {HistoryBytes} are history, "
+            + "and its quota is {QuotaBytes}.")]
+    public static partial void Full(ILogger log, string code, long bytes, long historyBytes, long quotaBytes);
+
+    [LoggerMessage(
+        7016, LogLevel.Warning,
+        "{Code} The quota of {QuotaBytes} bytes is more than half of the {MemoryBytes} that this process may use.")]
+    public static partial void QuotaExceedsMemory(ILogger log, string code, long quotaBytes, long memoryBytes);
+
     [LoggerMessage(7020, LogLevel.Information, "Member {MemberId:x} leads in term {Term}.")]
     public static partial void NewLeader(ILogger log, ulong memberId, long term);
 
@@ -40,4 +51,13 @@ internal static partial class ServerLog
 
     [LoggerMessage(7023, LogLevel.Information, "Installed the leader's snapshot: entry {Index}, revision {Revision}.")]
     public static partial void InstalledSnapshot(ILogger log, long index, long revision);
+
+    [LoggerMessage(7024, LogLevel.Information, "The quota is {Quota}. History is compacted {When}.")]
+    public static partial void Space(ILogger log, string quota, string when);
+
+    [LoggerMessage(7025, LogLevel.Debug, "History is compacted up to revision {Revision}, because of its size.")]
+    public static partial void CompactedBySize(ILogger log, long revision);
+
+    [LoggerMessage(7026, LogLevel.Information, "The NOSPACE alarm is cleared: the store has {Bytes} bytes.")]
+    public static partial void RoomAgain(ILogger log, long bytes);
 }

@@ -175,7 +175,12 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
             return;
         }
 
-        ServerException known = why as ServerException ?? new ServerException("AO-SRV-7004", why.Message, why);
+        ServerException known = why switch
+        {
+            ServerException own => own,
+            OutOfMemoryException full => _options.Memory.Exhausted(full),
+            _ => new ServerException("AO-SRV-7004", why.Message, why),
+        };
         ServerLog.Failed(_options.Log, known.Code, known);
         throw known;
     }

@@ -8,6 +8,9 @@ namespace ActorOrchestrator.EtcdServer;
 /// <summary>Adds an embedded server to a host.</summary>
 public static class EmbeddedEtcdExtensions
 {
+    // By name, because this package does not reference that of the orchestrator.
+    private const string Orchestrator = "ActorOrchestrator.IOrchestrator";
+
     /// <summary>
     /// Adds a server that starts with the host and stops after its other services. Add those that need it
     /// afterwards, so that they start after it; an orchestrator selects it with <c>o.UseEmbeddedEtcd()</c>.
@@ -31,6 +34,7 @@ public static class EmbeddedEtcdExtensions
                 DataDir = dataDir,
                 Time = provider.GetService<TimeProvider>(),
                 Log = provider.GetRequiredService<ILogger<EmbeddedEtcd>>(),
+                IsForOrchestrator = services.Any(service => service.ServiceType.FullName is Orchestrator),
             };
             configure?.Invoke(options);
             return new EmbeddedEtcdHost(options, provider.GetRequiredService<IHostApplicationLifetime>());

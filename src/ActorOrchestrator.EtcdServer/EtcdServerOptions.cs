@@ -1,5 +1,6 @@
 using System.Net.Security;
 using System.Security.Authentication;
+using ActorOrchestrator.EtcdServer.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -9,8 +10,11 @@ namespace ActorOrchestrator.EtcdServer;
 /// <remarks>Checked when the server starts: all errors are reported at once.</remarks>
 public sealed class EtcdServerOptions
 {
-    /// <summary>What a quota of 0 means: etcd's own default.</summary>
+    /// <summary>The most that a quota of 0 means: etcd's own default.</summary>
     internal const long DefaultQuota = 2L << 30;
+
+    /// <summary>The default retention.</summary>
+    internal const long RetentionBySize = -1;
 
     /// <summary>Where a member is called unless it says otherwise, as with etcd.</summary>
     internal const string DefaultPeerUrl = "http://localhost:2380";
@@ -112,17 +116,18 @@ public sealed class EtcdServerOptions
     public int SnapshotCount { get; set; } = 10_000;
 
     /// <summary>How large the store may become; beyond that, only deletes and compactions are accepted.</summary>
-    /// <value>Bytes. The default is 2 GiB; 0 is the default, and a negative number no limit.</value>
-    public long QuotaBackendBytes { get; set; } = DefaultQuota;
+    /// <value>Bytes; a negative number for no limit. The default is 0: a quarter of the memory that the process may
+    /// use, and at most 2 GiB.</value>
+    public long QuotaBackendBytes { get; set; }
 
-    /// <summary>How old revisions are compacted automatically.</summary>
-    /// <value>The default is <see cref="AutoCompactionMode.Periodic"/>, which does nothing without a
-    /// retention.</value>
+    /// <summary>What <see cref="AutoCompactionRetention"/> counts.</summary>
+    /// <value>The default is <see cref="AutoCompactionMode.Periodic"/>.</value>
     public AutoCompactionMode AutoCompactionMode { get; set; } = AutoCompactionMode.Periodic;
 
     /// <summary>How much history stays: revisions, or seconds for <see cref="AutoCompactionMode.Periodic"/>.</summary>
-    /// <value>The default is 0: all of it.</value>
-    public long AutoCompactionRetention { get; set; }
+    /// <value>0 keeps all of it. The default is -1: the oldest history is compacted before it fills the quota, and a
+    /// new store in a host with an orchestrator keeps 64 MiB.</value>
+    public long AutoCompactionRetention { get; set; } = RetentionBySize;
 
     /// <summary>The maximum number of operations in each list of a transaction.</summary>
     /// <value>The default is 128; 1 to 1,000,000.</value>
@@ -201,6 +206,14 @@ public sealed class EtcdServerOptions
     /// <summary>Why the member must not talk to others, in sentences; null if it may. Then it opens no peer port,
     /// refuses to add a member, and does not start in a cluster that has other voters.</summary>
     internal string? WhyAlone { get; set; }
+
+    /// <summary>Whether it is embedded in a process that has an orchestrator.</summary>
+    internal bool IsForOrchestrator { get; set; }
+
+    /// <summary>Whether it leaves compaction and alarms to its operator, as etcd does.</summary>
+    internal bool ActsAsEtcd { get; set; }
+
+    internal MemoryBudget Memory { get => field ??= new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes); set; }
 }
 
 /// <summary>Whether a member with a new folder creates or joins its cluster.</summary>

@@ -24,6 +24,8 @@ internal sealed class Delivery(
 
     public long ResolvedTs => Volatile.Read(ref _resolvedTs);
 
+    public bool SendsSignals => _signals.AreSent;
+
     /// <summary>The weight of a batch, which a chunk of a snapshot should not pass.</summary>
     public int Room => (int)writer.Pace.Amount;
 

@@ -10,6 +10,8 @@ internal sealed class FeedSignals(FeedSpec spec)
     private TimeSpan? _beatAt;
     private long _markedTs;
 
+    public bool AreSent => spec.HasWatermarks || spec.Debezium?.Heartbeat is not null;
+
     /// <param name="stored">The checkpoint in etcd. Only of that is it sure that nothing before it is sent again, and
     /// that all behind it gets a greater ts on any capture.</param>
     /// <param name="elapsed">The monotonic clock.</param>

@@ -17,6 +17,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
     private readonly Lock _gate = new();
     private Task<bool> _storing = Task.FromResult(true);
     private Delivery? _delivery;
+    private readonly StatusPace _pace = new();
     private volatile Cursor _stored = new();
 
     private bool MayAct => mayAct() && !_store.IsFenced;
@@ -44,7 +45,8 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
                     .ConfigureAwait(false);
             }
 
-            await StoreAsync(board, cut.Token).ConfigureAwait(false);
+            // Heartbeats and watermarks tell consumers the stored checkpoint, which must not lag then.
+            await StoreAsync(board, cut.Token, mayWait: _delivery is { SendsSignals: false }).ConfigureAwait(false);
         }
 
         CaptureScope.Cancel(MayAct ? ending : cut);
@@ -231,7 +233,7 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
     }
 
     /// <returns>Whether etcd has the status now.</returns>
-    private Task<bool> StoreAsync(StatusBoard board, CancellationToken stop)
+    private Task<bool> StoreAsync(StatusBoard board, CancellationToken stop, bool mayWait = false)
     {
         lock (_gate)
         {
@@ -244,8 +246,14 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             try
             {
                 DateTimeOffset now = scope.Time.GetUtcNow();
-                StatusRecord status = board.Look(now, scope.Time.GetElapsedTime(0), _delivery?.ResolvedTs ?? 0);
-                _journal.Tell(status, now);
+                TimeSpan elapsed = scope.Time.GetElapsedTime(0);
+                StatusRecord current = board.Look(now, elapsed, _delivery?.ResolvedTs ?? 0);
+                _journal.Tell(current, now);
+                if ((mayWait ? _pace.Due(current, now, elapsed) : current) is not { } status)
+                {
+                    return false;
+                }
+
                 await (MayAct ? _store.WriteAsync(status, stop) : Task.CompletedTask).ConfigureAwait(false);
                 _stored = MayAct ? status.Checkpoint : _stored;
                 return MayAct;

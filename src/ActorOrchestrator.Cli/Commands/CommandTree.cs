@@ -98,6 +98,7 @@ internal static class CommandTree
             new StoreAlarmList(), new StoreAlarmDisarm(),
         },
         new StoreDefrag(),
+        new StoreReclaim(),
         new StoreMoveLeader(),
         new Command("snapshot", "Backups of everything that is stored.")
         {

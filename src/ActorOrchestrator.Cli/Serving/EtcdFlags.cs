@@ -60,13 +60,13 @@ internal static class EtcdFlags
             "snapshot-count", "N", "Minimum entries between snapshots; 10000 by default.",
             (s, v) => s.Options.SnapshotCount = v is "0" ? s.Options.SnapshotCount : (int)Number(v, 1, 10_000_000)),
         new(
-            "quota-backend-bytes", "N", "Maximum size of the store; 2 GiB by default, -1 for no limit.",
+            "quota-backend-bytes", "N", "Maximum size; -1 for no limit. By default 1/4 of the memory, up to 2 GiB.",
             (s, v) => s.Options.QuotaBackendBytes = Number(v, -1, 1L << 40)),
         new(
             "auto-compaction-mode", "MODE", "periodic or revision: how old revisions are compacted.",
             (s, v) => s.Options.AutoCompactionMode = (AutoCompactionMode)OneOf(v, "periodic", "revision")),
         new(
-            "auto-compaction-retention", "N", "How much history to keep, such as 12h or 10000; all by default.",
+            "auto-compaction-retention", "N", "History to keep: 12h, 10000, or 0 for all. By default, as much as fits.",
             (s, v) => s.Retention = v),
         new(
             "max-txn-ops", "N", "Maximum operations per transaction list; 128 by default.",

@@ -118,6 +118,7 @@ internal static class ServerProcess
 
         options.Log = log;
         options.Time = shell.Time;
+        options.ActsAsEtcd = IsNameOfProcess();
         log.Write(LogLevel.Information, $"{options.Name} is starting on {options.DataDir}.");
         var manager = new ServiceManager(shell.Variable(ServiceManager.Variable), log);
         await using EmbeddedEtcd etcd = await StartAsync(options, setting.MustExist, stop);

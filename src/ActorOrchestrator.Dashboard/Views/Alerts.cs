@@ -70,7 +70,7 @@ internal static class Alerts
         (string? code, string text) = error.Trim().Split(' ') switch
         {
             [_, "alarm:NOSPACE"] => ("AO-ETC-0522",
-                "It is full, and refuses writes. Compact and defragment it, then type `ao store alarm disarm`."),
+                "It is full, and refuses writes. Run `ao store reclaim --cluster`, or delete keys."),
             [_, "alarm:CORRUPT"] => ("AO-ETC-0594", "The data of its members differs. Type `ao store alarm list`."),
             [_, "no", "leader"] => ("AO-ETC-0580", "A member has no leader. Type `ao endpoint status`."),
             _ => (null, $"{error.Trim().TrimEnd('.')}. Type `ao endpoint status`."),

@@ -7,7 +7,8 @@ namespace ActorOrchestrator.EtcdServer.Consensus;
 /// <param name="log">The entries.</param>
 /// <param name="raft">Knows how far the others are.</param>
 /// <param name="peers">Knows which of them answer.</param>
-internal sealed class LogRetention(MemoryStorage log, RaftNode raft, PeerActivity peers)
+/// <param name="maxBytes">What memory has room for.</param>
+internal sealed class LogRetention(MemoryStorage log, RaftNode raft, PeerActivity peers, long maxBytes)
 {
     // What an entry costs besides its data.
     private const int EntryBytes = 64;
@@ -33,7 +34,7 @@ internal sealed class LogRetention(MemoryStorage log, RaftNode raft, PeerActivit
     /// </param>
     public void Trim(long applied, long storeBytes)
     {
-        if (_entriesSinceLook < Limits.EntriesBehind && _bytesSinceLook < Limits.BytesBehind)
+        if (_entriesSinceLook < Limits.EntriesBehind && _bytesSinceLook < Math.Min(Limits.BytesBehind, maxBytes / 2))
         {
             return;
         }
@@ -45,8 +46,8 @@ internal sealed class LogRetention(MemoryStorage log, RaftNode raft, PeerActivit
         long forAny = raft.Conf.Voters.Length + raft.Conf.Learners.Length > 1 ? Limits.LogBytesForAnyPeer : 0;
         long forActive = Math.Max(Limits.LogBytesForActivePeer, storeBytes);
         long next = log.FirstIndex;
-        while (next <= applied
-            && _bytes > (next > active ? forActive : next > silent ? Limits.LogBytesForSilentPeer : forAny))
+        while (next <= applied && _bytes > Math.Min(
+            maxBytes, next > active ? forActive : next > silent ? Limits.LogBytesForSilentPeer : forAny))
         {
             _bytes -= EntryBytes + log.Entries(next, next, 0).Span[0].Data.Length;
             next++;

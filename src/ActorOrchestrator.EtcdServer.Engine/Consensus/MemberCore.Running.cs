@@ -96,6 +96,10 @@ internal sealed partial class MemberCore : ILogOwner
 
             _raft.Advance(ready, isFlushed);
             EndMoreLeases();
+            if (!_isReplayed)
+            {
+                FreeReplayed();
+            }
         }
 
         _retention.Trim(_index, View.SizeBytes);

@@ -15,6 +15,7 @@ internal sealed partial class MemberCore
     private Task? _snapshot;
     private long _snapshotIndex;
     private long _snapshotBytes;
+    private long _logBytesAtFailure;
 
     /// <summary>A recent snapshot as bytes, for a member that the log does not reach back to.</summary>
     public async Task<SnapshotImage> OpenImageAsync()
@@ -76,9 +77,14 @@ internal sealed partial class MemberCore
     // As much log as there is store: so snapshots write no more than the log does, however large the store is.
     private void SnapshotIfDue()
     {
-        if (_disk is not null && _snapshot is not { IsCompleted: false }
-            && _index - _snapshotIndex >= _setting.SnapshotCount
-            && _disk.LogBytes >= Math.Max(_setting.SnapshotLogBytes, _snapshotBytes))
+        if (_disk is null || _snapshot is { IsCompleted: false } || _index == _snapshotIndex)
+        {
+            return;
+        }
+
+        bool isUsual = _index - _snapshotIndex >= _setting.SnapshotCount
+            && _disk.LogBytes >= Math.Max(_setting.SnapshotLogBytes, _snapshotBytes);
+        if (isUsual || _disk.LogBytes - _logBytesAtFailure >= _setting.MaxLogBytes)
         {
             _ = TryAsync(BeginSnapshot());
         }
@@ -89,9 +95,12 @@ internal sealed partial class MemberCore
         try
         {
             await snapshot.ConfigureAwait(false);
+            _logBytesAtFailure = 0;
         }
         catch (Exception failure) when (failure is ServerException or IOException)
         {
+            // The next try waits for more log.
+            _logBytesAtFailure = _disk!.LogBytes;
             ServerLog.NoSnapshot(_setting.Log, "AO-SRV-7006", failure);
         }
         catch (RefusedException)

@@ -29,14 +29,18 @@ internal sealed partial class MemberCore
         try
         {
             Repairs = recovered.Repairs;
-            _applier = recovered.IsEmpty ? Found() : Recover(recovered);
+            IsNew = recovered.IsEmpty;
+            _applier = IsNew ? Found() : Recover(recovered);
+
+            // The entries are released while they are applied: they may not fit into memory beside the store.
+            recovered = null!;
             (_index, _term) = (_log.Snapshot.Index, _log.Snapshot.Term);
             _applier.Timeline = Timeline.Enter(_term, _index, previous: 0);
             _raft = new RaftNode(
                 new RaftConfig { Id = Identity.MemberId, Seed = _started, ElectionTicks = setting.ElectionTicks },
                 _log);
             _peers = new PeerActivity(_raft, setting.ElectionTicks);
-            _retention = new LogRetention(_log, _raft, _peers);
+            _retention = new LogRetention(_log, _raft, _peers, setting.MaxLogBytes);
             _proposals = new ProposalLine(_raft, message => Send(message));
             _reads = new ReadBarrier(_raft, _completions, _ids.NextNumber());
             _calls = new LeaderCalls(_raft, _completions, Send, _ids.NextNumber());
@@ -59,6 +63,9 @@ internal sealed partial class MemberCore
 
     /// <summary>What was put right in the folder, a line for the log each.</summary>
     public ImmutableArray<string> Repairs { get; }
+
+    /// <summary>Whether this start has found nothing stored.</summary>
+    public bool IsNew { get; }
 
     private static MemberDisk? Open(MemberSetting setting, out RecoveredLog recovered)
     {
@@ -117,6 +124,16 @@ internal sealed partial class MemberCore
         _log.Append(recovered.Entries.AsSpan()[1..]);
         return StateLoader.New(
             _setting, [_setting.Self ?? _setting.Founders.Single(member => member.ID == Identity.MemberId)]);
+    }
+
+    // The whole log is applied in one go, and must not need more memory than it did when it was written.
+    private void FreeReplayed()
+    {
+        _retention.Trim(_index, _applier.Store.View.SizeBytes);
+        while (_applier.Store.CompactSome(Limits.ChangesOfOneSlice))
+        {
+            // Nobody reads yet.
+        }
     }
 
     private void Replay()

@@ -15,6 +15,9 @@ internal sealed partial class MemberCore
     private (long Flush, int Ticks) _flushing;
     private bool _hasLeaseEnded;
 
+    /// <summary>Called once in each heartbeat interval, outside the section.</summary>
+    public Action? OnTick { get; set; }
+
     // Callers that came before this timestamp have waited for too long (C5).
     private long PatienceBegins => _setting.Time.GetTimestamp() - (long)(
         (Limits.ProposalPatience + (2 * _setting.ElectionTimeout)).TotalSeconds * _setting.Time.TimestampFrequency);
@@ -40,6 +43,8 @@ internal sealed partial class MemberCore
         {
             Post(_tick ??= Tick);
         }
+
+        OnTick?.Invoke();
     }
 
     private void Tick()

@@ -93,6 +93,10 @@ internal sealed record MemberSetting
     /// <summary>Bytes of log between two snapshots, at least.</summary>
     public long SnapshotLogBytes { get; init; } = Limits.LogBytesBetweenSnapshots;
 
+    /// <summary>The most log that memory has room for. It overrides the other limits on the log, also
+    /// <see cref="SnapshotCount"/>, because a start reads all entries after the last snapshot.</summary>
+    public long MaxLogBytes { get; init; } = long.MaxValue;
+
     /// <summary>What compacts by itself; null for nothing.</summary>
     public AutoCompaction? Compaction { get; init; }
 

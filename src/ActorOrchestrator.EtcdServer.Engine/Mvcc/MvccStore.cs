@@ -110,7 +110,10 @@ internal sealed class MvccStore
     public StoreView Publish()
     {
         var view = new StoreView(
-            _writer.Keys.Freeze(), _writer.Log.View, _compaction.Horizon, _writer.Revision, _writer.SizeBytes);
+            _writer.Keys.Freeze(), _writer.Log.View, _compaction.Horizon, _writer.Revision, _writer.SizeBytes)
+        {
+            HistoryBytes = _writer.SizeBytes - _writer.LiveBytes,
+        };
         Volatile.Write(ref _view, view);
         return view;
     }

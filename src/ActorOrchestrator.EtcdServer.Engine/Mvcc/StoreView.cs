@@ -26,7 +26,28 @@ internal sealed class StoreView(KeyTree keys, LogView log, Horizon horizon, long
     /// <summary>An estimate of the memory that all keys and their history take, which the quota counts.</summary>
     public long SizeBytes => sizeBytes;
 
+    /// <summary>The part of <see cref="SizeBytes"/> that replaced values and deletions take.</summary>
+    public required long HistoryBytes { get; init; }
+
     private RangeReader Reader => new(keys, revision, horizon);
+
+    /// <summary>The oldest revision whose compaction frees some bytes; the current one if none does.</summary>
+    public long RevisionThatFrees(long bytes)
+    {
+        for (long position = log.First; position < log.End; position++)
+        {
+            if (log[position] is { } record && (bytes -= FreedWith(record)) <= 0)
+            {
+                // A deletion is kept at the compact revision itself.
+                return Math.Min(revision, record.Main + (record.IsTombstone ? 1 : 0));
+            }
+        }
+
+        return revision;
+
+        static long FreedWith(Record record) => (record.IsTombstone ? record.SizeBytes : 0)
+            + (record.Previous is { IsTombstone: false } replaced ? replaced.SizeBytes : 0);
+    }
 
     /// <summary>Answers a range with what is stored, without taking it apart.</summary>
     /// <param name="request">Checked by <see cref="RequestCheck"/>.</param>

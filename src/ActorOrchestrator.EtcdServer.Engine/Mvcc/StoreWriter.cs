@@ -21,6 +21,9 @@ internal sealed class StoreWriter(ILeaseBook leases, long revision)
     /// <summary>The memory that all records take.</summary>
     public long SizeBytes { get; private set; }
 
+    /// <summary>The part of it that the current values take. No compaction frees that.</summary>
+    public long LiveBytes { get; private set; }
+
     /// <summary>The changes since <see cref="Begin"/>.</summary>
     public ReadOnlySpan<Record> Changed => CollectionsMarshal.AsSpan(_changed);
 
@@ -93,7 +96,7 @@ internal sealed class StoreWriter(ILeaseBook leases, long revision)
     {
         record.Previous = Keys.Tree.Find(record.KeySpan);
         Keys.Set(record);
-        SizeBytes += record.SizeBytes;
+        Count(record);
         if (isLogged)
         {
             Log.Append(record);
@@ -108,8 +111,15 @@ internal sealed class StoreWriter(ILeaseBook leases, long revision)
         record.Previous = newest;
         Keys.Set(record);
         Log.Append(record);
-        SizeBytes += record.SizeBytes;
+        Count(record);
         _changed.Add(record);
+    }
+
+    private void Count(Record added)
+    {
+        SizeBytes += added.SizeBytes;
+        LiveBytes += added.IsTombstone ? 0 : added.SizeBytes;
+        LiveBytes -= added.Previous is { IsTombstone: false } replaced ? replaced.SizeBytes : 0;
     }
 
     private void Move(Record record, long from, long to)

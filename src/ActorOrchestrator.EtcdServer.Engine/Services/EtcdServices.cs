@@ -4,6 +4,8 @@ using ActorOrchestrator.EtcdServer.Consensus;
 using ActorOrchestrator.EtcdServer.Electing;
 using ActorOrchestrator.EtcdServer.Grpc;
 using Google.Protobuf;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorOrchestrator.EtcdServer.Services;
 
@@ -21,11 +23,12 @@ internal sealed class EtcdServices : IEtcdServices
         _gate = new ClusterGate(core);
         var answers = new Answers(core);
         _ranges = new RangeStreamService(answers, _gate, options.MaxRequestBytes);
-        var quota = new Quota(core, options.QuotaBytes);
+        var quota = new Quota(core, options.Space, options.Log);
+        core.OnTick = quota.Tick;
         var kv = new KvService(answers, options.OperationsMax, quota);
         var lease = new LeaseService(answers, quota);
         var cluster = new ClusterService(answers);
-        var maintenance = new MaintenanceService(answers, options.Version, options.QuotaBytes);
+        var maintenance = new MaintenanceService(answers, options.Version, options.Space.QuotaBytes, quota);
         var auth = new AuthService(answers, new AuthProposals(options.Auth, () => core.Auth));
         var election = new ElectionService(this, core.Watches, options.Time);
         var locks = new LockService(this, core.Watches, options.Time);
@@ -133,12 +136,14 @@ internal sealed class EtcdServices : IEtcdServices
 /// <summary>What the services are told by the options of the server.</summary>
 /// <param name="Version">Shown to clients, which decide by it.</param>
 /// <param name="OperationsMax">Of each list of a transaction.</param>
-/// <param name="QuotaBytes">What the store may take; 0 for no limit.</param>
+/// <param name="Space">What the store may take.</param>
 /// <param name="Auth">How passwords are hashed.</param>
 /// <param name="Time">The clock.</param>
 internal sealed record ServiceOptions(
-    string Version, int OperationsMax, long QuotaBytes, AuthOptions Auth, TimeProvider Time)
+    string Version, int OperationsMax, SpaceRules Space, AuthOptions Auth, TimeProvider Time)
 {
     /// <summary>Of a request. The chunks of a streamed range are no larger.</summary>
     public int MaxRequestBytes { get; init; } = int.MaxValue;
+
+    public ILogger Log { get; init; } = NullLogger.Instance;
 }

@@ -8,7 +8,7 @@ using static ActorOrchestrator.Etcd.Protocol.DowngradeRequest.Types;
 namespace ActorOrchestrator.EtcdServer.Services;
 
 /// <summary>Status, alarms, hashes (etcd.md 20).</summary>
-internal sealed class MaintenanceService(Answers answers, string version, long quotaBytes)
+internal sealed class MaintenanceService(Answers answers, string version, long quotaBytes, Quota quota)
 {
     // The size of a new store of etcd. Tools divide by what they are told; the quota counts only what is stored.
     private const long MinDbSize = 20_480;
@@ -58,6 +58,7 @@ internal sealed class MaintenanceService(Answers answers, string version, long q
             return new(found);
         }
 
+        quota.OnAlarmRequest(request);
         return new(await answers.ProposeAsync<AlarmResponse>(
             new() { Alarm = request }, caller, (response, header) => response.Header = header).ConfigureAwait(false));
     }

@@ -19,6 +19,26 @@ internal sealed record DataFolder(string Path)
     /// <summary>Locked by the process that uses the folder.</summary>
     public string Lock { get; } = System.IO.Path.Combine(Path, "member", "LOCK");
 
+    /// <summary>An empty file that exists if the store has never promised to keep all its history.</summary>
+    public string SmallHistory { get; } = System.IO.Path.Combine(Path, "member", "SMALL_HISTORY");
+
+    /// <exception cref="ServerException">The disk has failed.</exception>
+    public void MarkSmallHistory(IDisk disk)
+    {
+        try
+        {
+            if (!disk.List(Member).Contains(System.IO.Path.GetFileName(SmallHistory), StringComparer.Ordinal))
+            {
+                disk.Create(SmallHistory).Dispose();
+                disk.FlushFolder(Member);
+            }
+        }
+        catch (Exception failed) when (StorageErrors.IsOfDisk(failed))
+        {
+            throw StorageErrors.Of(failed);
+        }
+    }
+
     /// <summary>The names of the log's files, and of the snapshots.</summary>
     /// <exception cref="ServerException">The folder is etcd's.</exception>
     public (ImmutableArray<string> Wal, ImmutableArray<string> Snap) List(IDisk disk)

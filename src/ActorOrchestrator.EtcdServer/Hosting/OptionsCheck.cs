@@ -39,7 +39,7 @@ internal static class OptionsCheck
                 TimeSpan.FromTicks(1), Time(86_400)),
             Between(nameof(options.MaxTxnOps), options.MaxTxnOps, 1, 1_000_000),
             Between(nameof(options.MaxRequestBytes), options.MaxRequestBytes, 1 << 10, 1 << 30),
-            Between(nameof(options.AutoCompactionRetention), options.AutoCompactionRetention, 0, 1L << 40),
+            Between(nameof(options.AutoCompactionRetention), options.AutoCompactionRetention, -1, 1L << 40),
             Wrong(
                 nameof(options.Tls), "nothing",
                 options.Tls is not null

@@ -35,7 +35,15 @@ internal sealed record ServerParts(
     public static async Task<ServerParts> OfAsync(EtcdServerOptions options, CancellationToken cancelled = default)
     {
         PeerSetting peers = Peering(options);
-        return Of(options, peers, await new Joining(options, peers).FindAsync(cancelled).ConfigureAwait(false));
+        Founding founding = await new Joining(options, peers).FindAsync(cancelled).ConfigureAwait(false);
+        try
+        {
+            return Of(options, peers, founding);
+        }
+        catch (OutOfMemoryException full)
+        {
+            throw options.Memory.Exhausted(full);
+        }
     }
 
     private static ServerParts Of(EtcdServerOptions options, PeerSetting peers, Founding founding)
@@ -76,7 +84,8 @@ internal sealed record ServerParts(
             ElectionTimeout = options.ElectionTimeout,
             MaxRequestBytes = options.MaxRequestBytes,
             SnapshotCount = options.SnapshotCount,
-            Compaction = options.AutoCompactionRetention == 0
+            MaxLogBytes = options.Memory.LogBytes,
+            Compaction = options.AutoCompactionRetention <= 0
                 ? null
                 : new AutoCompaction(options.AutoCompactionMode, options.AutoCompactionRetention),
             Checks = new CorruptionChecks(
@@ -86,18 +95,27 @@ internal sealed record ServerParts(
             Metrics = metrics,
             Log = options.Log,
         });
-        long quota = options.QuotaBackendBytes switch
-        {
-            0 => EtcdServerOptions.DefaultQuota,
-            < 0 => 0,
-            var bytes => bytes,
-        };
-        var services = new EtcdServices(core, new ServiceOptions(Version, options.MaxTxnOps, quota, auth, time)
+        SpaceRules space = SpaceOf(options, core);
+        var services = new EtcdServices(core, new ServiceOptions(Version, options.MaxTxnOps, space, auth, time)
         {
             MaxRequestBytes = options.MaxRequestBytes,
+            Log = options.Log,
         });
         var ledger = new CallLedger(metrics, options.Log) { SlowCall = options.WarningUnaryRequestDuration };
-        return new(core, services, new MemberState(core, metrics, quota), ledger, network);
+        return new(core, services, new MemberState(core, metrics, space.QuotaBytes), ledger, network);
+    }
+
+    private static SpaceRules SpaceOf(EtcdServerOptions options, MemberCore core)
+    {
+        try
+        {
+            return StoreSpace.Of(options, core.View.SizeBytes, core.IsNew);
+        }
+        catch (ServerException)
+        {
+            core.Abandon();
+            throw;
+        }
     }
 
     /// <summary>How clients are served.</summary>

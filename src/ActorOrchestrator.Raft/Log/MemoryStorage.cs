@@ -133,9 +133,17 @@ public sealed class MemoryStorage : IRaftStorage
 
         _termBefore = TermAt(index);
         FirstIndex = index + 1;
-        (int block, _) = Place(FirstIndex);
+        (int block, int slot) = Place(FirstIndex);
         _blocks.RemoveRange(0, block);
         _origin += (long)block * BlockLength;
+
+        // Large entries would hold hundreds of megabytes in one block. A message may still use its slots.
+        if (slot > 0)
+        {
+            var kept = new Entry[BlockLength];
+            _blocks[0].AsSpan(slot).CopyTo(kept.AsSpan(slot));
+            _blocks[0] = kept;
+        }
     }
 
     // A message may still hold the slots that are about to be written again: they are left to it.

@@ -29,7 +29,8 @@ internal sealed class MemoryEtcd : IAsyncDisposable
             Auth = new AuthOptions { Secrets = static secret => RandomNumberGenerator.Fill(secret) },
         };
         _core = new MemberCore(setting);
-        _services = new EtcdServices(_core, new ServiceOptions(EtcdVersion.Current, MaxTxnOps, 0, setting.Auth, Clock));
+        _services = new EtcdServices(
+            _core, new ServiceOptions(EtcdVersion.Current, MaxTxnOps, new SpaceRules(0), setting.Auth, Clock));
         _ledger = new CallLedger(setting.Metrics, setting.Log);
     }
 

@@ -56,29 +56,24 @@ public sealed class JobClient
             Dictionary<string, KeyState> reports = await ReadAsync(_keys.Reports, kind, cancel).ConfigureAwait(false);
             Dictionary<string, KeyState> waits = await ReadAsync(_keys.Waits, kind, cancel).ConfigureAwait(false);
             Dictionary<string, KeyState> specs = await ReadAsync(_keys.Specs, kind, cancel).ConfigureAwait(false);
+            bool isFull = claims.Count > 0 && await IsFullAsync(cancel).ConfigureAwait(false);
             return specs
                 .Select(spec => new StoredJob(
                     _keys, spec.Key, spec.Value, claims.GetValueOrDefault(spec.Key),
                     reports.GetValueOrDefault(spec.Key), null).StatusOf(waits.GetValueOrDefault(spec.Key)))
+                .Select(job => isFull ? InFullStore(job) : job)
                 .OrderBy(job => job.Kind, StringComparer.Ordinal).ThenBy(job => job.Id, StringComparer.Ordinal)
                 .ToImmutableArray();
         });
 
     /// <inheritdoc cref="IJobs{TValue}.GetStatusAsync"/>
-    public Task<JobStatus?> GetStatusAsync(string kind, string id, CancellationToken cancel = default) =>
-        Guarded(mayWrite: false, async () =>
-        {
-            string path = JobKeys.PathOf(kind, id);
-            TxnResponse read = await SendAsync(
-                new() { Success = { TxnParts.Read(_keys.Waits.At(path).Key, withValue: true), _txns.Reads(path) } },
-                cancel).ConfigureAwait(false);
-            var job = StoredJob.Of(_keys, path, read.Responses);
-            return job.SpecKey is null ? null : job.StatusOf(StoredJob.StateOf(read.Responses[0])) with
-            {
-                Value = job.Spec?.Value.ToStringUtf8(),
-                Checkpoint = job.Checkpoint?.ToStringUtf8(),
-            };
-        });
+    public async Task<JobStatus?> GetStatusAsync(string kind, string id, CancellationToken cancel = default)
+    {
+        JobStatus? job = await ReadStatusAsync(kind, id, cancel).ConfigureAwait(false);
+        return job is { State: JobState.Running } && await IsFullAsync(cancel).ConfigureAwait(false)
+            ? InFullStore(job)
+            : job;
+    }
 
     /// <inheritdoc cref="IJobs{TValue}.PauseAsync"/>
     public Task PauseAsync(string kind, string id, CancellationToken cancel = default) =>
@@ -215,7 +210,7 @@ public sealed class JobClient
         {
             try
             {
-                JobStatus job = await GetStatusAsync(kind, id, cancel).ConfigureAwait(false)
+                JobStatus job = await ReadStatusAsync(kind, id, cancel).ConfigureAwait(false)
                     ?? throw new JobException("AO-JOB-0301", $"There is no job {kind}/{id}.");
                 if (job.State is JobState.Finished or JobState.Failed)
                 {
@@ -334,6 +329,41 @@ public sealed class JobClient
             throw new JobException("AO-JOB-0305", failure.Message, mayWrite, failure);
         }
     }
+
+    // Its holder cannot write that into a full store.
+    private static JobStatus InFullStore(JobStatus job) => job.State is JobState.Running
+        ? job with { State = JobState.Waiting, Reason = "etcd is full (NOSPACE), so it cannot save" }
+        : job;
+
+    private async Task<bool> IsFullAsync(CancellationToken cancel)
+    {
+        try
+        {
+            StatusResponse status = await _etcd.Maintenance
+                .StatusAsync(new CallOptions { Repeat = RepeatRule.Never }, cancel).ConfigureAwait(false);
+            return status.Errors.Any(error => error.Contains("NOSPACE", StringComparison.Ordinal));
+        }
+        catch (EtcdException)
+        {
+            // Some releases of etcd tell their status only to root. What was read about the jobs still holds.
+            return false;
+        }
+    }
+
+    private Task<JobStatus?> ReadStatusAsync(string kind, string id, CancellationToken cancel) =>
+        Guarded(mayWrite: false, async () =>
+        {
+            string path = JobKeys.PathOf(kind, id);
+            TxnResponse read = await SendAsync(
+                new() { Success = { TxnParts.Read(_keys.Waits.At(path).Key, withValue: true), _txns.Reads(path) } },
+                cancel).ConfigureAwait(false);
+            var job = StoredJob.Of(_keys, path, read.Responses);
+            return job.SpecKey is null ? null : job.StatusOf(StoredJob.StateOf(read.Responses[0])) with
+            {
+                Value = job.Spec?.Value.ToStringUtf8(),
+                Checkpoint = job.Checkpoint?.ToStringUtf8(),
+            };
+        });
 
     private IEnumerable<string> AbleToRun(string kind, JobSpec spec, Dictionary<string, KeyState> offers) =>
         from one in offers.OrderBy(one => one.Key, StringComparer.Ordinal)

@@ -23,7 +23,7 @@ public sealed class NewerClientTests
     public async Task The_status_of_a_new_store_is_that_of_etcd_3_6(long quota, long shown)
     {
         await using EmbeddedEtcd server =
-            await EmbeddedEtcd.StartAsync(new EtcdServerOptions { QuotaBackendBytes = quota });
+            await EmbeddedEtcd.StartAsync(new EtcdServerOptions { QuotaBackendBytes = quota, Memory = new(16L << 30) });
         await using var client = EtcdClient.Connect($"{server.Address}");
 
         StatusResponse status = await client.Maintenance.StatusAsync();

@@ -76,7 +76,7 @@ internal sealed class SimServer
             Metrics = metrics,
         }));
         _ledger = new CallLedger(metrics, NullLogger.Instance);
-        _services = new EtcdServices(Core, new ServiceOptions(EtcdVersion.Current, 128, 0, auth, Time));
+        _services = new EtcdServices(Core, new ServiceOptions(EtcdVersion.Current, 128, new SpaceRules(0), auth, Time));
         Entrance = new InProcessTransport(_services, _ledger, Time, singleThreaded: true);
     }
 

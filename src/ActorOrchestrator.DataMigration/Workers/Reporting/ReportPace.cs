@@ -1,10 +1,13 @@
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.MySql.Positions;
 
 namespace ActorOrchestrator.DataMigration.Workers.Reporting;
 
 /// <summary>When the report of a subtask is written: at once if it is news to others, else now and then.</summary>
 internal sealed class ReportPace
 {
+    private readonly ProgressPace _progress = new();
+    private ReportRecord? _previous;
     private TimeSpan? _lastAt;
 
     /// <summary>How long the report can wait.</summary>
@@ -14,11 +17,33 @@ internal sealed class ReportPace
     /// <returns>Nothing: it is written now. Null: there is nothing to tell.</returns>
     public TimeSpan? Wait(ReportRecord? told, ReportRecord report, TimeSpan now)
     {
+        Follow(report, now);
         TimeSpan? wait = told is null || IsNews(told, report) ? TimeSpan.Zero
-            : HasMoved(told, report) ? Max(TimeSpan.Zero, _lastAt + Limits.ReportInterval - now ?? TimeSpan.Zero)
+            : HasMoved(told, report) ? Max(_progress.Delay(now), _lastAt + Limits.ReportInterval - now ?? TimeSpan.Zero)
             : null;
-        _lastAt = wait == TimeSpan.Zero ? now : _lastAt;
+        if (wait == TimeSpan.Zero)
+        {
+            _lastAt = now;
+            _progress.OnStored(now);
+        }
+
         return wait;
+    }
+
+    private void Follow(ReportRecord report, TimeSpan now)
+    {
+        if (_previous is not { } previous || report.Figures.IsCaughtUp is not true || IsNews(previous, report)
+            || (previous.Rows, previous.Figures, previous.RetriesAt) != (report.Rows, report.Figures, report.RetriesAt)
+            || !previous.Warnings.SequenceEqual(report.Warnings))
+        {
+            _progress.OnActive(now);
+        }
+        else if (HasMoved(previous, report))
+        {
+            _progress.OnMoved(now);
+        }
+
+        _previous = report;
     }
 
     /// <summary>Whether more has changed than the numbers that always move.</summary>

@@ -20,7 +20,7 @@ internal sealed class MemberProcess
         long quota = options.QuotaBytes < 0 ? 0 : Math.Max(1, options.QuotaBytes);
         Services = new EtcdServices(
             Core,
-            new ServiceOptions(options.Version, options.MaxTxnOps, quota, setting.Auth, clock)
+            new ServiceOptions(options.Version, options.MaxTxnOps, new SpaceRules(quota), setting.Auth, clock)
             {
                 MaxRequestBytes = options.MaxRequestBytes,
             });

@@ -128,5 +128,10 @@ internal static class TreeCatalogue
             "An actor of the application has ended too often.",
             "It fails repeatedly; Akka's own log lines show the exceptions.",
             "Repair it, and restart the process: it stays off until then."),
+        new(
+            "AO-TRE-2708",
+            "etcd refuses the compaction of its history.",
+            "CompactionInterval is set, but this login may not compact. Newer releases of etcd need the role root.",
+            "Remove CompactionInterval, and start etcd with --auto-compaction-retention instead."),
     ];
 }

@@ -52,7 +52,7 @@ internal static class TxnCatalogue
             "AO-TXN-3009",
             "The store is full.",
             "etcd has reached its quota and takes no writes.",
-            "Compact and defragment, then disarm the alarm: etcdctl compact, etcdctl defrag, etcdctl alarm disarm."),
+            "Run ao store reclaim --cluster. To prevent it, set CompactionInterval, or let etcd compact by itself."),
         new(
             "AO-TXN-3010",
             "A group keeps conflicting with other writers.",

@@ -57,7 +57,7 @@ public sealed record JobStatus(string Kind, string Id, JobState State)
 [System.Text.Json.Serialization.JsonConverter(typeof(System.Text.Json.Serialization.JsonStringEnumConverter<JobState>))]
 public enum JobState
 {
-    /// <summary>It does not run yet; <see cref="JobStatus.Reason"/> says why.</summary>
+    /// <summary>It does not run yet, or cannot save; <see cref="JobStatus.Reason"/> says why.</summary>
     Waiting,
 
     /// <summary>A process runs it.</summary>

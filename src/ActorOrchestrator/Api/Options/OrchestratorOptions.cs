@@ -118,6 +118,12 @@ public sealed partial class OrchestratorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan DrainDelay { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(5);
 
+    /// <summary>How often the leader compacts etcd, each time to the revision of one interval ago. That removes the
+    /// history of all keys, also those of other applications. The embedded etcd does not need it.</summary>
+    /// <value>The default is null: never. 1 second to 24 hours.</value>
+    [Allowed("1s", "24h")]
+    public TimeSpan? CompactionInterval { get; set => field = Sources.ByCode(value); }
+
     /// <summary>How long one request to etcd may take.</summary>
     /// <value>The default is 5 seconds; 0.1 seconds to 1 minute.</value>
     [Allowed("100ms", "1m")]

@@ -129,4 +129,9 @@ internal sealed partial class OrchestratorTelemetry
         2711, LogLevel.Warning, "{Code} The reactor {Reactor} could not be created; retrying when it has to run.",
         EventName = "ReactorNotMade")]
     private partial void LogReactorNotMade(string code, string reactor, Exception fault);
+
+    [LoggerMessage(
+        2712, LogLevel.Warning, "{Code} etcd refuses the compaction of its history: {Reason}",
+        EventName = "CompactionRefused")]
+    public partial void CompactionRefused(string code, string reason);
 }

@@ -151,7 +151,10 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
     {
         if (ReferenceEquals(batch, _open))
         {
-            host.Trouble("AO-JOB-0305", Subject, $"claims and checkpoints cannot be written: {failure.Text}");
+            // An outage ends the session, but these leave jobs running that cannot save.
+            bool isLasting = failure.Class is ErrorClass.Permanent || failure.Is(EtcdErrorTexts.NoSpace);
+            host.Trouble(
+                "AO-JOB-0305", Subject, $"claims and checkpoints cannot be written: {failure.Text}", isLasting);
         }
     }
 

@@ -39,12 +39,24 @@ internal sealed class QuotaClient(JobHost host)
         {
             status = await host.Setting.Etcd.Maintenance.StatusAsync().ConfigureAwait(false);
         }
+        catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.PermissionDenied))
+        {
+            host.Later(OnDenied);
+        }
         catch (Exception failure) when (failure is EtcdException or ObjectDisposedException)
         {
             // What keeps etcd from answering shows in the writes. What was known last stands.
         }
 
         host.Later(() => OnStatus(status));
+    }
+
+    // Some releases of etcd 3.5 and 3.6 tell their status only to root.
+    private void OnDenied()
+    {
+        _notBefore = TimeSpan.MaxValue;
+        host.Telemetry.Troubled(
+            "AO-JOB-0314", "etcd does not tell its size to this login, so there is no warning before it is full.");
     }
 
     private void OnStatus(StatusResponse? status)
@@ -66,8 +78,8 @@ internal sealed class QuotaClient(JobHost host)
         host.Trouble(
             "AO-JOB-0314", Subject,
             $"etcd uses {used / MiB} MiB of {(status.DbSizeQuota == 0 ? "an assumed" : "its")} quota of {quota / MiB} "
-            + "MiB. Checkpoints and messages stay in its history until it is compacted: start it with "
-            + "--auto-compaction-retention=5m.");
+            + "MiB. Checkpoints and messages stay in its history until it is compacted: set CompactionInterval, or "
+            + "start etcd with --auto-compaction-retention=5m.");
         host.After($"#{Subject}", Interval, Check);
     }
 }

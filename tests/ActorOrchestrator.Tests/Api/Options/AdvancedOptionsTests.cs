@@ -16,7 +16,7 @@ public sealed class AdvancedOptionsTests
         .AddCommandLine(["ActorOrchestrator:a:CampaignBurst=7", "ActorOrchestrator:a:RestartBurst=8"]).Build();
 
     [Theory]
-    [InlineData(typeof(OrchestratorOptions), "Advanced MemberId SessionTtl DrainTimeout")]
+    [InlineData(typeof(OrchestratorOptions), "Advanced MemberId SessionTtl DrainTimeout CompactionInterval")]
     [InlineData(typeof(ReactorOptions), "Advanced TickInterval Isolation")]
     public void Every_hidden_option_is_one_value_with_its_twin(Type type, string front)
     {

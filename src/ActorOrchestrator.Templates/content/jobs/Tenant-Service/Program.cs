@@ -8,7 +8,7 @@ WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 string? etcd = builder.Configuration["etcd"];
 if (etcd is null)
 {
-    builder.Services.AddEmbeddedEtcd("data", server => server.AutoCompactionRetention = 3600); // Seconds of history.
+    builder.Services.AddEmbeddedEtcd("data");.
 }
 
 builder.Services.AddActorOrchestrator("shop", o => (etcd is null ? o.UseEmbeddedEtcd() : o.UseEtcd(etcd))

@@ -1,0 +1,87 @@
+using ActorOrchestrator.Hosting;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using static ActorOrchestrator.OrchestratorProtocol;
+
+namespace ActorOrchestrator.Simulation.Tests.Jobs;
+
+/// <summary>
+/// Goal: the leader can keep etcd's history short, and jobs in a full store are not shown as healthy.
+/// Method: one job that saves every second, in virtual time.
+/// </summary>
+public sealed class StoreSpaceTests
+{
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    [Fact]
+    public async Task Only_the_leader_compacts_and_it_keeps_one_interval_also_after_a_failover()
+    {
+        await using TestCluster cluster = await StartAsync(Second * 60);
+        await cluster.AdvanceAsync(Second * 200);
+        Assert.Equal(3, Compactions(cluster).Length);
+
+        await cluster.StopAsync(await cluster.LeaderAsync());
+        await cluster.AdvanceAsync(Second * 45);
+
+        long[] revisions = Compactions(cluster);
+        Assert.Equal(4, revisions.Length);
+        Assert.InRange(cluster.Etcd.Revision - revisions[^1], 55, 120);
+    }
+
+    [Fact]
+    public async Task Without_the_option_nothing_is_compacted()
+    {
+        await using TestCluster cluster = await StartAsync(interval: null);
+
+        await cluster.AdvanceAsync(Second * 700);
+
+        Assert.Empty(Compactions(cluster));
+    }
+
+    [Fact]
+    public async Task A_job_that_cannot_save_is_not_shown_as_running_and_its_process_is_not_ready()
+    {
+        await using TestCluster cluster = await StartAsync(interval: null, members: 1);
+        TestMember member = cluster.Members[0];
+
+        cluster.Etcd.RaiseAlarm(AlarmType.Nospace);
+        await cluster.AdvanceAsync(Second * 30);
+
+        JobStatus?[] seen = [await member.Jobs<int>().GetStatusAsync("x"), .. await member.Jobs<int>().ListAsync()];
+        Assert.All(seen, job => Assert.Equal(
+            (JobState.Waiting, "etcd is full (NOSPACE), so it cannot save"), (job!.State, job.Reason)));
+        Assert.Contains(
+            HealthJudge.Ready(await member.AskAsync(new GetStatus())),
+            finding => finding is { Status: HealthStatus.Unhealthy, Code: "AO-JOB-0305" });
+
+        AlarmRequest disarm = new() { Action = AlarmRequest.Types.AlarmAction.Deactivate, Alarm = AlarmType.Nospace };
+        disarm.MemberID = cluster.Time.Run(() => member.Etcd.Maintenance.AlarmAsync(new()).AsTask()).Alarms[0].MemberID;
+        cluster.Time.Run(() => member.Etcd.Maintenance.AlarmAsync(disarm).AsTask());
+        await cluster.AdvanceAsync(Second * 30);
+
+        Assert.Equal(JobState.Running, (await member.Jobs<int>().GetStatusAsync("x"))!.State);
+        Assert.Empty((await member.AskAsync(new GetStatus())).Troubles);
+    }
+
+    private static long[] Compactions(TestCluster cluster) =>
+    [
+        .. cluster.Etcd.History.Calls.Select(call => call.Request).OfType<CompactionRequest>()
+            .Select(request => request.Revision),
+    ];
+
+    private static async Task<TestCluster> StartAsync(TimeSpan? interval, int members = 2)
+    {
+        TestCluster cluster = await TestCluster.StartAsync(members, configure: o =>
+            o.AddJobs<int, long>("work", SaveAsync, jobs => jobs.Declare("x", 0)).CompactionInterval = interval);
+        await cluster.AdvanceAsync(Second * 3);
+        return cluster;
+    }
+
+    private static async Task SaveAsync(IJob<int, long> job)
+    {
+        for (long count = job.Checkpoint; ; count++)
+        {
+            await Task.Delay(Second, job.Time, job.Stopping);
+            await job.SaveAsync(count);
+        }
+    }
+}
