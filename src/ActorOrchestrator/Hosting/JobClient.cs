@@ -56,7 +56,7 @@ public sealed class JobClient
             Dictionary<string, KeyState> reports = await ReadAsync(_keys.Reports, kind, cancel).ConfigureAwait(false);
             Dictionary<string, KeyState> waits = await ReadAsync(_keys.Waits, kind, cancel).ConfigureAwait(false);
             Dictionary<string, KeyState> specs = await ReadAsync(_keys.Specs, kind, cancel).ConfigureAwait(false);
-            bool isFull = claims.Count > 0 && await IsFullAsync(cancel).ConfigureAwait(false);
+            bool isFull = specs.Count > 0 && await IsFullAsync(cancel).ConfigureAwait(false);
             return specs
                 .Select(spec => new StoredJob(
                     _keys, spec.Key, spec.Value, claims.GetValueOrDefault(spec.Key),
@@ -70,7 +70,7 @@ public sealed class JobClient
     public async Task<JobStatus?> GetStatusAsync(string kind, string id, CancellationToken cancel = default)
     {
         JobStatus? job = await ReadStatusAsync(kind, id, cancel).ConfigureAwait(false);
-        return job is { State: JobState.Running } && await IsFullAsync(cancel).ConfigureAwait(false)
+        return job is { State: JobState.Running or JobState.Waiting } && await IsFullAsync(cancel).ConfigureAwait(false)
             ? InFullStore(job)
             : job;
     }
@@ -331,8 +331,8 @@ public sealed class JobClient
     }
 
     // Its holder cannot write that into a full store.
-    private static JobStatus InFullStore(JobStatus job) => job.State is JobState.Running
-        ? job with { State = JobState.Waiting, Reason = "etcd is full (NOSPACE), so it cannot save" }
+    private static JobStatus InFullStore(JobStatus job) => job.State is JobState.Running or JobState.Waiting
+        ? job with { State = JobState.Waiting, Reason = "etcd is full (NOSPACE), so it cannot start or save" }
         : job;
 
     private async Task<bool> IsFullAsync(CancellationToken cancel)

@@ -123,8 +123,11 @@ public sealed class JobPlacementTests
             await cluster.AdvanceAsync(Second * seconds);
         }
 
+        Assert.Contains(
+            (await cluster.Members[^1].AskAsync(new GetStatus())).Troubles, trouble => trouble.Code is "AO-JOB-0318");
         await cluster.AdvanceAsync(Second * 400);
         Assert.Equal(4, Running.Length);
+        Assert.Empty((await cluster.Members[^1].AskAsync(new GetStatus())).Troubles);
     }
 
     [Fact]

@@ -48,7 +48,7 @@ public sealed class StoreSpaceTests
 
         JobStatus?[] seen = [await member.Jobs<int>().GetStatusAsync("x"), .. await member.Jobs<int>().ListAsync()];
         Assert.All(seen, job => Assert.Equal(
-            (JobState.Waiting, "etcd is full (NOSPACE), so it cannot save"), (job!.State, job.Reason)));
+            (JobState.Waiting, "etcd is full (NOSPACE), so it cannot start or save"), (job!.State, job.Reason)));
         Assert.Contains(
             HealthJudge.Ready(await member.AskAsync(new GetStatus())),
             finding => finding is { Status: HealthStatus.Unhealthy, Code: "AO-JOB-0305" });
@@ -60,6 +60,19 @@ public sealed class StoreSpaceTests
 
         Assert.Equal(JobState.Running, (await member.Jobs<int>().GetStatusAsync("x"))!.State);
         Assert.Empty((await member.AskAsync(new GetStatus())).Troubles);
+    }
+
+    [Fact]
+    public async Task A_process_stops_after_the_stop_timeout_although_a_full_store_refuses_its_saves()
+    {
+        await using TestCluster cluster = await StartAsync(interval: null, members: 1);
+        cluster.Etcd.RaiseAlarm(AlarmType.Nospace);
+        await cluster.AdvanceAsync(Second * 30);
+        TimeSpan before = cluster.Time.Elapsed;
+
+        await cluster.StopAsync(cluster.Members[0]);
+
+        Assert.InRange(cluster.Time.Elapsed - before, Second * 10, Second * 14);
     }
 
     private static long[] Compactions(TestCluster cluster) =>

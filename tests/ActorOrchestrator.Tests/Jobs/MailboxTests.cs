@@ -76,6 +76,24 @@ public sealed class MailboxTests
     }
 
     [Fact]
+    public async Task The_last_process_keeps_a_backlog_whose_handlers_cannot_reach_another_job_any_more()
+    {
+        await using JobService service = await JobService.StartAsync(o => AddTo(o, RealTime.Patience / 4));
+        await Task.WhenAll(service.Jobs().PutAsync("x", "v"), service.Jobs().PutAsync("hub", "v"));
+        await service.Jobs().AskAsync<Sum>("hub", new Add(-1));
+        await service.Jobs().SendAsync("x", new Do("ask the hub when stopping"));
+        await Task.WhenAll(Enumerable.Range(0, 5).Select(i => service.Jobs().SendAsync("x", new Add(i))));
+
+        await service.StopAsync("a");
+        string[] before = [.. service.Journal];
+        await service.AddAsync("b");
+
+        await service.Journal.UntilAsync("4");
+        Assert.Equal(["-1", "AO-JOB-0321"], before);
+        Assert.Equal([.. before, .. Numbers(5)], service.Journal);
+    }
+
+    [Fact]
     public void A_full_mailbox_fits_into_its_stored_form_and_a_larger_stash_is_cut()
     {
         var mailbox = new JobMailbox();
@@ -111,11 +129,27 @@ public sealed class MailboxTests
                 journal.Enqueue($"{add.Number}");
                 Sender.Tell(new Sum(add.Number, job.MemberId));
             });
+            Receive<Do>(order => order.What is "ask the hub when stopping", _ => RunTask(async () =>
+            {
+                await Record.ExceptionAsync(() => journal.Released.Task.WaitAsync(job.Stopping));
+                Exception? refusal = await Record.ExceptionAsync(() => AskUntilRefusedAsync(job));
+                journal.Enqueue($"{(refusal as JobException)?.Code}");
+            }));
             Receive<Do>(order => RunTask(async () =>
             {
                 journal.Enqueue(order.What is "wait" ? "waits" : "holds");
                 await journal.Released.Task.WaitAsync(order.What is "until stopping" ? job.Stopping : job.Lost);
             }));
+            Receive<Sum>(sum => Sender.Tell(sum));
+        }
+
+        // The hub may be asked to stop a moment later than this job.
+        private static async Task AskUntilRefusedAsync(IJob job)
+        {
+            while (job.IsHeld)
+            {
+                await job.Services.GetRequiredService<IJobs<string>>().AskAsync<Sum>("hub", new Sum(0, ""));
+            }
         }
     }
 }

@@ -79,6 +79,12 @@ internal static class JobCatalogue
             "The processes have different leader actors, and no single process has all of them.",
             "Use AddSingleton, which runs on any process that has it, or add the leader actor to every process."),
         new(
+            "AO-JOB-0318",
+            "Jobs start in groups, because their processes have crashed repeatedly.",
+            "Two or more processes in a row have died while they ran these jobs, and one of the jobs may be the cause.",
+            "Find out why the processes have died. The jobs start by themselves, and one that causes the crashes is "
+                + "quarantined."),
+        new(
             "AO-JOB-0320",
             "A message or a reply has a type that is not registered, or cannot be encoded or decoded.",
             "Only registered types travel, so that a name from etcd never chooses a class.",

@@ -47,8 +47,8 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
 
     [LoggerMessage(
         304, LogLevel.Warning,
-        "{Code} {Job} has not ended within {Timeout}, and may not act or save any more. Either its code is still "
-            + "running, or its actor has stashed or ignored the stop message; see JobOptions.StopMessage.",
+        "{Code} {Job} has not ended within {Timeout}, and may not act or save any more. Its code is still running "
+            + "or waiting for a save, or it is an actor that has stashed or ignored its JobOptions.StopMessage.",
         EventName = "JobStopTimedOut")]
     public partial void StopTimedOut(string code, string job, TimeSpan timeout);
 

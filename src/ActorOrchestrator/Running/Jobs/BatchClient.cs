@@ -36,6 +36,9 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
 
     public bool IsBusy => _open is not null;
 
+    /// <summary>Whether etcd refuses the open batch for a reason that only an operator can remove.</summary>
+    public bool IsRefused { get; private set; }
+
     public void Send(TxnBatch batch)
     {
         _open = batch;
@@ -152,9 +155,9 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
         if (ReferenceEquals(batch, _open))
         {
             // An outage ends the session, but these leave jobs running that cannot save.
-            bool isLasting = failure.Class is ErrorClass.Permanent || failure.Is(EtcdErrorTexts.NoSpace);
+            IsRefused = failure.Class is ErrorClass.Permanent || failure.Is(EtcdErrorTexts.NoSpace);
             host.Trouble(
-                "AO-JOB-0305", Subject, $"claims and checkpoints cannot be written: {failure.Text}", isLasting);
+                "AO-JOB-0305", Subject, $"claims and checkpoints cannot be written: {failure.Text}", IsRefused);
         }
     }
 
@@ -165,7 +168,7 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
             return;
         }
 
-        _open = null;
+        (_open, IsRefused) = (null, false);
         _setting.Jobs.Clear("AO-JOB-0305", Subject);
         for (int i = 0; i < batch.Parts.Count; i++)
         {

@@ -27,7 +27,9 @@ internal sealed class JobHostLoop : Loop
     private readonly Post _post;
     private readonly QuotaClient _quota;
     private BatchClient? _batches;
+    private Standing? _standing;
     private Draining _draining;
+    private bool _hasAbandonedClaims;
     private bool _isFlushDue;
     private bool _hasHadSession;
 
@@ -108,6 +110,7 @@ internal sealed class JobHostLoop : Loop
 
     private void OnStanding(Standing standing)
     {
+        _standing = standing = _hasAbandonedClaims ? standing with { Session = null } : standing;
         bool isNewSession = !ReferenceEquals(standing.Session, _host.Session);
         bool isNewDrain = standing.IsDraining != _host.IsDraining;
         (_host.Session, _host.IsDraining) = (standing.Session, standing.IsDraining);
@@ -163,6 +166,13 @@ internal sealed class JobHostLoop : Loop
 
     private void ContinueDrain()
     {
+        if (_batches is { IsRefused: true } && _host.Running.Count == 0)
+        {
+            // The claims cannot be released. They end with the session, which even a full etcd lets this process close.
+            (_hasAbandonedClaims, _host.IsCutOff) = (true, true);
+            OnStanding(_standing!);
+        }
+
         if (_draining is Draining.Jobs && _jobs.IsEmpty && _leaders.All(leader => leader.IsIdle))
         {
             _draining = Draining.Messages;

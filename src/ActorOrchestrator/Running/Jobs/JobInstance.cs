@@ -25,6 +25,7 @@ internal sealed class JobInstance : IUntypedJob
     private volatile bool _hasReadStopping;
     private volatile ByteString? _saved;
     private PendingSave? _pending;
+    private PendingSave? _taken;
 
     /// <param name="setting">Of the orchestrator.</param>
     /// <param name="gate">Of the session or the tenure.</param>
@@ -129,21 +130,30 @@ internal sealed class JobInstance : IUntypedJob
         lock (_lock)
         {
             (PendingSave? save, _pending) = (_pending, null);
+            _taken = save ?? _taken;
             return save;
         }
     }
 
     public void Settle(PendingSave? save, bool isWritten)
     {
+        _taken = ReferenceEquals(save, _taken) ? null : _taken;
         if (isWritten)
         {
             _saved = save?.Checkpoint ?? _saved;
-            save?.Done.SetResult();
+            save?.Done.TrySetResult();
         }
         else
         {
-            save?.Done.SetException(LostException());
+            save?.Done.TrySetException(LostException());
         }
+    }
+
+    /// <summary>Ends the waiting for saves that etcd has not answered. They may still be written.</summary>
+    public void StopWaitingForSaves()
+    {
+        Volatile.Read(ref _pending)?.Done.TrySetException(LostException());
+        _taken?.Done.TrySetException(LostException());
     }
 
     public void AskToStop() => _stopping.Fire(isUrgent: false);

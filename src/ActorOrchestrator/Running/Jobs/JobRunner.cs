@@ -118,6 +118,9 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         AskIfDelivered();
     }
 
+    /// <summary>If the instance is stopping, it begins no further message, and leaves them to the next one.</summary>
+    public void SkipBacklog() => Mailbox.IsSuspended |= _phase is Phase.Closing or Phase.Asked;
+
     /// <summary>Ends the instance at once, since another process may have the job.</summary>
     public void Lose()
     {
@@ -253,6 +256,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     {
         host.Telemetry.StopTimedOut("AO-JOB-0310", address, timeout);
         Instance!.Lose();
+        Instance.StopWaitingForSaves();
         CutOff();
     }
 

@@ -40,6 +40,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     private readonly Dictionary<long, Queue<Route>> _ready = [];
     private readonly HashSet<long> _writingTo = [];
     private bool _isLookingUp;
+    private bool _hasSkippedBacklogs;
     private int _waiting;
 
     public bool IsIdle => _waiting == 0;
@@ -221,12 +222,26 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         (route.Owner, route.Why) = (null, why);
         if (host.HasStoppedHolding && route.ReplyTo is null)
         {
+            SkipBacklogs();
             Refuse(route, route.Waiting.Count, $"{why}, and this process is stopping");
             Free(route);
             return;
         }
 
         host.After($"#post {route.Address}", Backoff.Doubled(FirstPause, LastPause, route.Tries++), () => Free(route));
+    }
+
+    // The sender may be a handler, and then each further message of its job would fail in the same way.
+    private void SkipBacklogs()
+    {
+        if (!_hasSkippedBacklogs)
+        {
+            _hasSkippedBacklogs = true;
+            foreach (JobRunner runner in host.Running.Values)
+            {
+                runner.SkipBacklog();
+            }
+        }
     }
 
     private void Free(Route route)

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Running.Jobs;
 /// <see cref="ProbationPlan{TJob}"/> says.</summary>
 internal sealed class ProbationSchedule(JobHost host)
 {
-    private const string Timer = "#probation";
+    private const string Timer = "#probation", Code = "AO-JOB-0318";
 
     // The jobs of a dead process arrive in several batches, and are to be planned together.
     private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(250);
@@ -32,6 +32,15 @@ internal sealed class ProbationSchedule(JobHost host)
     private void Plan()
     {
         var plan = ProbationPlan.Of(_arrived);
+        if (plan.Groups is not [])
+        {
+            TimeSpan last = plan.Delay + (plan.Period * (plan.Groups.Length - 1));
+            host.Trouble(
+                Code, Timer,
+                $"the processes of {plan.Groups.Sum(group => group.Length)} jobs have crashed repeatedly. To find a "
+                + $"job that causes that, they start in groups, the last one in {last.TotalSeconds:0} s");
+        }
+
         _arrived.Clear();
         Array.ForEach(plan.Cleared, admit => admit(Probation.None, TimeSpan.Zero));
         host.After(Timer, plan.Delay, () => StartGroup(plan, index: 0));
@@ -41,6 +50,7 @@ internal sealed class ProbationSchedule(JobHost host)
     {
         if (index == plan.Groups.Length)
         {
+            host.Setting.Jobs.Clear(Code, Timer);
             _isBusy = _arrived.Count > 0;
             if (_isBusy)
             {

@@ -153,14 +153,14 @@ public sealed class CutOverTests : IAsyncLifetime
         await AoAsync("task verify shop-back");
     }
 
-    /// <summary>At a hundredth of its speed, a run has stored how far it is long before its last table.</summary>
+    /// <summary>At 4% of its speed, a run has stored how far it is long before its last table.</summary>
     private async Task ContinueVerifyAsync()
     {
         await _target.ExecuteAsync(string.Concat(Enumerable.Range(10, 60).Select(
             number => $"CREATE TABLE shop.a{number} (id INT PRIMARY KEY); INSERT shop.a{number} VALUES (1);")));
         await AoAsync("task wait shop-back --caught-up");
         await using (var etcd = EtcdClient.Connect($"{_etcd.Endpoint}"))
-        await using (ToolProcess slow = Start("task verify shop-back --max-load 1"))
+        await using (ToolProcess slow = Start("task verify shop-back --max-load 4"))
         {
             await RealTime.UntilAsync(async () => (await etcd.Kv.GetAsync(KeyRange.Prefix("/"))).Kvs.Any(
                 key => key.Value.Span.IndexOf("\"unfinished\":{"u8) >= 0));
