@@ -260,6 +260,11 @@ int Start(string[] command) => Wait(new ProcessStartInfo(command[0], command[1..
     {
         // On few cores, profiling the compiler costs more than it gains.
         start.Environment["DOTNET_TieredPGO"] = "0";
+
+        // Together, these save a twelfth of the compiler's CPU time.
+        start.Environment["DOTNET_EnableWriteXorExecute"] = "0";
+        start.Environment["DOTNET_gcConcurrent"] = "0";
+        start.Environment["DOTNET_GCgen0size"] = "0x8000000";
     }
 
     using Process process = child = Process.Start(start)!;

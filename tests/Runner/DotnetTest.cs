@@ -33,6 +33,7 @@ internal sealed class DotnetTest(string folder, string? temporary)
         start.Environment["DOTNET_TC_CallCountThreshold"] = "0x2000";
         start.Environment["DOTNET_ThreadPool_UnfairSemaphoreSpinLimit"] = "0";
         start.Environment["DOTNET_gcConcurrent"] = "0";
+        start.Environment["DOTNET_EnableWriteXorExecute"] = "0";
         if (temporary is not null)
         {
             start.Environment["TMPDIR"] = temporary;

@@ -40,7 +40,11 @@ internal sealed record ServerProgram(ServerKind Kind, string Executable, string?
         // With cached threads, its shutdown may wait forever for a client that connected at that moment.
         (_, "5.7") => ["--innodb-log-file-size=8M", "--thread-cache-size=0"],
         (_, "8.0.20") => ["--innodb-log-file-size=8M", "--mysqlx=OFF"],
-        _ => ["--innodb-redo-log-capacity=32M", "--mysqlx=OFF", "--innodb-log-writer-threads=OFF"],
+        _ =>
+        [
+            "--innodb-redo-log-capacity=32M", "--mysqlx=OFF", "--innodb-log-writer-threads=OFF",
+            "--innodb-log-buffer-size=8M", "--innodb-buffer-pool-load-at-startup=OFF", "--innodb-spin-wait-delay=0",
+        ],
     };
 
     /// <summary>The installed program, or null. Servers are started by <c>sh</c>, so Windows has none.</summary>

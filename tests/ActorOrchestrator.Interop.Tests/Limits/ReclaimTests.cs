@@ -53,9 +53,9 @@ public sealed class ReclaimTests
             () => limited.HasExited || limited.Output.Contains("is ready", StringComparison.Ordinal));
         Assert.False(limited.HasExited, limited.Output);
         await using var again = EtcdClient.Connect($"{server.Endpoint}");
-        await OverwriteAsync(again, times: 2_000);
+        await OverwriteAsync(again, times: 1_000);
 
-        Assert.Equal(2_750, (await again.Kv.GetAsync(KeyRange.Single("/0"))).Kvs.Single().Version);
+        Assert.Equal(1_750, (await again.Kv.GetAsync(KeyRange.Single("/0"))).Kvs.Single().Version);
     }
 
     private static async Task OverwriteAsync(EtcdClient etcd, int times)

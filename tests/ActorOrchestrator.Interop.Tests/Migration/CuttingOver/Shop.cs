@@ -82,7 +82,7 @@ internal static class Shop
                 return;
             }
 
-            await RealTime.DelayAsync(TimeSpan.FromMilliseconds(20));
+            await RealTime.DelayAsync(TimeSpan.FromMilliseconds(50));
         }
     }
 }

@@ -8,7 +8,7 @@ WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 string? etcd = builder.Configuration["etcd"];
 if (etcd is null)
 {
-    builder.Services.AddEmbeddedEtcd("data");.
+    builder.Services.AddEmbeddedEtcd("data");
 }
 
 builder.Services.AddActorOrchestrator("shop", o => (etcd is null ? o.UseEmbeddedEtcd() : o.UseEtcd(etcd))
