@@ -11,8 +11,8 @@ namespace ActorOrchestrator.EtcdServer.Services;
 /// <remarks>Each member does that for itself, because their quotas may differ.</remarks>
 internal sealed class Quota(MemberCore core, SpaceRules rules, ILogger log)
 {
-    // Other writers may take the room that a compaction has made.
-    private const int MaxCompactionsPerWrite = 8;
+    // A write may join a compaction that was started for a smaller one, or that fails for want of a leader.
+    private const int MaxFruitlessCompactions = 3;
 
     private readonly Lock _lock = new();
     private Task _compaction = Task.CompletedTask;
@@ -74,29 +74,30 @@ internal sealed class Quota(MemberCore core, SpaceRules rules, ILogger log)
 
     private async ValueTask MakeRoomAsync(long cost)
     {
-        for (int i = 0; i < MaxCompactionsPerWrite && rules.ExcessOf(core.View, cost, IsLeader) > 0; i++)
+        // Other writers may take the room that a compaction has made.
+        int fruitless = 0;
+        for (StoreView view = core.View; !rules.Fits(view, cost); view = core.View)
         {
+            if (fruitless == MaxFruitlessCompactions || rules.ExcessOf(view, cost, IsLeader) == 0)
+            {
+                await RaiseAlarmAsync(cost).ConfigureAwait(false);
+                throw new RefusedException(EtcdErrorTexts.NoSpace);
+            }
+
             await CompactAsync(cost).ConfigureAwait(false);
             core.DemandRunning();
-            if (rules.Fits(core.View, cost))
-            {
-                return;
-            }
+            fruitless = core.View.CompactRevision == view.CompactRevision ? fruitless + 1 : 0;
         }
+    }
 
-        if (rules.Fits(core.View, cost))
-        {
-            return;
-        }
-
+    private async Task RaiseAlarmAsync(long cost)
+    {
         if (!core.Alarms.Has(AlarmType.Nospace))
         {
             Volatile.Write(ref _refusedCost, cost);
             await ProposeAlarmAsync(AlarmAction.Activate, core.Identity.MemberId).ConfigureAwait(false);
             ServerLog.Full(log, "AO-SRV-7015", core.View.SizeBytes, core.View.HistoryBytes, rules.QuotaBytes);
         }
-
-        throw new RefusedException(EtcdErrorTexts.NoSpace);
     }
 
     /// <summary>Joins the compaction that is running, or starts one.</summary>
