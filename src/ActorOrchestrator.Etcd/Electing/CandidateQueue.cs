@@ -10,7 +10,9 @@ namespace ActorOrchestrator.Etcd.Electing;
 /// Whatever goes wrong, and also when the caller gives up, the own key is deleted before the caller hears of it; when
 /// that does not succeed in 5 seconds, the lease does it (Q8).
 /// </remarks>
-internal sealed partial class CandidateQueue(QueueCalls queue)
+/// <param name="queue">Sends the requests.</param>
+/// <param name="alsoRead">A key to read in the transaction that confirms a win.</param>
+internal sealed partial class CandidateQueue(QueueCalls queue, ByteString? alsoRead = null)
 {
     private IEtcdCalls Calls => queue.Calls;
 
@@ -124,13 +126,14 @@ internal sealed partial class CandidateQueue(QueueCalls queue)
         for (int tries = 1; ; tries++)
         {
             QueueAnswer look = await queue
-                .AskAsync(QueueRequests.Look(own.Token, candidates), own.Session, stop.Token).ConfigureAwait(false);
+                .AskAsync(QueueRequests.Look(own.Token, candidates, alsoRead), own.Session, stop.Token)
+                .ConfigureAwait(false);
             switch (QueuePosition.Read(look.Txn, own.Token))
             {
                 // etcd#11051, etcd#19597: a key that is the first proves nothing if the lease may be over.
                 case QueuePosition.Leads when own.Holds:
                     cancellationToken.ThrowIfCancellationRequested();
-                    return new QueueTurn(own, null);
+                    return new QueueTurn(own, null) { Read = alsoRead is null ? null : look.Responses[^1] };
                 case QueuePosition.Behind other when !waits:
                     return new QueueTurn(null, other.Oldest);
                 case QueuePosition.Behind other:
@@ -195,4 +198,8 @@ internal sealed partial class CandidateQueue(QueueCalls queue)
 /// <summary>How standing in a queue went: one of the two is there.</summary>
 /// <param name="Own">Leads.</param>
 /// <param name="Holder">Leads instead, when there was no waiting.</param>
-internal sealed record QueueTurn(Candidacy? Own, KeyValue? Holder);
+internal sealed record QueueTurn(Candidacy? Own, KeyValue? Holder)
+{
+    /// <summary>The additional key as it was at the win; null if none was asked for.</summary>
+    public ResponseOp? Read { get; init; }
+}

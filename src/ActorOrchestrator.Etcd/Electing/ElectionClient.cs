@@ -10,10 +10,18 @@ internal sealed class ElectionClient : IEtcdElection
     private readonly CandidateQueue _queue;
 
     public ElectionClient(IEtcdCalls calls, IEtcdKv kv, IEtcdWatch watch)
+        : this(new QueueCalls(calls, kv, watch), alsoRead: null)
     {
-        _calls = new QueueCalls(calls, kv, watch);
-        _queue = new CandidateQueue(_calls);
     }
+
+    private ElectionClient(QueueCalls calls, ByteString? alsoRead)
+    {
+        _calls = calls;
+        _queue = new CandidateQueue(calls, alsoRead);
+    }
+
+    /// <summary>An election whose winners learn a key's value with their win, which saves them a round trip.</summary>
+    public ElectionClient Reading(ByteString key) => new(_calls, key);
 
     public async Task<Leadership> CampaignAsync(
         string name, EtcdSession session, ByteString value, CancellationToken cancellationToken)
@@ -23,7 +31,7 @@ internal sealed class ElectionClient : IEtcdElection
         ArgumentNullException.ThrowIfNull(value);
         QueueTurn turn = await _queue.StandAsync(name, session, value, waits: true, cancellationToken)
             .ConfigureAwait(false);
-        return new Leadership(name, turn.Own!);
+        return new Leadership(name, turn.Own!) { ReadAtWin = turn.Read?.ResponseRange };
     }
 
     public ValueTask<KeyValue?> LeaderAsync(string name, CallOptions options, CancellationToken cancellationToken)

@@ -52,6 +52,9 @@ public sealed class Leadership : IAsyncDisposable
     /// <summary>Completes with how the tenure ended; never fails.</summary>
     public Task<TenureEnd> Ended => _own.Ended;
 
+    /// <summary>The key of <see cref="ElectionClient.Reading"/>; null without one.</summary>
+    internal RangeResponse? ReadAtWin { get; init; }
+
     /// <summary>Changes the value that observers see. Retries until etcd answers or the tenure is over.</summary>
     /// <param name="value">The new value.</param>
     /// <param name="cancellationToken">Stops waiting; the value may have been changed.</param>

@@ -18,11 +18,21 @@ internal static class QueueRequests
         QueueRecipe.Enter(key, value, leaseId);
 
     /// <summary>Q2, Q3: proves the own key, and reads who is directly before it and who is first.</summary>
-    public static TxnRequest Look(FencingToken own, KeyRange candidates) => QueueRecipe.IfCreatedAt(
-        own.CreateRevision,
-        own.Key,
-        new RequestOp { RequestRange = QueueRecipe.Predecessor((candidates.Key, candidates.End), own.CreateRevision) },
-        new RequestOp { RequestRange = First(candidates) });
+    public static TxnRequest Look(FencingToken own, KeyRange candidates, ByteString? alsoRead = null)
+    {
+        RangeRequest predecessor = QueueRecipe.Predecessor((candidates.Key, candidates.End), own.CreateRevision);
+        TxnRequest look = QueueRecipe.IfCreatedAt(
+            own.CreateRevision,
+            own.Key,
+            new RequestOp { RequestRange = predecessor },
+            new RequestOp { RequestRange = First(candidates) });
+        if (alsoRead is not null)
+        {
+            look.Success.Add(new RequestOp { RequestRange = new RangeRequest { Key = alsoRead } });
+        }
+
+        return look;
+    }
 
     /// <summary>Who was created first.</summary>
     public static RangeRequest First(KeyRange candidates) => QueueRecipe.First((candidates.Key, candidates.End));

@@ -24,11 +24,16 @@ internal static class HandoverWarmup
 
         // The leader resigns.
         typeof(Running.Root.Candidacy), .. CampaignSpec.Implementation, typeof(Leadership), typeof(Candidacy),
-        typeof(LossSignal), typeof(QueueRequests),
+        typeof(LossSignal), typeof(QueueRequests), typeof(CampaignProtocol), typeof(ResignedText),
 
         // Its successor sees that, closes its watch and confirms its win.
         typeof(LeaderObserver), typeof(QueueCalls), typeof(EtcdWatcher), typeof(WatchStream),
         typeof(WatchCancelRequest), typeof(CandidateQueue), typeof(QueuePosition), typeof(ElectionClient),
+
+        // The runtime has no precompiled code for its generic types with this value type.
+        typeof(Task<TenureEnd>), typeof(TaskCompletionSource<TenureEnd>), typeof(AsyncTaskMethodBuilder<TenureEnd>),
+        typeof(ConfiguredTaskAwaitable<TenureEnd>), typeof(ConfiguredTaskAwaitable<TenureEnd>.ConfiguredTaskAwaiter),
+        typeof(TenureEnd?),
     ];
 
     /// <summary>Starts in the background. What is already compiled is not compiled again.</summary>

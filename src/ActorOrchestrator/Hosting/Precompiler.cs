@@ -70,6 +70,12 @@ internal static class Precompiler
     {
         Type[] ofMethod = method.IsGenericMethod ? method.GetGenericArguments() : [];
         IEnumerable<Type> arguments = method.DeclaringType!.GenericTypeArguments.Concat(ofMethod);
+        if (method.IsVirtual)
+        {
+            // The runtime prepares only a method that has an entry point, and a virtual one gets that on demand.
+            _ = method.MethodHandle.GetFunctionPointer();
+        }
+
         RuntimeHelpers.PrepareMethod(method.MethodHandle, [.. arguments.Select(argument => argument.TypeHandle)]);
     }
 

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Etcd.Electing;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Etcd.Tests.Electing;
@@ -24,6 +25,22 @@ public sealed class ElectionTests
         Assert.Equal(new FencingToken(key.Key, key.CreateRevision, key.Lease), leader.Token);
         Assert.True(leader.IsLeader);
         Assert.Equal("e", leader.Name);
+    }
+
+    [Fact]
+    public void A_winner_can_read_a_key_that_its_predecessor_wrote_while_resigning()
+    {
+        var key = ByteString.CopyFromUtf8("resigned");
+        Leadership first = _stand.Lead(_stand.Node());
+        Node node = _stand.Node();
+        ElectionClient reading = Assert.IsType<ElectionClient>(node.Client.Election).Reading(key);
+        Task<Leadership> second = _stand.Start(
+            () => reading.CampaignAsync("e", node.Session, ByteString.Empty, CancellationToken.None));
+
+        _ = _stand.Start(() => first.ResignAsync([Op.Put(key, ByteString.CopyFromUtf8("first"))]));
+
+        Assert.Null(first.ReadAtWin);
+        Assert.Equal("first", Assert.Single(Stand.Now(second).ReadAtWin!.Kvs).Value.ToStringUtf8());
     }
 
     [Theory]

@@ -65,6 +65,19 @@ public sealed class LeaderHandoverTests
     }
 
     [Fact]
+    public void A_precompiled_virtual_method_needs_no_compilation_when_it_runs()
+    {
+        object cold = new ColdVirtual();
+        Precompiler.Compile(typeof(ColdVirtual));
+        long before = JitInfo.GetCompiledMethodCount(currentThread: true);
+
+        string? text = cold.ToString();
+        long after = JitInfo.GetCompiledMethodCount(currentThread: true);
+
+        Assert.Equal(("cold", before), (text, after));
+    }
+
+    [Fact]
     public async Task A_precompiled_asynchronous_method_needs_less_compilation_until_its_first_await()
     {
         var gate = new TaskCompletionSource<int>();
@@ -103,6 +116,12 @@ public sealed class LeaderHandoverTests
     {
         [MethodImpl(MethodImplOptions.NoInlining)]
         public static int Double(int number) => number * 2;
+    }
+
+    private sealed class ColdVirtual
+    {
+        [MethodImpl(MethodImplOptions.NoInlining)]
+        public override string ToString() => "cold";
     }
 
     private static class ColdAsync

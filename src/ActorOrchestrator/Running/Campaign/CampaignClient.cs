@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Electing;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Loops;
 using Google.Protobuf;
@@ -15,11 +16,12 @@ internal sealed class CampaignClient(IEtcdClient etcd, string election, IPeer lo
     private CancellationTokenSource _campaign = new();
 
     /// <summary>Stands in the queue until it leads; then <see cref="Campaigned"/>.</summary>
-    public void Campaign(EtcdSession session, ByteString value)
+    public void Campaign(EtcdSession session, ByteString value, EtcdKey resigned)
     {
         _campaign.Dispose();
         _campaign = new CancellationTokenSource();
-        _ = CampaignAsync(session, value, _campaign.Token);
+        IEtcdElection elections = etcd.Election is ElectionClient own ? own.Reading(resigned.Bytes) : etcd.Election;
+        _ = CampaignAsync(elections, session, value, _campaign.Token);
     }
 
     /// <summary>Leaves the queue; <see cref="Campaigned"/> comes when the candidate key is gone.</summary>
@@ -53,12 +55,13 @@ internal sealed class CampaignClient(IEtcdClient etcd, string election, IPeer lo
         }
     }
 
-    private async Task CampaignAsync(EtcdSession session, ByteString value, CancellationToken stop)
+    private async Task CampaignAsync(
+        IEtcdElection elections, EtcdSession session, ByteString value, CancellationToken stop)
     {
         Campaigned campaigned;
         try
         {
-            Leadership won = await etcd.Election.CampaignAsync(election, session, value, stop).ConfigureAwait(false);
+            Leadership won = await elections.CampaignAsync(election, session, value, stop).ConfigureAwait(false);
             campaigned = new Campaigned(won, null);
         }
         catch (Exception failure)
@@ -112,7 +115,7 @@ internal sealed class CampaignClient(IEtcdClient etcd, string election, IPeer lo
             RangeResponse read = await etcd.Kv
                 .RangeAsync(new RangeRequest { Key = resigned.Bytes }, default, _stopping.Token)
                 .ConfigureAwait(false);
-            text = read.Kvs is [var found] ? found.Value.ToStringUtf8() : "";
+            text = ResignedText.In(read);
         }
         catch (Exception failure)
             when (failure is EtcdException or OperationCanceledException or ObjectDisposedException)
@@ -137,4 +140,6 @@ internal sealed record ResignedRead(string Token) : IInnerMessage;
 internal static class ResignedText
 {
     public static string Of(long createRevision) => createRevision.ToString(CultureInfo.InvariantCulture);
+
+    public static string In(RangeResponse read) => read.Kvs is [var found] ? found.Value.ToStringUtf8() : "";
 }

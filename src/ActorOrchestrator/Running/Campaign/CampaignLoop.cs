@@ -125,7 +125,7 @@ internal sealed partial class CampaignLoop : Loop
         _setting.CampaignPace.Take(_setting.Now);
         _phase = Phase.Queued;
         _setting.Telemetry.CandidateQueued();
-        _client.Campaign(_session.Session, _setting.MemberValue(_session.Incarnation));
+        _client.Campaign(_session.Session, _setting.MemberValue(_session.Incarnation), _setting.Reserved.Resigned);
     }
 
     private void OnCampaigned(Campaigned campaigned)
@@ -156,7 +156,15 @@ internal sealed partial class CampaignLoop : Loop
         else if (_setting.Options.TakeoverDelay > TimeSpan.Zero)
         {
             _phase = Phase.TakingOver;
-            _client.ReadResigned(_setting.Reserved.Resigned);
+            if (won.ReadAtWin is { } read)
+            {
+                OnResignedRead(ResignedText.In(read));
+            }
+            else
+            {
+                // The application has supplied its own implementation of the election.
+                _client.ReadResigned(_setting.Reserved.Resigned);
+            }
         }
         else
         {
