@@ -1,10 +1,16 @@
-# An etcd and three members that share the work. installing.md says how to make the image.
+# An etcd and three nodes that run tasks and feeds. installing.md says how to make the image.
 name: actororchestrator
 
 x-member: &member
-  image: actororchestrator/ao
+  image: actororchestrator/ao:0.4.0
   environment:
     AO_ENDPOINTS: http://etcd:2379
+    AO_SECRET_KEY_FILE: /run/secrets/secret-key
+  # The variables that the files of feeds name, such as passwords.
+  env_file:
+    - {path: feeds.env, required: false}
+  secrets: [secret-key]
+  mem_limit: 2g
   depends_on:
     etcd:
       condition: service_healthy
@@ -14,13 +20,15 @@ x-member: &member
 
 services:
   etcd:
-    image: actororchestrator/ao
+    image: actororchestrator/ao:0.4.0
     command:
       - etcd
       - --name=store
       - --data-dir=/home/app/etcd
       - --listen-client-urls=http://0.0.0.0:2379
       - --advertise-client-urls=http://etcd:2379
+    # The store is in memory, and its quota follows this limit.
+    mem_limit: 2g
     healthcheck:
       test: [CMD, dotnet, ao.dll, endpoint, health]
       interval: 10s
@@ -33,23 +41,29 @@ services:
   n1:
     <<: *member
     hostname: n1
-    command: [node, --name=n1, --listen=0.0.0.0:7000, --data=/home/app/ao]
+    command: [node, --name=n1, "--with=dm,cdc", --capacity=2, --listen=0.0.0.0:7000, --data=/home/app/ao, --dashboard]
+    ports:
+      - 127.0.0.1:7000:7000
     volumes:
       - n1:/home/app
 
   n2:
     <<: *member
     hostname: n2
-    command: [node, --name=n2, --listen=0.0.0.0:7000, --data=/home/app/ao]
+    command: [node, --name=n2, "--with=dm,cdc", --capacity=2, --listen=0.0.0.0:7000, --data=/home/app/ao]
     volumes:
       - n2:/home/app
 
   n3:
     <<: *member
     hostname: n3
-    command: [node, --name=n3, --listen=0.0.0.0:7000, --data=/home/app/ao]
+    command: [node, --name=n3, "--with=dm,cdc", --capacity=2, --listen=0.0.0.0:7000, --data=/home/app/ao]
     volumes:
       - n3:/home/app
+
+secrets:
+  secret-key:
+    environment: AO_SECRET_KEY
 
 volumes:
   etcd:

@@ -1,4 +1,4 @@
-# Three members of etcd, and three nodes that run tasks and feeds. installing.md says how to apply it.
+# Three members of etcd, their backups, and three nodes that run tasks and feeds. installing.md says how to apply it.
 apiVersion: v1
 kind: Service
 metadata:
@@ -48,6 +48,7 @@ spec:
         runAsUser: 1654
         fsGroup: 1654
         fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -57,7 +58,7 @@ spec:
               app: ao-etcd
       containers:
         - name: ao
-          image: actororchestrator/ao
+          image: actororchestrator/ao:0.4.0
           args:
             - etcd
             - --name=$(POD)
@@ -72,6 +73,11 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+          # The store is in memory, and its quota follows this limit: about 380 MiB. There is no limit for the CPU,
+          # because throttling delays heartbeats.
+          resources:
+            requests: {cpu: 500m, memory: 2Gi}
+            limits: {memory: 2Gi}
           startupProbe:
             httpGet: {path: /livez, port: 2379}
             periodSeconds: 5
@@ -148,6 +154,7 @@ spec:
         runAsUser: 1654
         fsGroup: 1654
         fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -157,7 +164,7 @@ spec:
               app: ao-node
       containers:
         - name: ao
-          image: actororchestrator/ao
+          image: actororchestrator/ao:0.4.0
           args:
             - node
             - --name=$(POD)
@@ -165,6 +172,7 @@ spec:
             - --listen=0.0.0.0:7000
             - --advertise=http://$(POD).ao-node:7000
             - --data=/data/ao
+            - --capacity=2
             - --dashboard
             - --log-format=json
           env:
@@ -176,6 +184,12 @@ spec:
               value: http://ao-etcd-0.ao-etcd:2379,http://ao-etcd-1.ao-etcd:2379,http://ao-etcd-2.ao-etcd:2379
             - name: AO_SECRET_KEY_FILE
               value: /secret/secret.key
+          # The variables that the files of feeds name, such as passwords.
+          envFrom:
+            - secretRef: {name: ao-feed-secrets, optional: true}
+          resources:
+            requests: {cpu: 500m, memory: 2Gi}
+            limits: {memory: 2Gi}
           startupProbe:
             httpGet: {path: /livez, port: 7000}
             periodSeconds: 5
@@ -211,6 +225,62 @@ spec:
           requests:
             storage: 50Gi
 ---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: ao-backup
+spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests:
+      storage: 10Gi
+---
+# Saves a backup every hour, and keeps one for each day of the week. Copy them out of the cluster too.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: ao-backup
+spec:
+  schedule: "17 * * * *"
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      activeDeadlineSeconds: 3000
+      template:
+        metadata:
+          labels:
+            app: ao-backup
+        spec:
+          restartPolicy: OnFailure
+          enableServiceLinks: false
+          automountServiceAccountToken: false
+          securityContext:
+            runAsNonRoot: true
+            runAsUser: 1654
+            fsGroup: 1654
+            seccompProfile: {type: RuntimeDefault}
+          containers:
+            - name: ao
+              image: actororchestrator/ao:0.4.0
+              command: [sh, -c, 'dotnet ao.dll store snapshot save /backup/day-`date +%u`.snap']
+              env:
+                - name: AO_ENDPOINTS
+                  value: http://ao-etcd-0.ao-etcd:2379,http://ao-etcd-1.ao-etcd:2379,http://ao-etcd-2.ao-etcd:2379
+              resources:
+                requests: {cpu: 100m, memory: 256Mi}
+                limits: {memory: 512Mi}
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop: [ALL]
+              volumeMounts:
+                - name: backup
+                  mountPath: /backup
+          volumes:
+            - name: backup
+              persistentVolumeClaim:
+                claimName: ao-backup
+---
 # etcd has neither TLS nor users here, so only these pods may reach it. Add Prometheus to scrape it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -224,4 +294,4 @@ spec:
     - from:
         - podSelector:
             matchExpressions:
-              - {key: app, operator: In, values: [ao-etcd, ao-node]}
+              - {key: app, operator: In, values: [ao-etcd, ao-node, ao-backup]}

@@ -166,6 +166,11 @@ internal static class Errors
             "They would be deleted along with the check's own keys. Another check is running, or was killed.",
             "Delete them with `ao kv del`, or choose another prefix with --prefix."),
         new(
+            "AO-CLI-9129",
+            "The member cannot be replaced.",
+            "It is running, or the other members are too few to form a majority without it.",
+            "Stop it first if it is running. If the majority is lost, restore a backup or a member's data folder."),
+        new(
             "AO-CLI-9130",
             "A migration file is invalid.",
             "The details name each error with its line, and what to type instead.",

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.ComponentModel;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
@@ -9,6 +10,7 @@ namespace ActorOrchestrator.Etcd.Protocol;
 /// <param name="Host">Name or IP address, without brackets.</param>
 /// <param name="Port">1 to 65,535.</param>
 /// <param name="Tls">Whether the connection is encrypted.</param>
+[TypeConverter(typeof(EtcdEndpointConverter))]
 public sealed record EtcdEndpoint(string Host, int Port, bool Tls)
 {
     /// <summary>The port of etcd's clients, taken when none is given.</summary>

@@ -77,18 +77,10 @@ public sealed class EtcdClient : IEtcdClient
     public EtcdClientStatus Status => _calls.Status();
 
     /// <summary>Creates a client for the given endpoints, with default options.</summary>
-    /// <param name="endpoints">Such as <c>http://127.0.0.1:2379</c>; several are separated by commas.</param>
-    /// <exception cref="FormatException">An endpoint cannot be parsed.</exception>
-    public static EtcdClient Connect(string endpoints)
-    {
-        var options = new EtcdClientOptions();
-        foreach (EtcdEndpoint endpoint in EtcdAddress.Parse(endpoints).Endpoints)
-        {
-            options.Endpoints.Add(endpoint);
-        }
-
-        return new EtcdClient(options);
-    }
+    /// <param name="endpoints">Such as <c>http://127.0.0.1:2379</c>; several are separated by commas. Or a connection
+    /// string, such as <c>Endpoints=https://db1:2379;User=shop;Password=secret;CaFile=ca.crt</c>.</param>
+    /// <exception cref="FormatException">The text cannot be parsed.</exception>
+    public static EtcdClient Connect(string endpoints) => new(ConnectionString.Parse(endpoints));
 
     /// <summary>Closes the client: watches end, keep-alives stop (leases are left to expire), calls that wait
     /// fail.</summary>

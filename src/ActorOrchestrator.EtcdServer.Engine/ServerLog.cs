@@ -60,4 +60,13 @@ internal static partial class ServerLog
 
     [LoggerMessage(7026, LogLevel.Information, "The NOSPACE alarm is cleared: the store has {Bytes} bytes.")]
     public static partial void RoomAgain(ILogger log, long bytes);
+
+    [LoggerMessage(
+        7027, LogLevel.Information,
+        "This embedded etcd is private to this process, so another replica of this program would run the same jobs "
+        + "again. Replicas must share an etcd.")]
+    public static partial void Private(ILogger log);
+
+    [LoggerMessage(7028, LogLevel.Information, "This process starts no embedded etcd: {Reason}.")]
+    public static partial void NoServer(ILogger log, string reason);
 }

@@ -29,6 +29,7 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
     {
         (_core, _services, _ledger) = (parts.Core, parts.Services, parts.Ledger);
         (_listener, _network, _options) = (listener, parts.Network, options);
+        JointStop = new JointStop(_core, options.ElectionTimeout, options.Time ?? ServerParts.Clock);
         Ended = EndedAsync();
         Ready = IntroduceAsync();
     }
@@ -45,6 +46,10 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
     /// <summary>Completes when the member has found a leader and caught up with it, which takes a running majority of
     /// the cluster. Cancelled if the server ends before.</summary>
     public Task Ready { get; }
+
+    internal JointStop JointStop { get; }
+
+    internal bool IsOnlyMember => _core.Members.All.Count <= 1 && _core.Standing is Standing.OnlyVoter;
 
     /// <summary>Starts a server. It listens when the task completes, and a single member is <see cref="Ready"/>. One of
     /// several does not wait for the others.</summary>
@@ -97,9 +102,7 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
     /// Opens an in-process transport to the server, for one client: <c>new EtcdClient(options, transport)</c>. The
     /// client's endpoints do not matter then.
     /// </summary>
-    public IEtcdTransport OpenTransport() => new InProcessTransport(
-        _services, _ledger, _options.Time ?? ServerParts.Clock,
-        _options.MaxRequestBytes + ServerParts.TransportOverhead);
+    public IEtcdTransport OpenTransport() => OpenTransport(ownThread: null);
 
     /// <summary>
     /// Transfers leadership if this member leads, finishes the requests in progress, and stops. The folder can be
@@ -118,6 +121,13 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
         await _network.DisposeAsync().ConfigureAwait(false);
         await Ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
+
+    internal IEtcdTransport OpenTransport(OwnThreadQueue? ownThread) => new InProcessTransport(
+        _services, _ledger, _options.Time ?? ServerParts.Clock,
+        _options.MaxRequestBytes + ServerParts.TransportOverhead)
+    {
+        OwnThread = ownThread,
+    };
 
     private static void Connect(ServerParts parts, string? whyAlone)
     {

@@ -1,4 +1,5 @@
 using ActorOrchestrator.EtcdServer.Hosting;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -24,7 +25,42 @@ public static class EmbeddedEtcdExtensions
     /// <param name="dataDir">Where its data is kept; null keeps it in memory.</param>
     /// <param name="configure">Changes its options.</param>
     public static IServiceCollection AddEmbeddedEtcd(
-        this IServiceCollection services, string? dataDir = null, Action<EtcdServerOptions>? configure = null)
+        this IServiceCollection services, string? dataDir = null, Action<EtcdServerOptions>? configure = null) =>
+        Add(services, dataDir, (_, options) =>
+        {
+            configure?.Invoke(options);
+            return new StorePlan();
+        });
+
+    /// <summary>
+    /// Lets the host's configuration choose between an external etcd, a store that several replicas carry, and a
+    /// private embedded store. An orchestrator follows that choice with <c>o.UseConfiguredEtcd()</c>.
+    /// </summary>
+    /// <remarks>
+    /// <para>The section <c>EmbeddedEtcd</c> holds the <see cref="EtcdServerOptions"/>. If its <c>InitialCluster</c>
+    /// lists several members, this process runs the one that has its <c>Name</c>, which is the machine's by default.
+    /// Any other process is their client. Otherwise it starts a private server, unless <c>ConnectionStrings:etcd</c> is
+    /// set.</para>
+    /// <para>An unknown or invalid setting stops the host with AO-SRV-7001.</para>
+    /// </remarks>
+    /// <param name="services">The container.</param>
+    /// <param name="defaultDataDir">The folder if <c>EmbeddedEtcd:DataDir</c> is not set. With null, a host without
+    /// any of these settings refuses to start.</param>
+    /// <param name="configure">Changes the options after they were read.</param>
+    public static IServiceCollection AddConfiguredEtcd(
+        this IServiceCollection services, string? defaultDataDir, Action<EtcdServerOptions>? configure = null) =>
+        Add(services, defaultDataDir, (provider, options) =>
+        {
+            IConfiguration configuration = provider.GetRequiredService<IConfiguration>();
+            SectionBinder.Bind(configuration.GetSection(StorePlan.Section), options);
+            configure?.Invoke(options);
+            bool hasConnectionString =
+                EmbeddedAccess.ConnectionSettings.Any(setting => !string.IsNullOrEmpty(configuration[setting]));
+            return StorePlan.Of(options, hasConnectionString, Environment.MachineName);
+        });
+
+    private static IServiceCollection Add(
+        IServiceCollection services, string? dataDir, Func<IServiceProvider, EtcdServerOptions, StorePlan> configure)
     {
         ArgumentNullException.ThrowIfNull(services);
         services.AddSingleton(provider =>
@@ -36,11 +72,12 @@ public static class EmbeddedEtcdExtensions
                 Log = provider.GetRequiredService<ILogger<EmbeddedEtcd>>(),
                 IsForOrchestrator = services.Any(service => service.ServiceType.FullName is Orchestrator),
             };
-            configure?.Invoke(options);
-            return new EmbeddedEtcdHost(options, provider.GetRequiredService<IHostApplicationLifetime>());
+            StorePlan plan = configure(provider, options);
+            return new EmbeddedEtcdHost(options, plan, provider.GetRequiredService<IHostApplicationLifetime>());
         });
         services.AddHostedService(provider => provider.GetRequiredService<EmbeddedEtcdHost>());
         services.AddSingleton(provider => provider.GetRequiredService<EmbeddedEtcdHost>().Server);
+        services.AddSingleton(provider => provider.GetRequiredService<EmbeddedEtcdHost>().Access);
         return services.AddSingleton(provider => provider.GetRequiredService<EmbeddedEtcd>().Address
             ?? throw new InvalidOperationException(
                 "The embedded etcd has no address: give it one in ListenClientUrls."));

@@ -49,7 +49,7 @@ public sealed partial class InstallPageTests(PackedFeed feed) : IDisposable
 
         shell.Run("sh", "-ec", $"{Preparation}\n{StartOfAbsolutePath.Replace(commands, "\"$$ROOT\"/")}");
 
-        string ao = _root + Assert.Single(Directory.GetFiles($"{_root}/etc/systemd/system")
+        string ao = _root + Assert.Single(Directory.GetFiles($"{_root}/etc/systemd/system", "*.service")
             .Select(unit => ExecStart.Match(File.ReadAllText(unit)).Groups["program"].Value)
             .Distinct(StringComparer.Ordinal));
         Assert.All(Directory.GetFileSystemEntries($"{_root}/opt", "*", SearchOption.AllDirectories), path =>

@@ -30,6 +30,17 @@ public sealed class OperateTests(PackedFeed feed)
         terminal.Run(feed.Ao, [.. commands.Last(command => command[0] is "etcd"), "--dry-run"]);
     }
 
+    [Theory]
+    [InlineData("compose.yaml")]
+    [InlineData("kubernetes.yaml")]
+    public void Images_have_the_tag_of_this_version(string file)
+    {
+        IEnumerable<string> images = Checkout.Read($"docs/operate/{file}").Split('\n').Select(line => line.Trim())
+            .Where(line => line.StartsWith("image:", StringComparison.Ordinal));
+
+        Assert.Equal([$"image: actororchestrator/ao:{Published.Version}"], images.Distinct(StringComparer.Ordinal));
+    }
+
     private static IEnumerable<string[]> OfCompose()
     {
         var parser = new MergingParser(new Parser(new StringReader(Checkout.Read("docs/operate/compose.yaml"))));

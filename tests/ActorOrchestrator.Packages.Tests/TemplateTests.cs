@@ -23,7 +23,7 @@ public sealed class TemplateTests(PackedFeed feed)
         string order = "";
         terminal.RunUntil(
             Listening, line => order = Order(line.Split(Listening)[1]), ProgramIn(folder),
-            "--urls", "http://127.0.0.1:0");
+            "--urls", "http://127.0.0.1:0", "--environment", "Development");
 
         Assert.InRange(code.Length, 1, 50);
         Assert.All(code, line => Assert.InRange(line.Length, 1, 120));
@@ -47,10 +47,12 @@ public sealed class TemplateTests(PackedFeed feed)
         (UserShell terminal, string folder) = Generate("actororchestrator");
 
         string tests = terminal.Run("dotnet", "test");
-        string output = terminal.RunUntil("shard 5 → ", _ => { }, ProgramIn(folder));
+        string output = terminal.RunUntil("shard 5 → ", _ => { }, ProgramIn(folder), "--environment", "Development");
+        string inProduction = terminal.RunUntil("No etcd is configured", _ => { }, ProgramIn(folder));
 
         Assert.Matches("Passed: +2,", tests);
         Assert.Contains("shard 5 → ", output, StringComparison.Ordinal);
+        Assert.Contains("ConnectionStrings:etcd", inProduction, StringComparison.Ordinal);
     }
 
     private static string ProgramIn(string folder) =>

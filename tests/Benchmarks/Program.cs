@@ -6,6 +6,7 @@ using Benchmarks.Jobs;
 using Benchmarks.Migration;
 using Benchmarks.MySql;
 using Benchmarks.Server;
+using Benchmarks.Soak;
 
 // One run: every figure with its limit and with a peer, so that two machines can be compared.
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
@@ -14,6 +15,12 @@ CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
 if (args is [MemberProgram.Verb, var runner, var name, var address])
 {
     await MemberProgram.RunAsync(Enum.Parse<Runner>(runner), name, address);
+    return 0;
+}
+
+if (args is [SoakProgram.Verb, .. var settings])
+{
+    await SoakProgram.RunAsync(settings);
     return 0;
 }
 
@@ -41,14 +48,16 @@ switch (args)
         return await MySqlBenchmarks.RunAsync(rows);
     case ["capture", .. var rows]:
         return await CaptureBenchmarks.RunAsync(rows);
+    case ["soak", .. var rows]:
+        return await SoakBenchmarks.RunAsync(rows);
     case ["store"]:
         await StoreBenchmarks.RunAsync();
         return 0;
     default:
         Console.Error.WriteLine(
             $"Unknown benchmark '{string.Join(' ', args)}': "
-                + "type etcd-client, transports, store, or etcd-server, core, jobs, migration, mysql or capture "
-                + "with their rows.");
+                + "type etcd-client, transports, store, or etcd-server, core, jobs, migration, mysql, capture "
+                + "or soak with their rows.");
         return 2;
 }
 

@@ -4,6 +4,7 @@ using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Commands;
 using ActorOrchestrator.ChangeCapture.Hosting;
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.Running.Watcher;
 
 namespace ActorOrchestrator.ChangeCapture;
 
@@ -85,6 +86,18 @@ public sealed class FeedClient
             .ConfigureAwait(false);
         _ = gone.Deleted > 0 ? gone : throw Missing(name);
     }
+
+    /// <summary>Lets the feeds continue that are held because etcd was restored from a backup. They continue from the
+    /// backup's checkpoints and with its definitions, so first repeat the changes that were made since.</summary>
+    /// <returns>False if nothing was held.</returns>
+    public Task<bool> ReleaseAfterRestoreAsync(CancellationToken cancellationToken = default) =>
+        new RestoreClient(_etcd, _keys.Restore, _time).ReleaseAsync(cancellationToken);
+
+    /// <returns>The feeds that are held after a restore, by name; null if there is no hold.</returns>
+    internal async Task<IReadOnlyList<string>?> FindHeldAsync(CancellationToken stop) =>
+        await new RestoreClient(_etcd, _keys.Restore, _time).IsHeldAsync(stop).ConfigureAwait(false)
+            ? [.. (await ListAsync(stop).ConfigureAwait(false)).Select(feed => feed.Name)]
+            : null;
 
     /// <summary>The stored file of a feed; null if there is none that can be read.</summary>
     internal async Task<JsonElement?> SpecAsync(string name, CancellationToken stop) =>

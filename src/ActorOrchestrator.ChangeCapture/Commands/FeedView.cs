@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
 
@@ -15,7 +16,7 @@ public enum FeedState
     /// <summary>It is blocked by a problem that may be transient, and keeps retrying.</summary>
     Warning,
 
-    /// <summary>It was paused.</summary>
+    /// <summary>It was paused, or is held because etcd was restored from a backup.</summary>
     Stopped,
 
     /// <summary>It needs manual intervention, and must then be resumed.</summary>
@@ -78,8 +79,11 @@ public sealed record FeedView(string Name, FeedState State)
     /// <summary>Whether it should run, and no capture does.</summary>
     internal bool HasNoWorker { get; init; }
 
+    /// <summary>Whether it should run, and is held because etcd was restored.</summary>
+    internal bool IsHeld { get; init; }
+
     /// <summary>Whether it stands until a person acts.</summary>
-    internal bool NeedsOperator => State is FeedState.Failed || HasNoWorker;
+    internal bool NeedsOperator => State is FeedState.Failed || HasNoWorker || IsHeld;
 
     internal static FeedView Of(
         string name, Lookup<Stored<FeedRecord>>.Found stored, Snapshot snapshot, FeedKeys keys, DateTimeOffset now)
@@ -97,6 +101,20 @@ public sealed record FeedView(string Name, FeedState State)
         string? capture = assigned?.Value.Value is { } to
             && snapshot.Find(keys.Captures.At(to.Capture).Key)?.CreateRevision == to.Since ? to.Capture : null;
         FeedView view = Of(name, status, now) with { Capture = capture };
+        if (keys.Restore.IsHeld(snapshot))
+        {
+            return view with
+            {
+                IsHeld = !feed.Paused,
+                State = FeedState.Stopped,
+                Code = RestoreGuard.Code,
+                Reason = RestoreGuard.Reason,
+                Since = null,
+                NextTry = null,
+                ChangesPerSecond = 0,
+            };
+        }
+
         if (capture is not null
             && (status.Epoch, status.Revision) == (assigned?.State.ModRevision, stored.State.ModRevision))
         {

@@ -74,7 +74,11 @@ public static class ChangeCaptureExtensions
     {
         orchestrator.Root = keys.Root;
         orchestrator.AddReactor(OwnerReactor.Name, keys.Root, () => new OwnerReactor(keys), ReactorScope.Owner, Quiet);
-        orchestrator.AddReactor(CaptureReactor.Name, keys.Work, capture, ReactorScope.Member, Quiet);
+        orchestrator.AddReactor(CaptureReactor.Name, keys.Work, capture, ReactorScope.Member, reactor =>
+        {
+            Quiet(reactor);
+            reactor.RestoreGuard = keys.Restore;
+        });
 
         static void Quiet(ReactorOptions reactor) => reactor.Advanced.IdleTickInterval = Limits.RetryLast;
     }

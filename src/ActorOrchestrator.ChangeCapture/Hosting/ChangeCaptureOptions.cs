@@ -28,6 +28,9 @@ public sealed class ChangeCaptureOptions
     /// <summary>Uses the server that <c>AddEmbeddedEtcd</c> has added to the container before.</summary>
     public ChangeCaptureOptions UseEmbeddedEtcd() => Configure(orchestrator => orchestrator.UseEmbeddedEtcd());
 
+    /// <inheritdoc cref="OrchestratorOptions.UseConfiguredEtcd" path="/summary|/remarks"/>
+    public ChangeCaptureOptions UseConfiguredEtcd() => Configure(orchestrator => orchestrator.UseConfiguredEtcd());
+
     /// <summary>Changes the orchestrator, such as its <c>MemberId</c> or <c>SessionTtl</c>. Its options also come from
     /// the configuration, in the section <c>ActorOrchestrator:{cluster}</c>.</summary>
     public ChangeCaptureOptions Configure(Action<OrchestratorOptions> configure)

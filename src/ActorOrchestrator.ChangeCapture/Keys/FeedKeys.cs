@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.ChangeCapture.Files;
 
 namespace ActorOrchestrator.ChangeCapture.Keys;
@@ -17,6 +18,7 @@ internal sealed class FeedKeys
             : throw new ArgumentException($"'{cluster}' is not 1 to 63 of a-z, 0-9 and -.", nameof(cluster));
         Root = KeyPrefix.Of($"{Above}{cluster}/");
         Work = Root.Below("work/");
+        Restore = new RestoreGuard(Work.Key("restore"), Work.Below("feed/"));
         var schema = KeySchema.Under(Root);
         Feeds = schema.Table<string, Stored<FeedRecord>>(
             "work/feed/{name}", new StoredCodec<FeedRecord>(), KeyScope.Shared);
@@ -36,6 +38,8 @@ internal sealed class FeedKeys
 
     /// <summary>All that a capture watches.</summary>
     public KeyPrefix Work { get; }
+
+    public RestoreGuard Restore { get; }
 
     /// <summary>Written by users.</summary>
     public KeyFamily<string, Stored<FeedRecord>> Feeds { get; }

@@ -27,7 +27,8 @@ internal sealed class CaptureReactor(FeedKeys keys, string member, CaptureRecord
 
         KeyState? offered = snapshot.Find(keys.Captures.At(member).Key) is { } key
             && key.LeaseId == context.Fence?.LeaseId ? key : null;
-        var orders = new Obey([.. OrdersOf(snapshot, offered?.CreateRevision)], mayAct);
+        var orders = new Obey(
+            keys.Restore.IsHeld(snapshot) ? [] : [.. OrdersOf(snapshot, offered?.CreateRevision)], mayAct);
         return new TickResult.Continue(offered is not null ? [] :
         [
             own.Mutate(keys.Captures, member, _ => Patch.Set(new Stored<CaptureRecord>(offer), LeaseBinding.Session)),

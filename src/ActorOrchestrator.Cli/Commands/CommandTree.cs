@@ -91,6 +91,7 @@ internal static class CommandTree
         new Command("member", "The members of etcd.")
         {
             new StoreMemberList(), new StoreMemberAdd(), new StoreMemberRemove(), new StoreMemberUpdate(),
+            new StoreMemberReplace(),
             new StoreMemberPromote(),
         },
         new Command("alarm", "Alarms raised by etcd members.")
@@ -99,6 +100,7 @@ internal static class CommandTree
         },
         new StoreDefrag(),
         new StoreReclaim(),
+        new StoreRelease(),
         new StoreMoveLeader(),
         new Command("snapshot", "Backups of everything that is stored.")
         {

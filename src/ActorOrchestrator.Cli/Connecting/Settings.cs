@@ -50,6 +50,19 @@ internal sealed record Settings
     /// <summary>PEM file with its key.</summary>
     public string? KeyFile { get; init; }
 
+    /// <summary>The login and the certificates for another <c>ao</c>. Unlike a command line, variables are hidden from
+    /// other users.</summary>
+    public IReadOnlyDictionary<string, string> LoginVariables()
+    {
+        (string Name, string? Value)[] all =
+        [
+            ("AO_USER", User), ("AO_PASSWORD", Password), ("AO_CACERT", CaFile), ("AO_CERT", CertificateFile),
+            ("AO_KEY", KeyFile),
+        ];
+        return all.Where(one => one.Value is not null)
+            .ToDictionary(one => one.Name, one => one.Value!, StringComparer.Ordinal);
+    }
+
     /// <summary>The options of a client for them.</summary>
     public EtcdClientOptions ClientOptions(TimeProvider time)
     {

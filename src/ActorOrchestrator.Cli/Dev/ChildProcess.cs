@@ -48,8 +48,10 @@ internal sealed class ChildProcess : IAsyncDisposable
     /// <param name="patience">How long it may take to end when it is asked to; then it is killed.</param>
     /// <param name="time">The clock for that.</param>
     /// <param name="greeting">Part of a line that it writes when it is ready; null if it writes none.</param>
+    /// <param name="variables">Added to its environment; null for none.</param>
     public static ChildProcess Start(
-        ImmutableArray<string> command, TimeSpan patience, TimeProvider time, string? greeting = null)
+        ImmutableArray<string> command, TimeSpan patience, TimeProvider time, string? greeting = null,
+        IReadOnlyDictionary<string, string>? variables = null)
     {
         string? ownGroup = Programs.Find(OwnGroup, Environment.GetEnvironmentVariable("PATH"));
         ImmutableArray<string> words = ownGroup is null ? command : command.Insert(0, ownGroup);
@@ -70,6 +72,11 @@ internal sealed class ChildProcess : IAsyncDisposable
         foreach (string name in info.Environment.Keys.Where(IsForAnotherEtcd).ToArray())
         {
             info.Environment.Remove(name);
+        }
+
+        foreach ((string name, string value) in variables ?? ImmutableDictionary<string, string>.Empty)
+        {
+            info.Environment[name] = value;
         }
 
         return new ChildProcess(new Process { StartInfo = info }, patience, time, greeting);

@@ -50,6 +50,9 @@ internal sealed record DevSetting
     /// <summary>Where everything keeps its data; null for a folder that is deleted afterwards.</summary>
     public string? Data { get; init; }
 
+    /// <summary>The variables with which members log in to etcd; null for none.</summary>
+    public IReadOnlyDictionary<string, string>? Login { get; init; }
+
     /// <summary>Whether the web page is served.</summary>
     public bool HasDashboard { get; init; } = true;
 

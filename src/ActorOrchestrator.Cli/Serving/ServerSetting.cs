@@ -92,7 +92,12 @@ internal sealed class ServerSetting
 
         Cluster.Complete(this);
         bool hasHttps = Options.ListenClientUrls.Concat(Options.ListenMetricsUrls).Any(url => url.Tls);
-        if (!hasHttps && (Tls.HasFiles || (Tls.IsRestricted && Options.PeerTls is null)))
+        if (!hasHttps && Tls.ClientCertAuth && !ServerProcess.IsNameOfProcess())
+        {
+            // etcd only warns, and then serves everyone whom its operator meant to keep out.
+            Errors.Add("--client-cert-auth needs an https address, but --listen-client-urls has none.");
+        }
+        else if (!hasHttps && (Tls.HasFiles || (Tls.IsRestricted && Options.PeerTls is null)))
         {
             string given = Tls.HasFiles ? "Certificates" : "Versions and ciphers of TLS";
             Warnings.Add($"{given} need an https address, but --listen-client-urls has none.");

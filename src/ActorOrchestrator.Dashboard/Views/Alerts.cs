@@ -11,7 +11,8 @@ internal static class Alerts
     /// <summary>The worst first.</summary>
     public static ImmutableArray<Concern> Of(Look look) =>
     [
-        .. OfStore(look).Concat(OfElection(look)).Concat(look.Members.Value.SelectMany(OfMember))
+        .. OfStore(look).Concat(RestoreAlert.Of(look)).Concat(OfElection(look))
+            .Concat(look.Members.Value.SelectMany(OfMember).Where(alert => !RestoreAlert.Covers(alert.Code)))
             .Concat(OfMigration(look)).Concat(OfFeeds(look)).Concat(OfJobs(look))
             .Concat(look.Lost.Select(OfLost)).DistinctBy(alert => alert with { Since = null })
             .OrderBy(alert => alert.Severity).Take(Limits.Concerns),
@@ -35,7 +36,7 @@ internal static class Alerts
         // A thousand shards can wait for one lock, so the first stands for all that wait.
         from subtask in task.Subtasks.Where(one => one.Health is not HealthState.Waiting).Concat(waiting.Take(1))
         let alert = subtask.Alert
-        where alert is not null
+        where alert is not null && !subtask.IsHeld
         select new Concern(Health.SeverityOf(subtask.Health), Area.Task, task.Name, alert)
         {
             Code = MigrationViews.Some(subtask.Code),

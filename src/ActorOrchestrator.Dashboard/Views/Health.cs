@@ -9,6 +9,7 @@ internal static class Health
     public static HealthState Of(FeedView feed) => feed.State switch
     {
         FeedState.Failed => HealthState.Failed,
+        _ when feed.IsHeld => HealthState.Failed,
         _ when feed.HasNoWorker => HealthState.NoWorker,
         FeedState.Warning => HealthState.Retrying,
         FeedState.Stopped => HealthState.Paused,

@@ -46,6 +46,11 @@ internal static class TargetCatalogue
             "A newer version has written them, or a redo record is damaged.",
             "Upgrade this worker, or start the task again with --remove-meta and another meta-schema."),
         new(
+            "AO-TGT-4709",
+            "The task was cut over, and must not write to its target again.",
+            "etcd was restored from a backup that was made before the cutover, or the cutover was interrupted.",
+            "Run `ao task stop`. A task that is started again afterwards may write to the target."),
+        new(
             "AO-TGT-4710",
             "A row has a duplicate key on the target.",
             "Shards use the same keys, the table had rows before, or its collation treats two keys as equal.",

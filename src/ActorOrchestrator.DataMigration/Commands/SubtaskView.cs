@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Scheduling;
@@ -83,6 +84,9 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
 
     /// <summary>The relay that it reads from, if that does not run.</summary>
     public Stage? HeldRelay { get; init; }
+
+    /// <summary>Whether it waits for an operator because etcd was restored.</summary>
+    public bool IsHeld { get; init; }
 
     /// <summary>Whether it follows a relay that a person has paused or stopped.</summary>
     public bool IsStarved => this is { Stage: Stage.Running, Unit: "sync", HeldRelay: not null };
@@ -194,6 +198,11 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
             };
         }
 
+        if (keys.Restore.IsHeld(snapshot))
+        {
+            return subtask.HeldAfterRestore();
+        }
+
         if (report is null && worker is not { IsOnline: true })
         {
             // The leader may have died before it could keep any progress. The worker's own marker is older than that.
@@ -204,6 +213,16 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
 
         return subtask is { IsStarved: true } ? subtask with { Health = HealthState.Failed } : subtask;
     }
+
+    private SubtaskView HeldAfterRestore() => this with
+    {
+        IsHeld = true,
+        Stage = Stage.Paused,
+        Health = Wanted is Stage.Running ? HealthState.Failed : HealthState.Paused,
+        Code = Wanted is Stage.Running ? RestoreGuard.Code : "",
+        Reason = RestoreGuard.Reason,
+        Figures = Throughput.None,
+    };
 
     private SubtaskView WithoutWorker(ProgressRecord? last, bool hasBegun, bool isDisabled)
     {

@@ -31,7 +31,8 @@ public sealed record Checkpoint(long Epoch, long Number)
             throw new RunnerException(
                 FencedCode,
                 $"Task {batch.Task} of source {batch.Source} is now served under epoch {Epoch}, but this worker "
-                + $"has {batch.Epoch}. Nothing was written, and there is nothing to do.");
+                + $"has {batch.Epoch}. Nothing was written. If the task does not continue on another worker, etcd was "
+                + "restored or rebuilt with lower revisions: see `ao error AO-WRK-4231`.");
         }
 
         if (batch.Follows != Number)

@@ -34,4 +34,7 @@ public sealed class ConnectorContext
     public TimeProvider Time { get; }
 
     internal SubtaskConfig Config { get; }
+
+    /// <summary>The revision of etcd at which the task was started on this source.</summary>
+    internal long StartRevision { get; init; }
 }

@@ -37,6 +37,7 @@ internal static class MigrationReactors
             {
                 Configure(reactor);
                 reactor.ShardSegments = MasterShard;
+                reactor.RestoreGuard = keys.Restore;
             });
     }
 
@@ -49,6 +50,7 @@ internal static class MigrationReactors
             reactor =>
             {
                 Configure(reactor);
+                reactor.RestoreGuard = keys.Restore;
                 reactor.ReportTrouble(() => desk.Refusal);
             });
         orchestrator.AddReactor(

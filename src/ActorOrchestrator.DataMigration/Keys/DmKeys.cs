@@ -1,3 +1,5 @@
+using ActorOrchestrator.Api.Snapshots;
+
 namespace ActorOrchestrator.DataMigration.Keys;
 
 /// <summary>All keys of one migration cluster. Nobody else builds or reads a key.</summary>
@@ -21,6 +23,7 @@ internal sealed class DmKeys
     {
         Root = root;
         Work = root.Below("work");
+        Restore = new RestoreGuard(Work.Key("restore"), Work.Below("subtask/stage"));
         _schema = KeySchema.Under(root);
         Workers = Family("work/worker/register/{worker}", DmJson.Default.WorkerRecord);
         Alive = Family("work/worker/alive/{worker}", DmJson.Default.AliveRecord, KeyScope.Shared);
@@ -74,6 +77,8 @@ internal sealed class DmKeys
 
     /// <summary>What workers watch: all that they read, and nothing that only says how far others are.</summary>
     public KeyPrefix Work { get; }
+
+    public RestoreGuard Restore { get; }
 
     /// <summary>Their forms, for an orchestrator.</summary>
     public KeySchema Schema => _schema;

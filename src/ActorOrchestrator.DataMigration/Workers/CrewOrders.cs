@@ -49,8 +49,15 @@ internal sealed record SubtaskOrder(long Epoch, SubtaskConfig Config, bool IsPau
     /// <summary>What may be deleted of the copy; null unless the runner makes one.</summary>
     public PurgeOrder? Purge { get; init; }
 
+    /// <summary>Added to the epoch in the target, so that it still grows after a restore of etcd.</summary>
+    public long EpochOffset { get; init; }
+
+    /// <inheritdoc cref="ConnectorContext.StartRevision"/>
+    public long StartRevision { get; init; }
+
     /// <summary>Whether a runner that was made for one order can go on with another.</summary>
     public bool IsSameWork(SubtaskOrder other) => Epoch == other.Epoch && Relay == other.Relay
+        && (EpochOffset, StartRevision) == (other.EpochOffset, other.StartRevision)
         && Config == other.Config && ReferenceEquals(Statements, other.Statements)
         && Forced.All(other.Forced.Contains)
         && (CopyOrder is null || CopyOrder.Revision == other.CopyOrder?.Revision);

@@ -62,6 +62,9 @@ internal sealed record RunnerSetting(SubtaskConfig Config, long Epoch, string Fo
     /// <summary>Schemas that an operator has set. They count from the next event on, each of them once.</summary>
     public ImmutableArray<ForcedSchema> Forced { get => field.IsDefault ? [] : field; init; }
 
+    /// <inheritdoc cref="ConnectorContext.StartRevision"/>
+    public long StartRevision { get; init; }
+
     /// <summary>Null for none. It counts once.</summary>
     public CopyOrder? CopyOrder { get; init; }
 

@@ -29,8 +29,9 @@ internal sealed class RunnerMaker(
         }
 
         string own = _folder.Of(new ShardId(order.Config.Task, source));
-        var setting = new RunnerSetting(order.Config, order.Epoch, own, time)
+        var setting = new RunnerSetting(order.Config, order.Epoch + order.EpochOffset, own, time)
         {
+            StartRevision = order.StartRevision,
             LogCopy = order.Relay is RelayUse.Read ? copy : "",
             Forced = order.Forced,
             CopyOrder = order.CopyOrder,

@@ -10,6 +10,7 @@ internal static class SubtaskKeeping
     public static IEnumerable<(SubtaskId Id, SubtaskOrder Order)> Of(WorkerTick work, BoundRecord bound)
     {
         RelayUse relay = RelayKeeping.IsRelayed(work, bound.Source) ? RelayUse.Read : RelayUse.None;
+        long epochOffset = work.Keys.Restore.EpochOffset(work.Snapshot);
         foreach ((SubtaskId id, Lookup<StageRecord>.Found stage) in
             work.Snapshot.Entries(work.Keys.SubtaskStages, bound.Source))
         {
@@ -31,6 +32,8 @@ internal static class SubtaskKeeping
                 CopyOrder = CopyOrderOf(work, id),
                 Answers = answers,
                 Relay = relay,
+                EpochOffset = epochOffset,
+                StartRevision = stage.State.CreateRevision,
             });
         }
     }

@@ -47,8 +47,10 @@ internal sealed class WorkerReactor(DmKeys keys, WorkerSetting setting, IWorkerD
         _enrolment!.Join(work, desk);
         ImmutableArray<BoundRecord> served = SourceKeeping.Serve(work);
         var orders = ImmutableSortedDictionary.CreateBuilder<SubtaskId, SubtaskOrder>(SubtaskOrder.ById);
-        foreach ((SubtaskId id, SubtaskOrder order) in
-            served.SelectMany(bound => SubtaskKeeping.Of(work, bound)).Concat(RelayKeeping.Of(work, served)))
+        IEnumerable<(SubtaskId, SubtaskOrder)> wanted = keys.Restore.IsHeld(snapshot)
+            ? []
+            : served.SelectMany(bound => SubtaskKeeping.Of(work, bound)).Concat(RelayKeeping.Of(work, served));
+        foreach ((SubtaskId id, SubtaskOrder order) in wanted)
         {
             orders[id] = order;
         }

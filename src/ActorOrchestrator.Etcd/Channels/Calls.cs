@@ -61,6 +61,8 @@ internal sealed class Calls : IEtcdCalls, IAsyncDisposable
 
     public int InFlight => Volatile.Read(ref _inFlight);
 
+    IReadOnlyList<EtcdEndpoint> IEtcdCalls.Endpoints => [.. EndpointStatuses().Select(status => status.Endpoint)];
+
     private TimeSpan Now => Time.GetElapsedTime(_start);
 
     public ValueTask<TResponse> UnaryAsync<TRequest, TResponse>(

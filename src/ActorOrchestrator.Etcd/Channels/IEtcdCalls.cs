@@ -23,6 +23,9 @@ internal interface IEtcdCalls
     /// <summary>How long a call may take that does not say so itself, all tries together.</summary>
     TimeSpan CallDeadline => TimeSpan.FromSeconds(5);
 
+    /// <summary>All endpoints that may be called now.</summary>
+    IReadOnlyList<EtcdEndpoint> Endpoints => [];
+
     /// <summary>Tells that an endpoint does not answer on a stream that is open there: the next goes
     /// elsewhere.</summary>
     /// <remarks>Only what the calls cannot see themselves is told, such as a keep-alive without an answer.</remarks>

@@ -17,6 +17,14 @@ internal sealed class KeepAliveLine(KeepAliveStream owner) : IStreamSink, IDispo
     /// <summary>Null until the stream is open.</summary>
     public OpenStream? Open { get; set; }
 
+    /// <summary>Where it is to be opened; null for the client's current endpoint.</summary>
+    public EtcdEndpoint? Endpoint { get; set; }
+
+    /// <summary>The latest round of probes; null unless an answer is overdue.</summary>
+    public KeepAliveProbes? Probes { get; set; }
+
+    public TimeSpan NextProbeAt { get; set; } = TimeSpan.MinValue;
+
     /// <summary>Whether somebody is sending: sends must not overlap, and no lock is held meanwhile.</summary>
     public bool IsSending { get; set; }
 
@@ -36,8 +44,11 @@ internal sealed class KeepAliveLine(KeepAliveStream owner) : IStreamSink, IDispo
         }
     }
 
-    public void OnEnd(EtcdException? failure) =>
+    public void OnEnd(EtcdException? failure)
+    {
         owner.Ended(this, failure?.Message ?? "ended by the server", failure);
+        Probes?.Dispose();
+    }
 
     /// <summary>Gives the stream up. Not under the owner's lock.</summary>
     public void Dispose()
@@ -45,5 +56,6 @@ internal sealed class KeepAliveLine(KeepAliveStream owner) : IStreamSink, IDispo
         // Not disposed itself: whoever is opening the stream still looks at the token.
         _stop.Cancel();
         Open?.Call.Abort();
+        Probes?.Dispose();
     }
 }

@@ -11,11 +11,20 @@ namespace ActorOrchestrator.Etcd.Leasing;
 /// <param name="spread">From 0 up to 1: leases of one start do not stay in step.</param>
 internal sealed class KeepAliveSchedule(LeaseClock clock, TimeSpan? margin, TimeSpan now, double spread)
 {
+    private static readonly TimeSpan MaxPatience = TimeSpan.FromSeconds(1);
+
     private TimeSpan _nextAt = now;
+    private TimeSpan _overdueAt;
     private TimeSpan? _askedAt;
     private double? _spread = spread;
 
     public LeaseClock Clock { get; private set; } = clock;
+
+    /// <summary>Whether there are other endpoints to ask when an answer is overdue.</summary>
+    public bool HasAlternatives { get; init; }
+
+    /// <summary>After how long an answer is overdue.</summary>
+    public TimeSpan Patience => Third / 2 < MaxPatience ? Third / 2 : MaxPatience;
 
     /// <summary>When the request that has no answer yet was sent; null if there is none.</summary>
     public TimeSpan? SentAt { get; private set; }
@@ -33,6 +42,7 @@ internal sealed class KeepAliveSchedule(LeaseClock clock, TimeSpan? margin, Time
         get
         {
             TimeSpan next = _askedAt is { } asked ? asked + Third : _nextAt;
+            next = HasAlternatives && SentAt is not null && _overdueAt < next ? _overdueAt : next;
             return next < Clock.LostAt ? next : Clock.LostAt;
         }
     }
@@ -57,13 +67,19 @@ internal sealed class KeepAliveSchedule(LeaseClock clock, TimeSpan? margin, Time
             return KeepAliveStep.None;
         }
 
+        if (now < _askedAt + Third)
+        {
+            _overdueAt = now + Patience;
+            return KeepAliveStep.Overdue;
+        }
+
         KeepAliveStep step = _askedAt is null ? KeepAliveStep.Ask : KeepAliveStep.Missed;
         _askedAt = now;
         SentAt = null;
         return step;
     }
 
-    public void Sent(TimeSpan now) => SentAt = now;
+    public void Sent(TimeSpan now) => (SentAt, _overdueAt) = (now, now + Patience);
 
     /// <summary>The server answered with a TTL above 0.</summary>
     /// <returns>False if there was nothing to answer, or the deadline is past: what is lost stays lost.</returns>
@@ -109,4 +125,7 @@ internal enum KeepAliveStep
 
     /// <summary>The local deadline has passed.</summary>
     Lost,
+
+    /// <summary>The answer is late: other endpoints are asked too.</summary>
+    Overdue,
 }

@@ -15,6 +15,7 @@ internal sealed partial class KeepAliveStream
         EtcdSession? lost = null;
         KeepAliveLine? silent = null;
         KeepAliveLine? next = null;
+        Action? probe = null;
         TimeSpan? stall;
         lock (_gate)
         {
@@ -29,6 +30,9 @@ internal sealed partial class KeepAliveStream
                 case KeepAliveStep.Lost:
                     Forget(lease);
                     lost = lease.Session;
+                    break;
+                case KeepAliveStep.Overdue:
+                    probe = ProbeFor(lease, now);
                     break;
                 case KeepAliveStep.Missed when _line is not null:
                     silent = _line;
@@ -47,6 +51,7 @@ internal sealed partial class KeepAliveStream
         // L1: the endpoint takes requests and does not answer them; the next line is opened at another.
         GiveUp(silent, blamesEndpoint: stall is null);
         Go(next);
+        probe?.Invoke();
         TimeSpan? poolWait = _timers is ThreadTimers && !calls.SingleThreaded ? _pool.Probe() : null;
         if (lost is not null)
         {
@@ -131,8 +136,8 @@ internal sealed partial class KeepAliveStream
         try
         {
             OpenStream open = await calls.OpenStreamAsync(
-                EtcdMethods.LeaseKeepAlive, Options, CallLane.Streams, readsSlowly: false, line, line.Stopped)
-                .ConfigureAwait(false);
+                EtcdMethods.LeaseKeepAlive, Options with { Endpoint = line.Endpoint }, CallLane.Streams,
+                readsSlowly: false, line, line.Stopped).ConfigureAwait(false);
             Opened(line, open);
         }
         catch (OperationCanceledException) when (line.Stopped.IsCancellationRequested)
@@ -192,7 +197,13 @@ internal sealed partial class KeepAliveStream
                 if (lease.Timer is not null && lease.Schedule.WantsSending)
                 {
                     // L2: the instant before it is sent is the safe one.
-                    lease.Schedule.Sent(calls.Time.Instant());
+                    TimeSpan now = calls.Time.Instant();
+                    lease.Schedule.Sent(now);
+                    if (lease.Schedule.HasAlternatives)
+                    {
+                        lease.Arm(now);
+                    }
+
                     lease.LastSent = ++_sent;
                     mine = line.IsSending = true;
                     return new LeaseKeepAliveRequest { ID = lease.Session.LeaseId };

@@ -12,8 +12,9 @@ namespace ActorOrchestrator.Etcd.Leasing;
 /// <para><b>Threads.</b> Timers fire on a thread of their own, and the transport reads the stream on another. Nothing
 /// between a timer and the end of a session may wait for the thread pool.</para>
 /// <para><b>Failure.</b> A stream that ends is opened again after a backoff; one that does not answer a lease within a
-/// third of its TTL is given up at once, and its endpoint suspected. Neither is the loss of a lease: its local deadline
-/// is. Nothing is called under the lock that could call back.</para>
+/// third of its TTL, or before one of the <see cref="KeepAliveProbes"/> does, is given up at once, and its endpoint
+/// suspected. Neither is the loss of a lease: its local deadline is.
+/// Nothing is called under the lock that could call back.</para>
 /// </remarks>
 internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
 {
@@ -38,7 +39,11 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
     public void Add(EtcdSession session, LeaseClock clock, TimeSpan? margin)
     {
         TimeSpan now = calls.Time.Instant();
-        var lease = new KeptLease(session, new KeepAliveSchedule(clock, margin, now, calls.NextRandom()));
+        var schedule = new KeepAliveSchedule(clock, margin, now, calls.NextRandom())
+        {
+            HasAlternatives = calls.Endpoints.Count > 1,
+        };
+        var lease = new KeptLease(session, schedule);
         lock (_gate)
         {
             ObjectDisposedException.ThrowIf(_closed, this);
@@ -113,6 +118,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
     public void Answered(KeepAliveLine line, LeaseKeepAliveResponse answer)
     {
         EtcdSession? gone = null;
+        KeepAliveProbes? needless;
         lock (_gate)
         {
             if (line != _line || !_leases.TryGetValue(answer.ID, out KeptLease? lease))
@@ -121,6 +127,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
             }
 
             TimeSpan now = calls.Time.Instant();
+            (needless, line.Probes) = (line.Probes, null);
             _failures = 0;
             lease.LastDenied = 0;
             if (answer.TTL <= 0)
@@ -138,6 +145,7 @@ internal sealed partial class KeepAliveStream(IEtcdCalls calls) : IDisposable
             }
         }
 
+        needless?.Dispose();
         gone?.End(SessionEnd.LeaseGone);
     }
 

@@ -26,6 +26,9 @@ internal sealed class InProcessTransport(
     /// <inheritdoc/>
     public bool SingleThreaded => singleThreaded;
 
+    /// <summary>Serves streams in place of the thread pool; null for the pool.</summary>
+    public OwnThreadQueue? OwnThread { get; init; }
+
     /// <summary>Who answers.</summary>
     public IEtcdServices Services => services;
 
@@ -37,6 +40,8 @@ internal sealed class InProcessTransport(
 
     /// <summary>Cancelled when the client is closed.</summary>
     public CancellationToken Disposed => _disposed.Token;
+
+    private bool PostsWakeUps => singleThreaded || OwnThread is not null;
 
     /// <inheritdoc/>
     public IEtcdCall Open(EtcdEndpoint endpoint, in CallHead head, ICallSink sink)
@@ -65,6 +70,10 @@ internal sealed class InProcessTransport(
         {
             time.CreateTimer(static action => ((Action)action!)(), action, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
         }
+        else if (OwnThread is not null)
+        {
+            OwnThread.Post(action);
+        }
         else
         {
             ThreadPool.UnsafeQueueUserWorkItem(static action => action(), action, preferLocal: false);
@@ -73,12 +82,12 @@ internal sealed class InProcessTransport(
 
     /// <summary>Something to wait for, until <see cref="Wake"/>.</summary>
     public TaskCompletionSource NewWaiter() => new(
-        singleThreaded ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
+        PostsWakeUps ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Lets whoever waits go on: soon, but not inside this call.</summary>
     public void Wake(TaskCompletionSource waiter)
     {
-        if (singleThreaded)
+        if (PostsWakeUps)
         {
             Post(waiter.SetResult);
         }

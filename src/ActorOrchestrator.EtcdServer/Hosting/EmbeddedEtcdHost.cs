@@ -1,22 +1,55 @@
+using ActorOrchestrator.EtcdServer.Grpc;
 using Microsoft.Extensions.Hosting;
 
 namespace ActorOrchestrator.EtcdServer.Hosting;
 
 /// <summary>Lets a server live as long as its host.</summary>
-internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, IHostApplicationLifetime lifetime)
+internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, StorePlan plan, IHostApplicationLifetime lifetime)
     : IHostedLifecycleService
 {
     private EmbeddedEtcd? _server;
 
     /// <summary>The server.</summary>
     /// <exception cref="InvalidOperationException">The host has not started it yet.</exception>
-    public EmbeddedEtcd Server => _server ?? throw new InvalidOperationException(
-        "The embedded etcd has not started yet. Call AddEmbeddedEtcd before adding services that need it.");
+    public EmbeddedEtcd Server => _server ?? throw new InvalidOperationException(plan.WhyNoServer is { } reason
+        ? $"This process runs no embedded etcd: {reason}."
+        : "The embedded etcd has not started yet. Call AddEmbeddedEtcd before adding services that need it.");
+
+    /// <exception cref="InvalidOperationException">The host has not started its server yet.</exception>
+    public EmbeddedAccess Access
+    {
+        get
+        {
+            if (plan is not { WhyNoServer: null, Members: null })
+            {
+                return new EmbeddedAccess(plan.Members);
+            }
+
+            // A call inside the process has no certificate to name its user. Other members are reached by the pool.
+            var thread = new OwnThreadQueue("etcd keep-alives");
+            bool canRenew = Server.IsOnlyMember && options.Tls is not { ClientCertAuth: true };
+            return new EmbeddedAccess(Server.Address)
+            {
+                OpenKeepAlives = canRenew ? () => Server.OpenTransport(thread) : null,
+            };
+        }
+    }
 
     /// <inheritdoc/>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
+        if (plan.WhyNoServer is { } reason)
+        {
+            ServerLog.NoServer(options.Log, reason);
+            return;
+        }
+
         _server = await EmbeddedEtcd.StartAsync(options, cancellationToken).ConfigureAwait(false);
+        if (options.IsForOrchestrator && _server.IsOnlyMember)
+        {
+            ServerLog.Private(options.Log);
+        }
+
         _ = StopHostAfterAsync(_server.Ended);
     }
 
@@ -24,13 +57,20 @@ internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, IHostApplicati
 
     public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StoppingAsync(CancellationToken cancellationToken) =>
+        _server?.JointStop.AnnounceAsync() ?? Task.CompletedTask;
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     // After all services, also where they stop concurrently: their last writes need the store.
-    public Task StoppedAsync(CancellationToken cancellationToken) => _server?.DisposeAsync().AsTask()
-        ?? Task.CompletedTask;
+    public async Task StoppedAsync(CancellationToken cancellationToken)
+    {
+        if (_server is not null)
+        {
+            await _server.JointStop.WaitForOthersAsync().ConfigureAwait(false);
+            await _server.DisposeAsync().ConfigureAwait(false);
+        }
+    }
 
     // The server itself has logged why. A program whose store is gone can only be started again.
     private async Task StopHostAfterAsync(Task ended)

@@ -64,30 +64,45 @@ internal sealed class Joining(EtcdServerOptions options, PeerSetting peers)
 
         // Founders that do not answer may not have started yet.
         var founding = Founding.Of(options);
-        foreach ((Greeting? other, _) in await AskAllAsync(options.ElectionTimeout, cancelled).ConfigureAwait(false))
+        Greeting[] others =
+        [
+            .. (await AskAllAsync(options.ElectionTimeout, cancelled).ConfigureAwait(false))
+                .Select(answer => answer.Greeting).OfType<Greeting>(),
+        ];
+
+        // A service manager restarts a replaced member with the command line that it has always had.
+        foreach (Greeting other in others)
         {
-            if (other?.Identity.ClusterId == founding.Identity.ClusterId)
+            if (other.Members.FirstOrDefault(member => Founding.IsAt(member, options)) is { Name: "" } added)
             {
-                DemandUnused(other.Members.FirstOrDefault(member => member.ID == founding.Identity.MemberId));
+                return new(other.Identity with { MemberId = added.ID }, []);
             }
-            else if (other?.Members.FirstOrDefault(member => Founding.IsAt(member, options)) is { Name: "" } added)
-            {
-                // It would found a cluster that the others refuse, and its folder would stay that cluster's.
-                throw new ServerException("AO-SRV-7011", $"A running cluster has added member {added.ID:x} at this "
-                    + "one's peer URLs. Start it with --initial-cluster-state existing.");
-            }
+        }
+
+        // A member that is joining knows no members yet.
+        foreach (Greeting other in others.Where(
+            other => other.Identity.ClusterId == founding.Identity.ClusterId && other.Members.Any()))
+        {
+            // With a removed id, the new folder could never be used.
+            DemandUnused(other.Members.FirstOrDefault(member => Founding.IsAt(member, options))
+                ?? other.Members.FirstOrDefault(member => member.ID == founding.Identity.MemberId)
+                ?? throw new ServerException(
+                    "AO-SRV-7011",
+                    $"The running cluster has no member at {string.Join(',', Founding.PeerUrls(options))}."));
         }
 
         return founding;
     }
 
     // A member that starts again without its folder has forgotten its votes, and entries that it has acknowledged.
-    private static void DemandUnused(Member? self)
+    private static void DemandUnused(Member self)
     {
         if (self is { ClientURLs.Count: > 0 })
         {
             throw new ServerException(
-                "AO-SRV-7012", $"Member {self.ID:x} ({self.Name}) has run before, but this data folder is new.");
+                "AO-SRV-7012",
+                $"Member {self.ID:x} ({self.Name}) has run before, but this data folder is new. If its data is lost, "
+                + $"run: ao store member replace {self.ID:x}");
         }
     }
 

@@ -16,6 +16,7 @@ internal static class ProjectArrows
             ["ActorOrchestrator", "ActorOrchestrator.Etcd", "ActorOrchestrator.EtcdServer.Engine"],
         // It holds files that use the packages, and no code of its own.
         ["ActorOrchestrator.Templates"] = [],
+        ["ActorOrchestrator.Aspire.Hosting"] = [],
         ["ActorOrchestrator.Cluster"] = ["ActorOrchestrator"],
         ["ActorOrchestrator.DotnetEtcd"] = ["ActorOrchestrator"],
         ["ActorOrchestrator.ChangeCapture"] = ["ActorOrchestrator", "ActorOrchestrator.MySql"],
@@ -65,6 +66,7 @@ internal static class ProjectArrows
 
     private static IEnumerable<string> OfSample(ProjectFile project) => project.References
         .Where(reference => !reference.StartsWith("src/ActorOrchestrator", StringComparison.Ordinal))
+        .Where(_ => project.Name is not "AppHost") // An AppHost references the programs that it starts.
         .Select(reference => $"{project.Name}: a sample references what users can, not {reference}.");
 
     private static IEnumerable<string> OfTests(ProjectFile project) => project.References

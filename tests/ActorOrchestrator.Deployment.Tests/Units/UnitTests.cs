@@ -1,3 +1,6 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Deployment.Tests.Outages;
 
@@ -10,6 +13,30 @@ namespace ActorOrchestrator.Deployment.Tests.Units;
 public sealed class UnitTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("ao-units-").FullName;
+    private bool _hasTls;
+
+    private string Scheme => _hasTls ? "https" : "http";
+
+    [MachinesFact]
+    public async Task With_the_TLS_drop_in_a_backup_is_saved_and_a_client_without_a_certificate_is_refused()
+    {
+        _hasTls = true;
+        WriteCertificate();
+        Directory.CreateDirectory(Path.Combine(_folder, "m3", "ao-backup"));
+        await using var machines = new Machines();
+        await machines.ConnectAsync();
+        ToolProcess[] members = [.. Machines.Names.Select(name => Start(machines, name, "ao-etcd.service"))];
+        await Task.WhenAll(members.Select(member => member.LineAsync(
+            line => line.Contains("ready to serve", StringComparison.Ordinal), "a member was ready")));
+
+        ToolProcess backup = Start(machines, "m3", "ao-backup.service");
+        ToolProcess stranger = machines.Start(
+            "m2", [Site.Ao, "kv", "put", "a", "b", "--cacert", Path.Combine(_folder, "tls_ca.crt")], DefaultsOf("m2"));
+        await Task.WhenAll(backup.EndAsync("the end of the backup"), stranger.EndAsync("the end of the put"));
+
+        Assert.True(File.Exists(Path.Combine(_folder, "m3", "ao-backup", "latest.snap")), backup.Output);
+        Assert.NotEqual(0, stranger.ExitCode);
+    }
 
     [MachinesFact]
     public async Task A_drain_from_one_machine_ends_the_node_of_another()
@@ -49,22 +76,39 @@ public sealed class UnitTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     /// <summary>The file /etc/default/ao of installing.md.</summary>
-    private static Dictionary<string, string> DefaultsOf(string machine) => new(StringComparer.Ordinal)
+    private Dictionary<string, string> DefaultsOf(string machine) => new(StringComparer.Ordinal)
     {
         ["NODE_ADDRESS"] = Machines.AddressOf(machine),
         ["STORE_MEMBERS"] =
-            string.Join(',', Machines.Names.Select(name => $"{name}=http://{Machines.AddressOf(name)}:2380")),
-        ["AO_ENDPOINTS"] = string.Join(',', Machines.Names.Select(name => $"http://{Machines.AddressOf(name)}:2379")),
+            string.Join(',', Machines.Names.Select(name => $"{name}={Scheme}://{Machines.AddressOf(name)}:2380")),
+        ["AO_ENDPOINTS"] =
+            string.Join(',', Machines.Names.Select(name => $"{Scheme}://{Machines.AddressOf(name)}:2379")),
     };
+
+    // One certificate is its own CA, and serves all three machines.
+    private void WriteCertificate()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=member", key, HashAlgorithmName.SHA256);
+        var names = new SubjectAlternativeNameBuilder();
+        Machines.Names.ToList().ForEach(name => names.AddIpAddress(IPAddress.Parse(Machines.AddressOf(name))));
+        request.CertificateExtensions.Add(names.Build());
+        DateTimeOffset now = RealTime.Clock.GetUtcNow();
+        using X509Certificate2 certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddDays(1));
+        File.WriteAllText(Path.Combine(_folder, "tls_ca.crt"), certificate.ExportCertificatePem());
+        File.WriteAllText(Path.Combine(_folder, "tls_member.crt"), certificate.ExportCertificatePem());
+        File.WriteAllText(Path.Combine(_folder, "tls_member.key"), key.ExportPkcs8PrivateKeyPem());
+    }
 
     // The shell expands ${A} and $A as systemd does, as long as no value has a blank.
     private ToolProcess Start(Machines machines, string machine, string unit)
     {
-        string[] lines = Checkout.Read($"docs/operate/{unit}").Replace("\\\n", "").Replace("%H", machine)
+        string dropIn = _hasTls ? Checkout.Read("docs/operate/ao-tls.conf") : "";
+        string[] lines = (Checkout.Read($"docs/operate/{unit}") + dropIn).Replace("\\\n", "").Replace("%H", machine)
             .Replace("%d", _folder).Replace("/var/lib", $"{_folder}/{machine}").Replace("/opt/ao/ao", Site.Ao)
             .Split('\n');
         Dictionary<string, string> variables = DefaultsOf(machine);
-        foreach (string pair in ValuesOf("Environment=").SelectMany(line => line.Split(' ')))
+        foreach (string pair in ValuesOf("Environment=").Reverse().SelectMany(line => line.Split(' ')))
         {
             variables.TryAdd(pair.Split('=')[0], pair.Split('=', 2)[1]);
         }

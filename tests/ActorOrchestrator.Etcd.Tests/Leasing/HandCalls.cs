@@ -29,6 +29,8 @@ internal sealed class HandCalls : IEtcdCalls
     /// <summary>Runs before a stream is opened, and may fail it or hold it up.</summary>
     public Func<CancellationToken, Task> Opening { get; set; } = _ => Task.CompletedTask;
 
+    public IReadOnlyList<EtcdEndpoint> Endpoints { get; init; } = [];
+
     public List<EtcdEndpoint> Suspects { get; } = [];
 
     public double Random { get; set; } = 0.5;

@@ -66,6 +66,12 @@ public sealed class GrpcEndpointTests
     [Theory]
     [InlineData("127.0.0.1:2379")]
     [InlineData("http://127.0.0.1:2379")]
+    [InlineData("[::1]:2379")]
+    [InlineData("#initially=[http://127.0.0.1:2379]")]
+    [InlineData("#initially=[127.0.0.1:2379;127.0.0.1:2381]")]
+    [InlineData("/a b")]
+    [InlineData("a:")]
+    [InlineData("[")]
     public async Task A_server_may_be_called_by_its_URL_as_etcdctl_does(string authority)
     {
         await using WireServer server = await WireServer.StartAsync(new FakeServices());

@@ -63,10 +63,13 @@ public sealed class PeerNetworkTests
         await first.Cluster.MemberAddAsync(new() { PeerURLs = { cluster.UrlOf("b") }, IsLearner = true });
         await cluster.LoggedAsync(7213, cluster.UrlOf("a"));
 
-        var refused = await Assert.ThrowsAsync<ServerException>(() => cluster.StartAsync("b", "a,b"));
+        await first.Kv.PutAsync("key", "1");
 
-        Assert.Contains("--initial-cluster-state existing", refused.Message, StringComparison.Ordinal);
-        await SocketCluster.ReadyAsync(await cluster.StartAsync("b", "a,b", Join));
+        EmbeddedEtcd second = await cluster.StartAsync("b", "a,b");
+        await SocketCluster.ReadyAsync(second);
+
+        StatusResponse joined = await cluster.Connect(second).Maintenance.StatusAsync();
+        Assert.Equal((first.Status.ClusterId, 2L), (joined.Header.ClusterId, joined.Header.Revision));
     }
 
     [Fact]

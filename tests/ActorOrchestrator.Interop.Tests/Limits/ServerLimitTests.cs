@@ -26,8 +26,16 @@ public sealed class ServerLimitTests
     [Fact]
     public async Task A_full_store_refuses_puts_until_space_was_made_and_the_alarm_is_ended()
     {
-        await OnEachAsync($"--quota-backend-bytes={QuotaBytes}", FillAndRepairAsync);
-        OnModel(new() { QuotaBytes = QuotaBytes }, FillAndRepairAsync);
+        foreach (EtcdBinary binary in EtcdBinary.All)
+        {
+            string[] flags = [$"--quota-backend-bytes={QuotaBytes}", "--auto-compaction-retention=0"];
+            await using ServerProcess server =
+                await ServerProcess.StartAsync(new() { Binary = binary, Flags = [.. flags] });
+            await using EtcdClient client = Connect(server);
+            await FillAndRepairAsync(client, keepsAlarm: binary != EtcdBinary.Embedded);
+        }
+
+        OnModel(new() { QuotaBytes = QuotaBytes }, client => FillAndRepairAsync(client, keepsAlarm: true));
     }
 
     private static async Task FourOperationsAsync(IEtcdClient client)
@@ -38,7 +46,7 @@ public sealed class ServerLimitTests
         await Refusal.IsAsync("0514", Etcd.Txn.Of(five).CommitAsync(client.Kv));
     }
 
-    private static async Task FillAndRepairAsync(IEtcdClient client)
+    private static async Task FillAndRepairAsync(IEtcdClient client, bool keepsAlarm)
     {
         var megabyte = ByteString.CopyFrom(new byte[1024 * 1024]);
         EtcdException? full = null;
@@ -60,8 +68,11 @@ public sealed class ServerLimitTests
         Assert.True(deleted.Deleted >= puts / 2);
         await client.Kv.CompactAsync(new CompactionRequest { Revision = deleted.Header.Revision, Physical = true });
         await client.Maintenance.DefragmentAsync(new CallOptions { Deadline = RealTime.Patience });
+        if (keepsAlarm)
+        {
+            await Refusal.IsAsync("0522", client.Kv.PutAsync("/small", "1", options: Once));
+        }
 
-        // The embedded server may have cleared its alarm by now.
         await client.Maintenance.AlarmAsync(new()
         {
             Action = AlarmRequest.Types.AlarmAction.Deactivate,

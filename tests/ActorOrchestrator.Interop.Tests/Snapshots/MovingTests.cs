@@ -86,7 +86,7 @@ public sealed class MovingTests : IDisposable
     public void Dispose() => _ao.Dispose();
 
     /// <summary>The tool that restores: etcdutl since etcd 3.5, etcdctl before.</summary>
-    private static string Utl => Path.Combine(Path.GetDirectoryName(EtcdBinary.First.Path) ?? "", "etcdutl") is var utl
+    internal static string Utl => Path.Combine(Path.GetDirectoryName(EtcdBinary.First.Path) ?? "", "etcdutl") is var utl
         && File.Exists(utl) ? utl : EtcdBinary.First.Ctl;
 
     private static async Task AssertSameAsync(ServerProcess source, ServerProcess target)

@@ -10,6 +10,18 @@ namespace ActorOrchestrator.Tests.Hosting;
 public sealed class FullPoolTests
 {
     [Fact]
+    public async Task A_leader_keeps_its_session_although_its_embedded_etcd_shares_the_full_pool()
+    {
+        await using ToolProcess leader = Program.Start(nameof(StarvedLeader), "");
+        await leader.LineAsync(line => line is "full", "its tenure");
+
+        await RealTime.DelayAsync(StarvedLeader.Ttl * 1.5);
+
+        Assert.False(leader.HasExited, leader.Output);
+        Assert.DoesNotContain("over", leader.Output.Split('\n'));
+    }
+
+    [Fact]
     public async Task A_leader_with_a_full_pool_keeps_its_session_and_learns_when_it_is_cut_off()
     {
         await using EmbeddedEtcd etcd = await EmbeddedEtcd.StartAsync(new EtcdServerOptions());

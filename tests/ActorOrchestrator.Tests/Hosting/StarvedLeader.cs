@@ -1,3 +1,4 @@
+using ActorOrchestrator.EtcdServer;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -9,10 +10,17 @@ internal sealed class StarvedLeader(ILeadership leadership) : LeaderService(lead
 {
     public static readonly TimeSpan Ttl = TimeSpan.FromSeconds(5);
 
+    /// <param name="etcd">Its address; empty for an embedded one.</param>
     public static Task RunAsync(string etcd)
     {
         HostApplicationBuilder builder = Host.CreateApplicationBuilder();
-        builder.Services.AddLeaderElection("shop", o => o.UseEtcd(etcd).SessionTtl = Ttl);
+        if (etcd is "")
+        {
+            builder.Services.AddEmbeddedEtcd();
+        }
+
+        builder.Services.AddLeaderElection(
+            "shop", o => (etcd is "" ? o.UseEmbeddedEtcd() : o.UseEtcd(etcd)).SessionTtl = Ttl);
         builder.Services.AddHostedService<StarvedLeader>();
         return builder.Build().RunAsync();
     }

@@ -214,6 +214,7 @@ internal sealed class DevVerb : Verb
                 Nodes = nodes is > 0 and <= Limits.DevMembers ? (int)nodes
                     : throw new FormatException($"--nodes is {nodes}. Allowed: 1 to {Limits.DevMembers}."),
                 Etcd = etcd is null or Embedded or Real ? null : EtcdAddress.Parse(etcd),
+                Login = etcd is null or Embedded or Real ? null : call.Settings.LoginVariables(),
                 IsRealEtcd = etcd is Real,
                 EtcdMembers = arguments.GetResult(_etcdMembers) is null ? 1
                     : EtcdMembers(arguments.GetValue(_etcdMembers), isOwn: etcd is null or Embedded or Real),

@@ -38,15 +38,22 @@ internal sealed class EndpointHealth : EndpointVerb
         {
             await etcd.Kv.GetAsync(Key, one, stop);
         }
-        catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.AuthenticationFailed))
+        catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.PermissionDenied))
         {
             // Permission denied: it was decided by a quorum, so the member is well.
         }
 
-        AlarmResponse alarms = await etcd.Maintenance.AlarmAsync(new AlarmRequest(), one, stop);
-        return alarms.Alarms.Count == 0
-            ? ""
-            : $"alarms: {string.Join(", ", alarms.Alarms.Select(alarm => alarm.Alarm.ToString().ToUpperInvariant()))}";
+        try
+        {
+            AlarmResponse found = await etcd.Maintenance.AlarmAsync(new AlarmRequest(), one, stop);
+            IEnumerable<string> alarms = found.Alarms.Select(alarm => alarm.Alarm.ToString().ToUpperInvariant());
+            return found.Alarms.Count == 0 ? "" : $"alarms: {string.Join(", ", alarms)}";
+        }
+        catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.PermissionDenied))
+        {
+            // Some releases of etcd list their alarms only to root.
+            return "";
+        }
     }
 
     private static string? Error(Answer<string> answer) =>

@@ -7,6 +7,7 @@ using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
 using Google.Protobuf;
 
@@ -99,6 +100,19 @@ internal sealed class ConnectedTask : IAsyncDisposable
                     snapshot.ValueOf(keys.Tasks, shard.Key.Task)?.Config.TargetDatabase.Server?.Address,
                     StringComparison.OrdinalIgnoreCase))
             .Select(shard => $"task {shard.Key.Task} writes to it too").FirstOrDefault();
+    }
+
+    /// <summary>Records in the target that this start of the task must never write to it again.</summary>
+    public async Task MarkCutOverAsync(CancellationToken stop)
+    {
+        foreach (SubtaskConfig subtask in View.Subtasks.Select(one => one.Config))
+        {
+            long started = _picture.View.Keys.MadeAt(_picture.View.Snapshot, new(subtask.Source, subtask.Task));
+            foreach (string statement in CutoverMarks.WriteStatements(subtask, started))
+            {
+                await Servers.Target.QueryAsync(statement, stop);
+            }
+        }
     }
 
     public async Task StoreAsync(VerifyRecord record, CancellationToken stop)

@@ -85,6 +85,8 @@ internal sealed class TaskCutOver : MigrationVerb
     private static async Task<int> FinishAsync(
         Call call, MigrationStore store, ConnectedTask task, CutOverJob job, string? folder, CancellationToken stop)
     {
+        // Before the end of the target's binlog is read: the rollback task must not replicate the mark.
+        await task.MarkCutOverAsync(stop);
         ComparedServer target = task.Servers.Target;
         string? whyNot = await WayBack.WhyNotAsync(task.Servers, stop);
         BinlogCheckpoint? end = !target.Profile.HasLog || await target.TryQueryAsync("SHOW BINARY LOGS", stop) is null

@@ -18,9 +18,10 @@ internal sealed class StoreSnapshotRestore : Verb
         "A snapshot of ao's server or of etcd, or the data folder of a stopped member.");
     private readonly RestoredMember _member;
     private readonly Option<bool> _skip = SnapshotFile.SkipHashCheck();
-    private readonly Option<long> _bump = new("--bump-revision")
+    private readonly Option<long?> _bump = new("--bump-revision")
     {
-        Description = "Raises the revision by this much, so that it does not go back; needs --mark-compacted.",
+        Description = "Raises the revision by this much, so that it does not go back; needs --mark-compacted. An "
+            + "orchestrator's keys get a bump by default, which 0 turns off.",
         HelpName = "N",
     };
 
@@ -57,10 +58,12 @@ internal sealed class StoreSnapshotRestore : Verb
         options.DataDir = Path.Combine(call.Shell.Folder, folder);
         OptionsCheck.ThrowIfWrong(options);
         SnapshotImport.EnsureEmpty(new FileDisk(), options.DataDir);
-        long bump = ReadBump(call.Arguments);
+        long? chosenBump = ReadBump(call.Arguments);
 
         using Backup backup = BackupSource.Open(call, file, call.Arguments.GetValue(_skip), stop, out _);
         long revision = backup.Content.Revision;
+        long bump = chosenBump ?? RevisionBump.Default(
+            backup.Content, isOnlyMember: Founding.Named(options).Count <= 1, call.Shell.Time.GetUtcNow());
         if (bump > 0 && bump > RevisionMax - revision)
         {
             throw CliException.Usage(
@@ -81,6 +84,12 @@ internal sealed class StoreSnapshotRestore : Verb
         }
 
         string done = backup.Kind is BackupKind.MemberSnapshot ? $"Restored up to revision {revision}." : "Restored.";
+        if (chosenBump is null && bump > 0)
+        {
+            done += $" The revision was bumped to {revision + bump}, so that fencing tokens keep growing. Tasks and "
+                + "feeds will be held until you run `ao store release`.";
+        }
+
         return Task.FromResult(call.Print(Report.One(("file", file), ("dataDir", folder)) with
         {
             Sentence = call.Settings.DryRun
@@ -90,9 +99,9 @@ internal sealed class StoreSnapshotRestore : Verb
     }
 
     // As etcdutl. A bump alone would let old watchers wait at revisions that never existed here, and miss changes.
-    private long ReadBump(ParseResult arguments)
+    private long? ReadBump(ParseResult arguments)
     {
-        long bump = arguments.GetValue(_bump);
+        long? bump = arguments.GetValue(_bump);
         if (bump < 0 || (bump > 0) != arguments.GetValue(_compacted))
         {
             throw CliException.Usage(

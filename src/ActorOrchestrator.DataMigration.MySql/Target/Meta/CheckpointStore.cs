@@ -18,11 +18,16 @@ internal sealed class CheckpointStore(ConnectorContext context)
 
     /// <summary>Announces this epoch in a row that no transaction holds, so that a frozen worker cannot delay it.
     /// </summary>
-    public async Task ClaimAsync(TargetSession session, CancellationToken stop) => Life = await session.NumberAsync(
-        $"INSERT INTO {Tables.Owner} VALUES ({Id},{Quoted.Text(context.Task)},{Quoted.Text(context.Source)},"
-        + $"{context.Epoch},{context.Config.Life}) ON DUPLICATE KEY UPDATE epoch=GREATEST(epoch,{context.Epoch}),"
-        + $"life=GREATEST(life,{context.Config.Life});SELECT life FROM {Tables.Owner} WHERE subtask={Id}",
-        stop).ConfigureAwait(false);
+    /// <exception cref="RunnerException">AO-TGT-4709: the subtask was cut over.</exception>
+    public async Task ClaimAsync(TargetSession session, CancellationToken stop)
+    {
+        await CutoverMarks.CheckAsync(session, context, stop).ConfigureAwait(false);
+        Life = await session.NumberAsync(
+            $"INSERT INTO {Tables.Owner} VALUES ({Id},{Quoted.Text(context.Task)},{Quoted.Text(context.Source)},"
+            + $"{context.Epoch},{context.Config.Life}) ON DUPLICATE KEY UPDATE epoch=GREATEST(epoch,{context.Epoch}),"
+            + $"life=GREATEST(life,{context.Config.Life});SELECT life FROM {Tables.Owner} WHERE subtask={Id}",
+            stop).ConfigureAwait(false);
+    }
 
     /// <exception cref="RunnerException">AO-WRK-4231: a higher epoch has announced itself.</exception>
     public async Task CheckClaimAsync(TargetSession session, CancellationToken stop)

@@ -50,7 +50,10 @@ internal static class StoredSecrets
             sources, (all, one) => all.WithTarget(one.Key, context => one.Value(Of(context))));
 
         ConnectorContext Of(ConnectorContext context) =>
-            new(Decrypted(context.Config, key), context.Epoch, context.Folder, context.Time);
+            new(Decrypted(context.Config, key), context.Epoch, context.Folder, context.Time)
+            {
+                StartRevision = context.StartRevision,
+            };
     }
 
     /// <summary>Why workers with the leader's key could not use what a command brings; null if they could.</summary>

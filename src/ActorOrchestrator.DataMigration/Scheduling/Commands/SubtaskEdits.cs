@@ -42,7 +42,7 @@ internal sealed class SubtaskEdits(MasterTick tick, SchedulerView view)
         var id = new SubtaskId(source, start.Config.Name);
         SubtaskConfig config = BulkWork.Subtask(start.Config, source, view) with
         {
-            Life = start.RemoveMeta ? tick.Snapshot.Revision : 0,
+            Life = start.RemoveMeta ? tick.Snapshot.Revision + _keys.Restore.EpochOffset(tick.Snapshot) : 0,
         };
         yield return new Edit(3, group => new BoundWriter(_keys, tick.Options, tick.Snapshot.Revision, tick.Now)
             .RequireSource(group, source)

@@ -14,7 +14,10 @@ internal sealed class RunnerFactory(Downstreams downstreams, ISourceFiles files,
     public ISubtaskRunner Create(RunnerSetting setting)
     {
         SubtaskConfig config = setting.Config;
-        var context = new ConnectorContext(config, setting.Epoch, setting.Folder, setting.Time);
+        var context = new ConnectorContext(config, setting.Epoch, setting.Folder, setting.Time)
+        {
+            StartRevision = setting.StartRevision,
+        };
         return new SubtaskRunner(setting, NewSource, NewTarget);
 
         ISource NewSource(ISourceTracker tracker) =>

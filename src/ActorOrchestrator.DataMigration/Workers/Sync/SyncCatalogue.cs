@@ -50,8 +50,11 @@ internal static class SyncCatalogue
         new(
             "AO-WRK-4231",
             "A worker tried to write for a source that now belongs to another worker.",
-            "Its lease expired, and its source was reassigned.",
-            "No action is needed: the batch was refused, and nothing is lost or duplicated."),
+            "Its lease expired, and its source was reassigned. Or etcd was rebuilt, or restored in a way that is not "
+            + "detected, and its revisions are now lower than the epoch in the target.",
+            "Nothing is lost or duplicated, and no action is needed if another worker runs the task. Otherwise stop "
+            + "all workers of the old cluster, run `UPDATE dm_meta.ao_owner SET epoch = 0` in the target, and resume "
+            + "the task."),
         new(
             "AO-WRK-4232",
             "A batch does not follow the newest checkpoint.",

@@ -109,5 +109,12 @@ internal static class CommandCatalogue
             "An input cannot be forwarded to the leader.",
             "Its codec threw, it is larger than 256 KiB, or the leader has no codec of that name.",
             "Call AddInput with the same name and codec on every member. Store large data in keys."),
+        new(
+            "AO-ORC-0111",
+            "Tasks and feeds are held because etcd was restored from a backup.",
+            "Every command given since the backup may have been undone: a task that was stopped or cut over is back, "
+            + "and a feed has its old definition and checkpoint.",
+            "List them with `ao store release --dry-run`, and repeat the commands that were given since the backup. "
+            + "Then run `ao store release`, or call FeedClient.ReleaseAfterRestoreAsync."),
     ];
 }

@@ -21,7 +21,8 @@ public sealed partial class OrchestratorOptions
     internal bool OwnsEtcd { get; private set; }
 
     /// <summary>Uses an external etcd.</summary>
-    /// <param name="address">Such as <c>http://db1:2379,http://db2:2379</c>.</param>
+    /// <param name="address">Such as <c>http://db1:2379,http://db2:2379</c>. Or a connection string, such
+    /// as <c>Endpoints=https://db1:2379;User=shop;Password=secret;CaFile=ca.crt</c>.</param>
     /// <param name="configure">Changes the options of the client.</param>
     /// <exception cref="FormatException">It is not an address.</exception>
     /// <example><code>
@@ -29,17 +30,23 @@ public sealed partial class OrchestratorOptions
     /// </code></example>
     public OrchestratorOptions UseEtcd(string address, Action<EtcdClientOptions>? configure = null)
     {
-        var parsed = EtcdAddress.Parse(address);
-        return UseEtcd(_ => parsed, configure);
+        _ = ConnectionString.Parse(address);
+        return Connect(_ => new ClientSource(ConnectionString.Parse(address)), configure);
     }
+
+    /// <summary>Uses the etcd that the host's configuration chooses: the connection string <c>etcd</c> if it is set,
+    /// else the store of <c>AddConfiguredEtcd</c>.</summary>
+    /// <remarks>The setting <c>etcd</c> is a short form of <c>ConnectionStrings:etcd</c>. The host does not start if
+    /// the connection string is invalid, or if there is neither.</remarks>
+    /// <param name="configure">Changes the options of the client after they were read.</param>
+    public OrchestratorOptions UseConfiguredEtcd(Action<EtcdClientOptions>? configure = null) =>
+        Connect(ClientSource.Configured, configure);
 
     /// <summary>Uses the server in this process that <c>AddEmbeddedEtcd</c> has added to the container, before this
     /// orchestrator.</summary>
     /// <param name="configure">Changes the options of the client.</param>
-    public OrchestratorOptions UseEmbeddedEtcd(Action<EtcdClientOptions>? configure = null) => UseEtcd(
-        services => services?.GetService<EtcdAddress>() ?? throw new InvalidOperationException(
-            "The container has no embedded etcd. Type services.AddEmbeddedEtcd(\"data\") before the orchestrator."),
-        configure);
+    public OrchestratorOptions UseEmbeddedEtcd(Action<EtcdClientOptions>? configure = null) =>
+        Connect(ClientSource.Embedded, configure);
 
     /// <summary>Uses a client that the application has created and is responsible for disposing.</summary>
     public OrchestratorOptions UseEtcd(IEtcdClient client)
@@ -180,17 +187,16 @@ public sealed partial class OrchestratorOptions
     /// <param name="transport">Makes the transport; null takes the client's own.</param>
     internal OrchestratorOptions UseEtcd(
         Func<IServiceProvider?, EtcdAddress> find, Action<EtcdClientOptions>? configure,
-        Func<EtcdClientOptions, IEtcdTransport>? transport = null)
+        Func<EtcdClientOptions, IEtcdTransport>? transport = null) =>
+        Connect(services => ClientSource.At(find(services)) with { Transport = transport }, configure);
+
+    private OrchestratorOptions Connect(
+        Func<IServiceProvider?, ClientSource> find, Action<EtcdClientOptions>? configure)
     {
         OwnsEtcd = true;
         Etcd = services =>
         {
-            var options = new EtcdClientOptions();
-            foreach (EtcdEndpoint endpoint in find(services).Endpoints)
-            {
-                options.Endpoints.Add(endpoint);
-            }
-
+            (EtcdClientOptions options, Func<EtcdClientOptions, IEtcdTransport>? transport) = find(services);
             options.Time = services?.GetService<TimeProvider>() ?? options.Time;
             options.Log = services?.GetService<ILoggerFactory>()?.CreateLogger<EtcdClient>() ?? options.Log;
             configure?.Invoke(options);

@@ -156,6 +156,9 @@ public sealed class ReactorOptions
     /// <summary>Where the values came from.</summary>
     internal OptionSources Sources { get; } = new();
 
+    /// <summary>Checked before each listing of the keys; null for a reactor that continues after a restore.</summary>
+    internal Api.Snapshots.RestoreGuard? RestoreGuard { get; set; }
+
     internal Func<Trouble?>? OwnTrouble { get; private set; }
 
     /// <summary>Adds a problem that only the application knows of to the status of the running reactor, and so to the

@@ -25,4 +25,5 @@ internal enum TroubleSource
     Tick,
     Txn,
     SurplusGroups,
+    Restore,
 }

@@ -151,6 +151,12 @@ internal sealed partial class TreeTelemetry
     public partial void Evaluated(int groups);
 
     [LoggerMessage(
+        2008, LogLevel.Error,
+        "{Code} etcd was restored from a backup, so tasks and feeds are held. Check them, and run `ao store release`.",
+        EventName = "HeldAfterRestore")]
+    public partial void HeldAfterRestore(string code);
+
+    [LoggerMessage(
         3001, LogLevel.Debug, "{Guards} guards did not hold; the groups are evaluated again.",
         EventName = "Conflict")]
     private partial void LogConflict(int guards);

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.Deciding.Reactor;
 using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Running.Context;
@@ -106,7 +107,21 @@ internal sealed class Ticker(
             Draining = Schedule.IsDraining,
         });
         Current = new ReactorProtocol.Tick(feed.State.TakeSnapshot(), context, causes);
+        ReportHold(Current.Snapshot);
         carrier.Send(Reactor, Current);
+    }
+
+    private void ReportHold(Snapshot snapshot)
+    {
+        if (_tree.Options.RestoreGuard?.IsHeld(snapshot) is not true)
+        {
+            troubles.Clear(TroubleSource.Restore);
+        }
+        else if (troubles.StartOf(TroubleSource.Restore) is null)
+        {
+            troubles.Set(TroubleSource.Restore, _tree.Now, RestoreGuard.Code, RestoreGuard.Reason);
+            _tree.Telemetry.HeldAfterRestore(RestoreGuard.Code);
+        }
     }
 
     private void End()

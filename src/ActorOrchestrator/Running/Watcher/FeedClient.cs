@@ -23,6 +23,10 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
     /// <summary>Reads a page.</summary>
     public void Read(long number, RangeRequest request) => _ = ReadAsync(number, request);
 
+    /// <summary>Reads the first page of a listing, which then shows the hold if the store was restored.</summary>
+    public void ReadFirst(long number, RangeRequest request, RestoreClient? restore) =>
+        _ = ReadAsync(number, request, restore);
+
     /// <summary>Opens the watch, in the place of the one before.</summary>
     public void Open(long fromRevision)
     {
@@ -61,11 +65,16 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
         }
     }
 
-    private async Task ReadAsync(long number, RangeRequest request)
+    private async Task ReadAsync(long number, RangeRequest request, RestoreClient? restore = null)
     {
         WatcherProtocol.PageRead read;
         try
         {
+            if (restore is not null)
+            {
+                await restore.CheckAsync(_stopping.Token).ConfigureAwait(false);
+            }
+
             RangeResponse page = await etcd.Kv
                 .RangeAsync(request, new CallOptions { Deadline = timeout }, _stopping.Token)
                 .ConfigureAwait(false);

@@ -24,6 +24,7 @@ internal sealed partial class WatchLoop : Loop
     private readonly IPeer _state;
     private readonly TreeContext _tree;
     private readonly FeedClient _client;
+    private readonly RestoreClient? _restore;
     private readonly PagePlan _pages;
     private readonly WatchCursor _cursor;
     private readonly bool _auditsAfterInterruption;
@@ -47,6 +48,9 @@ internal sealed partial class WatchLoop : Loop
         _tree = tree;
         _auditsAfterInterruption = spec.AuditsAfterInterruption;
         _client = new FeedClient(spec.Etcd, tree.Keys.Prefix.Range, spec.Timeout, carrier.Self);
+        _restore = tree.Options.RestoreGuard is { } guard && tree.Keys.Prefix.Contains(guard.Key)
+            ? new RestoreClient(spec.Etcd, guard, tree.Time)
+            : null;
         _pages = new PagePlan(
             tree.Keys.Prefix.Range, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes);
         _cursor = new WatchCursor(tree.Keys.Prefix);
@@ -112,7 +116,7 @@ internal sealed partial class WatchLoop : Loop
         _listed = 0;
         _client.Close();
         _state.Tell(new ListBegan(reason), _carrier.Self);
-        _client.Read(++_number, _pages.First());
+        _client.ReadFirst(++_number, _pages.First(), _restore);
     }
 
     private void OnPage(PageRead read)

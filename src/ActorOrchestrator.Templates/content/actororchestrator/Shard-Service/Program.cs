@@ -3,23 +3,9 @@ using ActorOrchestrator.EtcdServer;
 using Shard_Service;
 
 HostApplicationBuilder builder = Host.CreateApplicationBuilder(args);
-string? etcd = builder.Configuration["etcd"];
-if (etcd is null)
-{
-    builder.Services.AddEmbeddedEtcd("data");
-}
 
-builder.Services.AddActorOrchestrator("shards", o =>
-{
-    if (etcd is null)
-    {
-        o.UseEmbeddedEtcd();
-    }
-    else
-    {
-        o.UseEtcd(etcd);
-    }
-
-    o.AddReactor<ShardAssigner>(ShardAssigner.Prefix);
-});
+// The setting ConnectionStrings:etcd names a shared etcd. Only Development falls back to a private embedded store.
+builder.Services.AddConfiguredEtcd(builder.Environment.IsDevelopment() ? "data" : null);
+builder.Services.AddActorOrchestrator(
+    "shards", o => o.UseConfiguredEtcd().AddReactor<ShardAssigner>(ShardAssigner.Prefix));
 builder.Build().Run();

@@ -5,13 +5,10 @@ using Akka.Hosting;
 using Tenant_Service;
 
 WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
-string? etcd = builder.Configuration["etcd"];
-if (etcd is null)
-{
-    builder.Services.AddEmbeddedEtcd("data");
-}
 
-builder.Services.AddActorOrchestrator("shop", o => (etcd is null ? o.UseEmbeddedEtcd() : o.UseEtcd(etcd))
+// The setting ConnectionStrings:etcd names a shared etcd. Only Development falls back to a private embedded store.
+builder.Services.AddConfiguredEtcd(builder.Environment.IsDevelopment() ? "data" : null);
+builder.Services.AddActorOrchestrator("shop", o => o.UseConfiguredEtcd()
     .AddJobs<TenantActor, Tenant, long>("tenants")
     .AddLeaderActor<LeaderActor>("leader")
     .AddMessage<Order>().AddMessage<long>().AddMessage<string>());

@@ -1,0 +1,14 @@
+namespace ActorOrchestrator.Etcd.Protocol;
+
+/// <summary>How the orchestrators of a host reach its embedded etcd. The server's package puts it into the container,
+/// because neither package references the other.</summary>
+/// <param name="Address">Of the server, or of all members of its cluster; null if a connection string has it.</param>
+internal sealed record EmbeddedAccess(EtcdAddress? Address)
+{
+    /// <summary>The settings that may hold a connection string. The first one that is set counts.</summary>
+    public static ImmutableArray<string> ConnectionSettings { get; } = ["ConnectionStrings:etcd", "etcd"];
+
+    /// <summary>Opens a transport to the server that renews leases without the thread pool; null if there is none.
+    /// </summary>
+    public Func<IEtcdTransport>? OpenKeepAlives { get; init; }
+}
