@@ -131,6 +131,23 @@ public sealed class JobPlacementTests
     }
 
     [Fact]
+    public async Task Crashes_that_are_minutes_apart_delay_no_job_and_are_still_counted()
+    {
+        await using TestCluster cluster = await StartAsync(1, 8);
+
+        for (int crash = 0; crash < 4; crash++)
+        {
+            await cluster.AdvanceAsync(Second * 120);
+            await ReplaceAsync(cluster, cluster.Members[^1]);
+            await cluster.RunUntilAsync(() => Running.Length > 0);
+            await cluster.AdvanceAsync(Second);
+            Assert.Equal(8, Running.Length);
+        }
+
+        Assert.All(await cluster.Members[^1].Jobs<int>().ListAsync(), job => Assert.Equal(4, job.Crashes));
+    }
+
+    [Fact]
     public async Task A_cordoned_member_keeps_its_jobs_and_gets_no_others_even_after_a_lost_session()
     {
         await using TestCluster cluster = await StartAsync(2, 4);

@@ -22,6 +22,13 @@ internal sealed record CrashRecord(
 
     private const int StrikesBeforeQuarantine = 2;
 
+    /// <summary>How many of the crashes were followed by a run that was too long for the search to explain.</summary>
+    public int Outlived { get; init; }
+
+    /// <summary>The crashes that count for the search.</summary>
+    [JsonIgnore]
+    public int Recent => Crashes - Outlived;
+
     [JsonIgnore]
     public bool IsWaiting => Probation is Probation.Waiting or Probation.Suspect;
 
@@ -45,14 +52,22 @@ internal sealed record CrashRecord(
         }
 
         before ??= new CrashRecord();
-        int crashes = before.Crashes + 1;
+        CrashRecord next = before with { Crashes = before.Crashes + 1 };
         return before.Probation switch
         {
-            Probation.Alone => new CrashRecord(crashes, Probation.Suspect, before.Strikes + 1, before.Seconds),
-            Probation.InGroup => new CrashRecord(crashes, Probation.Suspect, before.Strikes, before.Seconds),
-            _ => new CrashRecord(crashes, crashes >= CrashesBeforeSearch ? Probation.Waiting : Probation.None),
+            Probation.Alone => next with { Probation = Probation.Suspect, Strikes = before.Strikes + 1 },
+            Probation.InGroup => next with { Probation = Probation.Suspect },
+            _ => next with
+            {
+                Probation = next.Recent >= CrashesBeforeSearch ? Probation.Waiting : Probation.None,
+                Strikes = 0,
+                Seconds = 0,
+            },
         };
     }
+
+    /// <summary>The next crash is an ordinary failover again, unless the job is still being tested.</summary>
+    public CrashRecord AfterLongRun() => Probation is Probation.None ? this with { Outlived = Crashes } : this;
 
     /// <summary>The record of a quarantined job: if it is resumed, one more crash quarantines it again.</summary>
     public CrashRecord InQuarantine() => this with { Strikes = StrikesBeforeQuarantine - 1, Seconds = 0 };

@@ -37,7 +37,7 @@ internal static class ProbationPlan
             return new ProbationPlan<TJob>(cleared, TimeSpan.Zero, [], TimeSpan.Zero);
         }
 
-        int round = tested.Max(one => one.Record.Crashes) - CrashRecord.CrashesBeforeSearch;
+        int round = tested.Max(one => one.Record.Recent) - CrashRecord.CrashesBeforeSearch;
         TimeSpan period = Backoff.Doubled(FirstPeriod, MaxPeriod, round);
         int groups = round <= 0 ? FirstGroups : Math.Clamp((int)(MaxWait / period), 2, MaxGroups);
         double seconds = hasSuspects ? tested.Max(one => one.Record.Seconds) * DelayMargin : 0;

@@ -26,6 +26,9 @@ internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fi
     private static readonly TimeSpan AfterOutage = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan CrashMemory = TimeSpan.FromMinutes(10);
 
+    // The search cannot find the cause of a crash that comes later than this, so it would only delay healthy jobs.
+    private static readonly TimeSpan SearchMemory = TimeSpan.FromSeconds(90);
+
     private bool _hasEnded;
     private bool _isWitness;
     private bool _isOnTrial;
@@ -85,6 +88,7 @@ internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fi
         if (Crash is not null)
         {
             After("#crashes", CrashMemory, () => Crash = null);
+            After("#search", SearchMemory, () => Crash = Crash?.AfterLongRun());
         }
     }
 
