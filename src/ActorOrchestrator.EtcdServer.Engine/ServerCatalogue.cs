@@ -65,8 +65,8 @@ internal static class ServerCatalogue
             "This member has lost its data.",
             "The cluster knows the member, but its data folder is missing or empty. It would lose its Raft votes and "
             + "acknowledged entries.",
-            "Correct --data-dir. If the data is gone, run `ao store member replace`, and start the member as before. "
-            + NoMajority),
+            "Correct the path of the data folder. If the data is gone, run `ao store member replace`, and start the "
+            + $"member as before. {NoMajority}"),
         new(
             "AO-SRV-7013",
             "Members of one cluster have different histories.",

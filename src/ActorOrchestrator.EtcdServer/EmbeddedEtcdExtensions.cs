@@ -55,7 +55,7 @@ public static class EmbeddedEtcdExtensions
             SectionBinder.Bind(configuration.GetSection(StorePlan.Section), options);
             configure?.Invoke(options);
             bool hasConnectionString =
-                EmbeddedAccess.ConnectionSettings.Any(setting => !string.IsNullOrEmpty(configuration[setting]));
+                EmbeddedAccess.ConnectionSettings.Any(setting => configuration[setting] is not null);
             return StorePlan.Of(options, hasConnectionString, Environment.MachineName);
         });
 

@@ -9,10 +9,14 @@ namespace ActorOrchestrator.Etcd.Auth;
 /// </remarks>
 internal sealed class TokenSource(IEtcdCalls calls, string? user, string? password)
 {
+    // A login is expensive for etcd, and an etcd that is overloaded leaves many calls unanswered.
+    private static readonly TimeSpan MinRefreshInterval = TimeSpan.FromSeconds(5);
+
     private readonly Lock _gate = new();
     private readonly List<TaskCompletionSource<string?>> _waiting = [];
     private string? _token;
     private bool _isKnown;
+    private long? _refreshedAt;
 
     /// <summary>Whether calls of the method carry a token.</summary>
     public bool IsUsedFor(EtcdMethod method) =>
@@ -53,6 +57,26 @@ internal sealed class TokenSource(IEtcdCalls calls, string? user, string? passwo
         }
     }
 
+    /// <summary>A call with this token got no answer. Another token is fetched, and this one is used until then.
+    /// </summary>
+    /// <remarks>A simple token names a Raft index, and etcd waits until it has applied that. A restore starts a new
+    /// log, so etcd then never answers, not even with a refusal.</remarks>
+    public void Unanswered(string? token)
+    {
+        lock (_gate)
+        {
+            if (token is null || !token.Equals(_token, StringComparison.Ordinal)
+                || (_refreshedAt is { } last && calls.Time.GetElapsedTime(last) < MinRefreshInterval))
+            {
+                return;
+            }
+
+            _refreshedAt = calls.Time.GetTimestamp();
+        }
+
+        _ = RefreshAsync(token);
+    }
+
     /// <summary>A token that is not the refused one.</summary>
     /// <exception cref="EtcdException">Name or password is wrong, or nobody answered.</exception>
     public Task<string?> RenewAsync(string? refused)
@@ -75,6 +99,22 @@ internal sealed class TokenSource(IEtcdCalls calls, string? user, string? passwo
 
         _ = AuthenticateAsync();
         return mine.Task;
+    }
+
+    private async Task RefreshAsync(string doubted)
+    {
+        try
+        {
+            string? fresh = await AskAsync().ConfigureAwait(false);
+            lock (_gate)
+            {
+                _token = doubted.Equals(_token, StringComparison.Ordinal) ? fresh : _token;
+            }
+        }
+        catch (Exception failure) when (failure is EtcdException or ObjectDisposedException)
+        {
+            // So the token was not the cause. The call that got no answer has reported that.
+        }
     }
 
     private async Task AuthenticateAsync()

@@ -25,6 +25,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
         {
             // A member that does not answer is left for another one.
             _calls.EndpointFailed(_endpoint!, failure.Text);
+            _calls.Tokens.Unanswered(_token);
         }
 
         Finish(failure.Class.ToString(), reusable: false);
@@ -73,6 +74,11 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
         else
         {
             _calls.EndpointAnswered(_endpoint!);
+        }
+
+        if (failure.Status is GrpcStatusCode.DeadlineExceeded)
+        {
+            _calls.Tokens.Unanswered(_token);
         }
 
         if (!_renewedToken && _options.Token is null && _calls.Tokens.IsRefusal(_method, failure, _token))

@@ -6,6 +6,8 @@ namespace ActorOrchestrator.Etcd.Watching;
 /// <content>When the stream is opened and given up, and what is asked of the member behind it.</content>
 internal sealed partial class WatchStream
 {
+    private static readonly TimeSpan MaxCreateWait = TimeSpan.FromSeconds(5);
+
     private void Open()
     {
         _attempt = new Attempt(this);
@@ -89,8 +91,39 @@ internal sealed partial class WatchStream
         }
     }
 
+    // The token of a stream is checked with each create, and etcd may never finish that; see TokenSource.Unanswered.
+    private void LimitCreate(OpenStream open)
+    {
+        if (open.Token is not null && calls.HasOtherToken(EtcdMethods.Watch, options))
+        {
+            _createTimer ??= calls.Time.CreateTimer(
+                _ => OnCreateLate(), state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            _createTimer.Change(MaxCreateWait, Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    private void OnCreateLate()
+    {
+        Attempt attempt;
+        string? token;
+        lock (_gate)
+        {
+            if (_creating is null || _open is not { } open)
+            {
+                return;
+            }
+
+            (attempt, token) = (_attempt!, open.Token);
+        }
+
+        calls.Tokens.Unanswered(token);
+        Lose(attempt, failure: null);
+    }
+
     private void CloseStream()
     {
+        _createTimer?.Dispose();
+        _createTimer = null;
         _open?.Call.Abort();
         _open = null;
         _attempt = null;

@@ -22,6 +22,7 @@ internal sealed partial class WatchStream(Calls calls, CallOptions options, Acti
     private Attempt? _attempt;
     private OpenStream? _open;
     private ITimer? _timer;
+    private ITimer? _createTimer;
     private EtcdException? _loss;
     private int _failures;
     private StreamProgress _progress = new();
@@ -176,6 +177,7 @@ internal sealed partial class WatchStream(Calls calls, CallOptions options, Acti
             if (watcher.Phase is WatchPhase.Creating)
             {
                 _creating = watcher;
+                LimitCreate(open);
                 open.Call.Send(new WatchRequest { CreateRequest = watcher.State.Request(_inFragments) }, last: false);
             }
         }

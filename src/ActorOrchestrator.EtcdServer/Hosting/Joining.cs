@@ -102,7 +102,7 @@ internal sealed class Joining(EtcdServerOptions options, PeerSetting peers)
             throw new ServerException(
                 "AO-SRV-7012",
                 $"Member {self.ID:x} ({self.Name}) has run before, but this data folder is new. If its data is lost, "
-                + $"run: ao store member replace {self.ID:x}");
+                + $"run `ao store member replace {self.ID:x}`.");
         }
     }
 

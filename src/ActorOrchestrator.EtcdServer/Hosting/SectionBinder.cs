@@ -58,6 +58,9 @@ internal static class SectionBinder
     {
         switch (property.GetValue(target))
         {
+            case IList<string>
+                when property.Name is nameof(EtcdServerOptions.InitialCluster) && !ItemsOf(setting).Any():
+                throw new FormatException("It is empty, which would give each replica a private store.");
             case IList<string> texts:
                 Replace(texts, ItemsOf(setting));
                 break;

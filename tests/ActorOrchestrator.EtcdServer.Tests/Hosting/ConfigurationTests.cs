@@ -40,6 +40,7 @@ public sealed class ConfigurationTests
     [InlineData("MaxTxnOps=99999999999", "EmbeddedEtcd:MaxTxnOps is invalid")]
     [InlineData("Durability=7", "EmbeddedEtcd:Durability is invalid")]
     [InlineData("Name:0=x", "EmbeddedEtcd:Name is invalid")]
+    [InlineData("InitialCluster=", "EmbeddedEtcd:InitialCluster is invalid. It is empty")]
     [InlineData("DataDir=", "EmbeddedEtcd:DataDir is invalid")]
     public void An_unknown_or_invalid_setting_is_refused_by_name(string settings, string says) =>
         Assert.Contains(says, Assert.Throws<ServerException>(() => Bind(settings)).Message, StringComparison.Ordinal);

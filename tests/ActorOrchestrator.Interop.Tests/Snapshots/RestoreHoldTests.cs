@@ -70,6 +70,7 @@ public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
 
         await UntilOnlyAlertAsync("these are held: task t, feed f. Every command");
         await AoAsync("store release --dry-run");
+        Assert.Contains("but held", await AoAsync("feed resume f"), StringComparison.Ordinal);
         Assert.Contains("AO-ORC-0111", (await TryAsync("feed show f -o json")).Output, StringComparison.Ordinal);
         await RealTime.DelayAsync(TimeSpan.FromSeconds(8)); // The old sessions end, and the work is assigned anew.
         Assert.Equal(("2", false), (await RowsAsync(), HasSent("/watched/late")));

@@ -61,6 +61,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
 
     [Theory]
     [InlineData("ConnectionStrings:etcd=Endpoints=a;Usr=x", "ConnectionStrings:etcd is invalid")]
+    [InlineData("ConnectionStrings:etcd=", "ConnectionStrings:etcd is invalid")]
     [InlineData("EmbeddedEtcd:Quota=1", "EmbeddedEtcd:Quota is not a setting")]
     public async Task A_wrong_setting_stops_the_host_and_is_named(string setting, string says)
     {
@@ -134,7 +135,8 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
 
     private async Task PutAndRunAsync(IHost host, string id)
     {
-        await RealTime.Eventually(() => host.Services.GetRequiredService<IJobs<int>>().PutAsync(id, 1));
+        IJobs<int> jobs = host.Services.GetRequiredService<IJobs<int>>();
+        await RealTime.Eventually(async () => Assert.Null(await Record.ExceptionAsync(() => jobs.PutAsync(id, 1))));
         await RealTime.UntilAsync(() => _started.ContainsKey(id));
     }
 

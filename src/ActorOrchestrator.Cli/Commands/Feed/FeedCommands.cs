@@ -83,7 +83,9 @@ internal sealed class FeedResume : FeedCommand
         FeedClient client, string feed, ParseResult arguments, CancellationToken stop)
     {
         await client.ResumeAsync(feed, StartOf(arguments), stop);
-        return $"continues. `ao feed show {feed}` shows its status.";
+        return await client.FindHeldAsync(stop) is null
+            ? $"continues. `ao feed show {feed}` shows its status."
+            : "is resumed, but held because etcd was restored. It continues after `ao store release`.";
     }
 
     private FeedStart? StartOf(ParseResult arguments) =>

@@ -67,7 +67,8 @@ internal sealed class TaskStage : ChangeVerb
         string? stuck =
             _stage is Stage.Running && subtasks is not [] ? NotPastError(before.Task(task), subtasks) : null;
         return Array.Find(subtasks, one => one.Stage != _stage && one.Stage is not Stage.Finished) is { } slow
-            ? $"Task {task} is still {Values.Word(slow.Stage)} on {slow.Config.Source}."
+            ? $"Task {task} is still {Values.Word(slow.Stage)} on {slow.Config.Source}"
+                + (slow.IsHeld ? $": it is {slow.Reason}." : ".")
             : stuck;
     }
 

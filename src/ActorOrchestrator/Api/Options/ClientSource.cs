@@ -27,7 +27,7 @@ internal sealed record ClientSource(
         IConfiguration? configuration = services?.GetService<IConfiguration>();
         foreach (string setting in EmbeddedAccess.ConnectionSettings)
         {
-            if (configuration?[setting] is { Length: > 0 } text)
+            if (configuration?[setting] is { } text)
             {
                 return new ClientSource(Parse(setting, text));
             }
