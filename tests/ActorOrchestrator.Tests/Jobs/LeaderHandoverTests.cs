@@ -65,16 +65,19 @@ public sealed class LeaderHandoverTests
     }
 
     [Fact]
-    public void A_precompiled_virtual_method_needs_no_compilation_when_it_runs()
+    public void A_precompiled_interface_method_needs_no_compilation_when_it_runs()
     {
-        object cold = new ColdVirtual();
         Precompiler.Compile(typeof(ColdVirtual));
+        ICloneable cold = Opaque(new ColdVirtual());
         long before = JitInfo.GetCompiledMethodCount(currentThread: true);
 
-        string? text = cold.ToString();
+        object text = cold.Clone();
         long after = JitInfo.GetCompiledMethodCount(currentThread: true);
 
-        Assert.Equal(("cold", before), (text, after));
+        Assert.Equal(("cold", before), ((string)text, after));
+
+        [MethodImpl(MethodImplOptions.NoInlining)]
+        static ICloneable Opaque(ICloneable value) => value;
     }
 
     [Fact]
@@ -118,10 +121,10 @@ public sealed class LeaderHandoverTests
         public static int Double(int number) => number * 2;
     }
 
-    private sealed class ColdVirtual
+    private sealed class ColdVirtual : ICloneable
     {
         [MethodImpl(MethodImplOptions.NoInlining)]
-        public override string ToString() => "cold";
+        object ICloneable.Clone() => "cold";
     }
 
     private static class ColdAsync
