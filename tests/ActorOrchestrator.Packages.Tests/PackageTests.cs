@@ -58,7 +58,8 @@ public sealed class PackageTests(PackedFeed feed)
     [Fact]
     public void The_minimum_versions_of_others_packages_are_those_that_released_programs_meet() => Assert.Equal(
         [
-            "Akka 1.5.75", "Akka.Cluster.Hosting 1.5.75", "Akka.Hosting 1.5.75", "BCrypt.Net-Next 4.2.0",
+            "Akka 1.5.75", "Akka.Cluster.Hosting 1.5.75", "Akka.Hosting 1.5.75", "Aspire.Hosting 13.6.5",
+            "BCrypt.Net-Next 4.2.0",
             "Confluent.Kafka 2.16.0", "Confluent.SchemaRegistry 2.16.0", "Google.Protobuf 3.36.2",
             "Microsoft.Extensions.Diagnostics.HealthChecks 10.0.15",
             "Microsoft.Extensions.Hosting 10.0.0", "Microsoft.Extensions.Hosting.Abstractions 10.0.15",

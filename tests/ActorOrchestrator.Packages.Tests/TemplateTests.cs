@@ -48,11 +48,12 @@ public sealed class TemplateTests(PackedFeed feed)
 
         string tests = terminal.Run("dotnet", "test");
         string output = terminal.RunUntil("shard 5 → ", _ => { }, ProgramIn(folder), "--environment", "Development");
-        string inProduction = terminal.RunUntil("No etcd is configured", _ => { }, ProgramIn(folder));
+        var inProduction = Assert.Throws<InvalidOperationException>(
+            () => terminal.RunUntil("Application started", _ => { }, ProgramIn(folder)));
 
         Assert.Matches("Passed: +2,", tests);
         Assert.Contains("shard 5 → ", output, StringComparison.Ordinal);
-        Assert.Contains("ConnectionStrings:etcd", inProduction, StringComparison.Ordinal);
+        Assert.Contains("No etcd is configured", inProduction.Message, StringComparison.Ordinal);
     }
 
     private static string ProgramIn(string folder) =>

@@ -29,12 +29,17 @@ public sealed class UnitTests : IDisposable
         await Task.WhenAll(members.Select(member => member.LineAsync(
             line => line.Contains("ready to serve", StringComparison.Ordinal), "a member was ready")));
 
-        ToolProcess backup = Start(machines, "m3", "ao-backup.service");
+        // The unit is restarted if it fails, as it does when a busy machine is slow to connect.
+        await RealTime.Eventually(async () =>
+        {
+            ToolProcess backup = Start(machines, "m3", "ao-backup.service");
+            await backup.EndAsync("the end of the backup");
+            Assert.True(File.Exists(Path.Combine(_folder, "m3", "ao-backup", "latest.snap")), backup.Output);
+        });
         ToolProcess stranger = machines.Start(
             "m2", [Site.Ao, "kv", "put", "a", "b", "--cacert", Path.Combine(_folder, "tls_ca.crt")], DefaultsOf("m2"));
-        await Task.WhenAll(backup.EndAsync("the end of the backup"), stranger.EndAsync("the end of the put"));
+        await stranger.EndAsync("the end of the put");
 
-        Assert.True(File.Exists(Path.Combine(_folder, "m3", "ao-backup", "latest.snap")), backup.Output);
         Assert.NotEqual(0, stranger.ExitCode);
     }
 

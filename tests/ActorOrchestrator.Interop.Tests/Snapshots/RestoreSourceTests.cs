@@ -50,7 +50,7 @@ public sealed class RestoreSourceTests : IDisposable
     public async Task The_folder_of_the_first_release_has_what_its_server_would_have()
     {
         string status = await _ao.RunAsync("store snapshot status first/store -o plain");
-        await _ao.RunAsync("store snapshot restore first/store --data-dir new");
+        await _ao.RunAsync("store snapshot restore first/store --data-dir new --bump-revision 0");
 
         await using EmbeddedEtcd old = await StartAsync("first/store"), restored = await StartAsync("new");
         await using EtcdClient expected = Connect(old), actual = Connect(restored);
