@@ -21,7 +21,7 @@ public sealed class GrpcTransportTests(OneServer one) : IClassFixture<OneServer>
         await using var proxy = new TcpProxy(one.Server.ClientPort);
         await using EtcdClient client = Connect(proxy.Endpoint);
         await using var direct = EtcdClient.Connect($"{one.Server.Endpoint}");
-        await client.Kv.GetAsync("/once");
+        await client.Kv.GetAsync("/once", options: new() { Deadline = RealTime.Patience });
         await using IEtcdWatcher written = direct.Watch.Open(new WatchSpec(KeyRange.Single("/once")));
         await written.Created;
 
@@ -33,7 +33,7 @@ public sealed class GrpcTransportTests(OneServer one) : IClassFixture<OneServer>
 
         EtcdException lost = await Assert.ThrowsAsync<EtcdException>(() => put);
         Assert.Equal((ErrorClass.Ambiguous, SendState.MaybeSent), (lost.Class, lost.Sent));
-        Assert.Equal(1, (await client.Kv.GetAsync("/once"))!.Version);
+        Assert.Equal(1, (await client.Kv.GetAsync("/once", options: new() { Deadline = RealTime.Patience }))!.Version);
     }
 
     [Fact]
