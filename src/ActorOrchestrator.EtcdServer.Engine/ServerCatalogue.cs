@@ -33,8 +33,8 @@ internal static class ServerCatalogue
         new(
             "AO-SRV-7006",
             "No snapshot could be written.",
-            "The disk is full or failing.",
-            "Free some disk space. The server tries again; until then its log grows, and a restart takes longer."),
+            "The disk is full or failing, or the process is short of memory.",
+            "Free disk space or memory. The server tries again; until then its log grows, and a restart takes longer."),
         new(
             "AO-SRV-7007",
             "This member was removed from its cluster.",

@@ -97,7 +97,7 @@ internal sealed partial class MemberCore
             await snapshot.ConfigureAwait(false);
             _logBytesAtFailure = 0;
         }
-        catch (Exception failure) when (failure is ServerException or IOException)
+        catch (Exception failure) when (failure is ServerException or IOException or OutOfMemoryException)
         {
             // The next try waits for more log.
             _logBytesAtFailure = _disk!.LogBytes;

@@ -11,6 +11,9 @@ internal sealed class WalFile : IDisposable
     private const int RewrittenAtOnce = 256 << 10;
     private const int ReservedUpTo = 64 << 10;
 
+    // Not a large object: near a heap limit the runtime can refuse one although half of the heap is free.
+    private static readonly byte[] Zeros = new byte[64 << 10];
+
     private readonly IDiskFile _file;
     private readonly WalSegment _segment;
     private readonly int _reservedBytes;
@@ -145,10 +148,11 @@ internal sealed class WalFile : IDisposable
 
     private void Reserve()
     {
-        byte[] zeros = ArrayPool<byte>.Shared.Rent(_reservedBytes);
-        zeros.AsSpan(0, _reservedBytes).Clear();
-        _file.Write(zeros.AsSpan(0, _reservedBytes), Position);
-        ArrayPool<byte>.Shared.Return(zeros);
+        for (int done = 0; done < _reservedBytes; done += Zeros.Length)
+        {
+            _file.Write(Zeros.AsSpan(0, Math.Min(Zeros.Length, _reservedBytes - done)), Position + done);
+        }
+
         _length = Position + _reservedBytes;
     }
 }

@@ -14,7 +14,7 @@ internal sealed record MemoryBudget(long AvailableBytes)
 
     /// <summary>A quarter of the memory, or up to half for a store that is larger already, so that an upgrade does not
     /// make it read-only. At most etcd's default.</summary>
-    /// <param name="storeBytes">The size of the store at the start.</param>
+    /// <param name="storeBytes">How much of the store has to stay, at the start.</param>
     public long DefaultQuota(long storeBytes) => Math.Min(
         EtcdServerOptions.DefaultQuota,
         Math.Clamp((long)(storeBytes / SpaceRules.UsualShare), AvailableBytes / 4, MaxQuota));

@@ -109,7 +109,7 @@ internal sealed record ServerParts(
     {
         try
         {
-            return StoreSpace.Of(options, core.View.SizeBytes, core.IsNew);
+            return StoreSpace.Of(options, core.View, core.IsNew);
         }
         catch (ServerException)
         {

@@ -1,3 +1,4 @@
+using ActorOrchestrator.EtcdServer.Mvcc;
 using ActorOrchestrator.EtcdServer.Services;
 using ActorOrchestrator.EtcdServer.Storage;
 
@@ -10,14 +11,19 @@ internal static class StoreSpace
     private const long SmallHistoryBytes = 64 << 20;
 
     /// <param name="options">Checked.</param>
-    /// <param name="storeBytes">The size of the store after its start.</param>
+    /// <param name="store">After its start.</param>
     /// <param name="isNew">Whether this start has created the store.</param>
-    public static SpaceRules Of(EtcdServerOptions options, long storeBytes, bool isNew)
+    public static SpaceRules Of(EtcdServerOptions options, StoreView store, bool isNew)
     {
         MemoryBudget memory = options.Memory;
+        bool compactsBySize =
+            options is { AutoCompactionRetention: EtcdServerOptions.RetentionBySize, ActsAsEtcd: false };
+
+        // History that may be compacted is no reason to take memory that the garbage collector needs.
+        long keptBytes = store.SizeBytes - (compactsBySize ? store.HistoryBytes : 0);
         long quota = options.QuotaBackendBytes switch
         {
-            0 => memory.DefaultQuota(storeBytes),
+            0 => memory.DefaultQuota(keptBytes),
             < 0 => 0,
             var bytes => bytes,
         };
@@ -26,8 +32,6 @@ internal static class StoreSpace
             ServerLog.QuotaExceedsMemory(options.Log, "AO-SRV-7016", quota, memory.AvailableBytes);
         }
 
-        bool compactsBySize =
-            options is { AutoCompactionRetention: EtcdServerOptions.RetentionBySize, ActsAsEtcd: false };
         bool isSmall = options.IsForOrchestrator && HasSmallHistory(options.DataDir, isNew) && compactsBySize;
         long maxHistory = Math.Min(
             isSmall ? SmallHistoryBytes : long.MaxValue, (long)(memory.MaxQuota * SpaceRules.UsualShare));

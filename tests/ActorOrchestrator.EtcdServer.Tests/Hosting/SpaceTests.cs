@@ -130,6 +130,28 @@ public sealed class SpaceTests : IDisposable
     public void The_default_quota_fits_the_memory_and_a_store_that_exists(long memory, long store, long quota) =>
         Assert.Equal(quota * MiB, new MemoryBudget(memory * MiB).DefaultQuota(store * MiB));
 
+    [Theory]
+    [InlineData(false, -1, false)]
+    [InlineData(false, 0, true)]
+    [InlineData(true, -1, true)]
+    public async Task Only_what_has_to_stay_raises_the_default_quota(bool isLive, long retention, bool isRaised)
+    {
+        await using (Store roomy = await StartAsync(new() { DataDir = _folder.FullName }))
+        {
+            await roomy.WriteAsync(30, 100 * KiB, i => isLive ? $"/{i}" : "/key");
+        }
+
+        await using Store store = await StartAsync(new()
+        {
+            DataDir = _folder.FullName,
+            AutoCompactionRetention = retention,
+            Memory = new MemoryBudget(8 * MiB),
+        });
+        await store.WriteAsync(1, 10 * KiB);
+
+        Assert.Equal(isRaised, (await store.StatusAsync()).DbSizeQuota > 2 * MiB);
+    }
+
     [Fact]
     public async Task Few_large_entries_lead_to_a_snapshot_before_their_log_exceeds_the_memory()
     {

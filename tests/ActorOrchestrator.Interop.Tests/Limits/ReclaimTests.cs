@@ -29,9 +29,12 @@ public sealed class ReclaimTests
     }
 
     // The first run leaves what release 0.3.0 left shortly before it ran out of that heap: a log and no snapshot.
-    [Fact]
+    [Theory]
+    [InlineData("DOTNET_gcConcurrent=0")]
+    [InlineData("DOTNET_gcServer=1")]
     [Trait(Tier.Name, Tier.Slow)]
-    public async Task A_folder_of_history_opens_and_takes_writes_under_the_heap_limit_at_which_it_was_written()
+    public async Task A_folder_of_history_opens_and_takes_writes_under_the_heap_limit_at_which_it_was_written(
+        string collector)
     {
         const string HeapOf96MiB = "DOTNET_GCHeapHardLimit=6000000";
         await using ServerProcess server = await ServerProcess.StartAsync(new()
@@ -46,15 +49,16 @@ public sealed class ReclaimTests
         await using var limited = ToolProcess.Start(
             "env",
             [
-                HeapOf96MiB, EtcdBinary.Embedded.Path, "etcd", $"--data-dir={server.Data}", "--unsafe-no-fsync",
-                $"--listen-client-urls={server.Endpoint}",
+                HeapOf96MiB, collector, EtcdBinary.Embedded.Path, "etcd", $"--data-dir={server.Data}",
+                "--unsafe-no-fsync", $"--listen-client-urls={server.Endpoint}",
             ]);
         await RealTime.UntilAsync(
             () => limited.HasExited || limited.Output.Contains("is ready", StringComparison.Ordinal));
         Assert.False(limited.HasExited, limited.Output);
         await using var again = EtcdClient.Connect($"{server.Endpoint}");
-        await OverwriteAsync(again, times: 1_000);
+        Exception? failure = await Record.ExceptionAsync(() => OverwriteAsync(again, times: 1_000));
 
+        Assert.True(failure is null, $"{failure}\n{limited.Output}");
         Assert.Equal(1_750, (await again.Kv.GetAsync(KeyRange.Single("/0"))).Kvs.Single().Version);
     }
 
