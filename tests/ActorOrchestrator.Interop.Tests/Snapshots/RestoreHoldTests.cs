@@ -14,6 +14,8 @@ namespace ActorOrchestrator.Interop.Tests.Snapshots;
 [Trait(Tier.Name, Tier.Slow)]
 public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
 {
+    private const string ShortTtl = "4s";
+
     private readonly AoShell _ao = new();
     private readonly Stack<IAsyncDisposable> _owned = [];
     private ServerProcess _etcd = null!;
@@ -42,7 +44,8 @@ public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task After_a_restore_by_etcds_own_tools_all_is_held_until_it_is_released()
     {
-        await StartAsync(EtcdBinary.First);
+        // The backup has this session. The node must notice the restore before it has waited for that to end.
+        await StartAsync(EtcdBinary.First, sessionTtl: "15s");
         await File.WriteAllTextAsync(_ao.In("feed.yaml"), $$"""
             name: f
             source: { type: etcd, prefix: /watched/ }
@@ -72,7 +75,8 @@ public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
         await AoAsync("store release --dry-run");
         Assert.Contains("but held", await AoAsync("feed resume f"), StringComparison.Ordinal);
         Assert.Contains("AO-ORC-0111", (await TryAsync("feed show f -o json")).Output, StringComparison.Ordinal);
-        await RealTime.DelayAsync(TimeSpan.FromSeconds(8)); // The old sessions end, and the work is assigned anew.
+        await RealTime.UntilAsync(() => _node.Process.Output.Contains("east goes to a", StringComparison.Ordinal));
+        await RealTime.DelayAsync(TimeSpan.FromSeconds(3)); // Time for the work to start, if it were not held.
         Assert.Equal(("2", false), (await RowsAsync(), HasSent("/watched/late")));
 
         await AoAsync("store release --yes");
@@ -114,10 +118,10 @@ public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
         Assert.True(tool.ExitCode == 0, tool.Output);
     }
 
-    private async Task StartAsync(EtcdBinary binary)
+    private async Task StartAsync(EtcdBinary binary, string sessionTtl = ShortTtl)
     {
         _owned.Push(_etcd = await ServerProcess.StartAsync(new() { Binary = binary }));
-        await StartNodeAsync();
+        await StartNodeAsync(sessionTtl);
         await File.WriteAllTextAsync(_ao.In("source.yaml"), $"source-id: east\nfrom: {Login(_source)}");
         await File.WriteAllTextAsync(_ao.In("task.yaml"), $$"""
             name: t
@@ -131,10 +135,10 @@ public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
         await AoAsync("task wait t --caught-up");
     }
 
-    private async Task StartNodeAsync() => _owned.Push(_node = await AoNode.StartAsync(
+    private async Task StartNodeAsync(string sessionTtl = ShortTtl) => _owned.Push(_node = await AoNode.StartAsync(
         new EtcdAddress(_etcd.Endpoint), "a",
-        ImmutableDictionary<string, string>.Empty.Add("ACTORORCHESTRATOR__MIGRATION__SESSIONTTL", "4s")
-            .Add("ACTORORCHESTRATOR__DEFAULT__SESSIONTTL", "4s"),
+        ImmutableDictionary<string, string>.Empty.Add("ACTORORCHESTRATOR__MIGRATION__SESSIONTTL", sessionTtl)
+            .Add("ACTORORCHESTRATOR__DEFAULT__SESSIONTTL", sessionTtl),
         "--data", _ao.In("node"), "--with", "dm,cdc"));
 
     private async Task RestoreAsync(Func<string[], Task> restore)

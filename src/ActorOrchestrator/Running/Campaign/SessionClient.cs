@@ -2,6 +2,7 @@ using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Watcher;
 using Google.Protobuf;
 using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
@@ -15,6 +16,10 @@ namespace ActorOrchestrator.Running.Campaign;
 internal sealed class SessionClient(IEtcdClient etcd, SessionOptions options, EtcdKey? member, IPeer loop) : IDisposable
 {
     private readonly CancellationTokenSource _stopping = new();
+
+    /// <summary>Checked before each attempt. After a restore the backup's member key is in the way, and the attempts
+    /// fill the new Raft log, whose shortness may be the only sign of that restore.</summary>
+    public ImmutableArray<RestoreClient> Restores { get; init; } = [];
 
     /// <param name="value">Of the member key.</param>
     public void Open(ByteString value) => _ = OpenAsync(value);
@@ -47,6 +52,11 @@ internal sealed class SessionClient(IEtcdClient etcd, SessionOptions options, Et
         Opened opened;
         try
         {
+            foreach (RestoreClient restore in Restores)
+            {
+                await restore.HoldIfRestoredAsync(_stopping.Token).ConfigureAwait(false);
+            }
+
             session = await etcd.Lease.OpenSessionAsync(options, _stopping.Token).ConfigureAwait(false);
             opened = member is { } key
                 ? await RegisterAsync(session, key, value).ConfigureAwait(false)

@@ -1,7 +1,9 @@
+using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Running.Watcher;
 using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Campaign;
@@ -42,7 +44,14 @@ internal sealed class SessionLoop : Loop
             Call = new CallOptions { Deadline = _setting.Options.RequestTimeout },
         };
         _client = new SessionClient(
-            _setting.Etcd, options, spec.IsMember ? _setting.MemberKey : null, carrier.Self);
+            _setting.Etcd, options, spec.IsMember ? _setting.MemberKey : null, carrier.Self)
+        {
+            Restores =
+            [
+                .. _setting.Options.Reactors.Select(reactor => reactor.Options.RestoreGuard).OfType<RestoreGuard>()
+                    .Distinct().Select(guard => new RestoreClient(_setting.Etcd, guard, _setting.Time)),
+            ],
+        };
     }
 
     public override void Begin() => _client.Open(_setting.MemberValue(_spec.Incarnation));

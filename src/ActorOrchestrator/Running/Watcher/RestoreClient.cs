@@ -13,32 +13,34 @@ internal sealed class RestoreClient(IEtcdClient etcd, RestoreGuard guard, TimePr
     /// <summary>Creates the mark, or sets its hold after a restore. Call it before listing the keys.</summary>
     public async Task CheckAsync(CancellationToken stop)
     {
-        while (true)
+        while (!await HoldIfRestoredAsync(stop).ConfigureAwait(false)
+            && !await TryCreateAsync(stop).ConfigureAwait(false))
         {
-            Reading read = await ReadAsync(stop).ConfigureAwait(false);
-            if (read.Mark is null)
-            {
-                if (await TryCreateAsync(stop).ConfigureAwait(false))
-                {
-                    return;
-                }
+            // Another process has just created the mark.
+        }
+    }
 
-                continue;
-            }
-
-            if (read.Mark.IsHeld || !await WasRestoredAsync(read, stop).ConfigureAwait(false))
+    /// <summary>Sets the hold after a restore.</summary>
+    /// <returns>False if there is no mark.</returns>
+    public async Task<bool> HoldIfRestoredAsync(CancellationToken stop)
+    {
+        while (await ReadAsync(stop).ConfigureAwait(false) is { Mark: { } mark } read)
+        {
+            if (mark.IsHeld || !await WasRestoredAsync(read, stop).ConfigureAwait(false))
             {
-                return;
+                return true;
             }
 
             RestoreMark next = read.HasWorkloads
-                ? read.Mark with { IsHeld = true }
-                : read.Mark.ContinuedIn(await DescribeStoreAsync(stop).ConfigureAwait(false), time.GetUtcNow());
+                ? mark with { IsHeld = true }
+                : mark.ContinuedIn(await DescribeStoreAsync(stop).ConfigureAwait(false), time.GetUtcNow());
             if (await TryWriteAsync(next, read.ModRevision, stop).ConfigureAwait(false))
             {
-                return;
+                return true;
             }
         }
+
+        return false;
     }
 
     /// <summary>Whether work is held, or will be as soon as a process checks the mark.</summary>
