@@ -56,6 +56,11 @@ public static class EmbeddedEtcdExtensions
             configure?.Invoke(options);
             bool hasConnectionString =
                 EmbeddedAccess.ConnectionSettings.Any(setting => configuration[setting] is not null);
+            if (!hasConnectionString)
+            {
+                MisspelledSettings.ThrowIfAny(configuration);
+            }
+
             return StorePlan.Of(options, hasConnectionString, Environment.MachineName);
         });
 

@@ -19,6 +19,8 @@ internal static class SectionBinder
             option => option.Name is not (nameof(EtcdServerOptions.Time) or nameof(EtcdServerOptions.Log))),
     ];
 
+    public static IEnumerable<string> OptionNames => Options.Select(option => option.Name);
+
     /// <exception cref="ServerException">AO-SRV-7001, with each setting that is unknown or invalid.</exception>
     public static void Bind(IConfigurationSection section, EtcdServerOptions options)
     {

@@ -45,6 +45,22 @@ public sealed class ConfigurationTests
     public void An_unknown_or_invalid_setting_is_refused_by_name(string settings, string says) =>
         Assert.Contains(says, Assert.Throws<ServerException>(() => Bind(settings)).Message, StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData("ConnectionStrings:etdc=x", "ConnectionStrings:etcd")]
+    [InlineData("CONNECTIONSTRINGS_ETCD=x", "ConnectionStrings:etcd")]
+    [InlineData("EmbededEtcd:InitialCluster:0=x", "EmbeddedEtcd:InitialCluster")]
+    [InlineData("Embedded-Etcd:Tls:CertFile=x", "EmbeddedEtcd:Tls")]
+    [InlineData("EmbeddedEtcd_DataDir=x EmbeddedEtcd:DataDir=y", null)]
+    [InlineData("ConnectionStrings:etl=x ConnectionStrings:db=x EMBEDDED_ETCD_PORT=1 ETCD_NAME=x", null)]
+    public void A_setting_that_was_meant_to_choose_the_store_is_not_ignored(string settings, string? meant)
+    {
+        IConfiguration configuration = new ConfigurationBuilder().AddCommandLine(settings.Split(' ')).Build();
+
+        Exception? refused = Xunit.Record.Exception(() => MisspelledSettings.ThrowIfAny(configuration));
+
+        Assert.Equal(meant, refused?.Message.Split("Did you mean ")[1].Split('?')[0]);
+    }
+
     [Fact]
     public void The_standard_binder_reads_endpoints_too()
     {

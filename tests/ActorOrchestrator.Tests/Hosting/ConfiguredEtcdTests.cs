@@ -63,6 +63,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
     [InlineData("ConnectionStrings:etcd=Endpoints=a;Usr=x", "ConnectionStrings:etcd is invalid")]
     [InlineData("ConnectionStrings:etcd=", "ConnectionStrings:etcd is invalid")]
     [InlineData("EmbeddedEtcd:Quota=1", "EmbeddedEtcd:Quota is not a setting")]
+    [InlineData("ConnectionString:etcd=http://127.0.0.1:9", "Did you mean ConnectionStrings:etcd?")]
     public async Task A_wrong_setting_stops_the_host_and_is_named(string setting, string says)
     {
         var refused = await Assert.ThrowsAnyAsync<Exception>(() => StartAsync("a", setting));
