@@ -4,7 +4,7 @@ using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Commands;
 using ActorOrchestrator.ChangeCapture.Hosting;
 using ActorOrchestrator.ChangeCapture.Keys;
-using ActorOrchestrator.Running.Watcher;
+using ActorOrchestrator.Running.Context;
 
 namespace ActorOrchestrator.ChangeCapture;
 

@@ -1,6 +1,6 @@
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Running.Watcher;
+using ActorOrchestrator.Running.Context;
 
 namespace ActorOrchestrator.DataMigration.Commands;
 

@@ -1,8 +1,8 @@
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Watcher;
 using Google.Protobuf;
 using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 

@@ -3,7 +3,6 @@ using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Watcher;
 using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Running.Campaign;

@@ -2,6 +2,7 @@ using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Etcd.Watching;
+using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Loops;
 
 namespace ActorOrchestrator.Running.Watcher;

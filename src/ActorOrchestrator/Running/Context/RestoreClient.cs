@@ -2,7 +2,7 @@ using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 
-namespace ActorOrchestrator.Running.Watcher;
+namespace ActorOrchestrator.Running.Context;
 
 /// <summary>Compares a <see cref="RestoreMark"/> with the store that has it, and writes it.</summary>
 internal sealed class RestoreClient(IEtcdClient etcd, RestoreGuard guard, TimeProvider time)
