@@ -33,6 +33,9 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LastTimeout = TimeSpan.FromSeconds(2);
 
+    // Without an expiry, the owners of deleted jobs would take all places in time.
+    private static readonly TimeSpan RouteLifetime = TimeSpan.FromMinutes(1);
+
     private readonly PostClient _client = new(host);
     private readonly Dictionary<string, Route> _routes = new(StringComparer.Ordinal);
     private readonly List<Route> _due = [];
@@ -42,6 +45,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     private bool _isLookingUp;
     private bool _hasSkippedBacklogs;
     private int _waiting;
+    private TimeSpan _expiredAt = host.Setting.Now;
 
     public bool IsIdle => _waiting == 0;
 
@@ -104,8 +108,25 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         }
 
         _waiting++;
-        route.Waiting.AddLast((send, host.Setting.Now + (send.HoldTime ?? host.Setting.ForwardTimeout)));
+        TimeSpan now = route.UsedAt = host.Setting.Now;
+        route.Waiting.AddLast((send, now + (send.HoldTime ?? host.Setting.ForwardTimeout)));
         MakeDue(route);
+        if (now - _expiredAt >= RouteLifetime)
+        {
+            ExpireRoutes(now);
+        }
+    }
+
+    private void ExpireRoutes(TimeSpan now)
+    {
+        _expiredAt = now;
+        foreach (Route route in _routes.Values)
+        {
+            if (route is { IsBusy: false, IsDue: false, Waiting.Count: 0 } && now - route.UsedAt >= RouteLifetime)
+            {
+                _routes.Remove(route.Address);
+            }
+        }
     }
 
     private void MakeDue(Route route)
@@ -452,6 +473,8 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         public bool IsDue { get; set; }
 
         public int Tries { get; set; }
+
+        public TimeSpan UsedAt { get; set; }
 
         /// <summary>How many messages one letter carries for this receiver.</summary>
         public int Window { get; set; } = JobMailbox.MaxMessages;
