@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Running.Context;
 
@@ -19,6 +20,7 @@ internal static class DeclaredJobs
             from kind in setting.Options.Jobs
             from job in kind.Options.Declared
             select (kind, job.Key, job.Value);
+        var loggedCauses = new ConcurrentDictionary<string, bool>(StringComparer.Ordinal);
         foreach ((JobKind Kind, string Id, object Value)[] some in declared.Chunk(PutsAtOnce))
         {
             await Task.WhenAll(some.Select(job => PutOneAsync(job.Kind, job.Id, job.Value))).ConfigureAwait(false);
@@ -39,7 +41,11 @@ internal static class DeclaredJobs
                 catch (Exception failure) when (!ended.IsCancellationRequested)
                 {
                     string reason = $"the declared job {kind.Name}/{id} is not stored yet: {failure.Message}";
-                    if (setting.Jobs.Set(Code, subject, reason))
+
+                    // While etcd is away, all fail alike. The log names one job, and the status counts the others.
+                    string cause = failure is JobException { Code: Code } ? Code : subject;
+                    setting.Jobs.Set(Code, subject, reason);
+                    if (loggedCauses.TryAdd(cause, true))
                     {
                         setting.Telemetry.Jobs.Troubled(Code, reason);
                     }

@@ -72,6 +72,23 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_replica_that_waits_for_its_store_logs_one_line_for_all_its_declared_jobs()
+    {
+        using IHost host = Hosts.Build(services => services.AddLogging(logs => logs.AddProvider(new Logs(_log)))
+            .AddActorOrchestrator("shop", o => o
+                .UseEtcd(Hosts.Nowhere(), etcd => etcd.CallDeadline = TimeSpan.FromMilliseconds(100))
+                .AddJobs<int>("jobs", _ => Task.CompletedTask, jobs => jobs.Declare("a", 1).Declare("b", 2))));
+        await host.StartAsync();
+        IOrchestrator orchestrator = host.Services.GetRequiredService<IOrchestrator>();
+
+        await RealTime.UntilAsync(async () => (await orchestrator.AskAsync(new OrchestratorProtocol.GetStatus()))
+            .Troubles.Any(trouble => trouble.Reason.EndsWith("(and 1 more)", StringComparison.Ordinal)));
+        await host.StopAsync();
+
+        Assert.Single(_log.Of(305), line => line.Contains("declared job", StringComparison.Ordinal));
+    }
+
+    [Fact]
     [Trait(Tier.Name, Tier.Slow)]
     public async Task Three_replicas_carry_the_store_a_fourth_is_their_client_and_all_stop_together()
     {
