@@ -24,6 +24,9 @@ internal sealed class ChurnRow(string folder) : IAsyncDisposable
     private string _endpoints = "";
     private long _writes;
 
+    /// <summary>Whether the run is long enough for the members' history to reach its limit early on.</summary>
+    public bool JudgesMemory { get; init; }
+
     /// <param name="isRealEtcd">False lets the three processes carry the store.</param>
     /// <param name="parts">How many samples there are.</param>
     /// <param name="partLength">How long each takes.</param>
@@ -192,7 +195,8 @@ internal sealed class ChurnRow(string folder) : IAsyncDisposable
             new("watches", watches, Slack: 10),
             new("threads", processes.Sum(process => process.Threads), Slack: 20),
             new("series", seriesOfNode + _members.Sum(member => member.Last.Series), Slack: 10),
-            new("memory MB", processes.Sum(process => process.Megabytes)),
+            new("store MB", (await etcd.Maintenance.StatusAsync()).DbSize / 1e6),
+            new("memory MB", processes.Sum(process => process.Megabytes), Slack: JudgesMemory ? 20 : null),
         ];
     }
 

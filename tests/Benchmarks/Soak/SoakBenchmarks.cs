@@ -46,9 +46,9 @@ internal static class SoakBenchmarks
                 folder, saves: isShort ? 100_000 : 50_000_000, jobs: 1_000, parts: isShort ? 1 : 10));
         }
 
-        await using var churn = new ChurnRow(folder);
+        await using var churn = new ChurnRow(folder) { JudgesMemory = !isShort };
         return await PrintAsync(churn.RunAsync(
-            isRealEtcd: name is "etcd", parts: isShort ? 5 : 10, TimeSpan.FromSeconds(isShort ? 5 : 30)));
+            isRealEtcd: name is "etcd", parts: isShort ? 5 : 10, TimeSpan.FromSeconds(isShort ? 5 : 150)));
     }
 
     private static async Task<List<Sample>> PrintAsync(IAsyncEnumerable<Sample> run)
