@@ -1,100 +1,167 @@
 # Alert rules for Prometheus. They expect the scrape jobs ao and ao-etcd, as in monitoring.md.
+# One failure fires one rule: "unless" leaves out a symptom whose cause has a rule of its own.
 groups:
   - name: ao-orchestrator
     rules:
       - alert: AoMemberDown
-        expr: up{job="ao"} == 0
+        expr: >-
+          up{job="ao"} == 0 and on () actororchestrator_owner unless on ()
+          count(up{job="ao"} == 0) <= count(max by (subject) (actororchestrator_alerts{code="AO-API-9513"}))
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer. Type `ao status`."
+          summary: "{{ $labels.instance }} does not answer. Run `ao status`."
+      - alert: AoMemberLost
+        expr: max by (job, subject) (actororchestrator_alerts{code="AO-API-9513"})
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.subject }} stopped unexpectedly. Start it, or run `ao member forget {{ $labels.subject }}`."
       - alert: AoNoLeader
-        expr: max by (job, otel_scope_orchestrator) (actororchestrator_owner) == 0
+        expr: >-
+          max by (job, otel_scope_orchestrator) (actororchestrator_owner) == 0
+          unless on () max(etcd_server_has_leader) == 0
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "No member of {{ $labels.otel_scope_orchestrator }} leads. Type `ao explain`."
+          summary: "{{ $labels.otel_scope_orchestrator }} has no leader. Run `ao explain`."
       - alert: AoNoMembers
         expr: absent(actororchestrator_owner)
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "No member runs, so no task and no feed does. Start them."
+          summary: "No member is running, so no job, task or feed is either. Start the members."
       - alert: AoNeedsAction
-        expr: max by (job, area, subject, code) (actororchestrator_alerts{severity="error", area!="task"})
+        expr: >-
+          max by (job, area, subject, code)
+          (actororchestrator_alerts{severity="error", area!~"job|task|changefeed|election"})
+          unless on () max(etcd_server_has_leader) == 0
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "{{ $labels.area }} {{ $labels.subject }} will not recover by itself. Type `ao status`."
-      - alert: AoMemberLost
-        expr: max by (job, subject) (actororchestrator_alerts{code="AO-API-9513"})
-        for: 5m
+          summary: "{{ $labels.area }} {{ $labels.subject }} will not recover by itself. Run `ao status`."
+      - alert: AoBinlogExpires
+        expr: max by (job, area, subject) (actororchestrator_alerts{code=~"AO-MST-4321|AO-CAP-8103"})
+        for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.subject }} went without a drain. Start it, or type `ao member forget {{ $labels.subject }}`."
+          summary: "The source may soon purge the binlog that {{ $labels.subject }} needs. `ao status` shows the time left."
+  - name: ao-jobs
+    rules:
+      - alert: AoJobFailed
+        expr: max by (job, subject, code) (actororchestrator_alerts{area="job", severity="error"})
+        for: 1m
+        labels: {severity: error}
+        annotations:
+          summary: "{{ $labels.subject }} has failed, is stuck, or has retried for an hour. Run `ao job list`."
+      - alert: AoJobNotRunning
+        expr: max by (job, subject) (actororchestrator_alerts{area="job", severity="warning"})
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.subject }} is still retrying, or waiting for a process. Run `ao job list`."
   - name: ao-tasks
     rules:
       - alert: AoTaskStands
-        expr: max by (job, task, source, health) (actororchestrator_dm_subtask_health{health=~"failed|noWorker"})
+        expr: >-
+          max by (job, task) (label_replace(
+          actororchestrator_alerts{area="task", severity="error", code!="AO-MST-4320"}, "task", "$1", "subject", "(.*)"))
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "{{ $labels.task }} on {{ $labels.source }}: {{ $labels.health }}. Type `ao task show {{ $labels.task }}`."
+          summary: "{{ $labels.task }} has failed, has no worker, or has retried for an hour. Run `ao task show {{ $labels.task }}`."
+      - alert: AoTaskDiffers
+        expr: max by (job, subject) (actororchestrator_alerts{code="AO-MST-4320"})
+        for: 1m
+        labels: {severity: error}
+        annotations:
+          summary: "The target of {{ $labels.subject }} differs from its source. Run `ao task verify {{ $labels.subject }}`."
       - alert: AoTaskRetries
-        expr: max by (job, task, source) (actororchestrator_dm_subtask_health{health="retrying"})
+        expr: >-
+          max by (job, task, source) (actororchestrator_dm_subtask_health{health="retrying"})
+          unless on (job, task) label_replace(
+          actororchestrator_alerts{area="task", severity="error", code!="AO-MST-4320"}, "task", "$1", "subject", "(.*)")
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.task }} on {{ $labels.source }} is still retrying. Type `ao task show {{ $labels.task }}`."
+          summary: "{{ $labels.task }} on {{ $labels.source }} is still retrying. Run `ao task show {{ $labels.task }}`."
       - alert: AoTaskBehind
-        expr: max by (job, task, source) (actororchestrator_dm_subtask_delay_seconds) > 300
+        expr: >-
+          max by (job, task, source) (actororchestrator_dm_subtask_delay_seconds) > 300
+          unless on (job, task, source) actororchestrator_dm_subtask_health{health=~"failed|noWorker|retrying"}
+          unless on (job, task, source) (actororchestrator_dm_subtask_health{health="waiting"}
+          and on (job) actororchestrator_dm_lock_age_seconds > 0)
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.task }} is {{ $value | humanizeDuration }} behind {{ $labels.source }}. Type `ao dm status`."
+          summary: "{{ $labels.task }} is {{ $value | humanizeDuration }} behind {{ $labels.source }}. Run `ao dm status`."
       - alert: AoLockWaits
-        expr: max by (job, mode) (actororchestrator_dm_lock_age_seconds) > 600
+        expr: >-
+          max by (job, mode) (actororchestrator_dm_lock_age_seconds) > 600
+          unless on (job) actororchestrator_alerts{area="lock", severity="error"}
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "A schema change has waited for {{ $value | humanizeDuration }}. Type `ao lock list`."
+          summary: "A schema change has waited for {{ $value | humanizeDuration }}. Run `ao lock list`."
   - name: ao-feeds
     rules:
       - alert: AoFeedFailed
-        expr: max by (job, feed) (actororchestrator_feed_state{state="failed"})
+        expr: >-
+          max by (job, feed) (label_replace(
+          actororchestrator_alerts{area="changefeed", severity="error"}, "feed", "$1", "subject", "(.*)"))
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "{{ $labels.feed }} has failed. Type `ao feed show {{ $labels.feed }}`."
+          summary: "{{ $labels.feed }} has failed, has no worker, or has retried for an hour. Run `ao feed show {{ $labels.feed }}`."
       - alert: AoFeedRetries
-        expr: max by (job, feed) (actororchestrator_feed_state{state="warning"})
+        expr: >-
+          max by (job, feed) (actororchestrator_feed_state{state="warning"})
+          unless on (job, feed) label_replace(actororchestrator_alerts{area="changefeed", severity="error"}
+          or actororchestrator_alerts{code="AO-CAP-8103"}, "feed", "$1", "subject", "(.*)")
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.feed }} is still retrying. Type `ao feed show {{ $labels.feed }}`."
+          summary: "{{ $labels.feed }} is still retrying. Run `ao feed show {{ $labels.feed }}`."
       - alert: AoFeedBehind
-        expr: max by (job, feed) (actororchestrator_feed_delay_seconds) > 300
+        expr: >-
+          max by (job, feed) (actororchestrator_feed_delay_seconds) > 300
+          unless on (job, feed) actororchestrator_feed_state{state=~"failed|warning"}
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.feed }} is {{ $value | humanizeDuration }} behind. Type `ao feed show {{ $labels.feed }}`."
+          summary: "{{ $labels.feed }} is {{ $value | humanizeDuration }} behind. Run `ao feed show {{ $labels.feed }}`."
   - name: ao-store
     rules:
       - alert: AoStoreDown
-        expr: up{job="ao-etcd"} == 0
+        expr: up{job="ao-etcd"} == 0 unless on () max(etcd_server_has_leader) == 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "etcd at {{ $labels.instance }} does not answer. Type `ao endpoint health`."
+          summary: "etcd at {{ $labels.instance }} does not answer. Run `ao endpoint health`."
       - alert: AoStoreNoLeader
         expr: etcd_server_has_leader == 0
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "etcd at {{ $labels.instance }} has no quorum. Type `ao endpoint status`."
+          summary: "etcd at {{ $labels.instance }} has no quorum. Run `ao endpoint status`."
+      - alert: AoStoreRedundancy
+        expr: max by (job, subject) (actororchestrator_alerts{code="AO-ORC-0113"})
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The etcd member {{ $labels.subject }} does not vote. Run `ao store member list`."
       - alert: AoStoreFull
-        expr: etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes > 0.8
+        expr: >-
+          (etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes > 0.8
+          or on () max by (job) (actororchestrator_alerts{code="AO-JOB-0314"}))
+          unless on () actororchestrator_alerts{code="AO-ETC-0522"}
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "etcd has used {{ $value | humanizePercentage }} of its quota. Run ao store reclaim, delete keys, or raise --quota-backend-bytes."
+          summary: "etcd has used over 80% of its quota. Run `ao store reclaim`, delete keys, or raise --quota-backend-bytes."
+      - alert: AoCertificateExpires
+        expr: max by (job, subject) (actororchestrator_alerts{code="AO-ORC-0114", severity="warning"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate for etcd ({{ $labels.subject }}) expires within 14 days. Renew it."

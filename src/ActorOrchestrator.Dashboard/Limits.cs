@@ -18,9 +18,6 @@ internal static class Limits
     /// <summary>Points of a chart: 15 minutes at one look a second.</summary>
     public const int SamplesKept = 900;
 
-    /// <summary>Concerns in the overview, the worst first.</summary>
-    public const int Concerns = 100;
-
     /// <summary>Members that are shown, and asked.</summary>
     public const int Members = 1_000;
 

@@ -22,9 +22,8 @@ public sealed class EtcdClient : IEtcdClient
     /// <param name="options">Read now; changing them later has no effect.</param>
     /// <exception cref="EtcdOptionsException">The options are invalid; the message lists all errors.</exception>
     public EtcdClient(EtcdClientOptions options)
-        : this(options, Checked(options) ? new H2Transport(H2TransportOptions.From(options)) : null!)
-    {
-    }
+        : this(options, Checked(options) ? new H2Transport(H2TransportOptions.From(options)) : null!) =>
+        Certificates = new CertificateProbe(H2TransportOptions.From(options));
 
     /// <summary>Creates a client that uses the given transport.</summary>
     /// <param name="options">Read now; changing them later has no effect.</param>
@@ -48,6 +47,9 @@ public sealed class EtcdClient : IEtcdClient
 
     /// <inheritdoc cref="IEtcdCalls.Continuations"/>
     internal TaskCreationOptions Continuations => ((IEtcdCalls)_calls).Continuations;
+
+    /// <summary>Null if the application has supplied the transport.</summary>
+    internal CertificateProbe? Certificates { get; }
 
     /// <inheritdoc/>
     public IEtcdKv Kv { get; }

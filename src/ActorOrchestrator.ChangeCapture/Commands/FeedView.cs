@@ -82,6 +82,9 @@ public sealed record FeedView(string Name, FeedState State)
     /// <summary>Whether it should run, and is held because etcd was restored.</summary>
     internal bool IsHeld { get; init; }
 
+    /// <inheritdoc cref="LogExpiry.DeadlineOf"/>
+    internal DateTimeOffset? LogExpiresAt { get; init; }
+
     /// <summary>Whether it stands until a person acts.</summary>
     internal bool NeedsOperator => State is FeedState.Failed || HasNoWorker || IsHeld;
 
@@ -152,6 +155,7 @@ public sealed record FeedView(string Name, FeedState State)
             KeepsLog = status.KeepsLogSeconds is > 0 and <= uint.MaxValue and long seconds
                 ? TimeSpan.FromSeconds(seconds)
                 : null,
+            LogExpiresAt = LogExpiry.DeadlineOf(status, now),
             Host = status.Host,
             Changes = status.Changes,
             ChangesPerSecond = status.ChangesPerSecond,

@@ -6,12 +6,19 @@ namespace ActorOrchestrator.ChangeCapture.Planning;
 /// <summary>Warns before a source deletes the log that a feed still needs. Pure.</summary>
 internal static class LogExpiry
 {
-    public static Finding? Of(StatusRecord status, DateTimeOffset now) =>
+    public const string Code = "AO-CAP-8103";
+
+    /// <returns>Null until more than half of the retention is used up.</returns>
+    public static DateTimeOffset? DeadlineOf(StatusRecord status, DateTimeOffset now) =>
         status is { BehindSince: { } since, KeepsLogSeconds: > 0 and <= uint.MaxValue and long seconds }
         && status.State is not FeedState.Failed && (now - since).TotalSeconds * 2 > seconds
-            ? new Finding("AO-CAP-8103", string.Create(
-                CultureInfo.InvariantCulture,
-                $"The source may delete the log that this feed needs as early as "
-                + $"{since.AddSeconds(seconds).UtcDateTime:yyyy-MM-dd HH:mm} UTC."))
+            ? since.AddSeconds(seconds)
             : null;
+
+    public static Finding? Of(StatusRecord status, DateTimeOffset now) => DeadlineOf(status, now) is { } deadline
+        ? new Finding(Code, string.Create(
+            CultureInfo.InvariantCulture,
+            $"The source may delete the log that this feed needs as early as "
+            + $"{deadline.UtcDateTime:yyyy-MM-dd HH:mm} UTC."))
+        : null;
 }

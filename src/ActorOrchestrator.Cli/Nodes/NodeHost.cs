@@ -119,7 +119,7 @@ internal sealed class NodeHost : IAsyncDisposable
                 services.AddChangeCapture(feeds.Cluster, capture => capture.AddKafka().Configure(o =>
                 {
                     Name(o);
-                    o.Address = address + CapturePath;
+                    (o.Address, o.Monitor.Interval) = (address + CapturePath, null);
                 }));
                 break;
             case { Work: NodeWork.Migration }:
@@ -133,11 +133,14 @@ internal sealed class NodeHost : IAsyncDisposable
                 break;
         }
 
-        services.AddSingleton<AlertWatch>().AddHostedService(provider => provider.GetRequiredService<AlertWatch>());
-        services.AddHealthChecks().AddActorOrchestrator().AddCheck<AlertWatch>("alerts");
+        services.AddHealthChecks().AddActorOrchestrator();
+        NodeAlerts.AddHealthCheck(services);
 
-        void Name(OrchestratorOptions o) =>
+        void Name(OrchestratorOptions o)
+        {
             (o.Address, o.MemberId, o.AskTimeout) = (address, setting.Name, Limits.NodeAnswer);
+            NodeAlerts.Configure(o.Monitor, setting);
+        }
     }
 
     private static KeyPrefix RootOf(NodeSetting setting) => setting switch

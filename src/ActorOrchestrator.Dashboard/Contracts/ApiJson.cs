@@ -47,7 +47,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 [JsonSerializable(typeof(ImmutableArray<JournalEntry>))]
 [JsonSerializable(typeof(ImmutableArray<LockInfo>))]
 [JsonSerializable(typeof(ImmutableArray<ChangefeedInfo>))]
-[JsonSerializable(typeof(ImmutableArray<Concern>))]
+[JsonSerializable(typeof(ImmutableArray<Alert>))]
 [JsonSerializable(typeof(SourceInfo))]
 [JsonSerializable(typeof(TaskDetail))]
 [JsonSerializable(typeof(TaskTables))]

@@ -16,7 +16,7 @@ internal sealed record ClusterInfo(
     [Description("The current tenure; null if there is no leader.")] Tenure? Leader,
     [Description("Those of this root first; then those that run its tasks or feeds below another.")]
     ImmutableArray<ClusterMember> Members,
-    [Description("Current problems, most severe first.")] ImmutableArray<Concern> Concerns,
+    [Description("Current problems, most severe first.")] ImmutableArray<Alert> Concerns,
     [Description("Null if no migration cluster is shown.")] MigrationCounts? Migration,
     [Description("The number of changefeeds; null if none are shown.")] int? Changefeeds,
     [Description("The number of jobs.")] int Jobs,
@@ -93,38 +93,6 @@ internal enum TenureEnding
 
     /// <summary>Its key in the election was deleted while its session lived.</summary>
     KeyDeleted,
-}
-
-/// <summary>Something that is not well.</summary>
-internal sealed record Concern(
-    Severity Severity, Area Area, [Description("The name of the affected object.")] string Subject, string Text)
-{
-    public string? Code { get; init; }
-
-    public DateTimeOffset? Since { get; init; }
-}
-
-/// <summary>How bad a concern is.</summary>
-internal enum Severity
-{
-    /// <summary>It needs a person.</summary>
-    Error,
-
-    /// <summary>It may heal by itself.</summary>
-    Warning,
-}
-
-/// <summary>What a concern is about.</summary>
-internal enum Area
-{
-    Store,
-    Election,
-    Member,
-    Source,
-    Task,
-    Lock,
-    Changefeed,
-    Job,
 }
 
 /// <summary>A point of the charts. A figure is null if it is not known.</summary>

@@ -30,13 +30,13 @@ internal sealed record JobInfo(
     [Description("The member that it was moved to by hand.")] string? PinnedTo,
     int Weight)
 {
-    public DataMigration.Keys.HealthState Health { get; init; }
+    public HealthState Health { get; init; }
 
     public static JobInfo Of(JobStatus job, bool hasMembers) => new(
         job.Kind, job.Id, job.State, job.Member, job.Since, job.Token, job.Reason, job.Restarts, job.LastError,
         job.FailedAt, job.NextTry, job.PinnedTo, job.Weight)
     {
-        Health = Views.Health.Of(job, hasMembers),
+        Health = JobAlerts.HealthOf(job, hasMembers),
     };
 }
 

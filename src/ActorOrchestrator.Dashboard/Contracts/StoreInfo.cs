@@ -2,41 +2,6 @@ using System.ComponentModel;
 
 namespace ActorOrchestrator.Dashboard.Contracts;
 
-/// <summary>The members of etcd, and what the endpoints of the client say.</summary>
-internal sealed record StoreInfo(ImmutableArray<StoreMember> Members, ImmutableArray<StoreEndpoint> Endpoints);
-
-/// <summary>A member of etcd.</summary>
-internal sealed record StoreMember(
-    [Description("In hex.")] string Id, string Name, StoreRole Role, ImmutableArray<string> ClientUrls);
-
-/// <summary>What a member of etcd does.</summary>
-internal enum StoreRole
-{
-    Leader,
-    Follower,
-    Learner,
-}
-
-/// <summary>An endpoint of etcd.</summary>
-internal sealed record StoreEndpoint(
-    string Endpoint,
-    [Description("Null if it does not answer.")] StoreStatus? Status,
-    [Description("The error, if it does not answer.")] string? Failure);
-
-/// <summary>What an endpoint of etcd says.</summary>
-internal sealed record StoreStatus(
-    [Description("The id of its member.")] string Member,
-    [Description("The id of the leader; null if it knows none.")] string? Leader,
-    string Version,
-    long Revision,
-    long Term,
-    [Description("Committed entries of the Raft log.")] long Index,
-    long AppliedIndex,
-    long SizeBytes,
-    long SizeInUseBytes,
-    [Description("The response time.")] TimeSpan Took,
-    [Description("Alarms and other errors.")] ImmutableArray<string> Errors);
-
 /// <summary>What is directly below a prefix. In keys, a backslash is doubled and other bytes than text are \xNN.
 /// </summary>
 internal sealed record KeyList(
@@ -93,5 +58,5 @@ internal sealed record ChangefeedInfo(
     ImmutableArray<string> Notes,
     [Description("The database server that it reads or has read last.")] string? Host)
 {
-    public DataMigration.Keys.HealthState Health { get; init; }
+    public HealthState Health { get; init; }
 }

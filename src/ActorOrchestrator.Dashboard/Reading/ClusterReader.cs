@@ -1,10 +1,11 @@
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Operations;
 using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.DataMigration;
-using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Hosting;
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.Scheduling;
+using ActorOrchestrator.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Dashboard.Reading;
@@ -15,8 +16,14 @@ internal sealed class ClusterReader(
 {
     private readonly MemberReader _members = new(subject, client, time);
     private readonly MemberReader? _companions = subject.Companion is { } other ? new(other, client, time) : null;
-    private readonly StoreReader _store = new(subject.Etcd, time);
-    private readonly JobReader _jobs = new(subject, time);
+    private readonly StoreStatusClient _store = new(subject.Etcd, time);
+    private readonly JobsWorkload _jobs = new(subject.Etcd, subject.Root, subject.ReservedPath, time)
+    {
+        KeepsJobs = true,
+    };
+
+    private TasksWorkload? _tasks;
+    private WorkloadReport _feedReport = WorkloadReport.Empty;
     private bool _isCompanionDenied;
 
     /// <summary>False reads etcd alone.</summary>
@@ -26,17 +33,9 @@ internal sealed class ClusterReader(
     public async Task<(Look Look, ImmutableArray<NodeEvent> Events)> ReadAsync(Look before, CancellationToken stop)
     {
         long began = time.GetTimestamp();
-        (long revision, ImmutableArray<LostMember> lost) = (before.Revision, before.Lost);
-        Task<Part<StoreInfo>> store =
-            TryAsync(before.Store, bound => _store.ReadAsync(before.Store.Value, bound), stop);
-        Part<ImmutableArray<ClusterMember>> found = await TryAsync(
-            before.Members,
-            async bound =>
-            {
-                (ImmutableArray<ClusterMember> members, lost, revision) = await FindAsync(bound);
-                return members;
-            },
-            stop);
+        Task<Part<StoreInfo>> store = TryAsync(before.Store, bound => StoreAsync(before.Store.Value, bound), stop);
+        Look listed = await ListMembersAsync(before, stop);
+        (Part<ImmutableArray<ClusterMember>> found, long revision) = (listed.Members, listed.Revision);
 
         // The members are asked also while etcd is away: that is when their view matters most.
         Task<(ImmutableArray<ClusterMember> Members, ImmutableArray<NodeEvent> Events)> asked =
@@ -50,7 +49,7 @@ internal sealed class ClusterReader(
             : found.Failure is not null ? before.Feeds with { Failure = found.Failure }
             : await TryAsync(before.Feeds, bound => FeedsAsync(cluster, bound), stop);
         Part<JobsLook> jobs = found.Failure is not null ? before.Jobs with { Failure = found.Failure }
-            : await TryAsync(before.Jobs, bound => _jobs.ReadAsync(revision, bound), stop);
+            : await TryAsync(before.Jobs, bound => JobsAsync(before.Jobs.Value, revision, bound), stop);
         TimeSpan rest = found.Failure is null ? Limits.RestPerRead * time.GetElapsedTime(began) : interval;
 
         (ImmutableArray<ClusterMember> told, ImmutableArray<NodeEvent> events) = await asked;
@@ -59,14 +58,67 @@ internal sealed class ClusterReader(
         {
             Revision = revision,
             Members = found with { Value = told },
-            Lost = lost,
+            Lost = listed.Lost,
             Store = etcd,
             Migration = migration,
             Feeds = feeds,
+            FeedReport = _feedReport,
             Jobs = jobs,
             Pause = rest > interval ? rest : interval,
         };
         return (look, events);
+    }
+
+    /// <summary>Reads only the members.</summary>
+    public async Task<Look> ReadMembersAsync(Look before, CancellationToken stop)
+    {
+        Look listed = await ListMembersAsync(before, stop);
+        (ImmutableArray<ClusterMember> members, _) = await AskAsync(listed.Members.Value, before.Members.Value, stop);
+        return listed with { Members = listed.Members with { Value = members } };
+    }
+
+    private async Task<Look> ListMembersAsync(Look before, CancellationToken stop)
+    {
+        (long revision, ImmutableArray<LostMember> lost) = (before.Revision, before.Lost);
+        Part<ImmutableArray<ClusterMember>> found = await TryAsync(
+            before.Members,
+            async bound =>
+            {
+                (ImmutableArray<ClusterMember> members, lost, revision) = await FindAsync(bound);
+                return members;
+            },
+            stop);
+        return new Look(time.GetUtcNow()) { Revision = revision, Members = found, Lost = lost };
+    }
+
+    // A forecast takes a while of observing, which the leader has done and a command has not.
+    private async Task<StoreInfo> StoreAsync(StoreInfo before, CancellationToken stop)
+    {
+        StoreInfo store = await _store.ReadAsync(before, stop);
+        if (store is not { FullAt: null, Usage.IsNearlyFull: true })
+        {
+            return store;
+        }
+
+        try
+        {
+            StoredAlertList stored = await new StoredAlertsClient(subject.Etcd, subject.Root, subject.ReservedPath)
+                .ReadAsync(stop);
+            return store with
+            {
+                FullAt = stored.Alerts.FirstOrDefault(alert => alert.Code is StoreAlerts.NearlyFullCode)?.Deadline,
+            };
+        }
+        catch (EtcdException)
+        {
+            return store; // Reading the members fails too, and says why.
+        }
+    }
+
+    private async Task<JobsLook> JobsAsync(JobsLook before, long revision, CancellationToken stop)
+    {
+        WorkloadReport report = await _jobs.ReadAsync(revision, stop);
+        return ReferenceEquals(report, before.Report) ? before : new JobsLook(_jobs.Jobs, report);
     }
 
     private async Task<FoundMembers> FindAsync(CancellationToken stop)
@@ -106,16 +158,16 @@ internal sealed class ClusterReader(
     private async Task<MigrationLook?> MigrationAsync(
         MigrationOptions options, Look before, long revision, CancellationToken stop)
     {
-        SchedulerView? old = before.Migration.Value?.Picture.View;
-        DmKeys keys = old?.Keys ?? DmKeys.Of(options.Cluster);
-        SchedulerView view = old?.Snapshot.Revision == revision
-            ? old
-            : SchedulerView.Of(keys, await Snapshot.ReadAgainAsync(subject.Etcd, keys.Root, old?.Snapshot, stop));
-        return MigrationViews.Of(new MigrationPicture(view, options, time.GetUtcNow()), before.Migration.Value);
+        _tasks ??= new TasksWorkload(subject.Etcd, options, time);
+        return MigrationViews.Of(await _tasks.ReadPictureAsync(revision, stop), before.Migration.Value);
     }
 
-    private async Task<ImmutableArray<ChangefeedInfo>> FeedsAsync(string cluster, CancellationToken stop) =>
-        [.. (await new FeedClient(subject.Etcd, cluster, time).ListAsync(stop)).Select(MigrationViews.Of)];
+    private async Task<ImmutableArray<ChangefeedInfo>> FeedsAsync(string cluster, CancellationToken stop)
+    {
+        ImmutableArray<FeedView> feeds = await new FeedClient(subject.Etcd, cluster, time).ListAsync(stop);
+        _feedReport = FeedAlerts.ReportOf(feeds, time.GetUtcNow());
+        return [.. feeds.Select(MigrationViews.Of)];
+    }
 
     private async Task<Part<T>> TryAsync<T>(
         Part<T> before, Func<CancellationToken, Task<T>> read, CancellationToken stop)

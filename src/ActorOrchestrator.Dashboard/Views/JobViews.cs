@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace ActorOrchestrator.Dashboard.Views;
 
 /// <summary>Jobs as the page and <c>ao job</c> show them. Pure.</summary>
@@ -30,7 +28,7 @@ internal static class JobViews
 
     /// <summary>Whether a column of the page has this text.</summary>
     public static bool Mentions(this JobStatus job, string text) =>
-        new[] { job.Name(), Word(job.State), job.Member, job.Reason, job.LastError }
+        new[] { job.Name(), JobAlerts.Word(job.State), job.Member, job.Reason, job.LastError }
             .Any(column => column?.Contains(text, StringComparison.OrdinalIgnoreCase) is true);
 
     public static ImmutableArray<JobCount> CountBy(IEnumerable<JobStatus> jobs, Func<JobStatus, string?> nameOf) =>
@@ -42,52 +40,25 @@ internal static class JobViews
     public static ImmutableArray<JobCount> CountByState(IEnumerable<JobStatus> jobs) =>
     [
         .. jobs.CountBy(job => job.State).OrderBy(count => count.Key)
-            .Select(count => new JobCount(Word(count.Key), count.Value)),
+            .Select(count => new JobCount(JobAlerts.Word(count.Key), count.Value)),
     ];
-
-    /// <summary>One for each kind and state, so that a thousand failing jobs do not hide everything else.</summary>
-    public static IEnumerable<Concern> ConcernsOf(IEnumerable<JobStatus> jobs) =>
-        jobs.Where(NeedsAttention).GroupBy(job => (job.Kind, job.State, job.IsQuarantined))
-            .Select(same => ConcernOf(same.First(), same.Count()));
 
     /// <summary>Its message without the code, which is shown apart.</summary>
     public static string Reason(this JobException failure) =>
         failure.Message.StartsWith(failure.Code, StringComparison.Ordinal)
             ? failure.Message[failure.Code.Length..].Trim()
             : failure.Message;
-
-    private static Concern ConcernOf(JobStatus first, int count)
-    {
-        (Severity severity, string? code, string why) = first.State switch
-        {
-            JobState.Stuck => (Severity.Error, "AO-JOB-0312", $"{first.Reason}. Restart {first.Member}."),
-            JobState.Failed => (Severity.Error, first.IsQuarantined ? "AO-JOB-0315" : "AO-JOB-0311", first.Reason),
-            JobState.Retrying => (Severity.Warning, "AO-JOB-0311", first.LastError ?? ""),
-            _ => (Severity.Warning, (string?)null, $"{first.Reason}."),
-        };
-        string state = Word(first.State);
-        return count == 1
-            ? new Concern(severity, Area.Job, first.Name(), $"It is {state}: {why}") { Code = code }
-            : new Concern(
-                severity, Area.Job, first.Kind,
-                FormattableString.Invariant($"{count:N0} jobs are {state}, such as {first.Id}: {why}"))
-            {
-                Code = code,
-            };
-    }
-
-    private static string Word(JobState state) => JsonNamingPolicy.CamelCase.ConvertName(state.ToString());
 }
 
 /// <summary>All jobs at one moment, with what every request would otherwise count anew.</summary>
-internal sealed class JobsLook(ImmutableArray<JobStatus> jobs)
+internal sealed class JobsLook(ImmutableArray<JobStatus> jobs, WorkloadReport report)
 {
-    public static JobsLook None { get; } = new([]);
+    public static JobsLook None { get; } = new([], WorkloadReport.Empty);
 
     /// <summary>The worst first.</summary>
     public ImmutableArray<JobStatus> Jobs { get; } = [.. jobs.WorstFirst()];
 
-    public ImmutableArray<Concern> Concerns { get; } = [.. JobViews.ConcernsOf(jobs)];
+    public WorkloadReport Report => report;
 
     public ImmutableArray<JobCount> States { get; } = JobViews.CountByState(jobs);
 

@@ -21,6 +21,9 @@ internal sealed record Look(DateTimeOffset At)
 
     public Part<ImmutableArray<ChangefeedInfo>> Feeds { get; init; } = new([]);
 
+    /// <summary>Of the feeds as they were last read.</summary>
+    public WorkloadReport FeedReport { get; init; } = WorkloadReport.Empty;
+
     public Part<JobsLook> Jobs { get; init; } = new(JobsLook.None);
 
     /// <summary>How long to wait before the next look.</summary>
@@ -46,10 +49,7 @@ internal sealed record Part<T>(T Value, DateTimeOffset? ReadAt = null, Failure? 
 /// <summary>Why something could not be read.</summary>
 internal sealed record Failure(string Code, string Text)
 {
-    // Not its message, which takes a transaction of reads for a write that may have been applied.
-    public static Failure Of(EtcdException failed) => new(
-        failed.Code,
-        $"etcd cannot be read{(failed.Endpoint is { } at ? $" at {at}" : "")}: {failed.Text.TrimEnd('.')}.");
+    public static Failure Of(EtcdException failed) => new(failed.Code, StoreAlerts.TextOf(failed));
 }
 
 /// <summary>A migration cluster at one moment.</summary>
@@ -58,4 +58,4 @@ internal sealed record MigrationLook(
     ImmutableArray<SourceInfo> Sources,
     ImmutableArray<TaskInfo> Tasks,
     ImmutableArray<LockInfo> Locks,
-    ImmutableArray<Concern> TaskConcerns);
+    WorkloadReport Report);

@@ -1,9 +1,11 @@
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Operations;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Master;
+using ActorOrchestrator.DataMigration.Operations;
 using ActorOrchestrator.DataMigration.Scheduling;
 using ActorOrchestrator.DataMigration.Scheduling.Placing;
 
@@ -21,7 +23,7 @@ internal static class MigrationViews
         ImmutableArray<TaskView> tasks = picture.Tasks;
         return new MigrationLook(
             picture, [.. picture.Sources.Select(Of)], [.. tasks.Select(Of)], LockViews.Of(picture, before?.Locks),
-            [.. Alerts.OfTasks(tasks)]);
+            TaskAlerts.ReportOf(picture, tasks));
     }
 
     public static WorkerInfo Of(WorkerView worker) => new(
@@ -43,7 +45,7 @@ internal static class MigrationViews
         feed.ChangesPerSecond, feed.Position, FormattableString.Invariant($"{feed.CheckpointTs}"),
         FormattableString.Invariant($"{feed.ResolvedTs}"), feed.Snapshot, feed.Notes, feed.Host)
     {
-        Health = Health.Of(feed),
+        Health = FeedAlerts.HealthOf(feed),
     };
 
     public static TaskDetail DetailOf(MigrationPicture picture, TaskView task) => new(

@@ -48,6 +48,7 @@ internal sealed class MySqlSource(
     public SourceProgress GetProgress() => CopyProgress() with
     {
         Hindrance = _log?.Hindrance ?? "",
+        BinlogRetention = _scope.BinlogRetention,
         Warnings =
         [
             .. _blocked?.Warnings ?? [], .. _validator?.Warnings ?? [], .. _scope.Warnings,

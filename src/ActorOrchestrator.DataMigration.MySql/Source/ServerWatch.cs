@@ -92,6 +92,7 @@ internal sealed class ServerWatch : IAsyncDisposable
 
     private void Report()
     {
+        _scope.BinlogRetention = Source.State.Retention;
         if (_reported == Source.Findings)
         {
             return;

@@ -36,6 +36,9 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
     public ImmutableArray<string> Warnings =>
         [.. _findings, .. new[] { CascadeWarning }.OfType<string>(), .. GapWarnings(), .. _warnings];
 
+    /// <summary>As the server has last reported it.</summary>
+    public TimeSpan? BinlogRetention { get; set; }
+
     /// <summary>Null while the target has all foreign keys that change rows.</summary>
     public string? CascadeWarning { get; set; }
 

@@ -58,6 +58,9 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     /// </summary>
     public TimeSpan? Delay { get; init; }
 
+    /// <summary>Null if it is caught up, if a relay copies the binlog for it, or if that is not known.</summary>
+    public NeededBinlog? NeededBinlog { get; init; }
+
     /// <summary>The code of what stopped it; empty if nothing did.</summary>
     public string Code { get; init; } = "";
 
@@ -95,12 +98,12 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     public string? Alert => Health switch
     {
         HealthState.Failed when IsStarved =>
-            $"On {Config.Source}: its relay does not run. Type `ao dm relay resume {Config.Source}`.",
+            $"On {Config.Source}: its relay does not run. Run `ao dm relay resume {Config.Source}`.",
         HealthState.Failed => $"On {Config.Source}: {Reason}",
         HealthState.Retrying => $"On {Config.Source}, retrying: {Reason}",
         HealthState.NoWorker => $"On {Config.Source}: there is no worker ({Reason}). Start one with `ao node`.",
         HealthState.Waiting when IsBlocked && (WaitsFor is not "" || !Parked.IsEmpty) =>
-            $"On {Config.Source}: {Reason.TrimEnd('.')}. Type `ao lock list`.",
+            $"On {Config.Source}: {Reason.TrimEnd('.')}. Run `ao lock list`.",
         HealthState.Waiting when IsBlocked => $"On {Config.Source}: {Reason}",
         _ => null,
     };
@@ -154,6 +157,7 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
                 : report.Figures,
             Warnings = report.Warnings,
             Delay = DelayOf(report, now),
+            NeededBinlog = NeededBinlog.Of(report),
             Code = report.Code,
             Statement = report.Statement,
             Reason = report.Error is not "" ? report.Error
@@ -195,7 +199,13 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
                 Position = last.Position,
                 Events = last.Events,
                 Rows = last.Rows,
+                NeededBinlog = last.NeededBinlog,
             };
+        }
+
+        if (relay is Stage.Running)
+        {
+            subtask = subtask with { NeededBinlog = null };
         }
 
         if (keys.Restore.IsHeld(snapshot))

@@ -27,7 +27,7 @@ internal sealed record TaskView(string Name, TaskRecord Record, string Summary)
 
     /// <summary>What that has found, and what to do; null unless tables differ.</summary>
     public string? Difference => Verified?.Differing.ToArray() is [var first, .. var more]
-        ? $"The target differs from the source in {first}{(more is [] ? "" : $" and {more.Length} more")}. Type "
+        ? $"The target differs from the source in {first}{(more is [] ? "" : $" and {more.Length} more")}. Run "
             + $"`ao task verify {ShellWord.Of(Name)}"
             + (Verified.Findings.Any(one => one.HasWrongRows) ? " --repair`." : "`.")
         : null;

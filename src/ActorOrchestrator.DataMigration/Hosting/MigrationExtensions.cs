@@ -30,6 +30,7 @@ public static class MigrationExtensions
         var keys = DmKeys.Of(used.Cluster);
         MigrationReactors.AddMaster(
             orchestrator.AddSchema(keys.Schema), keys, used, Components);
+        orchestrator.Monitor.Workloads.Add((etcd, time, _) => new TasksWorkload(etcd, used, time));
         return orchestrator.AddShell(MigrationReactors.Master, _ => MasterGuardActor.Props(used.StartTimeout));
     }
 

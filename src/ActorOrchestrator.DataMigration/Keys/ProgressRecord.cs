@@ -9,4 +9,9 @@ namespace ActorOrchestrator.DataMigration.Keys;
 /// <param name="Rows">Rows written since the beginning.</param>
 /// <param name="IsFinished">Whether it had nothing left to do.</param>
 internal sealed record ProgressRecord(long Made, string Unit, string Position, long Events, long Rows, bool IsFinished)
-    : Stored;
+    : Stored
+{
+    /// <summary>Of a subtask that was paused, because a worker that starts later does not connect to the source.
+    /// </summary>
+    public NeededBinlog? NeededBinlog { get; init; }
+}

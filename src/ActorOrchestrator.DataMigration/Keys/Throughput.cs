@@ -25,4 +25,7 @@ internal sealed record Throughput
 
     /// <summary>Changes that found no row, since this worker took the subtask.</summary>
     public long Unmatched { get; init; }
+
+    /// <summary>How long the source keeps its binlog; null if that is unlimited or unknown.</summary>
+    public long? BinlogRetentionSeconds { get; init; }
 }

@@ -36,5 +36,15 @@ internal static class MasterCatalogue
             "The leader does not recognize a command.",
             "It is older than the client.",
             "Update all members of the cluster."),
+        new(
+            "AO-MST-4320",
+            "The last comparison has found that the target of a task differs from its source.",
+            "Somebody else has written to the target, or the task has skipped a change.",
+            "Run `ao task verify NAME --repair`. The alert ends when a comparison finds those tables equal."),
+        new(
+            "AO-MST-4321",
+            "A task is behind by more than half of the time for which its source keeps the binlog.",
+            "The task is paused, fails, or is slower than the source. After a purge it needs a new full copy.",
+            "Resume or repair the task, or raise binlog_expire_logs_seconds (on RDS: binlog retention hours)."),
     ];
 }

@@ -77,6 +77,9 @@ internal sealed class ProgressKeeper(DmKeys keys)
             ? new ProgressRecord(
                 keys.MadeAt(snapshot, id), report.Unit, report.Position, report.Events, report.Rows,
                 report.Stage is Stage.Finished)
+            {
+                NeededBinlog = report.Stage is Stage.Paused ? NeededBinlog.Of(report) : null,
+            }
             : null;
 
     private ImmutableArray<PatchGroup> GroupsOf(IEnumerable<(SubtaskId Id, ProgressRecord? Progress)> changes) =>

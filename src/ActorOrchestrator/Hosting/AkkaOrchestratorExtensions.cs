@@ -112,10 +112,10 @@ public static class AkkaOrchestratorExtensions
     {
         OrchestratorDirectory.CheckName(name);
         Orchestrator? started = null;
-        foreach ((string title, string tag, IHealthCheck check) in OrchestratorHealthCheck.Of(name, () => started))
+        foreach ((string title, string[] tags, IHealthCheck check) in OrchestratorHealthCheck.Of(name, () => started))
         {
             builder.WithHealthCheck(
-                title, (_, _, cancel) => check.CheckHealthAsync(new HealthCheckContext(), cancel), tags: [tag]);
+                title, (_, _, cancel) => check.CheckHealthAsync(new HealthCheckContext(), cancel), tags: tags);
         }
 
         return builder.AddHocon(ActorOrchestratorExtensions.AnySystem, HoconAddMode.Append)

@@ -7,6 +7,7 @@ using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Operations;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Running.Root;
@@ -31,6 +32,7 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     private OrchestratorSetting? _setting;
     private IActorRef? _root;
     private OrchestratorStop? _stop;
+    private AlertMonitor? _monitor;
     private CancellationToken _systemEnded;
 
     /// <param name="name">Of the orchestrator.</param>
@@ -69,6 +71,9 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     /// <summary>Fires when its actor system has ended.</summary>
     public CancellationToken Ended => _systemEnded;
 
+    /// <inheritdoc cref="AlertMonitor.Alerts"/>
+    public IReadOnlyList<Alert> Alerts => _monitor?.Alerts ?? [];
+
     public MessageSender Sender { get => field ?? throw NotStarted(Name); private set; }
 
     /// <exception cref="NotSupportedException">It is an application's own implementation.</exception>
@@ -93,6 +98,13 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         if (_setting.Options.HasJobs)
         {
             StartJobs(system);
+        }
+
+        if (_setting.Options.Monitor.Interval is { } interval)
+        {
+            _monitor = new AlertMonitor(
+                _setting, stop => AskAsync<OrchestratorStatus>(new OrchestratorProtocol.GetStatus(), interval, stop));
+            _ = _monitor.RunAsync(interval, _systemEnded);
         }
 
         _services?.GetService<OrchestratorDirectory>()?.Started(this);

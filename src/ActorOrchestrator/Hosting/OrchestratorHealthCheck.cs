@@ -14,11 +14,12 @@ internal sealed class OrchestratorHealthCheck(
     private static readonly TimeSpan Wait = TimeSpan.FromSeconds(2);
 
     /// <summary>The checks of one orchestrator, with their names and tags.</summary>
-    public static IEnumerable<(string Name, string Tag, IHealthCheck Check)> Of(
+    public static IEnumerable<(string Name, string[] Tags, IHealthCheck Check)> Of(
         string name, Func<Orchestrator?> find) =>
     [
-        ($"actororchestrator-{name}-live", "live", new OrchestratorHealthCheck(find, name, HealthJudge.Live)),
-        ($"actororchestrator-{name}-ready", "ready", new OrchestratorHealthCheck(find, name, HealthJudge.Ready)),
+        ($"actororchestrator-{name}-live", ["live"], new OrchestratorHealthCheck(find, name, HealthJudge.Live)),
+        ($"actororchestrator-{name}-ready", ["ready"], new OrchestratorHealthCheck(find, name, HealthJudge.Ready)),
+        (AlertsHealthCheck.NameOf(name), [], new AlertsHealthCheck(find)),
     ];
 
     public static HealthCheckResult NotStarted(string reason) => Result([Fatal("AO-ORC-0106", reason)], time: null);

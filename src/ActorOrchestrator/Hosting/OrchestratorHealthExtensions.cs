@@ -8,9 +8,10 @@ namespace ActorOrchestrator;
 public static class OrchestratorHealthExtensions
 {
     /// <summary>
-    /// Adds two checks for each orchestrator. <c>actororchestrator-{name}-live</c>, with the tag <c>live</c>, fails
+    /// Adds three checks for each orchestrator. <c>actororchestrator-{name}-live</c>, with the tag <c>live</c>, fails
     /// when restarting the process would help; <c>actororchestrator-{name}-ready</c>, with the tag <c>ready</c>, fails
-    /// while the member cannot do its work.
+    /// while the member cannot do its work. <c>actororchestrator-{name}-alerts</c> has no tag, and is degraded while
+    /// the cluster has an alert, such as a failed job, task or feed.
     /// </summary>
     /// <remarks>
     /// <para>A result that is not healthy has <c>code</c>, <c>reason</c> and <c>since</c> in its data.</para>
@@ -29,18 +30,18 @@ public static class OrchestratorHealthExtensions
         builder.Services.Configure<HealthCheckServiceOptions>(options =>
         {
             // Asked for when the container is complete: the order of Add… does not matter.
-            IEnumerable<(string Name, string Tag, IHealthCheck Check)> checks = directory.Names
+            IEnumerable<(string Name, string[] Tags, IHealthCheck Check)> checks = directory.Names
                 .SelectMany(name => OrchestratorHealthCheck.Of(name, () => directory.Find(name)));
             if (directory.Names.IsEmpty || names.Length > 0)
             {
-                checks = checks.Append(("actororchestrator", "ready", new StartedHealthCheck(directory, names)));
+                checks = checks.Append(("actororchestrator", ["ready"], new StartedHealthCheck(directory, names)));
             }
 
             // An application may ask twice, and a host refuses two checks of one name.
-            foreach ((string name, string tag, IHealthCheck check) in checks.ExceptBy(
+            foreach ((string name, string[] tags, IHealthCheck check) in checks.ExceptBy(
                 options.Registrations.Select(known => known.Name), one => one.Name, StringComparer.OrdinalIgnoreCase))
             {
-                options.Registrations.Add(new HealthCheckRegistration(name, check, failureStatus: null, [tag]));
+                options.Registrations.Add(new HealthCheckRegistration(name, check, failureStatus: null, tags));
             }
         });
         return builder;

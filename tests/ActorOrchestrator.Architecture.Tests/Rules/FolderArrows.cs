@@ -21,7 +21,7 @@ internal static partial class FolderArrows
     private static readonly ImmutableArray<string> Order =
     [
         "Api/Catalogue", "", "Api/Keys", "Api/Snapshots", "Api/Patches", "Api/Leading", "Api/Reactors", "Api/Jobs",
-        "Api/Options", "Api/Commands",
+        "Api/Workloads", "Api/Options", "Api/Commands", "Operations",
         "Deciding/Pacing", "Deciding/Campaign", "Deciding/Orders", "Deciding/Watcher", "Deciding/State",
         "Deciding/Reactor", "Deciding/Txn", "Deciding/Forwarding", "Deciding/Jobs",
         "Running/Mailbox", "Running/Loops", Protocols, "Running/Diagnostics", "Running/Context", "Running/Campaign",

@@ -23,8 +23,8 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
     {
         await using Tab tab = await browser.OpenAsync(App, "");
         await tab.ShowsAsync(
-            $"job tenants/{Odd}: It is retrying:",
-            "job tenants/render: It is waiting: no process has all of its labels");
+            $"job tenants/{Odd}: The job is retrying:",
+            "job tenants/render: The job is waiting: no process has all of its labels");
         await tab.GoAsync("jobs");
 
         await Expect(tab.Rows("Jobs")).ToContainTextAsync([Markup, "tenants/renderwaiting", "tenants/acmerunning"]);

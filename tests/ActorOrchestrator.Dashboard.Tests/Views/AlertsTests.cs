@@ -4,6 +4,8 @@ using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Operations;
+using ActorOrchestrator.Operations;
 
 namespace ActorOrchestrator.Dashboard.Tests.Views;
 
@@ -27,7 +29,7 @@ public sealed class AlertsTests
         };
         var task = new TaskView("t", new TaskRecord(new TaskConfig("t")), "") { Subtasks = [subtask] };
 
-        Assert.Equal(severity, string.Join(' ', Alerts.OfTasks([task]).Select(concern => concern.Severity)));
+        Assert.Equal(severity, string.Join(' ', TaskAlerts.Of(task, default).Select(alert => alert.Severity)));
     }
 
     [Fact]
@@ -39,32 +41,43 @@ public sealed class AlertsTests
             Subtasks = [.. "xy".Select(id => SubtaskView.Of(new SubtaskConfig("t", $"{id}"), "w", report, default))],
         };
 
-        Concern alert = Assert.Single(Alerts.OfTasks([task]));
+        Alert alert = Assert.Single(TaskAlerts.Of(task, default));
 
         Assert.Equal(
-            (Severity.Warning, "On x: waiting for lock t-`a`.`b`. Type `ao lock list`."), (alert.Severity, alert.Text));
+            (Severity.Warning, "On x: waiting for lock t-`a`.`b`. Run `ao lock list`."), (alert.Severity, alert.Text));
     }
 
     [Theory]
-    [InlineData("memberID:7 alarm:NOSPACE ", "AO-ETC-0522")]
-    [InlineData("memberID:7 alarm:CORRUPT ", "AO-ETC-0594")]
-    [InlineData("etcdserver: no leader", "AO-ETC-0580")]
-    [InlineData("something new", null)]
-    public void An_error_in_the_status_of_etcd_has_its_code_and_says_what_to_type(string error, string? code)
+    [InlineData(false, 86_400L, 11, "")]
+    [InlineData(false, 86_400L, 13, "needs in 11 hours.")]
+    [InlineData(false, 86_400L, 25, "needs at any moment.")]
+    [InlineData(true, 86_400L, 13, "")]
+    [InlineData(false, null, 13, "")]
+    public void A_task_that_is_behind_by_half_of_the_binlogs_retention_has_an_alert_with_the_time_left(
+        bool isCaughtUp, long? retention, int hoursBehind, string says)
     {
-        var status = new StoreStatus("7", null, "3.5.0", 1, 1, 1, 1, 1, 1, default, [error]);
-        var store = new StoreInfo([], [new("a", status, null), new("b", status, null)]);
+        DateTimeOffset now = DateTimeOffset.UnixEpoch.AddYears(57);
+        var report = new ReportRecord("w", 1, Stage.Paused, "sync")
+        {
+            LastEventAt = now.AddHours(-hoursBehind).ToUnixTimeMilliseconds(),
+            Figures = new Throughput { IsCaughtUp = isCaughtUp, BinlogRetentionSeconds = retention },
+        };
+        var task = new TaskView("t", new TaskRecord(new TaskConfig("t")), "")
+        {
+            Subtasks = [SubtaskView.Of(new SubtaskConfig("t", "s"), "w", report, now)],
+        };
 
-        Concern alert = Assert.Single(Alerts.OfStore(new Look(default) { Store = new(store) }));
+        Alert[] alerts = [.. TaskAlerts.Of(task, now)];
 
-        Assert.Equal((Severity.Error, code), (alert.Severity, alert.Code));
-        Assert.Contains("`ao ", alert.Text, StringComparison.Ordinal);
+        Assert.Equal(says is "" ? [] : [now.AddHours(24 - hoursBehind)], alerts.Select(alert => alert.Deadline!.Value));
+        Assert.All(alerts, alert => Assert.Contains(says, alert.Text, StringComparison.Ordinal));
     }
 
     [Fact]
     public void Jobs_without_any_member_need_a_person()
     {
-        var look = new Look(default) { Jobs = new(new JobsLook([new JobStatus("k", "1", JobState.Waiting)])) };
+        ImmutableArray<JobStatus> jobs = [new JobStatus("k", "1", JobState.Waiting)];
+        var look = new Look(default) { Jobs = new(new JobsLook(jobs, JobAlerts.ReportOf(jobs))) };
 
         Assert.Equal(Severity.Error, Assert.Single(Alerts.Of(look), alert => alert.Area is Area.Job).Severity);
     }
@@ -75,7 +88,7 @@ public sealed class AlertsTests
     [InlineData(JobState.Waiting, false, "NoWorker")]
     [InlineData(JobState.Running, true, "Normal")]
     public void A_job_has_the_states_of_a_subtask(JobState state, bool hasMembers, string health) =>
-        Assert.Equal(health, $"{Health.Of(new JobStatus("k", "1", state), hasMembers)}");
+        Assert.Equal(health, $"{JobAlerts.HealthOf(new JobStatus("k", "1", state), hasMembers)}");
 
     [Theory]
     [InlineData(WaitReason.NotDue, 0)]

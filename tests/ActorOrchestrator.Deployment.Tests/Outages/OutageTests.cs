@@ -22,19 +22,12 @@ public sealed class OutageTests
         {
             await outage.Cause();
             await AgreeAsync(site, outage);
-            fired.UnionWith(outage.Rules);
+            fired.UnionWith(outage.Rules ?? []);
         }
 
         await site.UntilHealthNamesAsync("error: store etcd");
-        Assert.Empty(Prometheus.Rules.Except(fired, StringComparer.Ordinal));
-        foreach (JsonNode? panel in JsonNode.Parse(Checkout.Read("docs/operate/grafana.json"))!["panels"]!.AsArray())
-        {
-            if (panel!["targets"]?[0]?["expr"] is { } query)
-            {
-                string expanded = $"{query}".Replace("$__rate_interval", "1m", StringComparison.Ordinal);
-                Assert.True(await site.Prometheus.HasHadAsync(expanded), expanded);
-            }
-        }
+        Assert.Empty(Prometheus.Rules.Except(fired.Concat(RuleTests.Covered), StringComparer.Ordinal));
+        await site.Prometheus.AssertPanelsHaveDataAsync(query => !RuleTests.Covers(query));
     }
 
     private static Outage[] Table(Site site) => [.. OfWork(site), .. OfCluster(site)];
@@ -42,7 +35,7 @@ public sealed class OutageTests
     private static Outage[] OfWork(Site site) =>
     [
         new("none", () => site.Source.ExecuteAsync("INSERT east.t VALUES (1)"), [], 0, "Healthy", [], "unit sync"),
-        new("source frozen", () => FreezeSourceAsync(site), [FeedWarns, TaskWarns], 0, "Degraded", [],
+        new("source frozen", () => FreezeSourceAsync(site), [FeedWarns, TaskWarns], 0, "Degraded", null,
             $"waits: {site.Source.Host}:{site.Source.Port} does not answer"),
         new("source down", site.Source.KillAsync, [FeedWarns, TaskWarns], 0, "Degraded",
             ["AoTaskRetries", "AoFeedRetries"], "on east is retrying"),
@@ -50,10 +43,10 @@ public sealed class OutageTests
         new("target frozen", () => FreezeTargetAsync(site), [TaskWarns], 0, "Degraded", ["AoTaskBehind"],
             "It waits for the target to commit."),
         new("target and sink down", () => LoseEndsAsync(site), [FeedWarns, TaskWarns], 0, "Degraded",
-            ["AoTaskRetries", "AoTaskBehind", "AoFeedRetries", "AoFeedBehind"], "AO-CAP-8203"),
+            ["AoTaskRetries", "AoFeedRetries"], "AO-CAP-8203"),
         new("duplicate key, and the sink refuses", () => ConflictAsync(site),
             ["error changefeed shop", "error task orders"], 5, "Degraded",
-            ["AoTaskStands", "AoFeedFailed", "AoNeedsAction"], "AO-TGT-4710 Task orders on east has failed"),
+            ["AoTaskStands", "AoFeedFailed"], "AO-TGT-4710 Task orders on east has failed"),
         new("lock", () => RepairAndAlterAsync(site), [TaskWarns], 0, "Degraded", ["AoLockWaits"],
             "on east waits: for the lock"),
         new("lock resolved", () => site.Source.ExecuteAsync("ALTER TABLE west.t ADD c INT"), [], 0, "Healthy", [],
@@ -63,16 +56,17 @@ public sealed class OutageTests
     private static Outage[] OfCluster(Site site) =>
     [
         new("one member dead", site.Nodes[1].KillAsync, ["warning member n1"], 0, "Degraded",
-            ["AoMemberDown", "AoMemberLost"], "Member n1: It went without a drain"),
-        new("no leader", () => EvictAsync(site), ["error election Election"], 5, "Degraded", ["AoNoLeader"]),
+            ["AoMemberLost"], "Member n1: The member stopped unexpectedly"),
+        new("no leader", () => EvictAsync(site), ["error election Election"], 5, "Degraded",
+            ["AoMemberDown", "AoNoLeader"]),
         new("all dead", () => site.Nodes[0].KillAsync(),
             ["error changefeed shop", "error election Election", "error task orders", "warning member n0",
                 "warning source east", "warning source west"],
             3, "none", ["AoNoMembers"]),
-        new("one back, and a store that fills", () => Task.WhenAll(site.StartNodeAsync(0), site.FillStoreAsync()), [],
-            0, "Healthy", ["AoStoreFull"]),
-        new("etcd down", site.Stores[1].KillAsync, ["error store etcd"], 3, "Unhealthy",
-            ["AoStoreDown", "AoStoreNoLeader"], "AO-SES-1501"),
+        new("one back, and a store that fills", () => Task.WhenAll(site.StartNodeAsync(0), site.FillStoreAsync()),
+            ["warning store etcd"], 0, "Degraded", ["AoMemberDown", "AoStoreFull"]),
+        new("etcd down", site.Stores[1].KillAsync, ["error store etcd", "warning store etcd"], 3, "Unhealthy",
+            ["AoMemberDown", "AoStoreFull", "AoStoreNoLeader"], "AO-SES-1501"),
     ];
 
     private static async Task FreezeSourceAsync(Site site)
@@ -136,12 +130,15 @@ public sealed class OutageTests
             async () =>
             {
                 found = $"[{Names((await site.GetAsync("cluster"))["concerns"]!)}], {await site.HealthAsync()}";
+                string[] firing = await site.Prometheus.FiringAsync();
                 string[] missing =
                 [
-                    .. outage.Rules.Except(await site.Prometheus.FiringAsync(), StringComparer.Ordinal),
+                    .. (outage.Rules ?? []).Except(firing, StringComparer.Ordinal),
                     .. outage.Log.Where(line => !site.Log.Contains(line, StringComparison.Ordinal)),
                 ];
                 found += string.Concat(missing.Select(one => $"; no {one}"));
+                found += string.Concat(
+                    firing.Except(outage.Rules ?? firing, StringComparer.Ordinal).Select(one => $"; also {one}"));
                 if (!found.Equals(expected, StringComparison.Ordinal))
                 {
                     return false;
@@ -164,8 +161,8 @@ public sealed class OutageTests
     /// <param name="Alerts">All of the page and of <c>ao status</c>.</param>
     /// <param name="Exit">Of <c>ao status</c>.</param>
     /// <param name="Health">Of every living node.</param>
-    /// <param name="Rules">Rules that fire.</param>
+    /// <param name="Rules">All rules that fire; null if they depend on how long it lasts.</param>
     /// <param name="Log">Texts in the log of a node.</param>
     private sealed record Outage(
-        string Name, Func<Task> Cause, string[] Alerts, int Exit, string Health, string[] Rules, params string[] Log);
+        string Name, Func<Task> Cause, string[] Alerts, int Exit, string Health, string[]? Rules, params string[] Log);
 }

@@ -55,8 +55,22 @@ internal sealed partial class Prometheus : IAsyncDisposable
             .Select(series => $"{series!["metric"]!["alertname"]}").Distinct(StringComparer.Ordinal),
     ];
 
+    public async Task AssertPanelsHaveDataAsync(Func<string, bool> isWanted)
+    {
+        string[] queries =
+        [
+            .. JsonNode.Parse(Checkout.Read("docs/operate/grafana.json"))!["panels"]!.AsArray()
+                .Select(panel => (string?)panel!["targets"]?[0]?["expr"]).OfType<string>().Where(isWanted),
+        ];
+        Assert.NotEmpty(queries);
+        foreach (string query in queries)
+        {
+            Assert.True(await HasHadAsync(query.Replace("$__rate_interval", "1m", StringComparison.Ordinal)), query);
+        }
+    }
+
     /// <summary>Whether a query has had a result at any time of the last ten minutes.</summary>
-    public async Task<bool> HasHadAsync(string query)
+    private async Task<bool> HasHadAsync(string query)
     {
         long now = RealTime.Clock.GetUtcNow().ToUnixTimeSeconds();
         return (await QueryAsync($"query_range?start={now - 600}&end={now}&step=1&query=", query)).Count > 0;

@@ -79,7 +79,7 @@ public sealed class ClusterChaosTests
 
         await _cluster.WaitAsync(2 * Ttl);
         SimMember leader = await _cluster.SettleAsync();
-        List<(long Revision, string Key, string? Value)> events = await Operations.EventsAsync(leader.Client);
+        List<(long Revision, string Key, string? Value)> events = await Histories.Operations.EventsAsync(leader.Client);
         await _cluster.SettleAsync();
 
         Assert.Empty(HistoryCheck.Faults(_operations, [.. events.Where(change => change.Key[0] is 'k')]).Take(3));
@@ -183,7 +183,8 @@ public sealed class ClusterChaosTests
     {
         for (int i = 0; !_isOver; i++)
         {
-            _operations.Add(await Operations.DoAsync(Any().Client, _cluster.Random, $"{client}.{i}", () => ++_clock));
+            _operations.Add(
+                await Histories.Operations.DoAsync(Any().Client, _cluster.Random, $"{client}.{i}", () => ++_clock));
             await _cluster.WaitAsync(0.05 * _cluster.Random.NextDouble());
         }
     }

@@ -34,8 +34,9 @@ public sealed class WithOrchestratorTests
         Assert.Equal(["Clerk", "Teller"], status.Trees.Select(tree => tree.Reactor));
         Assert.Equal(
             [
-                "actororchestrator", "actororchestrator-a-live", "actororchestrator-a-ready",
-                "actororchestrator-b-live", "actororchestrator-b-ready",
+                "actororchestrator", "actororchestrator-a-alerts", "actororchestrator-a-live",
+                "actororchestrator-a-ready", "actororchestrator-b-alerts", "actororchestrator-b-live",
+                "actororchestrator-b-ready",
             ],
             (await host.HealthAsync()).Keys.Order(StringComparer.Ordinal));
         Assert.True(

@@ -36,7 +36,7 @@ internal sealed class StatusVerb : Verb
         Look look = await cluster.LookAsync(stop);
         ImmutableArray<(Said<NodeStatus> Said, ClusterMember Member)> members =
             [.. said.Select(one => (one, MemberOf(one, cluster.RootOf(one.Member).Text, look)))];
-        ImmutableArray<Concern> alerts =
+        ImmutableArray<Alert> alerts =
             Alerts.Of(look with { Members = look.Members with { Value = [.. members.Select(one => one.Member)] } });
         if (call.Arguments.GetValue(_alerts))
         {
@@ -76,14 +76,15 @@ internal sealed class StatusVerb : Verb
         };
     }
 
-    private static string LineOf(Concern alert) =>
-        $"{alert.Severity}, {Alerts.TitleOf(alert)}: {alert.Text}{(alert.Code is null ? "" : $" ({alert.Code})")}";
+    private static string LineOf(Alert alert) =>
+        $"{alert.Severity}, {alert.Title}: {alert.Text}{(alert.Code is null ? "" : $" ({alert.Code})")}";
 
-    private static Report RowsOf(ImmutableArray<Concern> alerts) => new(
-        ["severity", "area", "subject", "code", new("text", IsLong: true), "since"],
+    private static Report RowsOf(ImmutableArray<Alert> alerts) => new(
+        ["severity", "area", "subject", "code", new("text", IsLong: true), "since", "deadline"],
         [
-            .. alerts.Select(one =>
-                new Row(Values.Word(one.Severity), Values.Word(one.Area), one.Subject, one.Code, one.Text, one.Since)),
+            .. alerts.Select(one => new Row(
+                Values.Word(one.Severity), Values.Word(one.Area), one.Subject, one.Code, one.Text, one.Since,
+                one.Deadline)),
         ])
     {
         Note = alerts.IsEmpty ? "There are no alerts." : null,

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Operations;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Views;
 
@@ -30,7 +31,7 @@ internal sealed class FeedList()
         JsonNode document = JsonText.Document(report);
         foreach ((int row, FeedView feed) in feeds.Index())
         {
-            document[row]!["health"] = Values.Word(Health.Of(feed));
+            document[row]!["health"] = Values.Word(FeedAlerts.HealthOf(feed));
         }
 
         call.Print(report with { Document = document });
@@ -63,7 +64,7 @@ internal sealed class FeedShow : FeedVerb
             ("resolvedTs", $"{feed.ResolvedTs}"),
             ("snapshot", feed.Snapshot is not { } under ? "done" : under.Table ?? "waits"),
             ("snapshotRows", feed.Snapshot?.Rows), ("tablesLeft", feed.Snapshot?.TablesLeft), ("capture", feed.Capture),
-            ("host", feed.Host), ("health", Values.Word(Health.Of(feed))),
+            ("host", feed.Host), ("health", Values.Word(FeedAlerts.HealthOf(feed))),
         ];
         bool isForPeople = call.Settings.Output is OutputFormat.Table;
         call.Print(

@@ -52,7 +52,7 @@ internal sealed class JobListVerb : JobVerb
         JsonNode document = JsonText.Document(report);
         foreach ((int row, JobStatus job) in found.Take(shown).Index())
         {
-            document[row]!["health"] = Values.Word(Health.Of(job, hasMembers));
+            document[row]!["health"] = Values.Word(JobAlerts.HealthOf(job, hasMembers));
         }
 
         call.Print(report with { Document = document });

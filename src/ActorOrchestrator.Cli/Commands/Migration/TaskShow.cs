@@ -4,6 +4,7 @@ using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.MySql.Checking;
+using ActorOrchestrator.DataMigration.Operations;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -35,7 +36,7 @@ internal sealed class TaskShow : MigrationVerb
             ? TaskCheckVerb.Passed(task.Record.Config, await CommandCheck.TablesAsync(picture, task, stop))
             : [];
         ImmutableArray<string> alerts =
-            [.. Alerts.OfTasks([task]).Select(alert => $"{alert.Text} {alert.Code}".Trim())];
+            [.. TaskAlerts.Of(task, picture.Now).Select(alert => $"{alert.Text} {alert.Code}".Trim())];
         var report = Report.One(
             ("task", task.Name), ("health", Values.Word(task.Health)), ("mode", Values.Word(info.Mode)),
             ("shardMode", Values.Word(info.ShardMode)), ("sources", task.Record.Sources), ("target", info.Target),

@@ -31,15 +31,17 @@ internal sealed class Schemas
 
     private JsonObject Named(Type type)
     {
-        if (!Components.ContainsKey(type.Name))
+        // Generated clients have a type of the released name.
+        string name = type == typeof(Alert) ? "Concern" : type.Name;
+        if (!Components.ContainsKey(name))
         {
-            Components[type.Name] = type.IsEnum
+            Components[name] = type.IsEnum
                 ? OneOf(Enum.GetNames(type).Select(JsonNamingPolicy.CamelCase.ConvertName))
                 : Record(ApiJson.Default.GetTypeInfo(type)
                     ?? throw new ArgumentException($"{type} is not in {nameof(ApiJson)}.", nameof(type)));
         }
 
-        return new JsonObject { ["$ref"] = $"#/components/schemas/{type.Name}" };
+        return new JsonObject { ["$ref"] = $"#/components/schemas/{name}" };
     }
 
     private JsonObject Record(JsonTypeInfo contract)

@@ -78,6 +78,7 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
             {
                 IsCaughtUp = setting.IsEventLog ? null : isCaughtUp,
                 Unmatched = unmatched,
+                BinlogRetentionSeconds = (long?)progress.BinlogRetention?.TotalSeconds,
             },
 
             // A copy that cannot be made twice ties the source to this worker before its first row is loaded.

@@ -116,5 +116,20 @@ internal static class CommandCatalogue
             + "and a feed has its old definition and checkpoint.",
             "List them with `ao store release --dry-run`, and repeat the commands that were given since the backup. "
             + "Then run `ao store release`, or call FeedClient.ReleaseAfterRestoreAsync."),
+        new(
+            "AO-ORC-0112",
+            "Some alerts cannot be computed or read.",
+            "A stored value has an unexpected format, or the leader runs a later release.",
+            "Look for the exception in the leader's log. Upgrade all members to the same release."),
+        new(
+            "AO-ORC-0113",
+            "etcd has less redundancy than its members suggest.",
+            "A member was added but has never started, or a learner was never promoted.",
+            "Run `ao store member list`. Start or promote that member, or remove it."),
+        new(
+            "AO-ORC-0114",
+            "A certificate for etcd expires within 14 days, or has expired.",
+            "Nobody has renewed it. Open connections keep working, so the failure may show only at the next restart.",
+            "Replace the certificate's files. They are used for the next connection, without a restart."),
     ];
 }

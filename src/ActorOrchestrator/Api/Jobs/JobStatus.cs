@@ -51,6 +51,9 @@ public sealed record JobStatus(string Kind, string Id, JobState State)
 
     /// <summary>Its checkpoint as UTF-8 text. Null in lists, and if nothing was saved.</summary>
     public string? Checkpoint { get; init; }
+
+    /// <summary>Since when it has failed again and again on its process; null if it runs well.</summary>
+    internal DateTimeOffset? FailingSince { get; init; }
 }
 
 /// <summary>What a job does.</summary>

@@ -3,6 +3,7 @@ using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Api.Snapshots;
+using ActorOrchestrator.Operations;
 
 namespace ActorOrchestrator;
 
@@ -169,6 +170,8 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>The reactors, see <c>AddReactor</c>.</summary>
     internal List<ReactorRegistration> Reactors { get; } = [];
+
+    internal MonitorOptions Monitor { get; } = new();
 
     /// <summary>See <c>AddInput</c>.</summary>
     internal List<InputCodec> Inputs { get; } = [];

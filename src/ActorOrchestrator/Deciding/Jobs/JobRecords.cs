@@ -154,6 +154,9 @@ internal sealed record JobReport(
     public DateTimeOffset? SavedAt { get; init; }
 
     public CrashRecord? Crash { get; init; }
+
+    /// <summary>When the consecutive failures of this holder began.</summary>
+    public DateTimeOffset? FailingSince { get; init; }
 }
 
 /// <summary>Messages from one session to another.</summary>

@@ -73,6 +73,7 @@ internal sealed record StoredJob(
             LastError = report.Error,
             FailedAt = report.FailedAt,
             NextTry = state is JobState.Retrying ? report.NextTry : null,
+            FailingSince = isCurrent ? report.FailingSince : null,
             SavedAt = report.SavedAt,
             Crashes = report.Crash?.Crashes ?? 0,
             IsQuarantined = spec.Quarantined,

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
+using ActorOrchestrator.Operations;
 
 namespace ActorOrchestrator.Running.Diagnostics;
 
@@ -103,6 +104,9 @@ internal sealed class Instruments : IDisposable
     /// <summary>Whether this process leads; asked when somebody measures.</summary>
     public Func<bool> IsOwner { get; set; } = () => false;
 
+    /// <summary>What this process exports of its cluster.</summary>
+    public WorkloadReport Cluster { get; set; } = WorkloadReport.Empty;
+
     public void Dispose()
     {
         _meter.Dispose();
@@ -128,7 +132,20 @@ internal sealed class Instruments : IDisposable
             "How long the session may still be relied on.");
         _meter.CreateObservableGauge(
             "actororchestrator.owner", () => IsOwner() ? 1 : 0, "1", "1 while this process leads.");
+        _meter.CreateObservableGauge(
+            "actororchestrator.alerts", () => Cluster.Alerts.Select(MeasurementOf), "{alert}", "1 for each alert.");
+        _meter.CreateObservableGauge(
+            "actororchestrator.jobs", () => Cluster.Jobs.Select(MeasurementOf), "{job}",
+            "The jobs of the cluster, by kind and state.");
     }
+
+    private static Measurement<int> MeasurementOf(Alert alert) => new(
+        1, new("severity", alert.Severity.ToString().ToLowerInvariant()),
+        new("area", alert.Area.ToString().ToLowerInvariant()), new("subject", alert.Subject),
+        new("code", alert.Code ?? ""));
+
+    private static Measurement<int> MeasurementOf(JobTally jobs) =>
+        new(jobs.Count, new("kind", jobs.Kind), new("state", JobAlerts.Word(jobs.State)));
 
     private IEnumerable<Measurement<long>> Each(Func<TreeNumbers, long> read, string? kind = null) =>
         Trees.Select(tree => new Measurement<long>(read(tree.Value), kind is null

@@ -11,6 +11,8 @@ internal sealed partial class OrchestratorTelemetry(
 
     public JobTelemetry Jobs => field ??= new(instruments, logs.CreateLogger($"ActorOrchestrator.{name}.jobs"));
 
+    public AlertTelemetry Alerts => field ??= new(instruments, logs.CreateLogger($"ActorOrchestrator.{name}.alerts"));
+
     public TreeTelemetry Of(string reactor) => new(
         instruments, logs.CreateLogger($"ActorOrchestrator.{name}.{reactor}"), reactor, slowTick(reactor));
 

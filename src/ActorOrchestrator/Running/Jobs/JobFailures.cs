@@ -41,7 +41,8 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
 
     /// <summary>Begins with a new claim, and continues counting from what earlier holders have reported.</summary>
     public void Adopt(JobReport stored) =>
-        (Report, FinalFailure) = (stored with { Token = 0, NextTry = null, Stuck = Report.Stuck }, null);
+        (Report, FinalFailure) =
+            (stored with { Token = 0, NextTry = null, FailingSince = null, Stuck = Report.Stuck }, null);
 
     public void OnStarted()
     {
@@ -110,7 +111,11 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
 
         TimeSpan first = kind.Options.RestartDelay;
         TimeSpan delay = host.Pauses.Around(Backoff.Doubled(first, first > MaxDelay ? first : MaxDelay, Consecutive++));
-        Report = Report with { NextTry = Report.FailedAt + delay };
+        Report = Report with
+        {
+            NextTry = Report.FailedAt + delay,
+            FailingSince = Report.FailingSince ?? Report.FailedAt,
+        };
         host.Setting.Jobs.Set("AO-JOB-0311", address, $"{address} has failed: {Report.Error}");
         Remind(delay, () => Report = Report with { NextTry = null });
     }
@@ -119,7 +124,8 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     /// </summary>
     public void Recover()
     {
-        (Consecutive, Report, _isRestartAfterMessage) = (0, Report with { NextTry = null }, false);
+        (Consecutive, _isRestartAfterMessage) = (0, false);
+        Report = Report with { NextTry = null, FailingSince = null };
         _timers++;
         host.Setting.Jobs.Clear("AO-JOB-0311", address);
     }

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Operations;
 
 namespace ActorOrchestrator.Running.Jobs;
 
@@ -9,10 +10,6 @@ internal sealed class QuotaClient(JobHost host)
 {
     private const string Subject = "quota";
     private const long MiB = 1024 * 1024;
-
-    // etcd tells its quota from 3.6 on. For older ones: its default, and above that the largest that it advises.
-    private const long DefaultQuota = 2_048 * MiB;
-    private const long LargestQuota = 8_192 * MiB;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
@@ -66,10 +63,8 @@ internal sealed class QuotaClient(JobHost host)
             return;
         }
 
-        long assumed = status.DbSize > DefaultQuota ? LargestQuota : DefaultQuota;
-        long quota = status.DbSizeQuota == 0 ? assumed : status.DbSizeQuota;
-        long used = status.DbSizeInUse > 0 ? status.DbSizeInUse : status.DbSize;
-        if (quota < 0 || used < quota * 0.8)
+        var usage = StoreUsage.Of(status);
+        if (!usage.IsNearlyFull)
         {
             host.Setting.Jobs.Clear("AO-JOB-0314", Subject);
             return;
@@ -77,9 +72,9 @@ internal sealed class QuotaClient(JobHost host)
 
         host.Trouble(
             "AO-JOB-0314", Subject,
-            $"etcd uses {used / MiB} MiB of {(status.DbSizeQuota == 0 ? "an assumed" : "its")} quota of {quota / MiB} "
-            + "MiB. Checkpoints and messages stay in its history until it is compacted: set CompactionInterval, or "
-            + "start etcd with --auto-compaction-retention=5m.");
+            $"etcd uses {usage.UsedBytes / MiB} MiB of {(usage.IsAssumed ? "an assumed" : "its")} quota of "
+            + $"{usage.QuotaBytes / MiB} MiB. Checkpoints and messages stay in its history until it is compacted: set "
+            + "CompactionInterval, or start etcd with --auto-compaction-retention=5m.");
         host.After($"#{Subject}", Interval, Check);
     }
 }

@@ -52,7 +52,7 @@ public sealed class InstrumentsTests : IDisposable
         string[] rows = [.. File.ReadLines(Checkout.PathOf("docs/reference/metrics.md"))
             .SkipWhile(line => line is not "## The orchestrator")
             .Skip(1)
-            .TakeWhile(line => line is "## Jobs" || !line.StartsWith("## ", StringComparison.Ordinal))
+            .TakeWhile(line => line is "## Jobs" or "## Alerts" || !line.StartsWith("## ", StringComparison.Ordinal))
             .Where(line => line.StartsWith("| `", StringComparison.Ordinal))
             .Select(line => string.Join('|', line.Split('|')[1..3]).Trim())];
         List<string> made = [];

@@ -144,6 +144,7 @@ export interface Concern {
   text: string
   code: string | null
   since: string | null
+  deadline: string | null
 }
 
 export interface MigrationCounts {
@@ -524,6 +525,7 @@ export interface StoreStatus {
   sizeInUseBytes: number
   took: number
   errors: string[]
+  quotaBytes: number | null
 }
 
 export interface StoreEndpoint {
@@ -535,4 +537,5 @@ export interface StoreEndpoint {
 export interface StoreInfo {
   members: StoreMember[]
   endpoints: StoreEndpoint[]
+  fullAt: string | null
 }

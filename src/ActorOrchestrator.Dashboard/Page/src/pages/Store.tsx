@@ -78,6 +78,7 @@ function Endpoint({ of: { endpoint, status, failure }, store }: { of: StoreEndpo
             'Answers in': duration(status.took),
             Size: bytes(status.sizeBytes),
             'In use': bytes(status.sizeInUseBytes),
+            Quota: status.quotaBytes === null ? 'not reported' : bytes(status.quotaBytes),
           }}
         />
       )}

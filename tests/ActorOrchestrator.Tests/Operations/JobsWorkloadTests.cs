@@ -1,15 +1,16 @@
-using ActorOrchestrator.Dashboard.Reading;
-using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Operations;
 using ActorOrchestrator.Testing.Model;
-using Google.Protobuf;
 
-namespace ActorOrchestrator.Dashboard.Tests.Reading;
+namespace ActorOrchestrator.Tests.Operations;
 
 /// <summary>
 /// Goal: what a poll costs does not follow the checkpoints and messages of jobs, and it misses no change of a status.
 /// Method: the keys of a job are written by hand into an etcd in memory.
 /// </summary>
-public sealed class JobReaderTests
+public sealed class JobsWorkloadTests
 {
     private const string Jobs = "/app/__ao__/jobs/";
 
@@ -20,25 +21,26 @@ public sealed class JobReaderTests
         _etcd.Time.Run(async () =>
         {
             await using IEtcdClient etcd = _etcd.CreateClient("test");
-            var reader = new JobReader(SubjectOf(etcd), _etcd.Time);
+            var reader = new JobsWorkload(etcd, KeyPrefix.Of("/app/"), "__ao__", _etcd.Time) { KeepsJobs = true };
             await etcd.Kv.PutAsync($"{Jobs}plan/spec/k/a", "{}\n1");
             await etcd.Kv.PutAsync($"{Jobs}plan/claim/k/a", """{"member":"n1"}""");
             long token = _etcd.Revision;
             await etcd.Kv.PutAsync($"{Jobs}report/k/a", "{}");
-            JobsLook first = await ReadAsync();
+            WorkloadReport first = await ReadAsync();
 
             await etcd.Kv.PutAsync($"{Jobs}checkpoint/k/a", "7");
             await etcd.Kv.PutAsync($"{Jobs}mail/1/1", "{}");
             Assert.Same(first, await ReadAsync());
 
             await etcd.Kv.PutAsync($"{Jobs}report/k/a", $$"""{"token":{{token}},"stuck":true}""");
-            Concern stuck = Assert.Single((await ReadAsync()).Concerns);
+            Alert stuck = Assert.Single((await ReadAsync()).Alerts);
             Assert.Equal((Severity.Error, "AO-JOB-0312"), (stuck.Severity, stuck.Code));
 
             await etcd.Kv.DeleteAsync($"{Jobs}plan/claim/k/a");
-            Assert.Equal(JobState.Waiting, Assert.Single((await ReadAsync()).Jobs).State);
+            await ReadAsync();
+            Assert.Equal(JobState.Waiting, Assert.Single(reader.Jobs).State);
 
-            Task<JobsLook> ReadAsync() => reader.ReadAsync(_etcd.Revision, CancellationToken.None);
+            Task<WorkloadReport> ReadAsync() => reader.ReadAsync(_etcd.Revision, CancellationToken.None);
         });
 
     [Fact]
@@ -59,16 +61,4 @@ public sealed class JobReaderTests
             read => string.CompareOrdinal(read.Key.ToStringUtf8(), Checkpoint) <= 0
                 && string.CompareOrdinal(Checkpoint, read.RangeEnd.ToStringUtf8()) < 0);
     }
-
-    private static Subject SubjectOf(IEtcdClient etcd) => new()
-    {
-        Etcd = etcd,
-        Root = KeyPrefix.Of("/app/"),
-        ReservedPath = "__ao__",
-        Election = KeyRange.Prefix("/app/__ao__/owner/"),
-        MembersPath = "/app/__ao__/member",
-        Resigned = ByteString.Empty,
-        Codec = new OrchestratorOptions().MemberCodec,
-        KeyPrefixes = [],
-    };
 }

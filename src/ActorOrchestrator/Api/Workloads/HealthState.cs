@@ -1,4 +1,4 @@
-namespace ActorOrchestrator.DataMigration.Keys;
+namespace ActorOrchestrator.Operations;
 
 /// <summary>Whether a subtask, feed, job or member gets on, and if not, whether it will by itself. The worst first.
 /// </summary>

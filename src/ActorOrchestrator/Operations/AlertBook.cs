@@ -1,4 +1,4 @@
-namespace ActorOrchestrator.Cli.Nodes;
+namespace ActorOrchestrator.Operations;
 
 /// <summary>Decides when alerts begin and end. Pure.</summary>
 /// <remarks>Every start and every move passes through a state that is an alert, such as a feed that is connecting. So
@@ -6,17 +6,17 @@ namespace ActorOrchestrator.Cli.Nodes;
 /// </remarks>
 internal sealed class AlertBook
 {
-    private ImmutableArray<Concern> _seen = [];
+    private ImmutableArray<Alert> _seen = [];
 
     /// <summary>The worst first.</summary>
-    public ImmutableArray<Concern> Raised { get; private set; } = [];
+    public ImmutableArray<Alert> Raised { get; private set; } = [];
 
-    public static (Severity, Area, string, string?) IdOf(Concern alert) =>
+    public static (Severity, Area, string, string?) IdOf(Alert alert) =>
         (alert.Severity, alert.Area, alert.Subject, alert.Code);
 
-    public (Concern[] Begun, Concern[] Ended) Take(ImmutableArray<Concern> found)
+    public (Alert[] Begun, Alert[] Ended) Take(ImmutableArray<Alert> found)
     {
-        ImmutableArray<Concern> before = Raised;
+        ImmutableArray<Alert> before = Raised;
         Raised = [.. found.IntersectBy(_seen.Select(IdOf), IdOf)];
         _seen = found;
         return ([.. Raised.ExceptBy(before.Select(IdOf), IdOf)], [.. before.ExceptBy(Raised.Select(IdOf), IdOf)]);

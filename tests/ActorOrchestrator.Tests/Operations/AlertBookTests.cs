@@ -1,6 +1,6 @@
-using ActorOrchestrator.Cli.Nodes;
+using ActorOrchestrator.Operations;
 
-namespace ActorOrchestrator.Cli.Tests.Nodes;
+namespace ActorOrchestrator.Tests.Operations;
 
 /// <summary>
 /// Goal: an alert that lasts is raised once and ended once; one of a single poll is not raised.
@@ -15,7 +15,7 @@ public sealed class AlertBookTests
         string?[] polls = ["once", null, "for 2 s", "for 4 s", "for 6 s", null];
 
         IEnumerable<string> told = polls
-            .Select(text => book.Take(text is null ? [] : [new Concern(Severity.Warning, Area.Task, "t", text)]))
+            .Select(text => book.Take(text is null ? [] : [new Alert(Severity.Warning, Area.Task, "t", text)]))
             .Select(change => $"+{change.Begun.Length}-{change.Ended.Length}");
 
         Assert.Equal("+0-0 +0-0 +0-0 +1-0 +0-0 +0-1", string.Join(' ', told));

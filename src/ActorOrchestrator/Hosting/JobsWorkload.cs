@@ -1,54 +1,64 @@
 using ActorOrchestrator.Api.Keys;
-using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Operations;
 using Google.Protobuf;
 
-namespace ActorOrchestrator.Dashboard.Reading;
+namespace ActorOrchestrator.Hosting;
 
-/// <summary>Lists the jobs when their status has changed. Used by one look at a time.</summary>
+/// <summary>Lists the jobs when their status has changed.</summary>
 /// <remarks>The store's revision says little, since every checkpoint raises it. So one transaction, which returns no
 /// key, asks whether a key of the status was written since the last list, and counts those keys to notice a delete.
 /// Checkpoints and mail lie outside these ranges.</remarks>
-internal sealed class JobReader(Subject subject, TimeProvider time)
+internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string reservedPath, TimeProvider time) : IWorkload
 {
     // A key that comes just after the transaction, is listed, and goes before the next one leaves no trace.
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(30);
 
-    private static readonly CallOptions Call = new() { Deadline = Limits.ReadWait, Repeat = RepeatRule.Idempotent };
+    private static readonly CallOptions Call =
+        new() { Deadline = TimeSpan.FromSeconds(5), Repeat = RepeatRule.Idempotent };
 
-    private readonly KeyRange[] _ranges =
-        RangesOf(new JobKeys(new ReservedKeys(subject.Root, subject.ReservedPath).Root));
-    private JobsLook _jobs = JobsLook.None;
+    private readonly KeyRange[] _ranges = RangesOf(new JobKeys(new ReservedKeys(root, reservedPath).Root));
+    private WorkloadReport _report = WorkloadReport.Empty;
     private long[] _counts = [];
     private long _revision;
     private (long At, long Revision) _listed;
 
-    /// <param name="revision">Of the store, at the start of this look.</param>
-    /// <param name="stop">Gives up.</param>
-    public async Task<JobsLook> ReadAsync(long revision, CancellationToken stop)
+    /// <summary>Whether <see cref="Jobs"/> is wanted. Ten thousand statuses take megabytes.</summary>
+    public bool KeepsJobs { get; init; }
+
+    /// <summary>As they were last listed.</summary>
+    public ImmutableArray<JobStatus> Jobs { get; private set; } = [];
+
+    /// <returns>The same instance as before if no status has changed.</returns>
+    public async Task<WorkloadReport> ReadAsync(long revision, CancellationToken stop)
     {
         bool isOld = revision != _listed.Revision && time.GetElapsedTime(_listed.At) > MaxAge;
         if (revision == _revision && !isOld)
         {
-            return _jobs;
+            return _report;
         }
 
         RequestOp[] count = [.. _ranges.Select(CountOf)];
-        TxnResponse probe = await Txn.When([.. _ranges.Select(one => Guard.ModRevision(one).LessThan(_revision + 1))])
-            .Then(count).Else(count).CommitAsync(subject.Etcd.Kv, Call, stop);
+        TxnResponse probe = await Etcd.Txn
+            .When([.. _ranges.Select(one => Guard.ModRevision(one).LessThan(_revision + 1))])
+            .Then(count).Else(count).CommitAsync(etcd.Kv, Call, stop).ConfigureAwait(false);
         long[] counts = [.. probe.Responses.Select(response => response.ResponseRange.Count)];
         if (counts[0] == 0)
         {
-            _jobs = JobsLook.None;
+            (Jobs, _report) = ([], WorkloadReport.Empty);
         }
         else if (!probe.Succeeded || !counts.SequenceEqual(_counts) || isOld)
         {
-            _jobs = new JobsLook(await subject.Jobs().ListAsync(kind: null, stop));
+            ImmutableArray<JobStatus> jobs =
+                await new JobClient(etcd, root, reservedPath).ListAsync(kind: null, stop).ConfigureAwait(false);
+            (Jobs, _report) = (KeepsJobs ? jobs : [], JobAlerts.ReportOf(jobs));
             _listed = (time.GetTimestamp(), probe.Header.Revision);
         }
 
         (_revision, _counts) = (probe.Header.Revision, counts);
-        return _jobs;
+        return _report;
     }
 
     private static RequestOp CountOf(KeyRange range) =>

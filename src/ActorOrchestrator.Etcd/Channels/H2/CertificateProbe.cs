@@ -1,0 +1,36 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+
+namespace ActorOrchestrator.Etcd.Channels.H2;
+
+/// <summary>Finds out which certificates a new connection would use. An open connection keeps those that it began
+/// with, so it shows neither a renewal nor an expiry.</summary>
+internal sealed class CertificateProbe(H2TransportOptions options)
+{
+    /// <returns>Null if no connection can be made. The calls of the client report why.</returns>
+    public async Task<ImmutableArray<CertificateValidity>?> ReadAsync(EtcdEndpoint endpoint, CancellationToken stop)
+    {
+        try
+        {
+            using H2Link link =
+                await H2Connector.ConnectAsync(endpoint, options, blocks: false, stop).ConfigureAwait(false);
+            var tls = (SslStream)link.Stream;
+            return [.. Describe(tls.RemoteCertificate, isClient: false), .. Describe(tls.LocalCertificate, true)];
+        }
+        catch (Exception failure) when (
+            failure is IOException or SocketException or AuthenticationException or TimeoutException or H2Exception)
+        {
+            return null;
+        }
+    }
+
+    private static ImmutableArray<CertificateValidity> Describe(X509Certificate? certificate, bool isClient) =>
+        certificate is X509Certificate2 known
+            ? [new CertificateValidity(known.Subject, known.NotAfter.ToUniversalTime(), isClient)]
+            : [];
+}
+
+/// <summary>Until when a certificate is valid.</summary>
+internal sealed record CertificateValidity(string Subject, DateTimeOffset NotAfter, bool IsClient);
