@@ -83,6 +83,7 @@ public static class EmbeddedEtcdExtensions
         services.AddHostedService(provider => provider.GetRequiredService<EmbeddedEtcdHost>());
         services.AddSingleton(provider => provider.GetRequiredService<EmbeddedEtcdHost>().Server);
         services.AddSingleton(provider => provider.GetRequiredService<EmbeddedEtcdHost>().Access);
+        services.AddSingleton(provider => provider.GetRequiredService<EmbeddedEtcdHost>().Secrets);
         return services.AddSingleton(provider => provider.GetRequiredService<EmbeddedEtcd>().Address
             ?? throw new InvalidOperationException(
                 "The embedded etcd has no address: give it one in ListenClientUrls."));

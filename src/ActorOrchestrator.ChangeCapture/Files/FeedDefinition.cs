@@ -39,8 +39,9 @@ public sealed class FeedDefinition
     /// <summary>With its secrets.</summary>
     /// <exception cref="FeedException">AO-CAP-8100: a reference cannot be resolved, or its value is invalid.
     /// </exception>
-    internal FeedSpec Resolve(Func<string, string?> variable) =>
-        FeedReader.Read(JsonNode.Parse(Json)!.AsObject(), $"The feed {Name}", new Reading { Variable = variable });
+    internal FeedSpec Resolve(Func<string, string?> variable, ReferencePolicy? policy = null) => FeedReader.Read(
+        JsonNode.Parse(Json)!.AsObject(), $"The feed {Name}",
+        new Reading { References = new ReferenceResolver(variable, policy ?? ReferencePolicy.Unconfined) });
 
     /// <param name="bytes">In any encoding that files may have.</param>
     /// <param name="subject">What errors call it.</param>

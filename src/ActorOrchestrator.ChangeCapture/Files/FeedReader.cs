@@ -82,6 +82,7 @@ internal static class FeedReader
                 Sink = sink,
                 Debezium = debezium,
                 HasWatermarks = hasWatermarks,
+                Redactor = reading.References?.ToRedactor() ?? Redactor.None,
             };
         if (spec is not null)
         {

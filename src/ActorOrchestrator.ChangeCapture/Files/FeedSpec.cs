@@ -49,6 +49,9 @@ internal sealed class FeedSpec
 
     public required SinkSpec Sink { get; init; }
 
+    /// <summary>Every text about the feed passes it before it is stored, logged or returned.</summary>
+    public Redactor Redactor { get; init; } = Redactor.None;
+
     /// <summary>Each field comes from the last rule that matches the table and has it.</summary>
     public RowRule RuleOf(QualifiedName table) => Rules.Where(rule => rule.Table.Matches(table)).Aggregate(
         new RowRule(TableRule.Of(table)) { Operations = Debezium?.Operations ?? [] },

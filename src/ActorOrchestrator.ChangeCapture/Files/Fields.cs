@@ -20,7 +20,7 @@ internal sealed class Reading
     public string? Folder { get; init; }
 
     /// <summary>Resolves references; null leaves them, and does not check the values that have one.</summary>
-    public Func<string, string?>? Variable { get; init; }
+    public ReferenceResolver? References { get; init; }
 }
 
 /// <summary>The fields of one mapping. Each getter notes a mistake and returns a fallback, so reading continues.
@@ -171,6 +171,13 @@ internal sealed class Fields(JsonObject node, string path, Reading reading)
 
     public string Text(string name) => Parsed(name, "", text => text);
 
+    /// <summary>The path of a file whose content is sent to a server, as that of a reference is.</summary>
+    public string SentFilePath(string name) => Parsed(name, "", file =>
+    {
+        reading.References?.RequireAllowed(file);
+        return file;
+    });
+
     public string? FilePath(string name)
     {
         if (node[name] is JsonValue value && $"{value}" is not ("" or ['$', ..]))
@@ -247,31 +254,13 @@ internal sealed class Fields(JsonObject node, string path, Reading reading)
             }
 
             return text is "" ? fallback
-                : reading.Variable is not null ? parse(SecretReferences.Resolve(text, ValueOf))
+                : reading.References is { } references ? parse(SecretReferences.Resolve(text, references.ValueOf))
                 : SecretReferences.AreIn(text) ? fallback
                 : parse(text);
         }
         catch (Exception wrong) when (wrong is FormatException or ArgumentException)
         {
             return Fail(name, wrong.Message, fallback);
-        }
-    }
-
-    /// <exception cref="FormatException">The variable or file is not there, or is empty.</exception>
-    private string ValueOf(SecretKind kind, string name)
-    {
-        try
-        {
-            string? value = kind is SecretKind.File
-                ? SecretReferences.ReadFile(name, ".", Limits.FileBytes)
-                : reading.Variable?.Invoke(name);
-            return value is { Length: > 0 }
-                ? value
-                : throw new FormatException($"{name} is not set, or is empty. Set it where the feed runs.");
-        }
-        catch (IOException missing)
-        {
-            throw new FormatException(missing.Message, missing);
         }
     }
 

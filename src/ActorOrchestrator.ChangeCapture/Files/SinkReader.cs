@@ -8,6 +8,9 @@ internal static class SinkReader
 {
     private const string SecretMark = "whsec_";
 
+    /// <summary>Kafka's client sends this file to the token endpoint that the feed names.</summary>
+    private const string AssertionFile = "sasl.oauthbearer.assertion.file";
+
     private static readonly Uri Unresolved = new("http://unresolved.invalid");
 
     /// <summary>Parts of the names of options and headers whose values are secrets.</summary>
@@ -85,6 +88,10 @@ internal static class SinkReader
                 && KafkaSecretWords.Any(word => name.Contains(word, StringComparison.OrdinalIgnoreCase)))
             {
                 fields.Secret(name);
+            }
+            else if (name is AssertionFile)
+            {
+                options[name] = fields.SentFilePath(name);
             }
         }
 

@@ -35,6 +35,7 @@ public static class ChangeCaptureExtensions
         var options = new ChangeCaptureOptions();
         configure(options);
         services.AddKeyedSingleton(cluster, (_, _) => new CaptureDesk(cluster));
+        services.AddSingleton(options.References);
         services.AddHealthChecks().Add(new HealthCheckRegistration(
             $"feeds-{cluster}", provider => new FeedsHealthCheck(DeskOf(provider).Meters), null, null));
         services.AddActorOrchestrator(cluster, orchestrator =>
@@ -62,6 +63,7 @@ public static class ChangeCaptureExtensions
                     sink => sink.Key,
                     sink => (Func<SinkContext, IChangeSink>)(context => sink.Value(provider, context)),
                     StringComparer.Ordinal),
+                References = options.References.ProtectHost(setting.Etcd, provider),
                 SessionTtl = setting.Options.SessionTtl,
                 Log = provider.GetService<ILoggerFactory>()?.CreateLogger("ActorOrchestrator.ChangeCapture")
                     ?? NullLogger.Instance,

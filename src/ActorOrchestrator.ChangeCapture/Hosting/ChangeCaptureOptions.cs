@@ -15,6 +15,8 @@ public sealed class ChangeCaptureOptions
 
     internal List<Func<FeedDefinition>> Feeds { get; } = [];
 
+    internal ReferencePolicy References { get; set; } = ReferencePolicy.Unconfined;
+
     internal Dictionary<string, Func<IServiceProvider, SinkContext, IChangeSink>> Sinks { get; } =
         CaptureScope.BuiltIn.ToDictionary(
             sink => sink.Key,
@@ -37,6 +39,19 @@ public sealed class ChangeCaptureOptions
     {
         ArgumentNullException.ThrowIfNull(configure);
         Orchestrator.Add(configure);
+        return this;
+    }
+
+    /// <summary>Restricts what <c>${file:PATH}</c> and <c>${env:NAME}</c> in a feed may name, on this capture and in
+    /// the dashboard of its host. A feed with another reference fails with AO-CAP-8100.</summary>
+    /// <param name="folder">Files must be in it or below it, after symbolic links are followed. Null, as by default,
+    /// allows every folder.</param>
+    /// <param name="variablePrefix">Names of variables must begin with it, such as <c>FEED_</c>. Null, as by default,
+    /// allows every name.</param>
+    /// <exception cref="ArgumentException">One of them is empty.</exception>
+    public ChangeCaptureOptions ConfineReferences(string? folder, string? variablePrefix)
+    {
+        References = References.Confine(folder, variablePrefix);
         return this;
     }
 

@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Sources;
 
@@ -17,6 +18,10 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
     private (TimeSpan At, DateTimeOffset Time)? _lastRead;
     private bool _isReading;
 
+    /// <summary>That of the current attempt. Texts pass it on their way in: a password may have changed by the time
+    /// that they are stored.</summary>
+    public Redactor Redactor { get; set; } = Redactor.None;
+
     public StatusRecord Status
     {
         get
@@ -30,17 +35,17 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
 
     public void Change(Func<StatusRecord, StatusRecord> change) => With(() => _status = change(_status));
 
-    public void Note(Finding note) => Change(status => NoteList.Add(status, note));
+    public void Note(Finding note) => Change(status => NoteList.Add(status, Redactor.Redact(note)));
 
     /// <summary>Its warnings, of which there are few, take no room from other notes.</summary>
     public void Report(SourceReport report) => Change(status => status with
     {
-        Host = report.Host,
+        Host = Redactor.Redact(report.Host),
         KeepsLogSeconds = (long?)report.KeepsLog?.TotalSeconds,
         Notes =
         [
             .. status.Notes.Where(note => !note.StartsWith(SourceReport.Code, StringComparison.Ordinal)),
-            .. report.Warnings.Select(warning => $"{warning}"),
+            .. report.Warnings.Select(warning => $"{Redactor.Redact(warning)}"),
         ],
     });
 
@@ -53,13 +58,13 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
         lock (_gate)
         {
             _isReading = true;
-            _source = hindrance is null ? null : (hindrance, null);
+            _source = hindrance is null ? null : (Redactor.Redact(hindrance), null);
             _lastRead = time is { } happened ? (elapsed, happened) : _lastRead;
         }
     }
 
     public void SourceFailed(Finding why, DateTimeOffset nextTry) =>
-        With(() => (_source, _isReading) = ((why, nextTry), false));
+        With(() => (_source, _isReading) = ((Redactor.Redact(why), nextTry), false));
 
     /// <param name="elapsed">The monotonic clock.</param>
     /// <param name="oldest">When the first change happened.</param>
@@ -77,7 +82,8 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
     /// <summary>The sink has the batch, but has not committed it.</summary>
     public void Taken() => With(() => _writing = null);
 
-    public void SinkFailed(Finding why, DateTimeOffset nextTry) => With(() => _sink = (why, nextTry));
+    public void SinkFailed(Finding why, DateTimeOffset nextTry) =>
+        With(() => _sink = (Redactor.Redact(why), nextTry));
 
     /// <summary>It is durable in the sink.</summary>
     public void Written(Progress progress)
@@ -99,7 +105,8 @@ internal sealed class StatusBoard(StatusRecord inherited, TimeSpan began)
     }
 
     /// <summary>It stays so.</summary>
-    public void End(FeedState state, Finding? why = null) => With(() => _end = (state, why));
+    public void End(FeedState state, Finding? why = null) =>
+        With(() => _end = (state, why is null ? null : Redactor.Redact(why)));
 
     public StatusRecord Look(DateTimeOffset now, TimeSpan elapsed, long resolvedTs)
     {

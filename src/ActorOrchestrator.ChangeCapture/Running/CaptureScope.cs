@@ -25,6 +25,8 @@ internal sealed record CaptureScope(FeedKeys Keys, IEtcdClient Etcd, TimeProvide
 
     public Func<string, string?> Variable { get; init; } = Environment.GetEnvironmentVariable;
 
+    public ReferencePolicy References { get; init; } = ReferencePolicy.Unconfined;
+
     public ILogger Log { get; init; } = NullLogger.Instance;
 
     /// <summary>Waits, and ends early without an exception. It stays on the caller's thread in virtual time.</summary>

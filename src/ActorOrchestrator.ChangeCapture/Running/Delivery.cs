@@ -139,7 +139,7 @@ internal sealed class Delivery(
         foreach (Finding note in piece.Notes)
         {
             board.Note(note);
-            scope.Log.FeedWarns(note.Code, spec.Name, note.Reason);
+            scope.Log.FeedWarns(note.Code, spec.Name, spec.Redactor.Redact(note.Reason));
         }
 
         foreach (string ddl in piece.Ddls)

@@ -10,6 +10,7 @@ using ActorOrchestrator.ChangeCapture.Sources;
 namespace ActorOrchestrator.ChangeCapture.Running;
 
 /// <summary>Looks at the ends of a feed without running it, and without disturbing it if it runs.</summary>
+/// <remarks>Its findings and exceptions are redacted.</remarks>
 internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
 {
     private readonly IChangeSource _source = new SourceContext(spec, scope.Etcd, scope.Time)
@@ -19,9 +20,12 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
     }.Open();
 
     /// <summary>All that is wrong with both ends.</summary>
-    public async Task<ImmutableArray<Finding>> CheckAsync(CancellationToken stop) =>
-        [.. (await Task.WhenAll(CheckSourceAsync(stop), CheckSinkAsync(stop)).ConfigureAwait(false))
-            .SelectMany(all => all)];
+    public async Task<ImmutableArray<Finding>> CheckAsync(CancellationToken stop)
+    {
+        ImmutableArray<Finding>[] ends = await Task.WhenAll(
+            CheckSourceAsync(stop), RedactFailureAsync(() => CheckSinkAsync(stop))).ConfigureAwait(false);
+        return [.. ends.SelectMany(all => all).Select(spec.Redactor.Redact)];
+    }
 
     /// <summary>The same, by whether the feed may be applied in spite of it.</summary>
     /// <param name="client">Of its cluster: a feed that has run may have rules for columns that are gone.</param>
@@ -40,7 +44,7 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
     /// <summary>Which tables go where, and the rules of <c>tables</c> that match nothing.</summary>
     /// <exception cref="FeedException">The source cannot be read.</exception>
     public async Task<TableRoutes> RoutesAsync(CancellationToken stop) =>
-        TableRoutes.Of(spec, await _source.TablesAsync(stop).ConfigureAwait(false));
+        TableRoutes.Of(spec, await RedactFailureAsync(() => _source.TablesAsync(stop)).ConfigureAwait(false));
 
     /// <summary>The messages from now on, as lines of JSON; an empty line first, once nothing can be missed.</summary>
     /// <exception cref="FeedException">The source cannot be read.</exception>
@@ -50,9 +54,9 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
         var messages = MessageWriter.For(spec);
         var marks = TransactionMarks.For(spec);
         var buffer = new OutputBuffer();
-        Cursor start = await _source.BeginAsync(new Cursor(), stop).ConfigureAwait(false);
+        Cursor start = await RedactFailureAsync(() => _source.BeginAsync(new Cursor(), stop)).ConfigureAwait(false);
         yield return "";
-        await foreach (Piece piece in _source.ReadAsync(start, stop).ConfigureAwait(false))
+        await foreach (Piece piece in ReadAsync(start, stop).ConfigureAwait(false))
         {
             List<Change> sent = [];
             foreach (Change change in piece.Changes)
@@ -76,12 +80,41 @@ internal sealed class FeedProbe(CaptureScope scope, FeedSpec spec)
     {
         try
         {
-            return await _source.CheckAsync(stop).ConfigureAwait(false);
+            ImmutableArray<Finding> found =
+                await RedactFailureAsync(() => _source.CheckAsync(stop)).ConfigureAwait(false);
+            return [.. found.Select(spec.Redactor.Redact)];
         }
         catch (FeedException failure)
         {
             return [failure.Finding];
         }
+    }
+
+    private async IAsyncEnumerable<Piece> ReadAsync(Cursor start, [EnumeratorCancellation] CancellationToken stop)
+    {
+        IAsyncEnumerator<Piece> pieces = _source.ReadAsync(start, stop).GetAsyncEnumerator(stop);
+        await using (pieces.ConfigureAwait(false))
+        {
+            while (await RedactFailureAsync(() => pieces.MoveNextAsync().AsTask()).ConfigureAwait(false))
+            {
+                yield return pieces.Current;
+            }
+        }
+    }
+
+    private async Task<T> RedactFailureAsync<T>(Func<Task<T>> call)
+    {
+        try
+        {
+            return await call().ConfigureAwait(false);
+        }
+        catch (Exception failure) when (MayQuoteFeed(failure) && spec.Redactor.IsRevealedBy(failure))
+        {
+            throw spec.Redactor.Redact(failure);
+        }
+
+        // No reference reaches these two, and callers tell them by their types.
+        static bool MayQuoteFeed(Exception failure) => failure is not (OperationCanceledException or EtcdException);
     }
 
     private async Task<ImmutableArray<Finding>> CheckSinkAsync(CancellationToken stop)

@@ -116,7 +116,9 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             catch (Exception failure)
             {
                 Finding why = (failure as FeedException)?.Finding ?? new("AO-CAP-8305", failure.Message);
-                scope.Log.FeedFailed(why.Code, order.Name, why.Reason, failure is FeedException ? null : failure);
+                Exception shown = board.Redactor.IsRevealedBy(failure) ? board.Redactor.Redact(failure) : failure;
+                scope.Log.FeedFailed(
+                    why.Code, order.Name, board.Redactor.Redact(why.Reason), failure is FeedException ? null : shown);
                 board.End(FeedState.Failed, why);
                 return;
             }
@@ -130,7 +132,9 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
             ? record
             : throw new FeedException("AO-CAP-8304", $"The stored feed cannot be read. {order.Feed.Fault}");
         FeedSpec spec = FeedReader.Read(
-            JsonObject.Create(feed.Spec)!, "The stored feed", new Reading { Variable = scope.Variable });
+            JsonObject.Create(feed.Spec)!, "The stored feed",
+            new Reading { References = new ReferenceResolver(scope.Variable, scope.References) });
+        board.Redactor = spec.Redactor;
         IChangeSource source = new SourceContext(spec, scope.Etcd, scope.Time)
         {
             ServerId = _store.ServerId,
@@ -218,13 +222,13 @@ internal sealed class Processor(CaptureScope scope, FeedOrder order, Func<bool> 
     private void Note(StatusBoard board, Finding note)
     {
         board.Note(note);
-        scope.Log.FeedWarns(note.Code, order.Name, note.Reason);
+        scope.Log.FeedWarns(note.Code, order.Name, board.Redactor.Redact(note.Reason));
     }
 
     private void Report(StatusBoard board, SourceReport report)
     {
-        foreach (Finding warning in
-            report.Warnings.ExceptBy(board.Status.Notes, one => $"{one}", StringComparer.Ordinal))
+        foreach (Finding warning in report.Warnings.Select(board.Redactor.Redact)
+            .ExceptBy(board.Status.Notes, one => $"{one}", StringComparer.Ordinal))
         {
             scope.Log.FeedWarns(warning.Code, order.Name, warning.Reason);
         }

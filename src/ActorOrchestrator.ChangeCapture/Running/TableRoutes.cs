@@ -29,10 +29,11 @@ internal sealed record TableRoutes(int Count, ImmutableArray<string> Lines, Immu
     /// <summary>Of a web hook only the host, since the rest of a URL may hold a token.</summary>
     private static string TargetOf(FeedSpec spec, QualifiedName table) => spec.Sink switch
     {
-        { Hook: { } hook } => $"web hook {hook.Url.Authority}",
+        { Hook: { } hook } => $"web hook {spec.Redactor.Redact(hook.Url.Authority)}",
         { Type: SinkSpec.Kafka } => $"topic {(spec.Debezium is null ? TopicName.Of(spec, table)
             : TopicName.Routed(spec, table) ?? "of each event")}",
-        { Type: SinkSpec.File } => Path.Combine(spec.Sink.Options["folder"], $"{FileSink.StemOf(table)}.*.jsonl"),
+        { Type: SinkSpec.File } =>
+            Path.Combine(spec.Redactor.Redact(spec.Sink.Options["folder"]), $"{FileSink.StemOf(table)}.*.jsonl"),
         _ => $"sink {spec.Sink.Type}",
     };
 }

@@ -47,15 +47,18 @@ internal sealed class GlobalOptions
         Profile(shell),
         DevFolder.ReadEndpoints(shell.Folder));
 
-    private Option<string> Find(string name) => _settings.First(option => option.Name.AsSpan(2).SequenceEqual(name));
-
-    private static string Profile(Shell shell)
+    /// <returns>Null if the user has no home folder.</returns>
+    public static string? ProfilePath(Shell shell)
     {
         string? home = shell.Variable("HOME") ?? shell.Variable("USERPROFILE");
         string? folder = shell.Variable("XDG_CONFIG_HOME") ?? (home is null ? null : Path.Combine(home, ".config"));
-        string file = Path.Combine(folder ?? "", "ao", "config");
-        return folder is not null && File.Exists(file) ? File.ReadAllText(file) : "";
+        return folder is null ? null : Path.Combine(folder, "ao", "config");
     }
+
+    private Option<string> Find(string name) => _settings.First(option => option.Name.AsSpan(2).SequenceEqual(name));
+
+    private static string Profile(Shell shell) =>
+        ProfilePath(shell) is { } file && File.Exists(file) ? File.ReadAllText(file) : "";
 
     private static Option<string> Setting(string name, string what, string value, params string[] aliases) =>
         new(name, aliases) { Description = what, HelpName = value, Recursive = true };

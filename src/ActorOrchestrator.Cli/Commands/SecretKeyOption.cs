@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands;
 /// <summary><c>--secret-key-file</c>, for members and for verbs that handle passwords of databases.</summary>
 internal sealed class SecretKeyOption : Option<string?>
 {
-    private const string Variable = "AO_SECRET_KEY_FILE";
+    public const string Variable = "AO_SECRET_KEY_FILE";
 
     public SecretKeyOption()
         : base("--secret-key-file")

@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.Cli.Commands;
 using ActorOrchestrator.Cli.Commands.Cluster;
 using ActorOrchestrator.Cli.Nodes;
@@ -22,6 +23,7 @@ internal static class DevDashboard
         {
             Listen = setting.DashboardPort is { } port ? new(System.Net.IPAddress.Loopback, port) : null,
             AllowsCommands = setting.AllowsCommands,
+            References = ReferenceOptions.ProtectOwn(ReferencePolicy.Unconfined, call),
             AlwaysPolls = !setting.IsOnce,
             KeyPrefixes = setting.Etcd is null ? [""] : [], // An etcd that was there before has other people's keys.
             LogLevel = LogLevel.None, // Lines of a log would tear the screen; the page shows what fails.

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Dashboard;
@@ -36,6 +37,7 @@ internal sealed class DashboardServer : IAsyncDisposable
             (o.Root, o.MemberPath, o.ShowsTasksAndFeeds) =
                 (setting.Root.Text, setting.MemberPath, setting.ShowsTasksAndFeeds);
             (o.SecretKey, o.Sinks) = (setting.SecretKey, CaptureRoot.Sinks);
+            o.References = setting.References.Protect(setting.Security.Tls?.KeyFile);
             (o.AllowCommands, o.AlwaysPoll) = (setting.AllowsCommands, setting.AlwaysPolls);
             setting.KeyPrefixes.ToList().ForEach(o.KeyPrefixes.Add);
         });
@@ -94,6 +96,9 @@ internal sealed record DashboardSetting(KeyPrefix Root)
 
     /// <summary>For tasks that are checked or started through the API.</summary>
     public SecretKey? SecretKey { get; init; }
+
+    /// <inheritdoc cref="DashboardOptions.References"/>
+    public ReferencePolicy References { get; init; } = ReferencePolicy.Unconfined;
 
     public bool AlwaysPolls { get; init; } = true;
 

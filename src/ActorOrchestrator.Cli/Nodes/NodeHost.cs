@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Cli.Nodes.Telemetry;
@@ -98,12 +99,13 @@ internal sealed class NodeHost : IAsyncDisposable
     {
         // The orchestrator of a capture has the name of its cluster.
         string migration = setting.Feeds?.Cluster is "migration" ? "dm" : "migration";
+        ReferencePolicy references = setting.References.Protect(setting.Security.Tls?.KeyFile);
         services.AddSingleton(provider => connect(provider.GetRequiredService<ILogger<EtcdClient>>()));
         services.AddActorOrchestratorDashboard(o =>
         {
             (o.IsMemberOnly, o.ObeysPrograms, o.AllowCommands) = (!setting.HasDashboard, true, setting.AllowsCommands);
             (o.ShowsTasksAndFeeds, o.IsMissed) = (true, setting.IsMissed);
-            (o.SecretKey, o.Sinks) = (setting.Migration.SecretKey, CaptureRoot.Sinks);
+            (o.SecretKey, o.Sinks, o.References) = (setting.Migration.SecretKey, CaptureRoot.Sinks, references);
             if (setting is { Work: NodeWork.Migration, Feeds: { } feeds })
             {
                 (o.Orchestrator, o.Twin) = (migration, (feeds.Cluster, CapturePath));
@@ -112,11 +114,11 @@ internal sealed class NodeHost : IAsyncDisposable
         switch (setting)
         {
             case { Work: NodeWork.Capture, Feeds: { } feeds }:
-                services.AddChangeCapture(feeds.Cluster, o => o.AddKafka().Configure(Name));
+                services.AddChangeCapture(feeds.Cluster, o => Capture(o).Configure(Name));
                 break;
             case { Work: NodeWork.Migration, Feeds: { } feeds }:
                 services.AddActorOrchestrator(migration, o => Name(AddMigration(o, setting, address)));
-                services.AddChangeCapture(feeds.Cluster, capture => capture.AddKafka().Configure(o =>
+                services.AddChangeCapture(feeds.Cluster, capture => Capture(capture).Configure(o =>
                 {
                     Name(o);
                     (o.Address, o.Monitor.Interval) = (address + CapturePath, null);
@@ -140,6 +142,12 @@ internal sealed class NodeHost : IAsyncDisposable
         {
             (o.Address, o.MemberId, o.AskTimeout) = (address, setting.Name, Limits.NodeAnswer);
             NodeAlerts.Configure(o.Monitor, setting);
+        }
+
+        ChangeCaptureOptions Capture(ChangeCaptureOptions o)
+        {
+            o.References = references;
+            return o.AddKafka();
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Net;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.DataMigration;
 
@@ -29,6 +30,9 @@ internal sealed record NodeSetting
 
     /// <summary>The cluster of captures that it belongs to; null if it runs no feeds.</summary>
     public FeedKeys? Feeds { get; init; }
+
+    /// <summary>What the references of its feeds may name.</summary>
+    public ReferencePolicy References { get; init; } = ReferencePolicy.Unconfined;
 
     /// <summary>Whether a member of a migration also runs <see cref="CounterJobs"/>, under the same root.</summary>
     public bool HasCounters { get; init; }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.Dashboard.Api.Describing;
@@ -6,6 +7,7 @@ using ActorOrchestrator.Dashboard.Reading;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorOrchestrator.Dashboard.Api;
 
@@ -45,7 +47,11 @@ internal static class FeedFileRoutes
         ImmutableArray<string> found = [];
         if (check is not false)
         {
-            var scope = new CaptureScope(new FeedKeys(cluster), subject.Etcd, call.Host.Time) { Sinks = options.Sinks };
+            var scope = new CaptureScope(new FeedKeys(cluster), subject.Etcd, call.Host.Time)
+            {
+                Sinks = options.Sinks,
+                References = PolicyOf(options, subject.Etcd, call.Http.RequestServices),
+            };
             found = await CheckAsync(scope, client, feed, call.Aborted());
         }
 
@@ -61,11 +67,20 @@ internal static class FeedFileRoutes
             : new NodeAnswer("unchanged", $"Feed {feed.Name} already has this file.");
     }
 
+    // A check must not resolve what the capture beside it would refuse.
+    private static ReferencePolicy PolicyOf(DashboardOptions options, IEtcdClient etcd, IServiceProvider services)
+    {
+        ReferencePolicy? confined =
+            services.GetServices<ReferencePolicy>().Prepend(options.References).FirstOrDefault(one => one.IsConfined);
+        return (confined ?? options.References).ProtectHost(etcd, services)
+            .ProtectValue(options.SecretKey?.Digits).ProtectValue(options.Migration?.SecretKey?.Digits);
+    }
+
     /// <returns>What will move, and the warnings.</returns>
     private static async Task<ImmutableArray<string>> CheckAsync(
         CaptureScope scope, FeedClient client, FeedDefinition feed, CancellationToken stop)
     {
-        var probe = new FeedProbe(scope, feed.Resolve(scope.Variable));
+        var probe = new FeedProbe(scope, feed.Resolve(scope.Variable, scope.References));
         ILookup<bool, Finding> byPassing = await probe.JudgeAsync(client, feed, mayBeAway: false, stop);
         if (byPassing[false].ToArray() is [var first, ..] errors)
         {

@@ -15,6 +15,9 @@ internal static class FeedRoutes
                 (await call.LookAsync()).Feeds.Fresh, one => [one.Feed, one.State, one.Health, one.Capture],
                 one => (int)one.Health))
             .WithSummary("All changefeeds and their status.");
+        feeds.MapGet("/{feed}", async ([AsParameters] ClusterCall call, string feed) =>
+            ClusterCall.Find((await call.LookAsync()).Feeds.Fresh, one => one.Feed, feed, "changefeed"))
+            .WithSummary("One changefeed and its status.");
         feeds.MapPost("/{feed}/{order}", CommandAsync).WithSummary("Pauses, resumes or removes a changefeed.");
     }
 

@@ -20,6 +20,10 @@ internal static class MigrationCommandRoutes
                 call, dryRun, new MigrationCommand.TransferSource(Name(source), worker),
                 $"Source {Name(source)} moves to {worker}; its tasks pause during the move."))
             .WithSummary("Moves a source to another worker.");
+        api.MapDelete("/sources/{source}", ([AsParameters] ClusterCall call, string source, bool? dryRun) => AskAsync(
+                call, dryRun, new MigrationCommand.RemoveSource(Name(source)),
+                MigrationFileRoutes.Effect($"Source {Name(source)}", "removed", dryRun)))
+            .WithSummary("Removes a source that no task uses.");
         api.MapPost("/rebalance", RebalanceAsync).WithSummary("Carries out moves that GET /rebalance has proposed.");
         api.MapPost("/workers/{worker}/{order}", WorkerAsync).WithSummary("Cordons, uncordons or drains a worker.");
         api.MapPost("/tasks/{task}/{order}", TaskAsync).WithSummary("Pauses, resumes or stops a task.");

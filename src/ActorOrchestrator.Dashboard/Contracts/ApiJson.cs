@@ -49,6 +49,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 [JsonSerializable(typeof(ImmutableArray<ChangefeedInfo>))]
 [JsonSerializable(typeof(ImmutableArray<Alert>))]
 [JsonSerializable(typeof(SourceInfo))]
+[JsonSerializable(typeof(ChangefeedInfo))]
 [JsonSerializable(typeof(TaskDetail))]
 [JsonSerializable(typeof(TaskTables))]
 [JsonSerializable(typeof(JobList))]

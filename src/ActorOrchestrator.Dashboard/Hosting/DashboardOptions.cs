@@ -1,4 +1,5 @@
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.DataMigration;
 
@@ -87,4 +88,13 @@ public sealed class DashboardOptions
     /// <summary>The own member takes commands of programs whatever <see cref="AllowCommands"/> is: <c>ao node</c>.
     /// </summary>
     internal bool ObeysPrograms { get; set; }
+
+    /// <summary>What the check of a feed may resolve.</summary>
+    internal ReferencePolicy References { get; set; } = ReferencePolicy.Unconfined;
+
+    /// <summary>Restricts what <c>${file:PATH}</c> and <c>${env:NAME}</c> may name when the API checks a feed. By
+    /// default, the restriction of a capture in the same host applies, if there is one.</summary>
+    /// <inheritdoc cref="ChangeCaptureOptions.ConfineReferences" path="/param|/exception"/>
+    public void ConfineReferences(string? folder, string? variablePrefix) =>
+        References = References.Confine(folder, variablePrefix);
 }

@@ -28,6 +28,7 @@ public static class MigrationExtensions
         ArgumentNullException.ThrowIfNull(orchestrator);
         MigrationOptions used = MigrationRules.Checked(options ?? new MigrationOptions());
         var keys = DmKeys.Of(used.Cluster);
+        Protect(orchestrator, used.SecretKey);
         MigrationReactors.AddMaster(
             orchestrator.AddSchema(keys.Schema), keys, used, Components);
         orchestrator.Monitor.Workloads.Add((etcd, time, _) => new TasksWorkload(etcd, used, time));
@@ -47,6 +48,7 @@ public static class MigrationExtensions
         MigrationRules.Check(worker);
         var keys = DmKeys.Of(MigrationRules.Checked(options ?? new MigrationOptions()).Cluster);
         var desk = new WorkerDesk();
+        Protect(orchestrator, options?.SecretKey);
         orchestrator.MemberId = worker.Name;
         MigrationReactors.AddWorker(
             orchestrator.AddSchema(keys.Schema), keys,
@@ -70,4 +72,13 @@ public static class MigrationExtensions
     /// <summary>The parts of a master, in the order in which they decide.</summary>
     internal static IReadOnlyList<IComponent> Components() =>
         [new SchedulerComponent(), new PessimistComponent(), new OptimistComponent()];
+
+    // The application has read the key by itself, so a capture in the same host knows no path that it could refuse.
+    private static void Protect(OrchestratorOptions orchestrator, SecretKey? key)
+    {
+        if (key is not null)
+        {
+            orchestrator.Secrets.Add(key.Digits);
+        }
+    }
 }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.EtcdServer.Grpc;
+using ActorOrchestrator.EtcdServer.Storage;
 using Microsoft.Extensions.Hosting;
 
 namespace ActorOrchestrator.EtcdServer.Hosting;
@@ -8,6 +9,13 @@ internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, StorePlan plan
     : IHostedLifecycleService
 {
     private EmbeddedEtcd? _server;
+
+    /// <summary>Its data has the cluster's token and the passwords of tasks.</summary>
+    public EmbeddedSecrets Secrets => new(
+    [
+        options.Tls?.KeyFile, options.PeerTls?.KeyFile,
+        options.DataDir is { } folder ? new DataFolder(folder).Member : null,
+    ]);
 
     /// <summary>The server.</summary>
     /// <exception cref="InvalidOperationException">The host has not started it yet.</exception>

@@ -70,6 +70,10 @@ internal sealed class OrchestratorDirectory(IServiceCollection services)
     public IEnumerable<(OrchestratorSetting Setting, MessageSender Sender)> Senders() =>
         _running.Values.Select(orchestrator => (orchestrator.Setting, orchestrator.Sender));
 
+    /// <summary>The options of all that have started.</summary>
+    public IEnumerable<OrchestratorOptions> RunningOptions() =>
+        _running.Values.Select(orchestrator => orchestrator.Setting.Options);
+
     /// <summary>Null before it has started.</summary>
     public Orchestrator? Find(string name) => _running.GetValueOrDefault(name);
 

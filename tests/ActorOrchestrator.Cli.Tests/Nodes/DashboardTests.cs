@@ -198,6 +198,28 @@ public sealed class DashboardTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_source_is_removed_unless_it_is_a_dry_run()
+    {
+        await using NodeHost node = await StartMigrationAsync(allowsCommands: true);
+        await SendAsync(node, "POST sources", "source-id: s\nfrom: { directory: /logs }");
+
+        Assert.Contains(
+            "would be removed", await SendAsync(node, "DELETE sources/s?dryRun=true", ""), StringComparison.Ordinal);
+        Assert.StartsWith("200", await SendAsync(node, "GET sources/s", ""), StringComparison.Ordinal);
+        Assert.Contains("is removed", await SendAsync(node, "DELETE sources/s", ""), StringComparison.Ordinal);
+        await RealTime.UntilAsync(
+            async () => await StatusAsync(HttpMethod.Get, $"{node.Address}/api/v1/sources/s") is 404);
+    }
+
+    [Fact]
+    public async Task Removing_a_source_needs_the_right_to_command()
+    {
+        await using NodeHost node = await StartMigrationAsync(allowsCommands: false);
+
+        Assert.StartsWith("403", await SendAsync(node, "DELETE sources/s", ""), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Files_need_the_right_to_command()
     {
         await using NodeHost node = await StartMigrationAsync(allowsCommands: false);

@@ -45,6 +45,17 @@ public sealed class CommandTests(SeededCluster cluster) : IClassFixture<SeededCl
     }
 
     [Fact]
+    public async Task One_feed_is_returned_by_its_name() =>
+        Assert.Equal("search", $"{(await App.GetAsync("changefeeds/search"))["feed"]}");
+
+    [Theory]
+    [InlineData("sources/east")]
+    [InlineData("sources/east?dryRun=true")]
+    [InlineData("sources/none")]
+    public async Task A_source_that_a_task_uses_or_that_is_missing_is_not_removed(string path) =>
+        Assert.StartsWith("409 AO-SCH", await App.TryAsync(HttpMethod.Delete, path), StringComparison.Ordinal);
+
+    [Fact]
     public async Task Sources_are_moved_by_transfer_rebalance_and_drain()
     {
         Assert.StartsWith("409 AO-SCH", await App.TryAsync(
@@ -128,6 +139,7 @@ public sealed class CommandTests(SeededCluster cluster) : IClassFixture<SeededCl
 
     [Theory]
     [InlineData("GET", "tasks/none/subtasks", "404 AO-API-9503")]
+    [InlineData("GET", "changefeeds/none", "404 AO-API-9503")]
     [InlineData("GET", "errors/AO-XYZ-1", "404 AO-API-9503")]
     [InlineData("GET", "cluster/series?since=yesterday", "400 AO-API-9504")]
     [InlineData("GET", "keys/value", "400 AO-API-9504")]

@@ -37,11 +37,11 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
             [.. document["paths"]!.AsObject().Where(path => path.Value!["get"] is not null)
                 .Select(path => (path.Key, path.Value!["get"]!))];
 
-        Assert.Equal(30, reads.Length);
+        Assert.Equal(31, reads.Length);
         foreach ((string path, JsonNode get) in reads)
         {
-            string filled =
-                path.Replace("{source}", "east").Replace("{task}", "orders").Replace("{code}", "AO-API-9501");
+            string filled = path.Replace("{source}", "east").Replace("{task}", "orders").Replace("{feed}", "audit")
+                .Replace("{code}", "AO-API-9501");
             JsonNode answer = await cluster.App.GetAsync($"/ao{filled}?key=/shop/settings&kind=tenants&id=acme");
             Assert.Empty(
                 Faults(answer, get["responses"]!["200"]!["content"]!["application/json"]!["schema"]!, document, path));

@@ -14,6 +14,7 @@ internal sealed class DashboardVerb : Verb
     private readonly Option<bool> _commands = AllowCommands();
     private readonly WebOptions _web = new();
     private readonly SecretKeyOption _secretKey = new();
+    private readonly ReferenceOptions _references = new();
 
     private readonly Option<string[]> _keys = new("--keys")
     {
@@ -27,7 +28,8 @@ internal sealed class DashboardVerb : Verb
     public DashboardVerb()
         : base(
             "dashboard", "Serves the web page of a running cluster until Ctrl+C.", "ao dashboard --allow-commands") =>
-        Array.ForEach<Option>([_listen, _commands, .. _web.All, _keys, _memberPath, _secretKey], Add);
+        Array.ForEach<Option>(
+            [_listen, _commands, .. _web.All, _keys, _memberPath, _secretKey, .. _references.All], Add);
 
     /// <summary>The flag of all verbs that serve the page.</summary>
     public static Option<bool> AllowCommands() =>
@@ -71,6 +73,7 @@ internal sealed class DashboardVerb : Verb
                 AllowsCommands = call.Arguments.GetValue(_commands),
                 Security = _web.Read(call),
                 SecretKey = _secretKey.Read(call),
+                References = ReferenceOptions.ProtectOwn(_references.Read(call, _secretKey), call),
                 ShowsTasksAndFeeds = !call.Settings.IsRootGiven,
                 KeyPrefixes = [.. call.Arguments.GetValue(_keys) ?? []],
                 MemberPath = call.Arguments.GetValue(_memberPath) is { } path ? $"/{path.Trim('/')}" : null,

@@ -50,6 +50,7 @@ internal sealed class NodeVerb : Verb
     private readonly WebOptions _web = new();
     private readonly Option<bool> _verbose = Flag("--verbose", "Logs everything.");
     private readonly SecretKeyOption _secretKey = new();
+    private readonly ReferenceOptions _references = new();
 
     public NodeVerb()
         : base("node", "Runs one member of a cluster until Ctrl+C.", "ao node --name n4")
@@ -57,7 +58,7 @@ internal sealed class NodeVerb : Verb
         Array.ForEach<Option>(
             [
                 _name, _listen, _advertise, _roles, _capacity, _data, _secretKey, _with, _pace, _dashboard, _commands,
-                .. _web.All, _verbose, _logFormat,
+                .. _web.All, .. _references.All, _verbose, _logFormat,
             ],
             Add);
     }
@@ -109,7 +110,9 @@ internal sealed class NodeVerb : Verb
     {
         try
         {
-            return await NodeHost.StartAsync(setting, call.Connect, call.Shell.Time, stop);
+            return await NodeHost.StartAsync(
+                setting with { References = ReferenceOptions.ProtectOwn(setting.References, call) }, call.Connect,
+                call.Shell.Time, stop);
         }
         catch (OptionsValidationException wrong)
         {
@@ -150,6 +153,7 @@ internal sealed class NodeVerb : Verb
                 Listen = arguments.GetValue(_listen) is { } listen ? WebHosts.ParseListen(listen) : setting.Listen,
                 Advertise = arguments.GetValue(_advertise) is { } url ? WebHosts.ParseAdvertise(url) : null,
                 Security = _web.Read(call),
+                References = _references.Read(call, _secretKey),
                 Work = work,
                 HasCounters = arguments.GetValue(_with) is "dm,jobs" or "jobs,dm",
                 Migration = work is NodeWork.Migration

@@ -23,6 +23,9 @@ public sealed class SecretKey
     /// <summary>Eight hexadecimal digits that tell keys apart in messages. They do not disclose the key.</summary>
     public string Id { get; }
 
+    /// <summary>The key itself, to recognize it in a text.</summary>
+    internal string Digits => Convert.ToHexString(_bytes);
+
     /// <summary>Reads a key, such as the output of <c>openssl rand -hex 32</c>.</summary>
     /// <param name="text">64 hexadecimal digits, as in DM's key file. White space around them is ignored.</param>
     /// <exception cref="FormatException">The text is not 64 hexadecimal digits.</exception>

@@ -203,4 +203,7 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>The steps that bring stored keys from version to version, see <c>AddMigration</c>.</summary>
     internal List<MigrationStep> Migrations { get; } = [];
+
+    /// <summary>The keys of what it runs, which <see cref="Hosting.HostSecrets"/> keeps from feeds.</summary>
+    internal List<string> Secrets { get; } = [];
 }

@@ -1,0 +1,47 @@
+using System.CommandLine;
+using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.Cli.Connecting;
+
+namespace ActorOrchestrator.Cli.Commands.Cluster;
+
+/// <summary>The options by which <c>ao node</c> and <c>ao dashboard</c> confine the references of feeds.</summary>
+internal sealed class ReferenceOptions
+{
+    private readonly Option<string?> _folder = new("--reference-folder")
+    {
+        Description = "Lets ${file:PATH} in a feed name only files in this folder; any folder by default.",
+        HelpName = "DIR",
+    };
+
+    private readonly Option<string?> _prefix = new("--reference-prefix")
+    {
+        Description = "Lets ${env:NAME} in a feed name only variables with this prefix; any name by default.",
+        HelpName = "PREFIX",
+    };
+
+    public Option[] All => [_folder, _prefix];
+
+    /// <summary>Adds the places in which any <c>ao</c> that serves feeds may have secrets, whether it uses them or not.
+    /// </summary>
+    public static ReferencePolicy ProtectOwn(ReferencePolicy policy, Call call) => policy.Protect(
+        GlobalOptions.ProfilePath(call.Shell), call.Settings.KeyFile,
+        InFolder(call, call.Shell.Variable(SecretKeyOption.Variable)),
+        InFolder(call, Path.Combine(DevFolder.Name, "etcd")));
+
+    /// <exception cref="FormatException">One is empty.</exception>
+    public ReferencePolicy Read(Call call, SecretKeyOption secretKey)
+    {
+        string? folder = call.Arguments.GetValue(_folder);
+        string? prefix = call.Arguments.GetValue(_prefix);
+        if (folder is "" || prefix is "")
+        {
+            throw new FormatException($"{(folder is "" ? _folder : _prefix).Name} must not be empty.");
+        }
+
+        return ReferencePolicy.Unconfined.Confine(InFolder(call, folder), prefix)
+            .Protect(InFolder(call, call.Arguments.GetValue(secretKey)));
+    }
+
+    private static string? InFolder(Call call, string? path) =>
+        path is null or "" ? null : Path.Combine(call.Shell.Folder, path);
+}
