@@ -33,7 +33,7 @@ public sealed class EtcdClient : IEtcdClient
     {
         ArgumentNullException.ThrowIfNull(transport);
         _ = Checked(options);
-        (Password, KeyFile) = (options.Password, options.Tls?.KeyFile);
+        KeyFile = options.Tls?.KeyFile;
         _calls = new Calls(options, transport);
         _watch = new WatchClient(_calls);
         _lease = new LeaseClient(_calls);
@@ -51,9 +51,6 @@ public sealed class EtcdClient : IEtcdClient
 
     /// <summary>Null if the application has supplied the transport.</summary>
     internal CertificateProbe? Certificates { get; }
-
-    /// <inheritdoc cref="EtcdClientOptions.Password"/>
-    internal string? Password { get; }
 
     /// <inheritdoc cref="EtcdTlsOptions.KeyFile"/>
     internal string? KeyFile { get; }

@@ -23,7 +23,7 @@ internal sealed record ReferencePolicy
     /// <summary>The files and folders that hold secrets of this process.</summary>
     public ImmutableArray<string> OwnPaths { get; private init; } = [];
 
-    /// <summary>The passwords and keys of this process. They are asked for each time: a part of the host may start
+    /// <summary>The keys of this process. They are asked for each time: a part of the host may start
     /// after the capture.</summary>
     public Func<IEnumerable<string>> OwnValues { get; private init; } = static () => [];
 
@@ -59,6 +59,6 @@ internal sealed record ReferencePolicy
     public ReferencePolicy ProtectHost(IEtcdClient etcd, IServiceProvider services) =>
         Protect(HostSecrets.PathsOf(etcd, services)) with
         {
-            OwnValues = () => OwnValues().Concat(HostSecrets.ValuesOf(etcd, services)),
+            OwnValues = () => OwnValues().Concat(HostSecrets.ValuesOf(services)),
         };
 }

@@ -6,6 +6,7 @@ using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Hosting;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Running.Monitoring;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Dashboard.Reading;

@@ -4,6 +4,7 @@ using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Operations;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Monitoring;
 
 namespace ActorOrchestrator.Hosting;
 

@@ -8,12 +8,10 @@ namespace ActorOrchestrator.Hosting;
 /// <summary>The credentials of a host, for packages that must keep them from what users submit.</summary>
 internal static class HostSecrets
 {
-    /// <summary>The password for etcd, and the secrets in the options of all its orchestrators.</summary>
-    public static IEnumerable<string> ValuesOf(IEtcdClient etcd, IServiceProvider services)
-    {
-        IEnumerable<string> secrets = OptionsOf(services).SelectMany(options => options.Secrets);
-        return etcd is EtcdClient { Password: { } password } ? secrets.Append(password) : secrets;
-    }
+    /// <summary>The keys in the options of all its orchestrators. The password for etcd is not among them: a database
+    /// may have the same one, and its feed must keep working.</summary>
+    public static IEnumerable<string> ValuesOf(IServiceProvider services) =>
+        OptionsOf(services).SelectMany(options => options.Secrets);
 
     /// <returns>Null for each that is not set.</returns>
     public static ImmutableArray<string?> PathsOf(IEtcdClient etcd, IServiceProvider services) =>

@@ -26,7 +26,7 @@ internal static partial class FolderArrows
         "Deciding/Reactor", "Deciding/Txn", "Deciding/Forwarding", "Deciding/Jobs",
         "Running/Mailbox", "Running/Loops", Protocols, "Running/Diagnostics", "Running/Context", "Running/Campaign",
         "Running/Watcher", "Running/Mirror", "Running/State", "Running/Reactor", "Running/Txn", "Running/Tree",
-        "Running/Jobs", "Running/Root",
+        "Running/Jobs", "Running/Root", "Running/Monitoring",
         Actors,
         "Hosting",
     ];

@@ -57,7 +57,7 @@ public sealed class ReferencePolicyTests : IDisposable
         () => new ReferenceResolver(_ => "value", ReferencePolicy.Unconfined).ValueOf(SecretKind.Variable, name));
 
     [Fact]
-    public async Task The_secret_key_and_the_etcd_password_of_the_host_are_refused_wherever_they_are()
+    public async Task The_secret_key_is_refused_wherever_it_is_and_a_database_may_share_the_password_of_etcd()
     {
         string digits = RandomNumberGenerator.GetHexString(64, lowercase: true);
         var options = new EtcdClientOptions
@@ -73,10 +73,10 @@ public sealed class ReferencePolicyTests : IDisposable
             .BuildServiceProvider();
         ReferencePolicy policy = ReferencePolicy.Unconfined.ProtectHost(etcd, services);
         Write("feeds/key", digits);
-        Write("feeds/login", $"node:{options.Password}");
+        Write("feeds/login", options.Password);
 
         Assert.Contains(OwnSecret, RefusalOf(FileAt("feeds/key"), policy), StringComparison.Ordinal);
-        Assert.Contains(OwnSecret, RefusalOf(FileAt("feeds/login"), policy), StringComparison.Ordinal);
+        Assert.Equal(options.Password, UserOf(FileAt("feeds/login"), policy));
         Assert.Equal("allowed", UserOf(FileAt("feeds/db"), policy));
     }
 

@@ -2,6 +2,7 @@ using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.Operations;
+using ActorOrchestrator.Running.Monitoring;
 using ActorOrchestrator.Testing.Model;
 using Google.Protobuf;
 

@@ -17,7 +17,8 @@ internal sealed class CertificateProbe(H2TransportOptions options)
             using H2Link link =
                 await H2Connector.ConnectAsync(endpoint, options, blocks: false, stop).ConfigureAwait(false);
             var tls = (SslStream)link.Stream;
-            return [.. Describe(tls.RemoteCertificate, isClient: false), .. Describe(tls.LocalCertificate, true)];
+            return Describe(tls.RemoteCertificate, isClient: false)
+                .AddRange(Describe(tls.LocalCertificate, isClient: true));
         }
         catch (Exception failure) when (
             failure is IOException or SocketException or AuthenticationException or TimeoutException or H2Exception)
@@ -28,7 +29,7 @@ internal sealed class CertificateProbe(H2TransportOptions options)
 
     private static ImmutableArray<CertificateValidity> Describe(X509Certificate? certificate, bool isClient) =>
         certificate is X509Certificate2 known
-            ? [new CertificateValidity(known.Subject, known.NotAfter.ToUniversalTime(), isClient)]
+            ? [new CertificateValidity(known.Subject, new DateTimeOffset(known.NotAfter.ToUniversalTime()), isClient)]
             : [];
 }
 

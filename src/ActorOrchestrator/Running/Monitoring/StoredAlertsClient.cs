@@ -2,9 +2,10 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Operations;
 using Google.Protobuf;
 
-namespace ActorOrchestrator.Operations;
+namespace ActorOrchestrator.Running.Monitoring;
 
 /// <summary>The key in which the leader leaves the alerts for the other members. It has no texts, which can quote a
 /// user's data.</summary>

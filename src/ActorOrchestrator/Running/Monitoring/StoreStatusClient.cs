@@ -3,8 +3,9 @@ using System.Globalization;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Channels.H2;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Operations;
 
-namespace ActorOrchestrator.Operations;
+namespace ActorOrchestrator.Running.Monitoring;
 
 /// <summary>Asks etcd how it is, and follows its growth. Only the client's own endpoints are called.</summary>
 internal sealed class StoreStatusClient(IEtcdClient etcd, TimeProvider time)
