@@ -26,7 +26,7 @@ internal sealed class StatusVerb : Verb
         {
             said = await cluster.AskAsync(
                 await cluster.FindAsync(name: null, stop), "/status", ApiJson.Default.NodeStatus, stop);
-            nobody = said.Any(one => one.Value is not null) ? null : new CliException(said[0].Fault!);
+            nobody = said.Any(MemberRows.IsPresent) ? null : new CliException(said[0].Fault!);
         }
         catch (CliException none) when (none.Fault.Code is ClusterClient.NoMember)
         {
@@ -59,7 +59,7 @@ internal sealed class StatusVerb : Verb
             });
         }
 
-        bool isWell = said.All(one => one.Value is not null) && alerts.All(one => one.Severity is not Severity.Error);
+        bool isWell = said.All(MemberRows.IsPresent) && alerts.All(one => one.Severity is not Severity.Error);
         return nobody?.Fault.Exit ?? (isWell ? ExitCodes.Done : ExitCodes.Unhealthy);
     }
 
@@ -104,15 +104,31 @@ internal static class MemberRows
                 "member", "state", "leader", new("session", "s"), "ticks", "commits", "lag",
                 new("troubles", IsLong: true), .. hasRoots ? (ImmutableArray<Column>)["root"] : [],
             ],
-            [.. members.Select(one => hasRoots ? new Row([.. Row(one.Said).Values, one.Member.Root]) : Row(one.Said))])
+            [
+                .. from one in members
+                let row = Row(one.Said, one.Member)
+                select hasRoots ? new Row([.. row.Values, one.Member.Root]) : row,
+            ])
         {
             Document = new JsonArray([.. members.Select(one => Document(one.Said, one.Member))]),
-            Note = members.Any(one => one.Said.Value is { IsLeader: true }) ? null : "There is no leader.",
+            Note = members.Any(one => Leads(one.Said, one.Member)) ? null : "There is no leader.",
         };
     }
 
-    private static Row Row(Said<NodeStatus> said)
+    /// <summary>A service without an HTTP API cannot be asked. Its key in etcd shows that it runs.</summary>
+    public static bool IsPresent(Said<NodeStatus> said) => said.Value is not null || said.Member.Address is "";
+
+    private static bool Leads(Said<NodeStatus> said, ClusterMember member) =>
+        said.Value?.IsLeader ?? member is { Address: "", Place: 0 };
+
+    private static Row Row(Said<NodeStatus> said, ClusterMember member)
     {
+        if (member.Address is "")
+        {
+            string state = Leads(said, member) ? "leads" : "running";
+            return new Row(member.Member, state, null, null, null, null, null, null);
+        }
+
         if (said.Value is not { } status)
         {
             return new Row(said.Member.Id, "silent", null, null, null, null, null, said.Fault!.Message);
@@ -133,9 +149,13 @@ internal static class MemberRows
 
     private static JsonNode Document(Said<NodeStatus> said, ClusterMember member)
     {
-        JsonNode document = said.Fault is { } fault
-            ? new JsonObject { ["member"] = said.Member.Id, ["code"] = fault.Code, ["message"] = fault.Message }
-            : JsonSerializer.SerializeToNode(said.Value!, ApiJson.Default.NodeStatus)!;
+        JsonNode document = said switch
+        {
+            { Member.Address: "" } => new JsonObject { ["member"] = member.Member, ["isLeader"] = Leads(said, member) },
+            { Fault: { } fault } =>
+                new JsonObject { ["member"] = member.Member, ["code"] = fault.Code, ["message"] = fault.Message },
+            _ => JsonSerializer.SerializeToNode(said.Value!, ApiJson.Default.NodeStatus)!,
+        };
         (document["root"], document["health"]) = (member.Root, Values.Word(member.Health));
         return document;
     }
