@@ -129,6 +129,17 @@ public sealed class EmbeddedEtcd : IAsyncDisposable
         OwnThread = ownThread,
     };
 
+    /// <summary>Reads a key linearizably, which a learner refuses to do.</summary>
+    /// <exception cref="RefusedException">No majority has answered.</exception>
+    internal async Task ConfirmQuorumAsync()
+    {
+        if (_core.Standing is not Standing.Learner)
+        {
+            var request = new RangeRequest { Key = Google.Protobuf.ByteString.CopyFrom(0), CountOnly = true };
+            _ = await _services.CallAsync(EtcdMethods.Range, request, ServerCall.Internal).ConfigureAwait(false);
+        }
+    }
+
     private static void Connect(ServerParts parts, string? whyAlone)
     {
         if (whyAlone is null)

@@ -1,6 +1,7 @@
 using ActorOrchestrator.EtcdServer.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -42,6 +43,8 @@ public static class EmbeddedEtcdExtensions
     /// Any other process is their client. Otherwise it starts a private server, unless <c>ConnectionStrings:etcd</c> is
     /// set.</para>
     /// <para>An unknown or invalid setting stops the host with AO-SRV-7001.</para>
+    /// <para>The health check <c>embedded-etcd</c>, with the tag <c>ready</c>, fails while this process runs a member
+    /// that does not take part in its cluster.</para>
     /// </remarks>
     /// <param name="services">The container.</param>
     /// <param name="defaultDataDir">The folder if <c>EmbeddedEtcd:DataDir</c> is not set. With null, a host without
@@ -62,7 +65,7 @@ public static class EmbeddedEtcdExtensions
             }
 
             return StorePlan.Of(options, hasConnectionString, Environment.MachineName);
-        });
+        }).Configure<HealthCheckServiceOptions>(health => health.Registrations.Add(MemberHealthCheck.Registration));
 
     private static IServiceCollection Add(
         IServiceCollection services, string? dataDir, Func<IServiceProvider, EtcdServerOptions, StorePlan> configure)

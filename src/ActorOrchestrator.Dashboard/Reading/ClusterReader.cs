@@ -17,7 +17,7 @@ internal sealed class ClusterReader(
 {
     private readonly MemberReader _members = new(subject, client, time);
     private readonly MemberReader? _companions = subject.Companion is { } other ? new(other, client, time) : null;
-    private readonly StoreStatusClient _store = new(subject.Etcd, time);
+    private readonly StoreStatusClient _store = new(subject.Etcd, subject.Root, time);
     private readonly JobsWorkload _jobs = new(subject.Etcd, subject.Root, subject.ReservedPath, time)
     {
         KeepsJobs = true,

@@ -17,6 +17,10 @@ internal sealed class EmbeddedEtcdHost(EtcdServerOptions options, StorePlan plan
         options.DataDir is { } folder ? new DataFolder(folder).Member : null,
     ]);
 
+    public bool RunsServer => plan.WhyNoServer is null;
+
+    public EmbeddedEtcd? StartedServer => _server;
+
     /// <summary>The server.</summary>
     /// <exception cref="InvalidOperationException">The host has not started it yet.</exception>
     public EmbeddedEtcd Server => _server ?? throw new InvalidOperationException(plan.WhyNoServer is { } reason

@@ -29,8 +29,10 @@ internal static class MisspelledSettings
         }
     }
 
+    // A name with a number, such as etcd2, is that of a further store.
     private static bool IsMisspelling(string key, string setting) =>
-        !key.Equals(setting, StringComparison.OrdinalIgnoreCase)
+        key is not [.., >= '0' and <= '9']
+        && !key.Equals(setting, StringComparison.OrdinalIgnoreCase)
         && IsWithinOneEdit(Normalize(key), Normalize(setting));
 
     private static bool IsWithinOneEdit(ReadOnlySpan<char> typed, ReadOnlySpan<char> meant)

@@ -17,10 +17,10 @@ internal sealed class AlertMonitor(
     OrchestratorSetting setting, Func<CancellationToken, Task<OrchestratorStatus>> askStatus)
 {
     // The pause is at least so many times as long as reading the workloads took.
-    private const int PausePerRead = 10;
+    private const int PausePerRead = 4;
 
     private readonly StoredAlertsClient _stored = new(setting.Etcd, setting.Root, setting.Options.ReservedPath);
-    private readonly StoreStatusClient _store = new(setting.Etcd, setting.Time);
+    private readonly StoreStatusClient _store = new(setting.Etcd, setting.Root, setting.Time);
     private readonly AlertBook _book = new();
     private readonly AlertTelemetry _telemetry = setting.Telemetry.Alerts;
     private StoreInfo _storeInfo = new([], []);
@@ -115,18 +115,21 @@ internal sealed class AlertMonitor(
         }
 
         ImmutableArray<Alert> ofLeader = stored?.Alerts ?? [];
-        _book.Take([.. AlertList.WithoutEchoes(found, [.. found, .. ofLeader])]);
+        (Alert[] begun, Alert[] ended) = _book.Take([.. AlertList.WithoutEchoes(found, [.. found, .. ofLeader])]);
         _alerts = [.. _book.Raised.Concat(ofLeader).DistinctBy(AlertBook.IdOf).OrderBy(alert => alert.Severity)];
 
-        // The leader of a service without HTTP does not know the troubles of the other members.
-        _telemetry.Export([.. _book.Raised.Where(alert => alert.Area is Area.Member)], []);
+        // The leader knows neither this member's certificate nor, without HTTP, its troubles. Those log themselves.
+        _telemetry.Export([.. _book.Raised.Where(alert => alert.Area is Area.Member || IsOwnCertificate(alert))], []);
+        _telemetry.Log([.. begun.Where(IsOwnCertificate)], [.. ended.Where(IsOwnCertificate)]);
+
+        static bool IsOwnCertificate(Alert alert) => alert.Subject is StoreAlerts.ClientCertificate;
     }
 
     private async Task LeadAsync(WorkloadReport own, StoredAlertList? stored, long lease, CancellationToken stop)
     {
         if (_workloads is null)
         {
-            _book.Take([]); // What this process has raised as a follower was never logged.
+            _book.Take([]); // Most of what this process has raised as a follower was never logged.
             IEnumerable<IWorkload> others = setting.Options.Monitor.Workloads
                 .Select(create => create(setting.Etcd, setting.Time, setting.Services));
             var jobs = new JobsWorkload(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Time);

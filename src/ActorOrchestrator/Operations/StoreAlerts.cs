@@ -8,6 +8,7 @@ internal static class StoreAlerts
 {
     public const string FullCode = "AO-ETC-0522";
     public const string NearlyFullCode = "AO-JOB-0314";
+    public const string ClientCertificate = "client certificate";
 
     private const double MiB = 1 << 20;
 
@@ -80,7 +81,7 @@ internal static class StoreAlerts
         let expiry = isExpired ? "has expired" : $"expires {TimeLeft.Until(certificate.NotAfter, now)}"
         select new Alert(
             isExpired ? Severity.Error : Severity.Warning, Area.Store,
-            certificate.IsClient ? "client certificate" : endpoint.Endpoint,
+            certificate.IsClient ? ClientCertificate : endpoint.Endpoint,
             $"The certificate {certificate.Subject} {expiry}. Renew it: new connections need a valid one.")
         {
             Code = "AO-ORC-0114",
@@ -94,14 +95,13 @@ internal static class StoreAlerts
         bool isComplete = voters >= 3 && voters % 2 == 1;
         foreach (StoreMember member in members)
         {
-            if (member is { Name: "", Role: not StoreRole.Learner })
+            if (member.Name is "")
             {
                 yield return Reduced(member.Id, "was added, but has never started. Start it, or remove it");
             }
             else if (member.Role is StoreRole.Learner && !isComplete)
             {
-                string name = member.Name is "" ? member.Id : member.Name;
-                yield return Reduced(name, $"is only a learner. Run `ao store member promote {member.Id}`");
+                yield return Reduced(member.Name, $"is only a learner. Run `ao store member promote {member.Id}`");
             }
         }
 

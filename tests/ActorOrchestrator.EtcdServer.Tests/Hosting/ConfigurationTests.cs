@@ -50,6 +50,7 @@ public sealed class ConfigurationTests
     [InlineData("CONNECTIONSTRINGS_ETCD=x", "ConnectionStrings:etcd")]
     [InlineData("EmbededEtcd:InitialCluster:0=x", "EmbeddedEtcd:InitialCluster")]
     [InlineData("Embedded-Etcd:Tls:CertFile=x", "EmbeddedEtcd:Tls")]
+    [InlineData("ConnectionStrings:etcd2=x", null)]
     [InlineData("EmbeddedEtcd_DataDir=x EmbeddedEtcd:DataDir=y", null)]
     [InlineData("ConnectionStrings:etl=x ConnectionStrings:db=x EMBEDDED_ETCD_PORT=1 ETCD_NAME=x", null)]
     public void A_setting_that_was_meant_to_choose_the_store_is_not_ignored(string settings, string? meant)

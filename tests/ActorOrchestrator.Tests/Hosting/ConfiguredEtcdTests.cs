@@ -1,8 +1,11 @@
 using System.Collections.Concurrent;
 using ActorOrchestrator.EtcdServer;
+using ActorOrchestrator.Operations;
+using ActorOrchestrator.Running.Monitoring;
 using ActorOrchestrator.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -37,6 +40,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
         await PutAndRunAsync(host, "one");
 
         Assert.Single(_log.Of(PrivateStore));
+        Assert.Equal("Healthy ", await MemberHealthAsync(host));
         Assert.True(Directory.Exists(FolderOf("a")));
     }
 
@@ -53,6 +57,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
 
         IHost host = await StartAsync("a", $"{setting}=Endpoints={etcd.Address};User=root;Password='se;cret'");
         await PutAndRunAsync(host, "one");
+        Assert.Equal("Healthy ", await MemberHealthAsync(host));
         await StopAllAsync();
 
         Assert.Empty(_log.Of(PrivateStore));
@@ -117,6 +122,56 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
         Assert.Empty(_log.Of(PrivateStore));
     }
 
+    [Fact]
+    [Trait(Tier.Name, Tier.Slow)]
+    public async Task A_replica_whose_member_is_cut_off_is_not_ready_and_the_others_name_it()
+    {
+        var tls = new TlsFiles(_folder.FullName, peerNames: "member");
+        string cluster = ThreeMembers().Replace("http:", "https:", StringComparison.Ordinal);
+        string[] endpoints =
+            [.. cluster.Split(',').Select(member => $"https://127.0.0.1:{new Uri(member.Split('=')[^1]).Port - 1}")];
+        string connection = $"Endpoints={string.Join(',', endpoints)};CaFile={tls.CaFile};"
+            + $"CertificateFile={tls.ClientCertificate};KeyFile={tls.ClientKey}";
+        string Settings(string certificate, string key) => $"{cluster} ConnectionStrings:etcd={connection} "
+            + string.Join(
+                ' ',
+                from section in (string[])["Tls", "PeerTls"]
+                from setting in (string[])
+                    [$"CertFile={certificate}", $"KeyFile={key}", $"TrustedCaFile={tls.CaFile}", "ClientCertAuth=true"]
+                select $"EmbeddedEtcd:{section}:{setting}");
+        IHost first = await StartAsync("a", Settings(tls.PeerCertificate("member"), tls.PeerKey("member")));
+        IHost second = await StartAsync("b", Settings(tls.PeerCertificate("member"), tls.PeerKey("member")));
+
+        // The others reach it, but do not accept it as their client.
+        IHost third = await StartAsync("c", Settings(tls.ServerCertificate, tls.ServerKey));
+        await PutAndRunAsync(third, "one");
+
+        await RealTime.UntilAsync(async () => await MemberHealthAsync(first) is "Healthy ");
+        Assert.StartsWith("Unhealthy AO-SRV-7214", await MemberHealthAsync(third), StringComparison.Ordinal);
+        await using var etcd = EtcdClient.Connect(connection);
+        var status = new StoreStatusClient(etcd, KeyPrefix.Of("/shop/"), RealTime.Clock);
+        await RealTime.Eventually(async () =>
+        {
+            StoreInfo store = await status.ReadAsync(new StoreInfo([], []), CancellationToken.None);
+            StoreEndpoint silent = Assert.Single(store.Endpoints, one => one.Failure is not null);
+            Assert.Equal((endpoints[2], true), (silent.Endpoint, silent.Status?.Leader is not null));
+        });
+
+        // The certificates of the tests expire in two days, and each replica reports its own.
+        await RealTime.UntilAsync(
+            () => _log.Of(9301).Count(line => line.Contains("client certificate", StringComparison.Ordinal)) >= 3);
+
+        await second.StopAsync();
+        Assert.EndsWith("a majority of its cluster", await MemberHealthAsync(first), StringComparison.Ordinal);
+    }
+
+    private static async Task<string> MemberHealthAsync(IHost host)
+    {
+        HealthReport report = await host.Services.GetRequiredService<HealthCheckService>()
+            .CheckHealthAsync(check => check.Tags.Contains("ready"));
+        return $"{report.Entries["embedded-etcd"].Status} {report.Entries["embedded-etcd"].Description}";
+    }
+
     // The port below each peer port is the member's client port.
     private static string ThreeMembers()
     {
@@ -136,9 +191,10 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
     private async Task<IHost> StartAsync(string name, string setting = "unused=1", Task? mayStop = null)
     {
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(settings: null);
-        builder.Configuration.AddCommandLine([setting, $"EmbeddedEtcd:Name={name}"]);
+        builder.Configuration.AddCommandLine([.. setting.Split(' '), $"EmbeddedEtcd:Name={name}"]);
         builder.Logging.AddProvider(new Logs(_log));
         builder.Services.AddConfiguredEtcd(FolderOf(name));
+        builder.Services.AddHealthChecks();
         builder.Services.AddHostedService(_ => new StopWitness(name, _started, mayStop ?? Task.CompletedTask));
         builder.Services.AddActorOrchestrator("shop", o => o.UseConfiguredEtcd().AddJobs<int>("jobs", async job =>
         {

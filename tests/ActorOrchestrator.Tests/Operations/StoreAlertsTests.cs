@@ -75,6 +75,16 @@ public sealed class StoreAlertsTests
         Assert.Equal(subject, string.Join(' ', alerts.Select(alert => alert.Subject)));
     }
 
+    [Fact]
+    public void A_learner_that_has_never_started_is_not_to_be_promoted()
+    {
+        var store = new StoreInfo([new("1", "a", StoreRole.Leader, []), new("2", "", StoreRole.Learner, [])], []);
+
+        Alert alert = Assert.Single(StoreAlerts.Of(store, isReadable: true, Now));
+
+        Assert.EndsWith("Start it, or remove it.", alert.Text, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(true, 0)]
     [InlineData(false, 1)]
@@ -100,7 +110,8 @@ public sealed class StoreAlertsTests
             StoreInfo store = new([], []);
             await RealTime.UntilAsync(async () =>
             {
-                store = await new StoreStatusClient(etcd, RealTime.Clock).ReadAsync(store, CancellationToken.None);
+                var client = new StoreStatusClient(etcd, KeyPrefix.Of("/a/"), RealTime.Clock);
+                store = await client.ReadAsync(store, CancellationToken.None);
                 return !AlertsOf(store, days: 0).IsEmpty;
             });
 

@@ -4,14 +4,18 @@ using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Channels.H2;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Operations;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Running.Monitoring;
 
 /// <summary>Asks etcd how it is, and follows its growth. Only the client's own endpoints are called.</summary>
-internal sealed class StoreStatusClient(IEtcdClient etcd, TimeProvider time)
+/// <param name="etcd">The client.</param>
+/// <param name="root">A key that its login may read. A refused read would count as a failure in etcd's metrics.</param>
+/// <param name="time">The clock.</param>
+internal sealed class StoreStatusClient(IEtcdClient etcd, KeyPrefix root, TimeProvider time)
 {
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan ProbeInterval = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromMinutes(1);
 
     private readonly StoreGrowth _growth = new();
     private readonly ConcurrentDictionary<EtcdEndpoint, Probed> _probed = [];
@@ -21,8 +25,8 @@ internal sealed class StoreStatusClient(IEtcdClient etcd, TimeProvider time)
     {
         ImmutableArray<EtcdEndpoint> all =
             [.. etcd.Status.Endpoints.Select(one => one.Endpoint).OrderBy(one => $"{one}", StringComparer.Ordinal)];
-        StoreEndpoint[] endpoints =
-            await Task.WhenAll(all.Select(endpoint => AskAsync(endpoint, stop))).ConfigureAwait(false);
+        StoreEndpoint[] endpoints = await Task
+            .WhenAll(all.Select(endpoint => AskAsync(endpoint, hasOthers: all.Length > 1, stop))).ConfigureAwait(false);
         StoreInfo store = before with { Endpoints = [.. endpoints] };
         TimeSpan? left = store.Usage is { } usage ? _growth.Forecast(usage, time.GetElapsedTime(0)) : null;
         store = store with { FullAt = store.Usage is { IsNearlyFull: true } ? time.GetUtcNow() + left : null };
@@ -63,7 +67,7 @@ internal sealed class StoreStatusClient(IEtcdClient etcd, TimeProvider time)
 
     private static string? Hex(ulong id) => id == 0 ? null : id.ToString("x16", CultureInfo.InvariantCulture);
 
-    private async Task<StoreEndpoint> AskAsync(EtcdEndpoint endpoint, CancellationToken stop)
+    private async Task<StoreEndpoint> AskAsync(EtcdEndpoint endpoint, bool hasOthers, CancellationToken stop)
     {
         Task<ImmutableArray<CertificateValidity>> certificates = ProbeAsync(endpoint, stop);
         var asked = new StoreEndpoint($"{endpoint}", Status: null, Failure: null);
@@ -81,6 +85,13 @@ internal sealed class StoreStatusClient(IEtcdClient etcd, TimeProvider time)
                     Usage = StoreUsage.Of(status),
                 },
             };
+
+            // A member that hears its leader but cannot answer has a normal status, and the other endpoints hide it.
+            if (hasOthers && status is { Leader: not 0, IsLearner: false } && status.Leader != status.Header.MemberId)
+            {
+                var read = new RangeRequest { Key = ByteString.CopyFromUtf8(root.Text), CountOnly = true };
+                _ = await etcd.Kv.RangeAsync(read, At(endpoint), stop).ConfigureAwait(false);
+            }
         }
         catch (EtcdException failed)
         {
