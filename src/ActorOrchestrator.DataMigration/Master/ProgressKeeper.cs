@@ -5,8 +5,8 @@ namespace ActorOrchestrator.DataMigration.Master;
 /// <summary>Copies the progress in workers' reports to keys without a lease, so that a subtask whose worker is gone is
 /// not shown as one that has never begun.</summary>
 /// <remarks>The leader may die with the worker, so it cannot wait for a report to vanish. Reports change every second;
-/// one sweep in ten seconds adds a tenth to their writes, and an idle cluster has none. A new phase is kept at once.
-/// </remarks>
+/// one sweep in ten seconds adds a tenth to their writes, and an idle cluster has none. A new phase is kept at once,
+/// and so is the binlog that a paused subtask needs: people pause a task just before they stop its node.</remarks>
 internal sealed class ProgressKeeper(DmKeys keys)
 {
     private const int KeysOfGroup = 50;
@@ -44,7 +44,7 @@ internal sealed class ProgressKeeper(DmKeys keys)
                 && snapshot.ValueOf(keys.Serving, report.Subtask.Source)?.Worker.Is(report.Worker) is true
                 && Reported(snapshot, report.Subtask) is { } now
                 && (keys.ProgressOf(snapshot, report.Subtask) is not { } kept
-                    || (kept.Unit, kept.IsFinished) != (now.Unit, now.IsFinished)))
+                    || (kept.Unit, kept.IsFinished, kept.NeededBinlog) != (now.Unit, now.IsFinished, now.NeededBinlog)))
             {
                 yield return (report.Subtask, now);
             }

@@ -58,6 +58,21 @@ public sealed class ProgressKeeperTests
     }
 
     [Fact]
+    public void The_binlog_that_a_paused_subtask_needs_is_kept_at_once()
+    {
+        var paused = new ReportRecord("w1", 1, Stage.Paused, "sync")
+        {
+            LastEventAt = 1_000,
+            Figures = new Throughput { IsCaughtUp = false, BinlogRetentionSeconds = 60 },
+        };
+
+        _master.Put(Keys.Reports, new ReportId("w1", Id), paused);
+        Tick(TimeSpan.Zero);
+
+        Assert.Equal(new NeededBinlog(1_000, 60), Keys.ProgressOf(_master.Snapshot, Id)?.NeededBinlog);
+    }
+
+    [Fact]
     public void A_runner_that_has_not_read_its_checkpoint_does_not_erase_it()
     {
         Report("", rows: 0);
