@@ -75,7 +75,9 @@ public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
         await AoAsync("store release --dry-run");
         Assert.Contains("but held", await AoAsync("feed resume f"), StringComparison.Ordinal);
         Assert.Contains("AO-ORC-0111", (await TryAsync("feed show f -o json")).Output, StringComparison.Ordinal);
-        await RealTime.UntilAsync(() => _node.Process.Output.Contains("east goes to a", StringComparison.Ordinal));
+        await RealTime.UntilAsync(
+            async () => (await TryAsync("status -o plain")).Output.Split("\tleads\t").Length == 3,
+            () => _node.Process.Output, TimeSpan.FromMilliseconds(250), "the lead of both tasks and feeds");
         await RealTime.DelayAsync(TimeSpan.FromSeconds(3)); // Time for the work to start, if it were not held.
         Assert.Equal(("2", false), (await RowsAsync(), HasSent("/watched/late")));
 
