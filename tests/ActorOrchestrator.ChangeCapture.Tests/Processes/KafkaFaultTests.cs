@@ -82,11 +82,13 @@ public sealed class KafkaFaultTests(FeedServer fixture) : IClassFixture<FeedServ
         await server.ExecuteAsync($"UPDATE {schema}.t SET v = v + 1; DELETE FROM {schema}.t WHERE a = 0");
         await server.ExecuteAsync($"INSERT {schema}.t VALUES (-1, 0, 0)");
         await using ToolProcess last = Start(Kills);
+        string[] table = await Writers.RowsAsync(server, schema);
+
+        // The last row alone proves nothing: the request for another partition may still be held.
         await rig.UntilAsync(feed => feed is { State: FeedState.Normal, Delay.Ticks: 0 }
-            && broker.Records.Any(one => one.Key is """{"a":-1,"b":0}"""));
+            && table.SequenceEqual(Fold(broker.Records, key => key.MaxBy(SequenceOf))));
         await Task.WhenAll(late.Select(releaseAsync => releaseAsync()));
 
-        string[] table = await Writers.RowsAsync(server, schema);
         Assert.Equal(table, Fold(broker.Records, key => key.MaxBy(SequenceOf)));
         Assert.Equal(hasFence, table.SequenceEqual(Fold(broker.Records, key => key.Last())));
     }
