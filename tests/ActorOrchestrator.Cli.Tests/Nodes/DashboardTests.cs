@@ -12,6 +12,8 @@ namespace ActorOrchestrator.Cli.Tests.Nodes;
 /// Goal: <c>ao node</c> shows and changes no more than it is told to, and <c>ao dashboard</c> steers its members.
 /// Method: real hosts on free ports, with their etcd in this process.
 /// </summary>
+/// <remarks>Runs alone, because a node that stops ends the equal instruments of all nodes in its process.</remarks>
+[Collection(nameof(Telemetry.NodeTelemetryTests))]
 public sealed class DashboardTests : IAsyncLifetime
 {
     private const string Feed = "name: f\nsource: { type: etcd, prefix: /a/ }\nsink: { type: file, folder: ";
