@@ -34,7 +34,7 @@ internal static class Ao
     private static async Task<int> RunVerbAsync(IReadOnlyList<string> typed, Shell shell, CancellationToken stop)
     {
         var globals = new GlobalOptions();
-        RootCommand root = CommandTree.Create(globals);
+        RootCommand root = CommandTree.Create(globals, shell.Screen.Width);
         ParseResult parsed = root.Parse(typed, Parser);
         if (Completions.IsAsked(typed))
         {

@@ -63,6 +63,16 @@ public sealed class CommandTreeTests
         Assert.Contains("--endpoints", answer.Out, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Help_groups_all_commands_by_product_above_the_options()
+    {
+        string help = new AoOnModel().Run("--help").Out;
+
+        Assert.Matches(@"(?s)MySQL migration commands:\n  task .*\netcd commands:\n  etcd .*\nOptions:\n", help);
+        Assert.All(Tree().Subcommands, command => Assert.Matches($@"\n  {command.Name} +[A-Z]", help));
+        Assert.All(help.Split('\n'), line => Assert.InRange(line.Length, 0, 80));
+    }
+
     [Theory]
     [InlineData("kv", "kv --help")]
     [InlineData("store snapshot", "store snapshot --help")]

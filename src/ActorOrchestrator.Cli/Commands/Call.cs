@@ -41,6 +41,21 @@ internal sealed class Call(ParseResult arguments, Settings settings, Shell shell
     public ClusterClient ConnectCluster(bool withCaptures = false) =>
         new(Connect(), settings, shell.Time, withCaptures);
 
+    /// <summary>Without <c>--root</c>, and if the default root fails the test, uses the only root that passes it.
+    /// </summary>
+    public async Task<Call> WithFoundRootAsync(
+        IEtcdClient etcd, Func<IEtcdClient, string, CancellationToken, Task<bool>> test, CancellationToken stop)
+    {
+        if (settings.IsRootGiven || await test(etcd, settings.Root.Text, stop)
+            || await RootFinder.FindAsync(etcd, test, stop) is not [var only])
+        {
+            return this;
+        }
+
+        Progress($"Using --root {only}");
+        return new Call(arguments, settings with { Root = KeyPrefix.Of(only), IsRootGiven = true }, shell);
+    }
+
     /// <summary>Writes the result.</summary>
     /// <returns><see cref="ExitCodes.Done"/>, so that a verb can end with it.</returns>
     public int Print(Report report)

@@ -18,11 +18,13 @@ using ActorOrchestrator.Cli.Commands.Tree;
 
 namespace ActorOrchestrator.Cli.Commands;
 
-/// <summary>All verbs by their nouns. Help shows them in this order.</summary>
+/// <summary>All commands. <see cref="RootHelp"/> groups them by product.</summary>
 internal static class CommandTree
 {
     /// <summary>Makes the tree for one run.</summary>
-    public static RootCommand Create(GlobalOptions globals)
+    /// <param name="globals">The options of all commands.</param>
+    /// <param name="width">Of the terminal that shows help; null if the output is not one.</param>
+    public static RootCommand Create(GlobalOptions globals, int? width = null)
     {
         var root = new RootCommand("Inspects and controls ActorOrchestrator and etcd.")
         {
@@ -36,15 +38,15 @@ internal static class CommandTree
             JobVerb.Tree(),
             MigrationTree.Create(),
             FeedVerb.Tree(),
-            new Command("leader", "The leader of the cluster.")
+            new Command("leader", "Shows or changes the leader of the cluster.")
             {
                 new LeaderShow(), new LeaderHistory(), new LeaderResign(), new LeaderEvict(), new LeaderCancelEvict(),
             },
-            new Command("member", "The processes of the cluster.")
+            new Command("member", "Lists and drains the processes of the cluster.")
             {
                 new MemberList(), new MemberShow(), new MemberDrain(), new MemberForget(), new MemberToken(),
             },
-            new Command("tree", "The reactors, and what each of them does.")
+            new Command("tree", "Inspects, pauses and resumes reactors.")
             {
                 TreeList.List(), TreeList.Show(), TreeCommand.Pause(), TreeCommand.Resume(), TreeCommand.Tick(),
                 TreeCommand.Resync(),
@@ -56,7 +58,8 @@ internal static class CommandTree
             new WatchVerb(),
             new Command("kv", "Keys and transactions.")
             {
-                new KvGet(), new KvPut(), new KvDel(), new KvTxn(), new KvWatch(), new KvCompact(),
+                new KvGet(), new KvPut(), new KvDel { Aliases = { "delete" } }, new KvTxn(), new KvWatch(),
+                new KvCompact(),
             },
             new Command("lease", "Leases: keys that expire unless they are kept alive.")
             {
@@ -82,7 +85,7 @@ internal static class CommandTree
         }
 
         HelpOption help = root.Options.OfType<HelpOption>().Single();
-        help.Action = new HelpWithExample((HelpAction)help.Action!, globals);
+        help.Action = new HelpWithExample((HelpAction)help.Action!, globals, width);
         return root;
     }
 
@@ -90,8 +93,8 @@ internal static class CommandTree
     {
         new Command("member", "The members of etcd.")
         {
-            new StoreMemberList(), new StoreMemberAdd(), new StoreMemberRemove(), new StoreMemberUpdate(),
-            new StoreMemberReplace(),
+            new StoreMemberList(), new StoreMemberAdd { Aliases = { "create" } },
+            new StoreMemberRemove { Aliases = { "delete" } }, new StoreMemberUpdate(), new StoreMemberReplace(),
             new StoreMemberPromote(),
         },
         new Command("alarm", "Alarms raised by etcd members.")
@@ -115,26 +118,32 @@ internal static class CommandTree
 
     /// <summary>Ends the help of a verb with an example. What holds for all verbs is told by <c>ao --help</c>
     /// alone.</summary>
-    private sealed class HelpWithExample(HelpAction inner, GlobalOptions globals) : SynchronousCommandLineAction
+    private sealed class HelpWithExample(HelpAction inner, GlobalOptions globals, int? width)
+        : SynchronousCommandLineAction
     {
         public override bool ClearsParseErrors => true;
 
         public override int Invoke(ParseResult parseResult)
         {
+            if (parseResult.CommandResult.Command is RootCommand root)
+            {
+                parseResult.InvocationConfiguration.Output.Write(RootHelp.Of(root, width));
+                return ExitCodes.Done;
+            }
+
             foreach (Option option in globals.All)
             {
-                option.Hidden = parseResult.CommandResult.Command is not RootCommand;
+                option.Hidden = true;
             }
 
             // What a verb takes besides its options is told at the end.
             parseResult.CommandResult.Command.TreatUnmatchedTokensAsErrors = true;
             int exit = inner.Invoke(parseResult);
-            string? end = parseResult.CommandResult.Command switch
+            string end = parseResult.CommandResult.Command switch
             {
-                RootCommand => null,
                 EtcdVerb verb => $"Example:\n  {verb.Example}\n\n{EtcdVerb.Notes}",
-                Verb verb => $"Example:\n  {verb.Example}\n\nType ao --help for the options common to all verbs.",
-                _ => "Type --help after one of them for its options and an example.",
+                Verb verb => $"Example:\n  {verb.Example}\n\nRun ao --help for the global options.",
+                _ => "Add --help to a command for its options and an example.",
             };
             parseResult.InvocationConfiguration.Output.WriteLine(end);
             return exit;

@@ -17,7 +17,7 @@ internal sealed record SettingSources(
         ["endpoints", "root", "output", "timeout", "user", "password", "cacert", "cert", "key"];
 
     // Of the sample that ao dev and ao node run.
-    private const string DefaultRoot = "/dm/default/";
+    public const string DefaultRoot = "/dm/default/";
 
     /// <summary>Reads them all.</summary>
     /// <exception cref="CliException">A value is not usable; the message says which one, and where it was

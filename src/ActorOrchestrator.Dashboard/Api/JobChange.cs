@@ -23,6 +23,11 @@ internal sealed record JobChange(JobStatus Job, JobOrder Order, string? Member)
             $" is pinned to {Member}, for when it is resumed.",
         (JobOrder.Move, _) when IsThere(Job) => $" is on {Member} already, and is pinned to it.",
         (JobOrder.Move, _) => $" is asked to move to {Member}, and is pinned to it. It moves when there is room.",
+        (JobOrder.Restart, JobState.Paused) => " is paused, and starts when it is resumed.",
+        (JobOrder.Restart, _) => " is asked to restart from its checkpoint.",
+        (JobOrder.Reset, JobState.Paused or JobState.Finished or JobState.Failed) =>
+            " loses its checkpoint, and starts from the beginning when it is resumed.",
+        (JobOrder.Reset, _) => " is stopped, loses its checkpoint, and starts from the beginning.",
         _ => " may run on any member. It moves only if that evens out the load.",
     };
 
@@ -38,10 +43,16 @@ internal sealed record JobChange(JobStatus Job, JobOrder Order, string? Member)
                 + $"Those that can: {(able.IsEmpty ? "none" : string.Join(", ", able))}.";
     }
 
-    public Task SendAsync(JobClient client, CancellationToken stop) => Order switch
+    /// <param name="client">Of the job's cluster.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="timeout">How long a reset waits for the job to stop.</param>
+    /// <param name="stop">Stops waiting; the outcome is then unknown.</param>
+    public Task SendAsync(JobClient client, TimeProvider time, TimeSpan timeout, CancellationToken stop) => Order switch
     {
         JobOrder.Pause => client.PauseAsync(Job.Kind, Job.Id, stop),
         JobOrder.Resume => client.ResumeAsync(Job.Kind, Job.Id, stop),
+        JobOrder.Restart => client.RestartAsync(Job.Kind, Job.Id, stop),
+        JobOrder.Reset => client.ResetAsync(Job.Kind, Job.Id, checkpoint: null, time, timeout, stop),
         _ => client.MoveAsync(Job.Kind, Job.Id, Member, stop),
     };
 
@@ -51,6 +62,9 @@ internal sealed record JobChange(JobStatus Job, JobOrder Order, string? Member)
         JobOrder.Pause => now is { Member: null, State: JobState.Paused or JobState.Finished or JobState.Failed },
         JobOrder.Resume => now.State is JobState.Running or JobState.Finished,
         JobOrder.Move => IsThere(now) || now.State is JobState.Paused or JobState.Finished or JobState.Failed,
+        JobOrder.Restart => now is { State: JobState.Paused }
+            or { State: JobState.Running or JobState.Finished, IsRestartPending: false },
+        JobOrder.Reset => now.State is JobState.Running or JobState.Paused or JobState.Finished or JobState.Failed,
         _ => true,
     };
 

@@ -10,11 +10,13 @@ internal static class JobRoutes
 {
     private const int MaxListed = 200;
 
+    private static readonly TimeSpan ResetTimeout = TimeSpan.FromSeconds(45);
+
     public static void Map(RouteGroupBuilder jobs)
     {
         jobs.MapGet("", ListAsync).WithSummary("The first 200 jobs that match, and the counts of all.");
-        jobs.MapGet("/status", ShowAsync).WithSummary("One job with its value and checkpoint.");
-        jobs.MapPost("/{order}", CommandAsync).WithSummary("Pauses, resumes, moves or unpins a job.");
+        jobs.MapGet("/status", ShowAsync).WithSummary("One job with its value, checkpoint and recent failures.");
+        jobs.MapPost("/{order}", CommandAsync).WithSummary("Pauses, resumes, restarts, resets, moves or unpins a job.");
     }
 
     private static async Task<JobList> ListAsync(
@@ -35,7 +37,8 @@ internal static class JobRoutes
         JobStatus job = await FindAsync(client, kind, id, call.Aborted());
         return new JobDetail(
             JobInfo.Of(job, !(await call.LookAsync()).Members.Value.IsEmpty), KeyValues.OfJob(job.Value),
-            KeyValues.OfJob(job.Checkpoint), await client.ListMembersAsync(kind, id, call.Aborted()));
+            KeyValues.OfJob(job.Checkpoint), await client.ListMembersAsync(kind, id, call.Aborted()),
+            await client.GetFailuresAsync(kind, id, call.Aborted()));
     }
 
     private static async Task<NodeAnswer> CommandAsync(
@@ -59,7 +62,9 @@ internal static class JobRoutes
             return NodeAnswer.Preview(change.Effect);
         }
 
-        await change.SendAsync(client, call.Aborted());
+        // A reset pauses the job first, so it must continue if the caller leaves.
+        CancellationToken stop = order.Value is JobOrder.Reset ? CancellationToken.None : call.Aborted();
+        await change.SendAsync(client, call.Host.Time, ResetTimeout, stop);
         return new NodeAnswer("done", change.Effect);
     }
 

@@ -54,6 +54,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 [JsonSerializable(typeof(TaskTables))]
 [JsonSerializable(typeof(JobList))]
 [JsonSerializable(typeof(JobDetail))]
+[JsonSerializable(typeof(Deciding.Jobs.FailureHistory))]
 [JsonSerializable(typeof(StoreInfo))]
 [JsonSerializable(typeof(KeyList))]
 [JsonSerializable(typeof(KeyHistory))]

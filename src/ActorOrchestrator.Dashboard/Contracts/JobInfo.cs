@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using ActorOrchestrator.Deciding.Jobs;
 
 namespace ActorOrchestrator.Dashboard.Contracts;
 
@@ -45,7 +46,8 @@ internal sealed record JobDetail(
     JobInfo Job,
     [Description("Null if the job's key cannot be read.")] JobText? Value,
     [Description("Null if nothing was saved.")] JobText? Checkpoint,
-    [Description("The members that it can be moved to.")] ImmutableArray<string> Members);
+    [Description("The members that it can be moved to.")] ImmutableArray<string> Members,
+    FailureHistory Failures);
 
 /// <summary>A value or a checkpoint, read as UTF-8.</summary>
 internal sealed record JobText(
@@ -60,4 +62,6 @@ internal enum JobOrder
     Resume,
     Move,
     Unpin,
+    Restart,
+    Reset,
 }

@@ -189,6 +189,17 @@ public sealed class JobClient
         }
     }
 
+    /// <summary>Reads the recent failures of a job; they are empty if there is no such job.</summary>
+    internal Task<FailureHistory> GetFailuresAsync(string kind, string id, CancellationToken cancel) =>
+        Guarded(mayWrite: false, async () =>
+        {
+            string path = JobKeys.PathOf(kind, id);
+            var failures = new FailureKeys(_keys, path);
+            var request = new TxnRequest { Success = { Op.Get(failures.Range), _txns.Reads(path) } };
+            TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
+            return failures.Read(StoredJob.Of(_keys, path, read.Responses), read.Responses[0].ResponseRange.Kvs);
+        });
+
     /// <inheritdoc cref="IJobs{TValue}.TryAddAsync"/>
     internal async Task<bool> TryAddAsync(string kind, string id, JobSpec wanted, CancellationToken cancel)
     {

@@ -29,7 +29,10 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
 
         await Expect(tab.Rows("Jobs")).ToContainTextAsync([Markup, "tenants/renderwaiting", "tenants/acmerunning"]);
         await tab.Link($"tenants/{Odd}").ClickAsync();
-        await tab.ShowsAsync("It failed", "Next try in", "Nothing was saved.");
+        await tab.ShowsAsync(
+            "The job failed", "Next attempt in", "Nothing was saved.", "JobCluster.RunAsync(",
+            "Inner exception: System.IO.IOException", "The disk is full.");
+        await Expect(tab.Rows("Recent failed attempts").First).ToContainTextAsync(Markup);
         await Expect(tab.Main.Locator("img, script")).ToHaveCountAsync(0);
         await tab.Page.ScreenshotAsync(
             new() { Path = Checkout.PathOf("artifacts/pages/jobs-failing.png"), FullPage = true });
@@ -41,7 +44,7 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
     }
 
     [Fact]
-    public async Task A_job_is_moved_unpinned_paused_and_resumed_from_its_page()
+    public async Task A_job_is_moved_unpinned_paused_reset_resumed_and_restarted_from_its_page()
     {
         string other = $"{(await App.GetAsync($"jobs/status?{Acme}"))["job"]!["member"]}" is "a" ? "b" : "a";
         await using Tab tab = await browser.OpenAsync(App, "jobs?job=tenants/acme");
@@ -50,7 +53,11 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
         await DoAsync("Unpin", "may run on any member");
         await Expect(tab.Button("Unpin tenants/acme")).ToHaveCountAsync(0);
         await DoAsync("Pause", "is asked to stop", "tenants/acmepaused");
+        await DoAsync("Reset", "loses its checkpoint", "Nothing was saved.");
         await DoAsync("Resume", "is asked to run again", "tenants/acmerunning");
+        int starts = JobCluster.StartsOfAcme;
+        await DoAsync("Restart", "is asked to restart");
+        await RealTime.UntilAsync(() => JobCluster.StartsOfAcme > starts);
 
         async Task DoAsync(string label, string answer, params string[] shown)
         {
@@ -76,6 +83,8 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
 
     [Theory]
     [InlineData(0, $"pause?{Acme}&dryRun=true", "200")]
+    [InlineData(0, $"reset?{Acme}&dryRun=true", "200")]
+    [InlineData(1, $"reset?{Acme}", "403 AO-API-9501")]
     [InlineData(0, $"move?{Acme}&member=nobody&dryRun=true", "409 AO-JOB-0301")]
     [InlineData(0, "move?kind=tenants&id=render&member=a", "409 AO-JOB-0301")]
     [InlineData(0, $"move?{Acme}", "400 AO-API-9504")]
@@ -123,6 +132,10 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
 
     public sealed class JobCluster : IAsyncLifetime
     {
+        private static int s_startsOfAcme;
+
+        internal static int StartsOfAcme => Volatile.Read(ref s_startsOfAcme);
+
         internal Store Store { get; private set; } = null!;
 
         /// <summary>a, whose dashboard may change things, and b.</summary>
@@ -152,7 +165,13 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
 
         private static async Task RunAsync(IJob<Tenant, Tenant> job)
         {
-            await job.SaveAsync(job.Id is Odd ? throw new InvalidOperationException(Markup) : job.Value);
+            if (job.Id is Odd)
+            {
+                throw new InvalidOperationException(Markup, new IOException("The disk is full."));
+            }
+
+            Interlocked.Increment(ref s_startsOfAcme);
+            await job.SaveAsync(job.Value);
             await Task.Delay(Timeout.Infinite, job.Stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 

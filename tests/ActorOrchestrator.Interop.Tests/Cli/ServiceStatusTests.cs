@@ -22,7 +22,7 @@ public sealed class ServiceStatusTests
         using IHost host = builder.Build();
         await host.StartAsync();
         using var ao = new AoShell();
-        string command = $"status --root /shop/ --endpoints {etcd.Address} -o table";
+        string command = $"status --endpoints {etcd.Address} -o table";
         (int Exit, string Output) status = (0, "");
 
         await RealTime.UntilAsync(
@@ -35,6 +35,7 @@ public sealed class ServiceStatusTests
         await RealTime.UntilAsync(
             async () => (status = await ao.TryAsync(command)).Output.Contains("boom", StringComparison.Ordinal),
             () => status.Output);
+        Assert.Matches(@"JOBS +FAILED\nimports +1\n", status.Output);
         Assert.Equal(ExitCodes.Unhealthy, status.Exit);
         await host.StopAsync();
     }

@@ -58,7 +58,7 @@ public sealed class SeveralMachinesTests
         string said = "";
         await RealTime.UntilAsync(
             async () => (said = (await RunAsync(server, "status", "--cacert", tls.CaFile)).Output)
-                .Split('\n').Count(line => line.Contains(" leads ", StringComparison.Ordinal)) is 2,
+                .Contains(" leads tasks and feeds ", StringComparison.Ordinal),
             () => said);
         (int exit, said) = await RunAsync(server, "status");
 

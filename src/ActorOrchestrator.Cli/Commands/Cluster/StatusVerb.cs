@@ -7,18 +7,21 @@ using ActorOrchestrator.Dashboard.Views;
 
 namespace ActorOrchestrator.Cli.Commands.Cluster;
 
-/// <summary><c>ao status</c>: the members, and the alerts that the page shows.</summary>
+/// <summary><c>ao status</c>: the overview of members, jobs, tasks, feeds and alerts.</summary>
 internal sealed class StatusVerb : Verb
 {
     private readonly Option<bool> _alerts = Flag("--alerts", "Shows only the alerts, as rows.");
 
     public StatusVerb()
-        : base("status", "Shows each member and all alerts; exits with 5 if one is an error.", "ao status") =>
-        Add(_alerts);
+        : base(
+            "status", "Shows members, jobs, tasks, feeds and alerts; exits with 5 if an alert is an error.",
+            "ao status") => Add(_alerts);
 
     /// <inheritdoc/>
     public override async Task<int> RunAsync(Call call, CancellationToken stop)
     {
+        await using IEtcdClient etcd = call.Connect();
+        call = await call.WithFoundRootAsync(etcd, IsInUseAsync, stop);
         await using ClusterClient cluster = call.ConnectCluster(withCaptures: true);
         ImmutableArray<Said<NodeStatus>> said = [];
         CliException? nobody = null;
@@ -30,7 +33,9 @@ internal sealed class StatusVerb : Verb
         }
         catch (CliException none) when (none.Fault.Code is ClusterClient.NoMember)
         {
-            nobody = none;
+            ImmutableArray<string> roots = await RootFinder.FindAsync(etcd, RootFinder.HasMembersOrJobsAsync, stop);
+            string? remedy = RootFinder.RemedyOf(roots.Remove(call.Settings.Root.Text));
+            nobody = new CliException(none.Fault.Code, none.Fault.Message, remedy, none.Fault.Exit);
         }
 
         Look look = await cluster.LookAsync(stop);
@@ -50,17 +55,55 @@ internal sealed class StatusVerb : Verb
                 Details = [.. alerts.Where(one => one.Area is not Area.Election).Select(LineOf)],
             });
         }
+        else if (call.Settings.Output is OutputFormat.Table)
+        {
+            PrintOverview(call, [.. members.Select(one => one.Member)], look, alerts);
+        }
         else
         {
-            int width = call.Shell.Screen.Width ?? int.MaxValue;
-            call.Print(MemberRows.Of(members) with
-            {
-                Lines = alerts.IsEmpty ? [] : ["", .. alerts.SelectMany(one => Wrapping.Lines(LineOf(one), width))],
-            });
+            call.Print(MemberRows.Of(members));
         }
 
         bool isWell = said.All(MemberRows.IsPresent) && alerts.All(one => one.Severity is not Severity.Error);
         return nobody?.Fault.Exit ?? (isWell ? ExitCodes.Done : ExitCodes.Unhealthy);
+    }
+
+    // The default root also shows the feeds of the default cluster.
+    private static async Task<bool> IsInUseAsync(IEtcdClient etcd, string root, CancellationToken stop)
+    {
+        if (await RootFinder.HasMembersOrJobsAsync(etcd, root, stop))
+        {
+            return true;
+        }
+
+        try
+        {
+            return root is SettingSources.DefaultRoot
+                && await RootFinder.HasMembersOrJobsAsync(etcd, CaptureRoot.Default.Root.Text, stop);
+        }
+        catch (EtcdException denied) when (denied.Status is GrpcStatusCode.PermissionDenied)
+        {
+            return false;
+        }
+    }
+
+    private static void PrintOverview(Call call, ClusterMember[] members, Look look, ImmutableArray<Alert> alerts)
+    {
+        Report[] tables =
+        [
+            StatusOverview.Members(members, MemberRows.Leads),
+            StatusOverview.Jobs(look.Jobs.Value.Jobs),
+            StatusOverview.Tasks(look.Migration.Value?.Tasks ?? []),
+            StatusOverview.Feeds(look.Feeds.Value),
+        ];
+        foreach (Report table in tables.Where(table => !table.Rows.IsEmpty))
+        {
+            call.Print(table with { Lines = table.Lines.Add("") });
+        }
+
+        int width = call.Shell.Screen.Width ?? int.MaxValue;
+        IEnumerable<string> lines = alerts.SelectMany(alert => Wrapping.Lines(LineOf(alert), width));
+        call.Print(new Report([], []) { Lines = [.. lines.DefaultIfEmpty("There are no alerts.")] });
     }
 
     private static ClusterMember MemberOf(Said<NodeStatus> said, string root, Look look)
@@ -91,7 +134,7 @@ internal sealed class StatusVerb : Verb
     };
 }
 
-/// <summary>Members as rows.</summary>
+/// <summary>Members as rows, for scripts.</summary>
 internal static class MemberRows
 {
     /// <summary>Those that answer, and those that do not.</summary>
@@ -111,21 +154,19 @@ internal static class MemberRows
             ])
         {
             Document = new JsonArray([.. members.Select(one => Document(one.Said, one.Member))]),
-            Note = members.Any(one => Leads(one.Said, one.Member)) ? null : "There is no leader.",
         };
     }
 
     /// <summary>A service without an HTTP API cannot be asked. Its key in etcd shows that it runs.</summary>
     public static bool IsPresent(Said<NodeStatus> said) => said.Value is not null || said.Member.Address is "";
 
-    private static bool Leads(Said<NodeStatus> said, ClusterMember member) =>
-        said.Value?.IsLeader ?? member is { Address: "", Place: 0 };
+    public static bool Leads(ClusterMember member) => member.Status?.IsLeader ?? member is { Address: "", Place: 0 };
 
     private static Row Row(Said<NodeStatus> said, ClusterMember member)
     {
         if (member.Address is "")
         {
-            string state = Leads(said, member) ? "leads" : "running";
+            string state = Leads(member) ? "leads" : "running";
             return new Row(member.Member, state, null, null, null, null, null, null);
         }
 
@@ -151,7 +192,7 @@ internal static class MemberRows
     {
         JsonNode document = said switch
         {
-            { Member.Address: "" } => new JsonObject { ["member"] = member.Member, ["isLeader"] = Leads(said, member) },
+            { Member.Address: "" } => new JsonObject { ["member"] = member.Member, ["isLeader"] = Leads(member) },
             { Fault: { } fault } =>
                 new JsonObject { ["member"] = member.Member, ["code"] = fault.Code, ["message"] = fault.Message },
             _ => JsonSerializer.SerializeToNode(said.Value!, ApiJson.Default.NodeStatus)!,

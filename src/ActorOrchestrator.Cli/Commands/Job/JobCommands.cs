@@ -1,19 +1,12 @@
 using System.CommandLine;
-using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Api;
-using ActorOrchestrator.Dashboard.Views;
 
 namespace ActorOrchestrator.Cli.Commands.Job;
 
 /// <summary>A verb that changes one job. It asks first if that stops the job, and can wait until the job follows.
 /// </summary>
-internal abstract class JobCommand : OneJobVerb
+internal abstract class JobCommand(string name, string what, string example) : JobChangeVerb(name, what, example)
 {
-    private readonly Option<bool> _wait = Flag("--wait", "Waits until the change has taken effect, up to --timeout.");
-
-    protected JobCommand(string name, string what, string example)
-        : base(name, what, example) => Add(_wait);
-
     /// <summary>What was typed; the member is that of a move.</summary>
     protected abstract (JobOrder Order, string? Member) OrderOf(ParseResult arguments);
 
@@ -29,37 +22,15 @@ internal abstract class JobCommand : OneJobVerb
         }
 
         var change = new JobChange(job, order, member);
-        bool asks = order is JobOrder.Pause or JobOrder.Move || call.Settings.DryRun;
+        bool asks = order is JobOrder.Pause or JobOrder.Move or JobOrder.Restart || call.Settings.DryRun;
         if (asks && !await call.ConfirmAsync(ReportOf(job, "preview", change.Effect), stop))
         {
             return ExitCodes.Done;
         }
 
-        await change.SendAsync(jobs, stop);
-        if (!call.Arguments.GetValue(_wait))
-        {
-            return call.Print(ReportOf(job, "requested", change.Effect) with { Sentence = Line(change.Effect) });
-        }
-
-        call.Progress(Line(change.Effect));
-        long began = call.Shell.Time.GetTimestamp();
-        while (!change.HasHappened(job = await FindAsync(call, etcd, jobs, stop)))
-        {
-            if (call.Shell.Time.GetElapsedTime(began) > call.Settings.Timeout)
-            {
-                throw new CliException(
-                    "AO-CLI-9205", Line($"The change is stored, and has not taken effect yet: {StateOf(job)}"),
-                    "Look with `ao job show`, or wait longer with --timeout.", ExitCodes.StillGoing);
-            }
-
-            await Task.Delay(Limits.EffectPause, call.Shell.Time, stop);
-        }
-
-        return call.Print(ReportOf(job, "done", StateOf(job)) with { Sentence = Line(StateOf(job)) });
+        await change.SendAsync(jobs, call.Shell.Time, call.Settings.Timeout, stop);
+        return await FinishAsync(call, etcd, jobs, change, ("requested", change.Effect), stop);
     }
-
-    private static string StateOf(JobStatus job) =>
-        $"{job.Name()} is {Values.Word(job.State)}{(job.Member is { } member ? $" on {member}" : "")}.";
 }
 
 /// <summary><c>ao job pause</c>.</summary>
@@ -79,10 +50,19 @@ internal sealed class JobResume() : JobCommand(
     protected override (JobOrder Order, string? Member) OrderOf(ParseResult arguments) => (JobOrder.Resume, null);
 }
 
+/// <summary><c>ao job restart</c>.</summary>
+internal sealed class JobRestart() : JobCommand(
+    "restart", "Stops a job gracefully and starts it again from its checkpoint, without waiting for a backoff.",
+    "ao job restart counters c01 --root /demo/")
+{
+    /// <inheritdoc/>
+    protected override (JobOrder Order, string? Member) OrderOf(ParseResult arguments) => (JobOrder.Restart, null);
+}
+
 /// <summary><c>ao job move</c>.</summary>
 internal sealed class JobMove : JobCommand
 {
-    private readonly Argument<string?> _member = Optional<string?>("MEMBER", "Where it runs from now on.");
+    private readonly Argument<string?> _member = Optional<string?>("MEMBER", "The member that runs the job from now on.");
     private readonly Option<bool> _anywhere = Flag("--anywhere", "Undoes a move: the job may run on any member.");
 
     public JobMove()

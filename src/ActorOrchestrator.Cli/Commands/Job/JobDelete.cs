@@ -4,14 +4,20 @@ using ActorOrchestrator.Dashboard.Views;
 namespace ActorOrchestrator.Cli.Commands.Job;
 
 /// <summary><c>ao job delete</c>: the only way to remove a job whose kind no program has any more.</summary>
-internal sealed class JobDelete() : OneJobVerb(
-    "delete", "Stops a job, and removes it with its checkpoint.", "ao job delete counters c01 --root /demo/")
+internal sealed class JobDelete : OneJobVerb
 {
+    public JobDelete()
+        : base("delete", "Stops a job, and removes it with its checkpoint.", "ao job delete counters c01 --root /demo/")
+    {
+        Aliases.Add("remove");
+        Add(Flag("--wait", "Changes nothing: this command always waits until the job is gone, up to --timeout."));
+    }
+
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
     {
         JobStatus job = await FindAsync(call, etcd, jobs, stop);
-        string effect = $"{job.Name()} is stopped, and its value and checkpoint are removed for good.";
+        string effect = $"{job.Name()} is stopped, and its value and checkpoint are removed permanently.";
         if (!await call.ConfirmAsync(ReportOf(job, "preview", effect), stop))
         {
             return ExitCodes.Done;
@@ -25,7 +31,7 @@ internal sealed class JobDelete() : OneJobVerb(
         {
             throw new CliException(
                 "AO-CLI-9205", Line($"The deletion is stored, and {job.Name()} has not ended yet."),
-                "Look with `ao job show`, or wait longer with --timeout.", ExitCodes.StillGoing);
+                "Run `ao job show`, or wait longer with --timeout.", ExitCodes.StillGoing);
         }
 
         string done = $"{job.Name()} is deleted.";

@@ -16,10 +16,10 @@ internal sealed class JobListVerb : JobVerb
     private readonly Option<string?> _state = Value<string?>("--state", $"Only jobs in this state: {States}.", "STATE");
     private readonly Option<string?> _member = Value<string?>("--member", "Only jobs that this member holds.", "NAME");
     private readonly Option<long> _limit =
-        Number("--limit", "At most so many rows, 0 for all; 50 in a table on a terminal, else all.");
+        Number("--limit", "The maximum number of rows, or 0 for all. Default: 50 on a terminal, otherwise all.");
 
     public JobListVerb()
-        : base("list", "Shows who runs which job; exits with 5 if one waits, retries, is stuck or has failed.",
+        : base("list", "Lists the jobs and their members; exits with 5 if one is waiting, retrying, stuck or failed.",
             "ao job list --state retrying --root /demo/")
     {
         Add(_kind);
@@ -63,7 +63,7 @@ internal sealed class JobListVerb : JobVerb
         ? null
         : Enum.GetValues<JobState>().Cast<JobState?>()
             .FirstOrDefault(state => word.Equals($"{state}", StringComparison.OrdinalIgnoreCase))
-            ?? throw CliException.Usage("AO-CLI-9003", $"--state is '{word}'.", $"Type one of {States}.");
+            ?? throw CliException.Usage("AO-CLI-9003", $"--state is '{word}'.", $"Use one of {States}.");
 
     private static string Summary(ImmutableArray<JobStatus> all, JobStatus[] found, int shown)
     {
@@ -108,7 +108,7 @@ internal sealed class JobListVerb : JobVerb
         {
             string kinds = string.Join(", ", others.Select(job => job.Kind).Distinct(StringComparer.Ordinal));
             throw new CliException(
-                Unknown, $"There is no job of the kind {kind} under {call.Settings.Root}.", $"Type one of {kinds}.");
+                Unknown, $"There is no job of the kind {kind} under {call.Settings.Root}.", $"Use one of {kinds}.");
         }
 
         return found;

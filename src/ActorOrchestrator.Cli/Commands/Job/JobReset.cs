@@ -1,10 +1,11 @@
 using System.CommandLine;
+using ActorOrchestrator.Dashboard.Api;
 using ActorOrchestrator.Dashboard.Views;
 
 namespace ActorOrchestrator.Cli.Commands.Job;
 
 /// <summary><c>ao job reset</c>.</summary>
-internal sealed class JobReset : OneJobVerb
+internal sealed class JobReset : JobChangeVerb
 {
     private readonly Option<string?> _checkpoint = Value<string?>(
         "--checkpoint", "The new checkpoint, as ao job show prints it. Without it, the checkpoint is deleted.", "TEXT");
@@ -31,6 +32,6 @@ internal sealed class JobReset : OneJobVerb
         bool staysStopped = job.State is JobState.Paused or JobState.Finished or JobState.Failed;
         string done = $"The checkpoint of {job.Name()} has changed {change}."
             + (staysStopped ? " The job runs when it is resumed." : "");
-        return call.Print(ReportOf(job, "done", done) with { Sentence = Line(done) });
+        return await FinishAsync(call, etcd, jobs, new JobChange(job, JobOrder.Reset, null), ("done", done), stop);
     }
 }

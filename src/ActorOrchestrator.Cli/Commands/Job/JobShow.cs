@@ -1,11 +1,14 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.Deciding.Jobs;
 
 namespace ActorOrchestrator.Cli.Commands.Job;
 
 /// <summary><c>ao job show</c>.</summary>
 internal sealed class JobShow() : OneJobVerb(
-    "show", "Shows a job with its value and checkpoint; exits with 5 if it waits, retries, is stuck or has failed.",
+    "show", "Shows a job, its checkpoint and its failures; exits with 5 if it is waiting, retrying, stuck or failed.",
     "ao job show counters c01 --root /demo/")
 {
     /// <inheritdoc/>
@@ -21,7 +24,30 @@ internal sealed class JobShow() : OneJobVerb(
             ("checkpoint", job.Checkpoint), ("savedAt", job.SavedAt), ("crashes", job.Crashes > 0 ? job.Crashes : null),
         ];
         bool isForPeople = call.Settings.Output is OutputFormat.Table;
-        call.Print(Report.One([.. facts.Where(fact => fact.Value is not null || !isForPeople)]));
+        var report = Report.One([.. facts.Where(fact => fact.Value is not null || !isForPeople)]);
+        FailureHistory failures = await jobs.GetFailuresAsync(job.Kind, job.Id, stop);
+        JsonNode document = JsonText.Document(report);
+        document["failures"] = JsonSerializer.SerializeToNode(failures, ApiJson.Default.FailureHistory);
+        call.Print(report with { Document = document, Lines = [.. LinesOf(failures, call.Shell.Time.GetUtcNow())] });
         return job.NeedsAttention() ? ExitCodes.Unhealthy : ExitCodes.Done;
+    }
+
+    private static List<string> LinesOf(FailureHistory failures, DateTimeOffset now)
+    {
+        List<string> lines = [];
+        foreach ((int index, ExceptionDetail exception) in failures.Exceptions.Index())
+        {
+            lines.AddRange("", $"{(index == 0 ? "" : "Inner exception: ")}{exception.Type}: {exception.Message}");
+            lines.AddRange($"{exception.StackTrace}".Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries));
+        }
+
+        if (!failures.Attempts.IsEmpty)
+        {
+            lines.AddRange("", "Recent failed attempts:");
+            lines.AddRange(failures.Attempts.Select(
+                attempt => $"  {Values.ForPeople(attempt.At, now)} on {attempt.Member}: {attempt.Error}"));
+        }
+
+        return lines;
     }
 }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Output;
 
 namespace ActorOrchestrator.Cli.Commands.Job;
@@ -10,7 +11,7 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
     protected const string Unknown = "AO-JOB-0301";
 
     /// <summary>The noun with its verbs.</summary>
-    public static Command Tree() => new("job", "The jobs of an application: who runs what.")
+    public static Command Tree() => new("job", "Lists, inspects and controls the jobs of an application.")
     {
         new JobListVerb(), new JobShow(), new JobPause(), new JobResume(), new JobMove(), new JobRestart(),
         new JobReset(), new JobDelete(), new JobCordon(isCordoned: true), new JobCordon(isCordoned: false),
@@ -20,6 +21,7 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
     public sealed override async Task<int> RunAsync(Call call, CancellationToken stop)
     {
         await using IEtcdClient etcd = call.Connect();
+        call = await call.WithFoundRootAsync(etcd, RootFinder.HasJobsAsync, stop);
         return await RunAsync(call, etcd, new JobClient(etcd, call.Settings.Root), stop);
     }
 
@@ -29,14 +31,13 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
     protected static async Task RequireRootAsync(Call call, IEtcdClient etcd, CancellationToken stop)
     {
         KeyPrefix root = call.Settings.Root;
-        var keys = KeyRange.Prefix($"{root}{new OrchestratorOptions().ReservedPath}/jobs/");
-        RangeResponse found = await etcd.Kv.RangeAsync(
-            new RangeRequest { Key = keys.Key, RangeEnd = keys.End, CountOnly = true }, cancellationToken: stop);
-        if (found.Count == 0)
+        if (!await RootFinder.HasJobsAsync(etcd, root.Text, stop))
         {
             throw new CliException(
                 Unknown, $"Under {root} there is neither a job nor a process that runs jobs.",
-                "Name the application's root with --root: /NAME/ for the orchestrator NAME, unless it has set Root.");
+                RootFinder.RemedyOf(await RootFinder.FindAsync(etcd, RootFinder.HasJobsAsync, stop))
+                ?? "Name the application's root with --root: /NAME/ for the orchestrator NAME, "
+                + "unless it has set Root.");
         }
     }
 
@@ -47,7 +48,7 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
 internal abstract class OneJobVerb : JobVerb
 {
     private readonly Argument<string> _kind = Required<string>("KIND", "The kind, as it was named in AddJobs.");
-    private readonly Argument<string> _id = Required<string>("ID", "The job.");
+    private readonly Argument<string> _id = Required<string>("ID", "The id of the job.");
 
     protected OneJobVerb(string name, string what, string example)
         : base(name, what, example)

@@ -54,6 +54,9 @@ public sealed record JobStatus(string Kind, string Id, JobState State)
 
     /// <summary>Since when it has failed again and again on its process; null if it runs well.</summary>
     internal DateTimeOffset? FailingSince { get; init; }
+
+    /// <summary>Whether a restart was requested, and no instance has started since.</summary>
+    internal bool IsRestartPending { get; init; }
 }
 
 /// <summary>What a job does.</summary>

@@ -90,6 +90,9 @@ internal sealed class JobKeys
 
     public EtcdKey Checkpoint(string path) => EtcdKey.Of($"{_root}checkpoint/{path}");
 
+    /// <summary>The prefix of a job's <see cref="FailureKeys"/>.</summary>
+    public string FailuresOf(string path) => $"{_root}failure/{path}/";
+
     /// <summary>The messages that wait for the next owner of a job or of a leader actor.</summary>
     public EtcdKey Backlog(string address) => EtcdKey.Of($"{_root}backlog/{address}");
 

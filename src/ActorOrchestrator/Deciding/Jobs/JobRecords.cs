@@ -157,6 +157,14 @@ internal sealed record JobReport(
 
     /// <summary>When the consecutive failures of this holder began.</summary>
     public DateTimeOffset? FailingSince { get; init; }
+
+    /// <summary>Counts all failures, also those without a restart. It numbers the stored attempts.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Failures { get; init; }
+
+    /// <summary>The <see cref="JobSpec.Generation"/> of the instance that was started last.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Generation { get; init; }
 }
 
 /// <summary>Messages from one session to another.</summary>
@@ -200,6 +208,8 @@ internal sealed record Envelope(string To, string Type, byte[] Body, long Ask)
 [JsonSerializable(typeof(Assignment))]
 [JsonSerializable(typeof(Claim))]
 [JsonSerializable(typeof(JobReport))]
+[JsonSerializable(typeof(FailedAttempt))]
+[JsonSerializable(typeof(ExceptionChain))]
 [JsonSerializable(typeof(JobLetter))]
 [JsonSerializable(typeof(Backlog))]
 internal sealed partial class JobJson : JsonSerializerContext;

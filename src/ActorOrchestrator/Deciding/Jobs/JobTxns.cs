@@ -118,6 +118,7 @@ internal sealed class JobTxns(JobKeys keys)
         purge.Compare.Add(TxnParts.IsAt(spec.Key, spec.ModRevision));
         purge.Success.AddRange(KeysOf(path).Select(TxnParts.Delete));
         purge.Success.Add([TxnParts.Delete(keys.Backlog(path)), TxnParts.Delete(keys.Unreleased(path))]);
+        purge.Success.Add(Op.Delete(new FailureKeys(keys, path).Range));
         return purge;
     }
 

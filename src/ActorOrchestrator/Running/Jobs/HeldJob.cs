@@ -113,6 +113,7 @@ internal sealed class HeldJob : IDisposable
                 return Advance();
             case JobStep.Start:
                 (_generation, Failures.FinalFailure) = (_stored.Spec!.Generation, null);
+                Failures.Report = Failures.Report with { Generation = _generation };
                 _runner.Start(_host.Session!.Gate, _token, _stored.Spec.Value, _stored.Checkpoint);
                 _health!.OnStarted();
                 return Advance();
@@ -258,6 +259,7 @@ internal sealed class HeldJob : IDisposable
         }
 
         TxnRequest request = Txns.Save(Path, _token, save?.Checkpoint, TakeReport());
+        request.Success.AddRange(Failures.TakeHistoryWrites());
         if (WantedClaim is { } claim && claim != _claim)
         {
             request.Success.Add(Txns.PutClaim(Path, _claim = claim, _host.Lease));

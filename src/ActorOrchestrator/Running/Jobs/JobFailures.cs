@@ -1,5 +1,6 @@
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Loops;
 
 namespace ActorOrchestrator.Running.Jobs;
@@ -21,6 +22,9 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     private int _timers;
     private bool _isRestartAfterMessage;
 
+    // Most jobs never fail, and need none.
+    private FailureRecorder? _recorder;
+
     /// <summary>An equal value does not replace it, so a job does not keep a copy of what it has written.</summary>
     public JobReport Report { get; set => field = value == field ? field : value; } = JobReport.Empty;
 
@@ -41,8 +45,12 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
 
     /// <summary>Begins with a new claim, and continues counting from what earlier holders have reported.</summary>
     public void Adopt(JobReport stored) =>
-        (Report, FinalFailure) =
-            (stored with { Token = 0, NextTry = null, FailingSince = null, Stuck = Report.Stuck }, null);
+        (Report, FinalFailure, _recorder) =
+            (stored with { Token = 0, NextTry = null, FailingSince = null, Stuck = Report.Stuck }, null, null);
+
+    /// <summary>The writes that add the new failures to the job's history. They go with <see cref="Report"/>.</summary>
+    public List<RequestOp> TakeHistoryWrites() =>
+        _recorder?.TakeWrites(new FailureKeys(host.Keys, address), Report) ?? [];
 
     public void OnStarted()
     {
@@ -134,12 +142,15 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     {
         string error = fault is JobException ? fault.Message : $"{fault.GetType().Name}: {fault.Message}";
         host.Telemetry.Failed("AO-JOB-0311", address, fault);
+        DateTimeOffset now = host.Setting.Time.GetUtcNow();
         Report = Report with
         {
             Restarts = Report.Restarts + restarts,
-            Error = error.Length > MaxErrorLength ? error[..MaxErrorLength] : error,
-            FailedAt = host.Setting.Time.GetUtcNow(),
+            Failures = Report.Failures + 1,
+            Error = ExceptionChain.Truncate(error, MaxErrorLength),
+            FailedAt = now,
         };
+        (_recorder ??= new FailureRecorder()).Add(fault, new FailedAttempt(now, host.Setting.MemberId, error));
     }
 
     private void Remind(TimeSpan after, Action action)

@@ -1,6 +1,6 @@
 import { withQuery } from '../api/http'
 import { useLive } from '../api/live'
-import type { JobCount, JobDetail, JobInfo, JobList, JobState, JobText } from '../api/types'
+import type { FailureHistory, JobCount, JobDetail, JobInfo, JobList, JobState, JobText } from '../api/types'
 import { Card, Facts, Loaded } from '../parts/Card'
 import { Command } from '../parts/Command'
 import { indented, number } from '../parts/format'
@@ -21,6 +21,9 @@ const tones: Record<JobState, Tone> = {
 }
 
 const nameOf = (job: JobInfo) => `${job.kind}/${job.id}`
+
+// Why a job fails matters more than why it is on its member.
+const detailsOf = (job: JobInfo) => (job.state === 'retrying' && job.lastError) || job.reason
 
 const State = ({ job }: { job: JobInfo }) => <Mark tone={tones[job.state]}>{job.state}</Mark>
 
@@ -93,11 +96,15 @@ const JobTable = ({ jobs }: { jobs: JobInfo[] }) => (
         cell: (job) => job.member && `${job.member}${job.pinnedTo === job.member ? ' (pinned)' : ''}`,
       },
       { name: 'Since', value: (job) => job.since, cell: (job) => job.since && <Ago at={job.since} /> },
-      { name: 'Reason', kind: 'prose', value: (job) => job.reason },
       { name: 'Restarts', kind: 'figure', value: (job) => job.restarts },
-      { name: 'Last error', kind: 'prose', value: (job) => job.lastError },
+      { name: 'Details', kind: 'prose', value: detailsOf },
     ]}
-    commands={(job) => <PauseOrResume job={job} />}
+    commands={(job) => (
+      <>
+        {job.state === 'retrying' && <Order label="Restart" job={job} />}
+        <PauseOrResume job={job} />
+      </>
+    )}
   />
 )
 
@@ -105,6 +112,7 @@ const Order = ({ label, job, member }: { label: string; job: JobInfo; member?: s
   <Command
     label={member ? `${label} to ${member}` : label}
     of={nameOf(job)}
+    isFinal={label === 'Reset'}
     route={withQuery(`jobs/${label.toLowerCase()}`, { kind: job.kind, id: job.id, member })}
   />
 )
@@ -118,13 +126,14 @@ function Detail({ name }: { name: string }) {
   const [kind, ...id] = name.split('/')
   return (
     <Loaded live={useLive<JobDetail>(withQuery('jobs/status', { kind, id: id.join('/') }))}>
-      {({ job, value, checkpoint, members }) => (
+      {({ job, value, checkpoint, members, failures }) => (
         <Card
           isDetail
           title={name}
           note={<State job={job} />}
           actions={
             <>
+              {job.state !== 'paused' && <Order label="Restart" job={job} />}
               <PauseOrResume job={job} />
               {members
                 .filter((member) => member !== job.member)
@@ -132,13 +141,14 @@ function Detail({ name }: { name: string }) {
                   <Order key={member} label="Move" job={job} member={member} />
                 ))}
               {job.pinnedTo && <Order label="Unpin" job={job} />}
+              {checkpoint && <Order label="Reset" job={job} />}
               <a href={linkWith({ job: undefined })}>Close</a>
             </>
           }
         >
           {job.lastError && (
-            <p class={job.state === 'retrying' ? 'notice warn' : 'text'}>
-              It failed <Ago at={job.failedAt} />: {job.lastError}
+            <p class={['retrying', 'failed'].includes(job.state) ? `notice ${tones[job.state]}` : 'text'}>
+              The job failed <Ago at={job.failedAt} />: {job.lastError}
             </p>
           )}
           <Facts
@@ -150,10 +160,11 @@ function Detail({ name }: { name: string }) {
               'Fencing token': job.token || null,
               Weight: number(job.weight),
               Restarts: number(job.restarts),
-              'Next try in': job.nextTry && <Age of={job.nextTry} />,
+              'Next attempt in': job.nextTry && <Age of={job.nextTry} />,
             }}
           />
-          <Stored title="Value" of={value} absent="It cannot be read." />
+          <Failures history={failures} />
+          <Stored title="Value" of={value} absent="The value cannot be read." />
           <Stored title="Checkpoint" of={checkpoint} absent="Nothing was saved." />
         </Card>
       )}
@@ -161,11 +172,39 @@ function Detail({ name }: { name: string }) {
   )
 }
 
+const Failures = ({ history: { exceptions, attempts } }: { history: FailureHistory }) => (
+  <>
+    {exceptions.map(({ type, message, stackTrace }, index) => (
+      <section key={index} class="exception">
+        <h3>{index ? `Inner exception: ${type}` : type}</h3>
+        <p class="text">{message}</p>
+        {stackTrace && <pre class="value">{stackTrace.replace(/^ +/gm, '')}</pre>}
+      </section>
+    ))}
+    {attempts.length > 0 && (
+      <>
+        <h3>Recent failed attempts</h3>
+        <Table
+          label="Recent failed attempts"
+          rows={attempts}
+          id={(attempt) => attempts.indexOf(attempt)}
+          empty={null}
+          columns={[
+            { name: 'Failed', value: (attempt) => attempt.at, cell: (attempt) => <Ago at={attempt.at} /> },
+            { name: 'Member', value: (attempt) => attempt.member },
+            { name: 'Error', kind: 'prose', value: (attempt) => attempt.error },
+          ]}
+        />
+      </>
+    )}
+  </>
+)
+
 const Stored = ({ title, of, absent }: { title: string; of: JobText | null; absent: string }) => (
   <>
     <h3>{title}</h3>
     {of ? <pre class="value">{indented(of.text)}</pre> : <p class="muted">{absent}</p>}
-    {of?.isCut && <p class="muted">Only its beginning is shown.</p>}
+    {of?.isCut && <p class="muted">The text is truncated.</p>}
     {of?.isMasked && <p class="muted">Secrets are masked.</p>}
   </>
 )

@@ -1,0 +1,86 @@
+using ActorOrchestrator.Cli.Output;
+
+namespace ActorOrchestrator.Cli.Commands.Cluster;
+
+/// <summary>The tables of <c>ao status</c> for people. Pure.</summary>
+internal static class StatusOverview
+{
+    private const int MaxRows = 20;
+
+    /// <summary>One row for each process, which can be a member of two clusters: for tasks and for feeds.</summary>
+    public static Report Members(IEnumerable<ClusterMember> members, Func<ClusterMember, bool> leads)
+    {
+        bool hasRoots = members.DistinctBy(member => member.Root, StringComparer.Ordinal).Skip(1).Any();
+        return new Report(
+            ["member", "state", "version", "started"],
+            [
+                .. from process in members.GroupBy(member => member.Member, StringComparer.Ordinal)
+                let first = process.First()
+                select new Row(process.Key, StateOf([.. process]), first.Version.Split('+')[0], first.StartedAt),
+            ]);
+
+        string StateOf(ClusterMember[] process)
+        {
+            if (process.Any(member => member is { Address: not "", Status: null }))
+            {
+                return "unreachable";
+            }
+
+            string[] led = [.. process.Where(leads).Select(member => WorkOf(member.Root))];
+            if (led is not [])
+            {
+                return hasRoots ? $"leads {string.Join(" and ", led)}" : "leads";
+            }
+
+            return process[0].Status switch
+            {
+                null => "running",
+                { IsEvicted: true } => "evicted",
+                var status => Values.Word(status.Phase),
+            };
+        }
+    }
+
+    /// <summary>One row for each kind, with a column for each state that a job is in.</summary>
+    public static Report Jobs(ImmutableArray<JobStatus> jobs)
+    {
+        JobState[] states = [.. jobs.Select(job => job.State).Distinct().Order()];
+        IEnumerable<Row> rows =
+            from kind in jobs.GroupBy(job => job.Kind, StringComparer.Ordinal)
+            orderby kind.Min(job => JobAlerts.HealthOf(job, hasMembers: true))
+            select new Row([kind.Key, .. states.Select(state => (object)kind.Count(job => job.State == state))]);
+        return Limited(["jobs", .. states.Select(state => new Column(Values.Word(state)))], [.. rows], "ao job list");
+    }
+
+    public static Report Tasks(IEnumerable<TaskInfo> tasks) => Limited(
+        ["task", "state", new("lag", "s"), "target"],
+        [
+            .. tasks.OrderBy(task => task.Health)
+                .Select(task => new Row(task.Task, WordOf(task.Health), task.Delay, task.Target)),
+        ],
+        "ao task list");
+
+    public static Report Feeds(IEnumerable<ChangefeedInfo> feeds) => Limited(
+        ["feed", "state", new("lag", "s"), "member"],
+        [
+            .. feeds.OrderBy(feed => feed.Health)
+                .Select(feed => new Row(feed.Feed, WordOf(feed.Health), feed.Delay, feed.Capture)),
+        ],
+        "ao feed list");
+
+    private static string WorkOf(string root) =>
+        root.StartsWith(ChangeCapture.Keys.FeedKeys.Above, StringComparison.Ordinal) ? "feeds" : "tasks";
+
+    private static string WordOf(HealthState health) => health switch
+    {
+        HealthState.Normal => "running",
+        HealthState.NoWorker => "unassigned",
+        _ => Values.Word(health),
+    };
+
+    private static Report Limited(ImmutableArray<Column> columns, Row[] rows, string listCommand) =>
+        new(columns, [.. rows.Take(MaxRows)])
+        {
+            Lines = rows.Length > MaxRows ? [$"… and {rows.Length - MaxRows} more. Run `{listCommand}` for all."] : [],
+        };
+}
