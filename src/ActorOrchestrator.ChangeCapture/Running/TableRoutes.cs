@@ -29,7 +29,7 @@ internal sealed record TableRoutes(int Count, ImmutableArray<string> Lines, Immu
     /// <summary>Of a web hook only the host, since the rest of a URL may hold a token.</summary>
     private static string TargetOf(FeedSpec spec, QualifiedName table) => spec.Sink switch
     {
-        { Hook: { } hook } => $"web hook {spec.Redactor.Redact(hook.Url.Authority)}",
+        { Hook: { } hook } => $"webhook {spec.Redactor.Redact(hook.Url.Authority)}",
         { Type: SinkSpec.Kafka } => $"topic {(spec.Debezium is null ? TopicName.Of(spec, table)
             : TopicName.Routed(spec, table) ?? "of each event")}",
         { Type: SinkSpec.File } =>

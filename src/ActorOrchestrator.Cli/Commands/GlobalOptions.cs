@@ -12,9 +12,9 @@ internal sealed class GlobalOptions
         Setting("--endpoints", "The etcd endpoints, such as http://db1:2379,http://db2:2379.", "URL,…"),
         Setting("--root", "The cluster's key prefix; /dm/default/ by default.", "PREFIX"),
         Setting("--output", "Output format: table, json, yaml, plain.", "FORMAT", "-o"),
-        Setting("--timeout", "How long a call may take; 5s by default.", "TIME", "--command-timeout"),
-        Setting("--user", "The user, or user:password.", "NAME"),
-        Setting("--password", "The user's password; AO_PASSWORD keeps it hidden from other users.", "TEXT"),
+        Setting("--timeout", "Timeout for each request and for --wait; 5s by default.", "TIME", "--command-timeout"),
+        Setting("--user", "The etcd user name, or user:password.", "NAME"),
+        Setting("--password", "The etcd password; set AO_PASSWORD instead to keep it out of the process list.", "TEXT"),
         Setting("--cacert", "PEM file with the trusted CA certificates.", "FILE"),
         Setting("--cert", "PEM file with the client certificate.", "FILE"),
         Setting("--key", "PEM file with the client certificate's key.", "FILE"),
@@ -28,7 +28,7 @@ internal sealed class GlobalOptions
 
     private readonly Option<bool> _dryRun = new("--dry-run")
     {
-        Description = "Shows what would change, and changes nothing.",
+        Description = "Shows what would change without changing anything.",
         Recursive = true,
     };
 

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Cli.Commands;
 /// <summary>Which keys a verb is about, said as etcdctl does: KEY [RANGE_END], --prefix, --from-key.</summary>
 internal sealed class KeyArguments
 {
-    private readonly Argument<string> _key = new("KEY") { Description = "The key, or the first one of a range." };
+    private readonly Argument<string> _key = new("KEY") { Description = "The key, or the start of a range." };
 
     private readonly Argument<string?> _end = new("RANGE_END")
     {
@@ -14,9 +14,9 @@ internal sealed class KeyArguments
         Arity = ArgumentArity.ZeroOrOne,
     };
 
-    private readonly Option<bool> _prefix = new("--prefix") { Description = "All keys that begin with KEY." };
+    private readonly Option<bool> _prefix = new("--prefix") { Description = "Selects all keys that start with KEY." };
 
-    private readonly Option<bool> _fromKey = new("--from-key") { Description = "All keys from KEY on." };
+    private readonly Option<bool> _fromKey = new("--from-key") { Description = "Selects all keys >= KEY." };
 
     /// <summary>Adds them to a verb.</summary>
     public KeyArguments(Command verb)

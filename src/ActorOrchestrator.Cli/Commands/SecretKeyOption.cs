@@ -12,7 +12,7 @@ internal sealed class SecretKeyOption : Option<string?>
     public SecretKeyOption()
         : base("--secret-key-file")
     {
-        Description = $"The key for database passwords in etcd; or set {Variable}.";
+        Description = $"File with the key that encrypts database passwords in etcd; or set {Variable}.";
         HelpName = "FILE";
     }
 
@@ -34,7 +34,7 @@ internal sealed class SecretKeyOption : Option<string?>
             string why = wrong is FileNotFoundException ? "There is no such file." : wrong.Message;
             throw CliException.Usage(
                 "AO-CFG-4132", $"{(typed is null ? Variable : Name)} does not name a key file. {why}",
-                "Name the members' key file, or make one with `openssl rand -hex 32 > secret.key`.");
+                "Specify the key file that the members use, or create one with `openssl rand -hex 32 > secret.key`.");
         }
     }
 }

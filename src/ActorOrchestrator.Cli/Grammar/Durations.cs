@@ -28,7 +28,7 @@ internal static class Durations
                 number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal count);
             if (!isNumber || unit == 0 || count > (Most - ticks) / unit)
             {
-                throw new FormatException($"'{text}' is not a duration. Type a number and ms, s, m or h, such as 5s.");
+                throw new FormatException($"'{text}' is not a duration. Use a number with ms, s, m or h, such as 5s.");
             }
 
             ticks += count * unit;

@@ -147,15 +147,15 @@ internal static class Words
             _ => throw CliException.Usage(
                 "AO-CLI-9001",
                 $"'{word}' could mean {Suggestions.Or([.. matches.Select(match => match.Name)])}.",
-                "Type more of the name."),
+                "Use the full command name."),
         };
     }
 
     private static CliException Unknown(Command parent, string word, Command[] visible)
     {
         string question = Suggestions.Question(word, visible.Select(command => command.Name));
-        string others = $"Type one of {string.Join(", ", visible.Select(command => command.Name))}.";
-        return CliException.Usage("AO-CLI-9001", $"{Path(parent)} has no '{word}'.{question}", others);
+        string others = $"Use one of {string.Join(", ", visible.Select(command => command.Name))}.";
+        return CliException.Usage("AO-CLI-9001", $"{Path(parent)} has no command '{word}'.{question}", others);
     }
 
     /// <summary>As it is typed: <c>ao kv get</c>.</summary>

@@ -37,6 +37,6 @@ public sealed class TableRoutesTests
             [.. Enumerable.Range(0, 60).Select(number => new QualifiedName("shop", $"t{number}"))]);
 
         Assert.Equal(
-            (60, "shop.t0 → web hook localhost:1", "and 10 more"), (routes.Count, routes.Lines[0], routes.Lines[^1]));
+            (60, "shop.t0 → webhook localhost:1", "and 10 more"), (routes.Count, routes.Lines[0], routes.Lines[^1]));
     }
 }

@@ -18,7 +18,7 @@ internal sealed class DashboardVerb : Verb
 
     private readonly Option<string[]> _keys = new("--keys")
     {
-        Description = "Also shows the keys below this prefix; can be repeated.",
+        Description = "Also shows the keys under this prefix; can be repeated.",
         HelpName = "PREFIX",
     };
 
@@ -27,13 +27,13 @@ internal sealed class DashboardVerb : Verb
 
     public DashboardVerb()
         : base(
-            "dashboard", "Serves the web page of a running cluster until Ctrl+C.", "ao dashboard --allow-commands") =>
+            "dashboard", "Serves the dashboard of a running cluster until Ctrl+C.", "ao dashboard --allow-commands") =>
         Array.ForEach<Option>(
             [_listen, _commands, .. _web.All, _keys, _memberPath, _secretKey, .. _references.All], Add);
 
     /// <summary>The flag of all verbs that serve the page.</summary>
     public static Option<bool> AllowCommands() =>
-        Flag("--allow-commands", "Lets the web page and its API change things; by default they only read.");
+        Flag("--allow-commands", "Allows changes through the dashboard and its API; read-only by default.");
 
     /// <summary>Says how to get the page, if this build has none.</summary>
     public static void TellOfAbsence(Call call)

@@ -20,19 +20,19 @@ internal sealed class DevVerb : Verb
 
     private readonly Option<long> _nodes = Number("--nodes", "Number of members; 4 by default.");
     private readonly Option<string?> _etcd = Value<string?>(
-        "--etcd", "real for the installed etcd, or the address of a running one; the built-in server by default.",
+        "--etcd", "'real' starts the installed etcd, a URL uses a running one; the built-in server by default.",
         "embedded|real|URL,…");
 
     private readonly Option<long> _etcdMembers =
-        Number("--etcd-members", "Number of members of the etcd that is started: 1, 3, 5 or 7; 1 by default.");
+        Number("--etcd-members", "Number of etcd members to start: 1, 3, 5 or 7; 1 by default.");
 
     private readonly Option<string?> _databases = Value<string?>(
         "--databases", "Merges two temporary MariaDB servers into a third; by default, files are merged.", "mariadb");
 
     private readonly Option<string?> _with = Value<string?>(
         "--with",
-        "dm merges tables; jobs runs twenty jobs that count; dm,jobs does both, and is the default; cdc shows a "
-        + "changefeed whose capture is killed.",
+        "The demo to run: dm merges sharded tables; jobs runs twenty counter jobs; dm,jobs (the default) does both; "
+        + "cdc runs a changefeed and kills the member that runs it.",
         "dm|jobs|dm,jobs|cdc");
 
     private readonly Option<string?> _data =
@@ -50,12 +50,12 @@ internal sealed class DevVerb : Verb
         + "--with dm, no member is killed. The default when not on a terminal.");
 
     private readonly Option<string?> _dashboard = Value<string?>(
-        "--dashboard", "The port of the web page; 7070, or a free one, by default.", "PORT|off");
+        "--dashboard", "The dashboard's port; by default 7070, or a free port if that is in use.", "PORT|off");
 
     private readonly Option<bool> _commands = DashboardVerb.AllowCommands();
 
     public DevVerb()
-        : base("dev", "Starts a whole cluster on this machine, and shows it at work.", "ao dev --nodes 4")
+        : base("dev", "Starts a local demo cluster with a live view.", "ao dev --nodes 4")
     {
         foreach (Option option in (ReadOnlySpan<Option>)
             [_nodes, _etcd, _etcdMembers, _with, _databases, _data, _pace, _rows, _once, _dashboard, _commands])

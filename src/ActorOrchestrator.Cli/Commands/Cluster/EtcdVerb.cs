@@ -8,7 +8,7 @@ internal sealed class EtcdVerb : Verb
 {
     public EtcdVerb()
         : base(
-            ServerProcess.Verb, "Runs a member of an etcd until Ctrl+C; takes etcd's own flags.",
+            ServerProcess.Verb, "Runs the built-in etcd server until Ctrl+C; accepts etcd's flags.",
             "ao etcd --name n1 --data-dir n1.etcd")
     {
         TreatUnmatchedTokensAsErrors = false;

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.Cli.Commands.Cluster;
 internal sealed class EventsVerb : Verb
 {
     private readonly Option<string?> _since =
-        Value<string?>("--since", "How far back to look; each member remembers its last 1,024 events.", "TIME");
+        Value<string?>("--since", "How far back to look; each member keeps its last 1,024 events.", "TIME");
 
     private readonly Option<bool> _watch = Flag("--watch", "Follows new events until Ctrl+C.", "-w");
 

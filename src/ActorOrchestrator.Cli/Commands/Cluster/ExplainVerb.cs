@@ -13,7 +13,7 @@ internal sealed class ExplainVerb : Verb
     private readonly Option<bool> _all = Flag("--all", "Also shows idle reactors.");
 
     public ExplainVerb()
-        : base("explain", "Shows what each reactor is waiting for, and since when.", "ao explain")
+        : base("explain", "Shows what each reactor is waiting for, and for how long.", "ao explain")
     {
         Add(_reactor);
         Add(_all);

@@ -15,45 +15,45 @@ namespace ActorOrchestrator.Cli.Commands.Cluster;
 internal sealed class NodeVerb : Verb
 {
     private readonly Option<string?> _name =
-        Value<string?>("--name", "The member's name; derived from machine and process by default.", "NAME");
+        Value<string?>("--name", "The member's name; derived from the host and process by default.", "NAME");
 
     private readonly Option<string?> _listen = Value<string?>(
-        "--listen", "The address that its API listens on; a free port of 127.0.0.1 by default.", "ADDRESS:PORT");
+        "--listen", "The address of the member's HTTP API; a free port on 127.0.0.1 by default.", "ADDRESS:PORT");
 
     private readonly Option<string?> _advertise = Value<string?>(
-        "--advertise", "The URL at which others reach its API; derived from --listen by default.", "URL");
+        "--advertise", "The URL that clients use to reach this member; derived from --listen by default.", "URL");
 
     private readonly Option<string?> _roles = Value<string?>(
-        "--roles", "Its roles in a migration: owner leads, worker serves sources; both by default.", "ROLE,…");
+        "--roles", "Migration roles: an owner can be leader, a worker runs tasks; both by default.", "ROLE,…");
 
-    private readonly Option<long> _capacity = Number("--capacity", "How many sources it serves; 1 by default.");
+    private readonly Option<long> _capacity = Number("--capacity", "Maximum number of sources; 1 by default.");
 
     private readonly Option<string?> _data =
-        Value<string?>("--data", "The folder for its local files; ./ao-data by default.", "DIR");
+        Value<string?>("--data", "The folder for local files; ./ao-data by default.", "DIR");
 
     private readonly Option<string?> _with = Value<string?>(
         "--with",
-        "dm moves data, cdc runs feeds, dm,cdc does both; jobs and work are demos of jobs and of reactors; dm,jobs is "
-        + "what ao dev starts.",
+        "The workloads to run: dm for migration tasks, cdc for changefeeds, or dm,cdc for both. jobs and work are "
+        + "demos of jobs and reactors; ao dev uses dm,jobs.",
         "dm|cdc|dm,cdc|jobs|dm,jobs|work");
 
     private readonly Option<string?> _pace = Value<string?>(
-        "--pace", "Pause between steps of its jobs; 50ms by default.", "TIME");
+        "--pace", "Tick interval of the demo reactor of --with work; 50ms by default.", "TIME");
 
     private readonly Option<bool> _dashboard =
-        Flag("--dashboard", "Also serves the web page and the API of the whole cluster, at the same address.");
+        Flag("--dashboard", "Also serves the dashboard and the cluster-wide API at the same address.");
 
     private readonly Option<string?> _logFormat =
-        Value<string?>("--log-format", "The form of its log; text by default.", "text|json");
+        Value<string?>("--log-format", "Log format; text by default.", "text|json");
 
     private readonly Option<bool> _commands = DashboardVerb.AllowCommands();
     private readonly WebOptions _web = new();
-    private readonly Option<bool> _verbose = Flag("--verbose", "Logs everything.");
+    private readonly Option<bool> _verbose = Flag("--verbose", "Also logs debug messages.");
     private readonly SecretKeyOption _secretKey = new();
     private readonly ReferenceOptions _references = new();
 
     public NodeVerb()
-        : base("node", "Runs one member of a cluster until Ctrl+C.", "ao node --name n4")
+        : base("node", "Runs a cluster member until Ctrl+C.", "ao node --name n4")
     {
         Array.ForEach<Option>(
             [
@@ -196,7 +196,7 @@ internal sealed class NodeVerb : Verb
     {
         null or "text" => false,
         "json" => true,
-        _ => throw new FormatException($"--log-format is '{format}', and not text or json."),
+        _ => throw new FormatException($"--log-format is '{format}'. Allowed: text, json."),
     };
 
     private static (bool IsMaster, bool IsWorker) Roles(string? text)

@@ -9,13 +9,13 @@ internal sealed class ReferenceOptions
 {
     private readonly Option<string?> _folder = new("--reference-folder")
     {
-        Description = "Lets ${file:PATH} in a feed name only files in this folder; any folder by default.",
+        Description = "Restricts ${file:PATH} references in feeds to this folder; unrestricted by default.",
         HelpName = "DIR",
     };
 
     private readonly Option<string?> _prefix = new("--reference-prefix")
     {
-        Description = "Lets ${env:NAME} in a feed name only variables with this prefix; any name by default.",
+        Description = "Restricts ${env:NAME} references in feeds to names with this prefix; unrestricted by default.",
         HelpName = "PREFIX",
     };
 

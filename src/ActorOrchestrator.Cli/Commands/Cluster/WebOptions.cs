@@ -9,18 +9,18 @@ internal sealed class WebOptions
 {
     private readonly Option<bool> _token = new("--require-token")
     {
-        Description = "Requires the cluster's token from callers on this machine too, such as a proxy.",
+        Description = "Requires the cluster's token from local callers too, such as a reverse proxy.",
     };
 
     private readonly Option<string?> _certificate = new("--cert-file")
     {
-        Description = "Serves HTTPS with the certificate in this PEM file; a new one counts without a restart.",
+        Description = "Serves HTTPS with the certificate in this PEM file; a renewed file needs no restart.",
         HelpName = "FILE",
     };
 
     private readonly Option<string?> _key = new("--key-file")
     {
-        Description = "PEM file with the key of --cert-file.",
+        Description = "PEM file with the private key for --cert-file.",
         HelpName = "FILE",
     };
 
@@ -35,7 +35,7 @@ internal sealed class WebOptions
         {
             (null, null) => null,
             ({ } certificate, { } key) => new ServerTlsFiles(certificate, key),
-            _ => throw new FormatException("--cert-file and --key-file need each other."),
+            _ => throw new FormatException("--cert-file and --key-file must be used together."),
         },
     };
 }

@@ -8,15 +8,15 @@ namespace ActorOrchestrator.Cli.Commands.Election;
 /// <summary><c>ao election campaign</c>: it leads as long as it runs.</summary>
 internal sealed class ElectionCampaign : Verb
 {
-    private readonly Argument<string> _name = Required<string>("NAME", "The election.");
+    private readonly Argument<string> _name = Required<string>("NAME", "The election name.");
     private readonly Argument<string> _value = Required<string>("VALUE", "The value that observers see.");
     private readonly Option<string> _ttl =
-        Value<string>("--ttl", "How long others wait if this process dies; 10s by default.", "TIME");
+        Value<string>("--ttl", "Lease TTL: the failover delay if this process dies; 10s by default.", "TIME");
 
     public ElectionCampaign()
         : base(
             "campaign",
-            "Campaigns in an election, and leads until Ctrl+C.",
+            "Campaigns in an election and, once elected, stays leader until Ctrl+C.",
             "ao election campaign /demo/election me")
     {
         Add(_name);

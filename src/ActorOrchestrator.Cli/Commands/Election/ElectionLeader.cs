@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Cli.Commands.Election;
 /// <summary><c>ao election leader</c>.</summary>
 internal sealed class ElectionLeader : Verb
 {
-    private readonly Argument<string> _name = Required<string>("NAME", "The election.");
+    private readonly Argument<string> _name = Required<string>("NAME", "The election name.");
 
     public ElectionLeader()
         : base("leader", "Shows the current leader.", "ao election leader /demo/election") => Add(_name);

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Cli.Commands.Election;
 /// <summary><c>ao election observe</c>.</summary>
 internal sealed class ElectionObserve : Verb
 {
-    private readonly Argument<string> _name = Required<string>("NAME", "The election.");
+    private readonly Argument<string> _name = Required<string>("NAME", "The election name.");
 
     public ElectionObserve()
         : base("observe",

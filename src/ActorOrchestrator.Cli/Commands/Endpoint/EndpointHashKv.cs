@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.Endpoint;
 /// <summary><c>ao endpoint hashkv</c>.</summary>
 internal sealed class EndpointHashKv : EndpointVerb
 {
-    private readonly Option<long> _revision = Number("--rev", "Up to a revision; the newest by default.");
+    private readonly Option<long> _revision = Number("--rev", "Hashes up to this revision; the latest by default.");
 
     public EndpointHashKv()
         : base("hashkv", "Shows the hash of all keys; consistent members have the same hash.", "ao endpoint hashkv") =>

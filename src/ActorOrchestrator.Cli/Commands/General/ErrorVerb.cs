@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.General;
 internal sealed class ErrorVerb : Verb
 {
     private readonly Argument<string?> _code =
-        Optional<string?>("CODE", "Such as AO-ETC-0520, or only 0520; by default all are listed.");
+        Optional<string?>("CODE", "An error code, such as AO-ETC-0520 or 0520; lists all codes by default.");
 
     public ErrorVerb()
         : base("error", "Explains an error code: its meaning, cause and remedy.", "ao error AO-ETC-0520") => Add(_code);

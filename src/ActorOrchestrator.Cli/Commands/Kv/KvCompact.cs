@@ -6,11 +6,11 @@ namespace ActorOrchestrator.Cli.Commands.Kv;
 /// <summary><c>ao kv compact</c>.</summary>
 internal sealed class KvCompact : Verb
 {
-    private readonly Argument<long> _revision = RequiredNumber("REVISION", "The oldest revision that is kept.");
-    private readonly Option<bool> _physical = Flag("--physical", "Waits until the space is free.");
+    private readonly Argument<long> _revision = RequiredNumber("REVISION", "The oldest revision to keep.");
+    private readonly Option<bool> _physical = Flag("--physical", "Waits until the history is physically removed.");
 
     public KvCompact()
-        : base("compact", "Drops the history before a revision.", "ao kv compact 1000")
+        : base("compact", "Discards the key history before a revision.", "ao kv compact 1000")
     {
         Add(_revision);
         Add(_physical);

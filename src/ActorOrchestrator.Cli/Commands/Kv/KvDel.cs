@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.Kv;
 internal sealed class KvDel : Verb, IOperation
 {
     private readonly KeyArguments _keys;
-    private readonly Option<bool> _previous = Flag("--prev-kv", "Shows the pairs that were deleted.");
+    private readonly Option<bool> _previous = Flag("--prev-kv", "Shows the deleted key-value pairs.");
 
     public KvDel()
         : base("del", "Deletes keys, after showing them.", "ao kv del /demo/ --prefix")

@@ -14,9 +14,9 @@ internal sealed class KvGet : Verb, IOperation
     private readonly KeyArguments _keys;
     private readonly Option<long> _revision = Number("--rev", "Reads the keys as of this revision.");
     private readonly Option<long> _limit = Number("--limit", "Maximum number of keys.");
-    private readonly Option<string> _order = Value<string>("--order", "ASCEND or DESCEND.", "ORDER");
+    private readonly Option<string> _order = Value<string>("--order", "Sort order: ASCEND or DESCEND.", "ORDER");
     private readonly Option<string> _sortBy =
-        Value<string>("--sort-by", "CREATE, KEY, MODIFY, VALUE or VERSION.", "WHAT");
+        Value<string>("--sort-by", "Sort field: CREATE, KEY, MODIFY, VALUE or VERSION.", "FIELD");
     private readonly Option<string> _consistency =
         Value<string>("--consistency", "l for linearizable (via the leader), s for serializable (local).", "l|s");
     private readonly Option<bool> _keysOnly = Flag("--keys-only", "Omits the values.");

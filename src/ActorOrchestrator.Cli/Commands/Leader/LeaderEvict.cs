@@ -10,7 +10,7 @@ internal sealed class LeaderEvict : MemberCommand
     private readonly Argument<string?> _member = Optional<string?>("MEMBER", "The member; the leader by default.");
 
     public LeaderEvict()
-        : base("evict", "Keeps a member out of the election, until `cancel-evict`.", "ao leader evict n1 --wait") =>
+        : base("evict", "Excludes a member from the election until `cancel-evict`.", "ao leader evict n1 --wait") =>
         Add(_member);
 
     /// <inheritdoc/>

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Cli.Commands.Lease;
 internal sealed class LeaseGrant : Verb
 {
     private readonly Argument<string> _ttl =
-        Required<string>("TTL", "How long it lives without a keep-alive: seconds, or with a unit.");
+        Required<string>("TTL", "The time to live, in seconds or with a unit, such as 5m.");
 
     public LeaseGrant()
         : base("grant", "Grants a lease.", "ao lease grant 60") => Add(_ttl);

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.Lease;
 internal sealed class LeaseKeepAlive : Verb
 {
     private readonly Argument<string> _id = Required<string>("ID", "The lease id, as shown by ao lease list.");
-    private readonly Option<bool> _once = Flag("--once", "Renews it once, and exits.");
+    private readonly Option<bool> _once = Flag("--once", "Renews the lease once and exits.");
 
     public LeaseKeepAlive()
         : base("keep-alive", "Keeps a lease alive until Ctrl+C.", "ao lease keep-alive 694d8d2e5a3f1c07")

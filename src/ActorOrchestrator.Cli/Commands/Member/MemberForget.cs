@@ -11,7 +11,7 @@ internal sealed class MemberForget : Verb
     private readonly Argument<string> _member = Required<string>("MEMBER", "The member.");
 
     public MemberForget()
-        : base("forget", "Ends the alert about a member that went without a drain.", "ao member forget n4") =>
+        : base("forget", "Clears the alert for a member that stopped unexpectedly.", "ao member forget n4") =>
         Add(_member);
 
     /// <inheritdoc/>
@@ -28,7 +28,7 @@ internal sealed class MemberForget : Verb
         LostMember[] lost = [.. look.Lost.Where(one => one.Member.Equals(name, StringComparison.Ordinal))];
         if (lost is [])
         {
-            throw CliException.Usage("AO-CLI-9204", $"There is no lost member {name}.", "`ao status` names them.");
+            throw CliException.Usage("AO-CLI-9204", $"There is no lost member {name}.", "`ao status` lists them.");
         }
 
         foreach (LostMember one in call.Settings.DryRun ? [] : lost)

@@ -26,7 +26,7 @@ internal sealed class MemberList : Verb
                     cluster.RootOf(member).Text)),
             ])
         {
-            Note = lost is [] ? null : $"Gone without a drain: {string.Join(", ", lost)}.",
+            Note = lost is [] ? null : $"Stopped unexpectedly: {string.Join(", ", lost)}.",
         });
     }
 }

@@ -8,11 +8,11 @@ namespace ActorOrchestrator.Cli.Commands.Member;
 internal sealed class MemberToken : Verb
 {
     private readonly Option<bool> _renew = Flag("--renew",
-        "Creates a new token; the old one is refused within seconds.");
+        "Creates a new token; the old token stops working within seconds.");
 
     public MemberToken()
         : base("token",
-            "Shows the token that programs need to call members on other machines.", "ao member token -o plain") =>
+            "Shows the bearer token for remote calls to the members' HTTP API.", "ao member token -o plain") =>
         Add(_renew);
 
     /// <inheritdoc/>

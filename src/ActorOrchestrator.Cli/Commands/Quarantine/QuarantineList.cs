@@ -35,7 +35,7 @@ internal sealed class QuarantineList : Verb
         return call.Print(new Report(
             ["member", "reactor", "kind", "code", new("name", IsLong: true), new("reason", IsLong: true)], rows)
         {
-            Note = rows.IsEmpty ? "Nothing is set aside." : null,
+            Note = rows.IsEmpty ? "Nothing is quarantined." : null,
         });
     }
 }

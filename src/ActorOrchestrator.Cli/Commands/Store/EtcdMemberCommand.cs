@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 internal abstract class EtcdMemberCommand : Verb
 {
     private readonly Argument<string> _member =
-        Required<string>("MEMBER", "Its id or name, as shown in the member list.");
+        Required<string>("MEMBER", "The member's id or name, as shown by ao store member list.");
 
     protected EtcdMemberCommand(string name, string what, string example)
         : base(name, what, example) => Add(_member);

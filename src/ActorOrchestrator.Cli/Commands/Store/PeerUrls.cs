@@ -7,7 +7,7 @@ internal sealed class PeerUrls
 {
     private readonly Option<string> _urls = new("--peer-urls")
     {
-        Description = "The URLs at which the other members reach it.",
+        Description = "The URLs that the other etcd members use to reach this member.",
         HelpName = "URL,…",
         Required = true,
     };

@@ -9,13 +9,13 @@ internal sealed class RestoredMember
 {
     private readonly Option<string?> _name = Text("--name", "The name of this member.", "NAME");
     private readonly Option<string?> _cluster =
-        Text("--initial-cluster", "All members of the new cluster; each restores the same file.", "NAME=URL,…");
+        Text("--initial-cluster", "All members of the new cluster; restore the same file on each.", "NAME=URL,…");
 
     private readonly Option<string?> _urls =
-        Text("--initial-advertise-peer-urls", "The URLs at which the other members reach this one.", "URL,…");
+        Text("--initial-advertise-peer-urls", "The URLs that the other members use to reach this member.", "URL,…");
 
     private readonly Option<string?> _token =
-        Text("--initial-cluster-token", "Determines the ids of the new cluster.", "TEXT");
+        Text("--initial-cluster-token", "The token from which the new cluster and member ids are derived.", "TEXT");
 
     /// <summary>Adds its options to a verb.</summary>
     public RestoredMember(Command verb) => Array.ForEach(All, verb.Add);
@@ -46,8 +46,8 @@ internal sealed class RestoredMember
         if (!listed.IsEmpty && !typed.IsEmpty && !listed.ToHashSet(StringComparer.Ordinal).SetEquals(typed))
         {
             throw CliException.Usage(
-                "AO-CLI-9003", $"--initial-cluster has other URLs for {options.Name} than {_urls.Name}.",
-                $"Type {_urls.Name} {string.Join(',', listed)}, or leave it out.");
+                "AO-CLI-9003", $"--initial-cluster and {_urls.Name} have different URLs for {options.Name}.",
+                $"Use {_urls.Name} {string.Join(',', listed)}, or omit the option.");
         }
 
         if ((listed.IsEmpty ? typed : listed) is { IsEmpty: false } urls)

@@ -10,8 +10,8 @@ internal sealed class StoreCheckData : Verb
     private readonly Argument<string> _folder = Required<string>("DIR", "The data folder of a stopped server.");
 
     public StoreCheckData()
-        : base("data", "Reads a data folder, and reports how each record would be recovered; the exit code is 5 if no "
-            + "server would start on it.", "ao store check data default.etcd") => Add(_folder);
+        : base("data", "Checks a data folder and reports how each record would be recovered; the exit code is 5 if a "
+            + "server cannot start from it.", "ao store check data default.etcd") => Add(_folder);
 
     /// <summary>Finds the folder that was typed.</summary>
     /// <exception cref="CliException">AO-CLI-9124: no server has written there.</exception>

@@ -22,7 +22,7 @@ internal sealed class StoreCheckPerf : Verb
     private readonly Option<bool> _defrag = Flag("--auto-defrag", "Defragments afterwards.");
 
     public StoreCheckPerf()
-        : base("perf", "Writes for a minute, and reports whether etcd is fast enough; the exit code is 5 if it is not.",
+        : base("perf", "Runs a write benchmark against etcd; the exit code is 5 if etcd is too slow.",
             "ao store check perf --load small") =>
         Array.ForEach<Option>([_load, _prefix, _duration, _compact, _defrag], Add);
 
@@ -31,7 +31,7 @@ internal sealed class StoreCheckPerf : Verb
     {
         string name = call.Arguments.GetValue(_load) ?? "small";
         PerfLoad load = PerfLoad.Find(name) ?? throw CliException.Usage(
-            "AO-CLI-9003", $"Unknown load {name}.", "Type small, medium, large or xLarge.");
+            "AO-CLI-9003", $"Unknown load {name}.", "Use small, medium, large or xLarge.");
         string prefix = call.Arguments.GetValue(_prefix) ?? DefaultPrefix;
         TimeSpan duration = Duration(call.Arguments.GetValue(_duration) ?? "60s");
         if (prefix is "")

@@ -7,9 +7,9 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 /// <summary><c>ao store member add</c>.</summary>
 internal sealed class StoreMemberAdd : Verb
 {
-    private readonly Argument<string> _name = Required<string>("NAME", "The name that it will be started with.");
+    private readonly Argument<string> _name = Required<string>("NAME", "The new member's --name.");
     private readonly PeerUrls _urls;
-    private readonly Option<bool> _learner = Flag("--learner", "Adds it as a non-voting member, until it is promoted.");
+    private readonly Option<bool> _learner = Flag("--learner", "Adds a non-voting member that can be promoted later.");
 
     public StoreMemberAdd()
         : base("add", "Adds a member to etcd; start the member afterwards.",

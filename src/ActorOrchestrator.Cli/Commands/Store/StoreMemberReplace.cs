@@ -12,11 +12,11 @@ internal sealed class StoreMemberReplace : Verb
     private const string Refused = "AO-CLI-9129";
 
     private readonly Argument<string> _member =
-        Required<string>("MEMBER", "Its id or name, as shown in the member list.");
+        Required<string>("MEMBER", "The member's id or name, as shown by ao store member list.");
 
     public StoreMemberReplace()
         : base(
-            "replace", "Lets a member that has lost its data folder join again, with an unchanged command line.",
+            "replace", "Lets a member that lost its data folder rejoin with the same command line.",
             "ao store member replace n3") => Add(_member);
 
     /// <inheritdoc/>

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 
 /// <summary><c>ao store reclaim</c>.</summary>
 internal sealed class StoreReclaim() : EndpointVerb(
-    "reclaim", "Frees a full store: compacts all history, defragments, and disarms NOSPACE.",
+    "reclaim", "Frees space in a full etcd: compacts all history, defragments, and disarms NOSPACE.",
     "ao store reclaim --cluster")
 {
     // Both take as long as the store is large; Ctrl+C ends the waiting.

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Commands.Store;
 
 /// <summary><c>ao store release</c>.</summary>
 internal sealed class StoreRelease() : Verb(
-    "release", "Lets the tasks and feeds continue that are held after a restore.", "ao store release --dry-run")
+    "release", "Resumes the tasks and feeds that are on hold after a restore.", "ao store release --dry-run")
 {
     private static readonly ImmutableArray<Column> Columns = ["kind", "name"];
 

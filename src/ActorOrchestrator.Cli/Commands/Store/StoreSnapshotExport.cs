@@ -13,7 +13,7 @@ internal sealed class StoreSnapshotExport : Verb
     private readonly Argument<string> _file = Required<string>("FILE", "A snapshot of ao's built-in server.");
     private readonly Argument<string> _target = Required<string>("TARGET", "The file to create.");
     private readonly Option<string?> _password =
-        Value<string?>("--root-password-file", "Sets root's password to the first line of this file.", "FILE");
+        Value<string?>("--root-password-file", "Sets the root user's password to the first line of this file.", "FILE");
 
     public StoreSnapshotExport()
         : base("export", "Converts a snapshot to a format that etcd itself can restore.",
@@ -36,7 +36,7 @@ internal sealed class StoreSnapshotExport : Verb
         if (backup.Kind is BackupKind.Etcd)
         {
             throw new CliException(
-                "AO-CLI-9123", $"{file} is already a snapshot in etcd's own format.", $"Type {Restoring(file)}");
+                "AO-CLI-9123", $"{file} is already a snapshot in etcd's own format.", $"Run {Restoring(file)}");
         }
 
         StoreContent content =
@@ -58,7 +58,7 @@ internal sealed class StoreSnapshotExport : Verb
             },
             Sentence = call.Settings.DryRun
                 ? $"{file} is intact, and would be exported into {target}."
-                : $"Exported revision {content.Revision}. Type {Restoring(target)}",
+                : $"Exported revision {content.Revision}. Run {Restoring(target)}",
         });
         BackupSource.WarnOfPasswords(call, lockedOut);
         return Task.FromResult(exit);

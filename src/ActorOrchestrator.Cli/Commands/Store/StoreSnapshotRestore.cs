@@ -15,19 +15,19 @@ internal sealed class StoreSnapshotRestore : Verb
 
     private readonly Argument<string> _file =
         Required<string>("FILE",
-        "A snapshot of ao's server or of etcd, or the data folder of a stopped member.");
+        "A snapshot from ao etcd or from etcd, or the data folder of a stopped member.");
     private readonly RestoredMember _member;
     private readonly Option<bool> _skip = SnapshotFile.SkipHashCheck();
     private readonly Option<long?> _bump = new("--bump-revision")
     {
-        Description = "Raises the revision by this much, so that it does not go back; needs --mark-compacted. An "
-            + "orchestrator's keys get a bump by default, which 0 turns off.",
+        Description = "Increases the revision by N so that it never decreases; requires --mark-compacted. A snapshot "
+            + "with an orchestrator's keys is bumped by default; 0 disables that.",
         HelpName = "N",
     };
 
     private readonly Option<bool> _compacted = new("--mark-compacted")
     {
-        Description = "Compacts at the raised revision, so that old watchers read everything again.",
+        Description = "Marks the bumped revision as compacted, so that existing watchers reload all keys.",
     };
 
     private readonly Option<string> _folder = new("--data-dir")
@@ -67,7 +67,7 @@ internal sealed class StoreSnapshotRestore : Verb
         if (bump > 0 && bump > RevisionMax - revision)
         {
             throw CliException.Usage(
-                "AO-CLI-9003", $"{_bump.Name} {bump} is too large.", $"Type {_bump.Name} 1000000000.");
+                "AO-CLI-9003", $"{_bump.Name} {bump} is too large.", $"Use {_bump.Name} 1000000000.");
         }
 
         if (!call.Settings.DryRun)
@@ -94,7 +94,7 @@ internal sealed class StoreSnapshotRestore : Verb
         {
             Sentence = call.Settings.DryRun
                 ? $"{file} is intact, and would be restored into {folder}."
-                : $"{done} Type `ao etcd --data-dir {folder}{_member.Typed(call.Arguments)}` to start it.",
+                : $"{done} Run `ao etcd --data-dir {folder}{_member.Typed(call.Arguments)}` to start it.",
         }));
     }
 
@@ -106,8 +106,8 @@ internal sealed class StoreSnapshotRestore : Verb
         {
             throw CliException.Usage(
                 "AO-CLI-9003",
-                $"{_bump.Name} above 0 and {_compacted.Name} need each other.",
-                $"Type {_bump.Name} 1000000000 {_compacted.Name}, or neither.");
+                $"{_bump.Name} above 0 and {_compacted.Name} must be used together.",
+                $"Use {_bump.Name} 1000000000 {_compacted.Name}, or neither.");
         }
 
         return bump;

@@ -10,7 +10,7 @@ internal sealed class StoreSnapshotSave : Verb
     private readonly Argument<string> _file = Required<string>("FILE", "The file to write.");
 
     public StoreSnapshotSave()
-        : base("save", "Writes everything that etcd has stored into a file.", "ao store snapshot save backup.snap") =>
+        : base("save", "Saves a snapshot of all etcd data to a file.", "ao store snapshot save backup.snap") =>
         Add(_file);
 
     /// <inheritdoc/>

@@ -56,7 +56,7 @@ internal sealed class TreeList : Verb
 
     /// <summary>No member has such a reactor.</summary>
     public static CliException Unknown(string? reactor) => CliException.Usage(
-        "AO-CLI-9206", $"No member runs a reactor named {reactor}.", "Type `ao tree list` to see all reactors.");
+        "AO-CLI-9206", $"No member runs a reactor named {reactor}.", "Run `ao tree list` to see all reactors.");
 
     private static Row Row(string member, TreeStatus tree) => new(
         tree.Reactor, member, Values.Word(tree.Phase), tree.Revision, tree.Lag, tree.Keys, tree.Ticks, tree.Commits,
