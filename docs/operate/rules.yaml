@@ -10,13 +10,13 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer. Run `ao status`."
+          summary: "{{ $labels.instance }} is not responding. Run `ao status`."
       - alert: AoMemberLost
         expr: max by (job, subject) (actororchestrator_alerts{code="AO-API-9513"})
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.subject }} stopped unexpectedly. Start it, or run `ao member forget {{ $labels.subject }}`."
+          summary: "Member {{ $labels.subject }} stopped unexpectedly. Start it, or run `ao member forget {{ $labels.subject }}`."
       - alert: AoNoLeader
         expr: >-
           max by (job, otel_scope_orchestrator) (actororchestrator_owner) == 0
@@ -30,7 +30,7 @@ groups:
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "No member is running, so no job, task or feed is either. Start the members."
+          summary: "No member is running, so all jobs, tasks and feeds are down. Start the members."
       - alert: AoNeedsAction
         expr: >-
           max by (job, area, subject, code)
@@ -39,7 +39,7 @@ groups:
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "{{ $labels.area }} {{ $labels.subject }} will not recover by itself. Run `ao status`."
+          summary: "{{ $labels.area }} {{ $labels.subject }} needs manual intervention. Run `ao status`."
       - alert: AoBinlogExpires
         expr: max by (job, area, subject) (actororchestrator_alerts{code=~"AO-MST-4321|AO-CAP-8103"})
         for: 1m
@@ -53,13 +53,13 @@ groups:
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "{{ $labels.subject }} has failed, is stuck, or has retried for an hour. Run `ao job list`."
+          summary: "Job {{ $labels.subject }} has failed, is stuck, or has been retrying for an hour. Run `ao job list`."
       - alert: AoJobNotRunning
         expr: max by (job, subject) (actororchestrator_alerts{area="job", severity="warning"})
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.subject }} is still retrying, or waiting for a process. Run `ao job list`."
+          summary: "Job {{ $labels.subject }} is still retrying or waiting to be scheduled. Run `ao job list`."
   - name: ao-tasks
     rules:
       - alert: AoTaskStands
@@ -69,13 +69,13 @@ groups:
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "{{ $labels.task }} has failed, has no worker, or has retried for an hour. Run `ao task show {{ $labels.task }}`."
+          summary: "Task {{ $labels.task }} has failed, has no worker, or has been retrying for an hour. Run `ao task show {{ $labels.task }}`."
       - alert: AoTaskDiffers
         expr: max by (job, subject) (actororchestrator_alerts{code="AO-MST-4320"})
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "The target of {{ $labels.subject }} differs from its source. Run `ao task verify {{ $labels.subject }}`."
+          summary: "The target of task {{ $labels.subject }} differs from its source. Run `ao task verify {{ $labels.subject }}`."
       - alert: AoTaskRetries
         expr: >-
           max by (job, task, source) (actororchestrator_dm_subtask_health{health="retrying"})
@@ -84,7 +84,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.task }} on {{ $labels.source }} is still retrying. Run `ao task show {{ $labels.task }}`."
+          summary: "Task {{ $labels.task }} on {{ $labels.source }} is still retrying. Run `ao task show {{ $labels.task }}`."
       - alert: AoTaskBehind
         expr: >-
           max by (job, task, source) (actororchestrator_dm_subtask_delay_seconds) > 300
@@ -94,7 +94,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.task }} is {{ $value | humanizeDuration }} behind {{ $labels.source }}. Run `ao dm status`."
+          summary: "Task {{ $labels.task }} is {{ $value | humanizeDuration }} behind source {{ $labels.source }}. Run `ao dm status`."
       - alert: AoLockWaits
         expr: >-
           max by (job, mode) (actororchestrator_dm_lock_age_seconds) > 600
@@ -102,7 +102,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "A schema change has waited for {{ $value | humanizeDuration }}. Run `ao lock list`."
+          summary: "A schema change has been waiting for {{ $value | humanizeDuration }}. Run `ao lock list`."
   - name: ao-feeds
     rules:
       - alert: AoFeedFailed
@@ -112,7 +112,7 @@ groups:
         for: 1m
         labels: {severity: error}
         annotations:
-          summary: "{{ $labels.feed }} has failed, has no worker, or has retried for an hour. Run `ao feed show {{ $labels.feed }}`."
+          summary: "Feed {{ $labels.feed }} has failed, has no worker, or has been retrying for an hour. Run `ao feed show {{ $labels.feed }}`."
       - alert: AoFeedRetries
         expr: >-
           max by (job, feed) (actororchestrator_feed_state{state="warning"})
@@ -121,7 +121,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.feed }} is still retrying. Run `ao feed show {{ $labels.feed }}`."
+          summary: "Feed {{ $labels.feed }} is still retrying. Run `ao feed show {{ $labels.feed }}`."
       - alert: AoFeedBehind
         expr: >-
           max by (job, feed) (actororchestrator_feed_delay_seconds) > 300
@@ -129,7 +129,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.feed }} is {{ $value | humanizeDuration }} behind. Run `ao feed show {{ $labels.feed }}`."
+          summary: "Feed {{ $labels.feed }} is {{ $value | humanizeDuration }} behind. Run `ao feed show {{ $labels.feed }}`."
   - name: ao-store
     rules:
       - alert: AoStoreDown
@@ -137,7 +137,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "etcd at {{ $labels.instance }} does not answer. Run `ao endpoint health`."
+          summary: "etcd at {{ $labels.instance }} is not responding. Run `ao endpoint health`."
       - alert: AoStoreNoLeader
         expr: etcd_server_has_leader == 0
         for: 1m
@@ -149,7 +149,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The etcd member {{ $labels.subject }} does not vote. Run `ao store member list`."
+          summary: "etcd has reduced redundancy: member {{ $labels.subject }} is not voting. Run `ao store member list`."
       - alert: AoStoreFull
         expr: >-
           (etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes > 0.8

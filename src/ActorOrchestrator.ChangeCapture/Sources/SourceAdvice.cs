@@ -11,7 +11,7 @@ internal static class SourceAdvice
 
     /// <returns>A sentence after a blank; nothing for a row of a snapshot or of etcd: it has no transaction.</returns>
     public static string Skip(string feed, ChangeOrigin origin) => origin.Id is { } id
-        ? $" To go on without this transaction, type `ao feed resume {feed} --skip {id}`."
+        ? $" To skip this transaction, run `ao feed resume {feed} --skip {id}`."
         : "";
 
     public static Finding Skipped(string feed, string id) => new(

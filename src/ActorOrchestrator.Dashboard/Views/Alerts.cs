@@ -62,7 +62,7 @@ internal static class Alerts
         // A member without an address cannot be asked, which says nothing about its health.
         return member is { Address: "" } or { Silence: null } ? [] :
         [
-            new(Severity.Warning, Area.Member, member.Member, $"The member does not answer: {member.Silence}.")
+            new(Severity.Warning, Area.Member, member.Member, $"The member is not responding: {member.Silence}.")
             {
                 Code = "AO-API-9505",
                 Since = member.StatusAt,

@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Keys;
 
@@ -21,18 +22,18 @@ internal static class News
             .. Compare(before.Feeds, now.Feeds, feeds => feeds, one => one.Feed, OfFeed),
         ];
         IEnumerable<NodeEvent> kept = all.Length <= Limits.EventsPerLook ? all : all.Take(Limits.EventsPerLook)
-            .Append(Told("eventsLost", "", $"{all.Length - Limits.EventsPerLook} more changes happened at once."));
+            .Append(Told("eventsLost", "", $"{all.Length - Limits.EventsPerLook} more events were omitted."));
         return [.. kept.Select(told => told with { At = now.At })];
     }
 
     /// <summary>A tenure has begun or ended.</summary>
     public static NodeEvent Of(Tenure tenure, DateTimeOffset at) => Told("leader", tenure.Member, tenure.Ending switch
     {
-        null => $"{tenure.Member} leads.",
+        null => $"{tenure.Member} became leader.",
         TenureEnding.Resigned => $"{tenure.Member} resigned.",
-        TenureEnding.SessionLost => $"{tenure.Member} lost the leadership with its session.",
-        TenureEnding.KeyDeleted => $"{tenure.Member} lost the leadership: its key in the election was deleted.",
-        _ => $"{tenure.Member} no longer leads.",
+        TenureEnding.SessionLost => $"{tenure.Member} lost leadership: its session was lost.",
+        TenureEnding.KeyDeleted => $"{tenure.Member} lost leadership: its election key was deleted.",
+        _ => $"{tenure.Member} is no longer leader.",
     }) with
     { At = at };
 
@@ -57,13 +58,13 @@ internal static class News
 
         if (now.Members.Failure is null && before.Members.Failure is not null)
         {
-            yield return Told("store", "", "etcd answers again.");
+            yield return Told("store", "", "etcd is reachable again.");
         }
 
         if (before.Store.ReadAt is not null && LeaderOf(now) is { } leader
             && !leader.Id.Equals(LeaderOf(before)?.Id, StringComparison.Ordinal))
         {
-            yield return Told("store", "", $"{leader.Name} leads etcd.");
+            yield return Told("store", "", $"{leader.Name} became the etcd leader.");
         }
 
         static StoreMember? LeaderOf(Look look) =>
@@ -73,10 +74,11 @@ internal static class News
     private static NodeEvent? OfMember(ClusterMember? old, ClusterMember? now) => (old, now) switch
     {
         (null, { } one) => Told("member", one.Member, $"{one.Member} joined."),
-        ({ } one, null) => Told("member", one.Member, $"{one.Member} is gone."),
+        ({ } one, null) => Told("member", one.Member, $"{one.Member} left the cluster."),
         ({ Silence: null }, { Silence: { } why } one) =>
-            Told("member", one.Member, $"{one.Member} does not answer: {why}.") with { Code = "AO-API-9505" },
-        ({ Silence: not null }, { Silence: null } one) => Told("member", one.Member, $"{one.Member} answers."),
+            Told("member", one.Member, $"{one.Member} is not responding: {why}.") with { Code = "AO-API-9505" },
+        ({ Silence: not null }, { Silence: null } one) =>
+            Told("member", one.Member, $"{one.Member} is responding again."),
         _ => null,
     };
 
@@ -91,7 +93,7 @@ internal static class News
 
     private static NodeEvent? OfSubtask(SubtaskInfo? old, SubtaskInfo? now) => (old, now) switch
     {
-        ({ } one, null) => Told("subtask", "", $"Task {one.Task} is removed from {one.Source}."),
+        ({ } one, null) => Told("subtask", "", $"Task {one.Task} was removed from {one.Source}."),
         (_, { } one) when KeyOf(old) != KeyOf(one) => Told(
             "subtask", one.Worker ?? "",
             $"Task {one.Task} {StateOf(one)} on {one.Source}{(one.Code is null ? "." : $": {one.Reason}")}") with
@@ -112,7 +114,7 @@ internal static class News
 
     private static NodeEvent? OfLock(LockInfo? old, LockInfo? now) => (old, now) switch
     {
-        ({ } one, null) => Told("lock", "", $"Lock {one.Lock} is resolved."),
+        ({ } one, null) => Told("lock", "", $"Lock {one.Lock} was resolved."),
         (_, { } one) when !one.State.Equals(old?.State, StringComparison.Ordinal) =>
             Told("lock", "", $"Lock {one.Lock}: {one.Waits[0].Reason}"),
         _ => null,
@@ -122,10 +124,19 @@ internal static class News
     {
         ({ } one, null) => Told("changefeed", "", $"Feed {one.Feed} was removed."),
         (_, { } one) when (old?.State, old?.Capture) != (one.State, one.Capture) => Told(
-            "changefeed", one.Capture ?? "", $"Feed {one.Feed} is in state {Word(one.State)}. {one.Reason}".TrimEnd())
+            "changefeed", one.Capture ?? "", $"Feed {one.Feed} {StateOf(one)}. {one.Reason}".TrimEnd())
             with
         { Code = one.Code },
         _ => null,
+    };
+
+    private static string StateOf(ChangefeedInfo feed) => feed.State switch
+    {
+        FeedState.Normal => "is running",
+        FeedState.Stopped => "is paused",
+        FeedState.Warning => "is retrying",
+        FeedState.Failed => "has failed",
+        _ => $"is {Word(feed.State)}",
     };
 
     private static NodeEvent Told(string kind, string member, string text) => new(0, default, member, kind, text);

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Target;
 /// <summary>Sorts the errors of a server, and says what to do about them.</summary>
 internal static class ServerErrors
 {
-    public const string Resume = "then type ao task resume <task>.";
+    public const string Resume = "then run ao task resume <task>.";
 
     /// <summary>By the numbers of MySQL and MariaDB; those from 8000 on are TiDB's.</summary>
     public static Trouble Classify(int number, string message) => number switch

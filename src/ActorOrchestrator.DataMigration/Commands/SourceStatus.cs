@@ -70,7 +70,7 @@ internal sealed record SourceStatus(SourceView Source, SourceState State)
 
     private static string ReasonOf(SourceView source, SourceState state, string serving) => state switch
     {
-        SourceState.Disabled => "Its file says enable: false.",
+        SourceState.Disabled => "The source is disabled (enable: false).",
         SourceState.Unbound => "It is waiting for a worker.",
         SourceState.Bound when serving is "" => $"{source.Bound!.Worker.Name} is about to take it.",
         SourceState.Bound => $"{source.Bound!.Worker.Name} is waiting for {serving} to release it.",

@@ -98,7 +98,7 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
     public string? Alert => Health switch
     {
         HealthState.Failed when IsStarved =>
-            $"On {Config.Source}: its relay does not run. Run `ao dm relay resume {Config.Source}`.",
+            $"On {Config.Source}: the relay is not running. Run `ao dm relay resume {Config.Source}`.",
         HealthState.Failed => $"On {Config.Source}: {Reason}",
         HealthState.Retrying => $"On {Config.Source}, retrying: {Reason}",
         HealthState.NoWorker => $"On {Config.Source}: there is no worker ({Reason}). Start one with `ao node`.",

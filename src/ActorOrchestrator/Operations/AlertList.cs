@@ -65,7 +65,7 @@ internal static class AlertList
         string more = held.Length > MaxHeldNames ? $", and {held.Length - MaxHeldNames} more" : "";
         return new Alert(
             Severity.Error, Area.Store, "etcd",
-            $"etcd was restored from a backup, so these are held: {names}{more}. Every command given since the backup "
+            $"etcd was restored from a backup, so these are held: {names}{more}. Commands issued since the backup "
             + "may have been undone. Repeat those commands, then run `ao store release`.")
         {
             Code = RestoreGuard.Code,

@@ -5,7 +5,7 @@ internal static class MemberAlerts
 {
     public static Alert NoLeader(string root) => new(
         Severity.Error, Area.Election, "Election",
-        $"There is no leader below {root}, and no member is campaigning. Run `ao explain`.");
+        $"There is no leader under {root}, and no member is campaigning. Run `ao explain`.");
 
     /// <param name="member">Its name.</param>
     /// <param name="troubles">Of the member as a whole.</param>

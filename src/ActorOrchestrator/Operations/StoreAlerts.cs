@@ -25,7 +25,7 @@ internal static class StoreAlerts
         IEnumerable<Alert> silent =
             from endpoint in store.Endpoints
             where isReadable && endpoint is { Failure: not null, IsDenied: false }
-            select new Alert(Severity.Warning, Area.Store, endpoint.Endpoint, $"No answer: {endpoint.Failure}");
+            select new Alert(Severity.Warning, Area.Store, endpoint.Endpoint, $"Not responding: {endpoint.Failure}");
         bool isFull = errors.Any(alert => alert.Code is FullCode);
         IEnumerable<Alert> quota = isFull ? [] : OfQuota(store, now);
         return [.. silent, .. errors, .. quota, .. OfCertificates(store, now), .. OfLearners(store.Members)];
@@ -44,9 +44,9 @@ internal static class StoreAlerts
         (string? code, string text) = error.Trim().Split(' ') switch
         {
             [_, "alarm:NOSPACE"] => (FullCode,
-                "etcd is full, and refuses writes. Run `ao store reclaim --cluster`, or delete keys."),
-            [_, "alarm:CORRUPT"] => ("AO-ETC-0594", "The members' data differs. Run `ao store alarm list`."),
-            [_, "no", "leader"] => ("AO-ETC-0580", "A member has no leader. Run `ao endpoint status`."),
+                "etcd is full and rejects writes. Run `ao store reclaim --cluster`, or delete keys."),
+            [_, "alarm:CORRUPT"] => ("AO-ETC-0594", "etcd members have inconsistent data. Run `ao store alarm list`."),
+            [_, "no", "leader"] => ("AO-ETC-0580", "An etcd member has no leader. Run `ao endpoint status`."),
             _ => (null, $"{error.Trim().TrimEnd('.')}. Run `ao endpoint status`."),
         };
         return new Alert(Severity.Error, Area.Store, "etcd", text) { Code = code };
@@ -62,7 +62,7 @@ internal static class StoreAlerts
         string quota = FormattableString.Invariant(
             $"{(usage.IsAssumed ? "an assumed" : "its")} quota of {usage.QuotaBytes / MiB:0.#} MiB");
         string forecast =
-            store.FullAt is { } at ? $" At its present growth it will be full {TimeLeft.Until(at, now)}." : "";
+            store.FullAt is { } at ? $" At the current rate it will be full {TimeLeft.Until(at, now)}." : "";
         yield return new Alert(
             Severity.Warning, Area.Store, "etcd",
             FormattableString.Invariant($"etcd uses {(int)(usage.Share * 100)}% of {quota}.{forecast} ")
@@ -101,7 +101,7 @@ internal static class StoreAlerts
             }
             else if (member.Role is StoreRole.Learner && !isComplete)
             {
-                yield return Reduced(member.Name, $"is only a learner. Run `ao store member promote {member.Id}`");
+                yield return Reduced(member.Name, $"is still a learner. Run `ao store member promote {member.Id}`");
             }
         }
 

@@ -141,7 +141,7 @@ public sealed class SinkTests
         await rig.ApplyAsync($"{Source}sink: {{ type: other }}");
 
         await rig.UntilAsync(
-            feed => feed is { State: FeedState.Pending, Reason: "It waits for a capture with the sink other." });
+            feed => feed is { State: FeedState.Pending, Reason: "Waiting for a capture with the sink other." });
     }
 
     [Fact]

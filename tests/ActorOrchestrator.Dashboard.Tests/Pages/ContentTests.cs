@@ -111,7 +111,7 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
         await using Tab tab = await browser.OpenAsync(cluster.App, "changefeeds");
 
         await tab.ShowsAsync(
-            "Capturec1", "Changes3", "It waits for a capture with the sink index.", "ao node --with cdc");
+            "Capturec1", "Changes3", "Waiting for a capture with the sink index.", "ao node --with cdc");
     }
 
     [Fact]

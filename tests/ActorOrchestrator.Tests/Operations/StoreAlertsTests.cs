@@ -32,7 +32,7 @@ public sealed class StoreAlertsTests
     [Theory]
     [InlineData(79, 100, null, "")]
     [InlineData(9_000, -1, null, "")]
-    [InlineData(80, 100, null, "80% of its quota of 100 MiB. At its present growth it will be full in 5 hours.")]
+    [InlineData(80, 100, null, "80% of its quota of 100 MiB. At the current rate it will be full in 5 hours.")]
     [InlineData(1_843, 0, null, "89% of an assumed quota of 2048 MiB.")]
     [InlineData(99, 100, "memberID:7 alarm:NOSPACE ", "etcd is full")]
     public void A_store_that_is_nearly_full_has_one_alert(long used, long quota, string? error, string text)

@@ -76,7 +76,9 @@ internal static class RowErrors
         where upstream is not null && !upstream.Is(Charset.Collated(column.Collation).Word)
         select $"{column.Sql} has the collation {column.Collation} there, and {upstream} upstream. ");
 
-    public static string Subject(BatchRow row) => $"The row of {row.Kind.Origin.Table} at {row.Position}";
+    // Only file and offset: the rest of a position is for resuming, and is too long for an alert.
+    public static string Subject(BatchRow row) =>
+        $"The row of {row.Kind.Origin.Table} at {new LogPosition(row.Position.File, row.Position.Offset)}";
 
     private static string Said(Exception failure) => ServerErrors.Quote(ServerErrors.TextOf(failure));
 }

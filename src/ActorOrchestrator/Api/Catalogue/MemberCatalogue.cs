@@ -38,8 +38,9 @@ internal static class MemberCatalogue
         new(
             "AO-SES-1503",
             "There is no session.",
-            "etcd cannot be reached, or refuses leases or the member key.",
-            "Check the address, the user and whether etcd has a leader; the process keeps retrying."),
+            "etcd is unreachable, has no leader, rejects the login, or is full (NOSPACE) and grants no leases.",
+            "Run `ao endpoint health` with the same endpoints and login. If it reports NOSPACE, run `ao store reclaim "
+                + "--cluster`. The process keeps retrying."),
         new(
             "AO-SES-1505",
             "Another process is registered under the same member id.",

@@ -8,18 +8,18 @@ internal static class TickGate
     /// <summary>The first reason that holds is told.</summary>
     public static TickDecision Decide(in TickFacts facts) => facts switch
     {
-        { IsFenced: true } => Wait(WaitReason.Fenced, "the tenure or session is over"),
+        { IsFenced: true } => Wait(WaitReason.Fenced, "the leadership term or the session has ended"),
         { IsFinished: true } => Wait(WaitReason.Finished, "the reactor has finished"),
         { IsLoaded: false } => Wait(WaitReason.Loading, "the keys are being read for the first time"),
         { IsResyncing: true } => Wait(WaitReason.Resyncing, "the keys are being read again"),
         { IsTicking: true } => Wait(WaitReason.TickRunning, "a tick is running"),
-        { Pending: > 0 } => Wait(WaitReason.PendingGroups, Text($"{facts.Pending} groups are being committed")),
+        { Pending: > 0 } => Wait(WaitReason.PendingGroups, Text($"commits are in progress ({facts.Pending} pending)")),
         _ when facts.Barrier > facts.Revision => Wait(
             WaitReason.Barrier,
-            Text($"the watch has not delivered revision {facts.Barrier} yet, which this tree has written itself")),
+            Text($"the watch has not yet delivered this reactor's own write (revision {facts.Barrier})")),
         { IsPaused: true } => Wait(WaitReason.Paused, "ticks are paused by a command"),
         _ when facts.FaultUntil > facts.Now => Wait(
-            WaitReason.FaultBackoff, "the last tick failed, and the next one has to wait", facts.FaultUntil),
+            WaitReason.FaultBackoff, "backing off after a failed tick", facts.FaultUntil),
         { IsRequested: true } => new TickDecision(true, WaitReason.None, "", null),
         { Reasons: TickReasons.None } => Wait(WaitReason.NotDue, "nothing has changed", facts.DueAt),
         _ when facts.RateAt > facts.Now => Wait(

@@ -58,7 +58,7 @@ internal sealed class TreeInspector(StateSpec spec, Feed feed, OpenGroups groups
         if (BadKeys + feed.BadGroups.Count > 0)
         {
             yield return new Trouble(
-                "AO-STA-2401", $"{BadKeys} keys and {feed.BadGroups.Count} groups are quarantined", false,
+                "AO-STA-2401", $"quarantined keys: {BadKeys}, quarantined groups: {feed.BadGroups.Count}", false,
                 TimeSpan.Zero);
         }
 
