@@ -18,10 +18,10 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
 
         await Expect(tab.Page.Locator(".tile"))
             .ToContainTextAsync(["4 warnings", "Members32 tasks · 2 feeds", "Leadern2for"]);
-        await Expect(tab.Rows("Members")).ToContainTextAsync(["n1 place 2 in line", "n2 leads", "n3 next in line"]);
+        await Expect(tab.Rows("Members")).ToContainTextAsync(["n1 place 2 in line", "n2 leader", "n3 next in line"]);
         await Expect(tab.Rows("Members").Nth(1)).ToContainTextAsync("dm-master Nothing has changed.");
         await Expect(tab.Rows("Tasks")).ToContainTextAsync(["customerswaiting100 %", "orderswaiting"]);
-        await Expect(tab.Rows("Changefeeds")).ToContainTextAsync(["searchpending", "auditnormal"]);
+        await Expect(tab.Rows("Changefeeds")).ToContainTextAsync(["searchpending", "auditrunning"]);
         await Expect(tab.Rows("Events")).ToHaveCountAsync(8);
         await Expect(tab.Page.Locator(".chart .line").First).Not.ToHaveAttributeAsync("d", "");
         await tab.Button("AO-CAP-8303").First.ClickAsync();
@@ -33,8 +33,8 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
     {
         await using Tab tab = await browser.OpenAsync(cluster.App, "election");
 
-        await Expect(tab.Rows("Tenures")).ToContainTextAsync(["leads", "resigned"]);
-        await Expect(tab.Rows("Queue")).ToContainTextAsync(["n2leads", "n3next in line", "n1place 2"]);
+        await Expect(tab.Rows("Leadership terms")).ToContainTextAsync(["current leader", "resigned"]);
+        await Expect(tab.Rows("Candidates")).ToContainTextAsync(["n2leader", "n3next in line", "n1place 2"]);
         ILocator bars = tab.Page.Locator(".lane i");
         await Expect(bars).ToHaveClassAsync(["good", "lead"]);
         double[] edges = await bars.EvaluateAllAsync<double[]>(
@@ -52,7 +52,7 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
         await Expect(tab.Page.Locator(".pipeline")).ToHaveCountAsync(7);
         await Expect(tab.Page.Locator(".pipeline").First.Locator("b"))
             .ToHaveTextAsync(["Watcher", "State", "Reactor", "Txn"]);
-        await tab.ShowsAsync("Why no tick? Nothing has changed.", "Not running: n2 leads.");
+        await tab.ShowsAsync("Tick status: Nothing has changed.", "Not running: n2 leads.");
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
         await Expect(tab.Page.Locator(".steps time")).ToHaveCountAsync(2);
         await Expect(tab.Page.Locator(".steps [aria-current]")).ToContainTextAsync("So far: east, north.");
         await Expect(tab.Page.Locator(".arrivals li"))
-            .ToContainTextAsync(["westmissing", "eastarrivedwaits since", "northarrived"]);
+            .ToContainTextAsync(["westmissing", "eastarrivedwaiting since", "northarrived"]);
         await Expect(tab.Page.Locator(".matrix")).ToHaveCountAsync(0);
 
         await tab.GoAsync("locks");
@@ -91,11 +91,11 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
     }
 
     [Theory]
-    [InlineData("sources?source=east", "Placement", "serves it")]
+    [InlineData("sources?source=east", "Placement", "assigned")]
     [InlineData("sources", "Sources", "eastservedn1customers, orders")]
     [InlineData("sources", "Workers", "n1bound east1 of 2")]
     [InlineData("tasks", "Subtasks of orders", "eastwaitingn1")]
-    [InlineData("store", "Members of etcd", "defaultleader")]
+    [InlineData("store", "etcd members", "defaultleader")]
     [InlineData("journal?q=worker:n3", "Decisions", "worker:n3It joined.")]
     [InlineData("journal?q=resigned", "Events", "n1 resigned.")]
     public async Task A_table_begins_with_the_row_that_the_cluster_has(string page, string table, string row)
@@ -155,7 +155,7 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
         await tab.ShowsAsync("Copied");
 
         Assert.StartsWith(
-            "Source\tState\tWorker\tTasks\tRelay\tWhy\nwest\tserved\tn3\tcustomers, orders\tnone\t",
+            "Source\tState\tWorker\tTasks\tRelay\tReason\nwest\tserved\tn3\tcustomers, orders\tnone\t",
             await tab.Page.EvaluateAsync<string>("navigator.clipboard.readText()"), StringComparison.Ordinal);
     }
 

@@ -22,7 +22,7 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
         await a.UntilAsync("status", status => (bool)status["isLeader"]!, true);
         await using App b = await _store.JoinAsync("b", o => o.AllowCommands = true);
         await using Tab tab = await browser.OpenAsync(b, "election");
-        await Expect(tab.Rows("Queue")).ToContainTextAsync(["aleads", "bnext in line"]);
+        await Expect(tab.Rows("Candidates")).ToContainTextAsync(["aleader", "bnext in line"]);
 
         await tab.Button("Resign a").PressAsync("Enter");
         await Expect(tab.Dialog).ToContainTextAsync("a commits its pending work and gives the leadership to the next");
@@ -32,7 +32,7 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
         await Expect(tab.Dialog).ToContainTextAsync("It has resigned.");
         await tab.PressAsync("Escape");
 
-        await Expect(tab.Rows("Tenures")).ToContainTextAsync(["leads", "resigned"]);
+        await Expect(tab.Rows("Leadership terms")).ToContainTextAsync(["current leader", "resigned"]);
         await tab.GoAsync("trees");
         await tab.Button("Pause Idler at b").ClickAsync();
         await tab.Button("Pause").ClickAsync();
@@ -88,7 +88,7 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
         await using App app = await _store.JoinAsync("a");
         await using Tab tab = await browser.OpenAsync(app, "election");
 
-        await tab.ShowsAsync("read-only", "aleads");
+        await tab.ShowsAsync("read-only", "aleader");
 
         await Expect(tab.Button("Resign a")).ToHaveCountAsync(0);
         await Expect(tab.Page.Locator(".side nav a"))
@@ -124,7 +124,7 @@ public sealed class LiveTests(Browser browser) : IClassFixture<Browser>, IAsyncL
         await tab.ShowsAsync("Live", "Leadera");
 
         await app.DisposeAsync();
-        await tab.ShowsAsync("Stale", " s old. The dashboard's server does not answer.", "Leadera");
+        await tab.ShowsAsync("Stale", " s old. The dashboard server is not responding.", "Leadera");
         await Expect(tab.Page.Locator(".freshness")).Not.ToContainTextAsync("Live");
         Assert.Empty(await tab.AuditAsync());
 

@@ -17,12 +17,12 @@ public sealed class LookTests(LookTests.BusyCluster cluster, Browser browser)
     ];
 
     [Theory]
-    [InlineData("overview", "", "Its reactors wait for")]
+    [InlineData("overview", "", "Reactor status")]
     [InlineData("election", "", "resigned")]
-    [InlineData("trees", "", "Why no tick?")]
+    [InlineData("trees", "", "Tick status:")]
     [InlineData("jobs", "?job=tenants/acme", "Nothing was saved.")]
     [InlineData("keys", "?prefix=/shop/&key=/shop/settings", "Changes since")]
-    [InlineData("sources", "?source=east", "serves it")]
+    [InlineData("sources", "?source=east", "assigned")]
     [InlineData("tasks", "", "waiting for lock")]
     [InlineData("locks", "", "Merged table")]
     [InlineData("changefeeds", "", "Durable up to")]

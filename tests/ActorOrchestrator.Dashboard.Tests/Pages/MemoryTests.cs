@@ -48,7 +48,7 @@ public sealed class MemoryTests(SeededCluster cluster, Browser browser, ITestOut
                 await Task.Delay(stay);
             }
 
-            await tab.ShowsAsync("Live", "Its reactors wait for");
+            await tab.ShowsAsync("Live", "Reactor status");
             used.Add(await MeasureAsync(devTools));
             output.WriteLine(
                 $"{round + 1}: {used[^1]}, {(await app.GetAsync("cluster/tenures")).AsArray().Count} tenures");

@@ -64,7 +64,7 @@ public sealed class HistoryTests
 
         Assert.Equal(
             (900, 200, 1_000), (series.After(null, null, null).Length, tenures.All.Length, tenures.Current?.Term));
-        Assert.Equal((101, "50 more changes happened at once."), (news.Length, news[^1].Text));
+        Assert.Equal((101, "50 more events were omitted."), (news.Length, news[^1].Text));
     }
 
     [Fact]
@@ -75,7 +75,8 @@ public sealed class HistoryTests
 
         Assert.Empty(News.Between(new Look(Start), first));
         Assert.Equal(
-            ["a does not answer: refused.", "b is gone."], News.Between(first, second).Select(told => told.Text));
+            ["a is not responding: refused.", "b left the cluster."],
+            News.Between(first, second).Select(told => told.Text));
         Assert.Empty(News.Between(second, second));
     }
 

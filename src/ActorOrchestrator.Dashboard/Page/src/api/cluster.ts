@@ -13,7 +13,7 @@ export const staleness = computed(() => {
   const { data, error } = cluster.value
   const of = data?.readAt ? Date.parse(data.readAt) : undefined
   const isOld = data && of && now.value - of > (2 * data.interval + graceSeconds) * 1000
-  const why = error?.message ?? data?.failure ?? (isOld ? 'The server is slow to answer.' : undefined)
+  const why = error?.message ?? data?.failure ?? (isOld ? 'The server is responding slowly.' : undefined)
   return why ? { why, of } : undefined
 })
 

@@ -17,7 +17,7 @@ export class ApiError extends Error {
 }
 
 export const errorOf = (thrown: unknown) =>
-  thrown instanceof ApiError ? thrown : new ApiError("The dashboard's server does not answer.")
+  thrown instanceof ApiError ? thrown : new ApiError('The dashboard server is not responding.')
 
 type Query = Record<string, string | number | boolean | string[] | null | undefined>
 
@@ -57,7 +57,7 @@ async function succeed(route: string, init: RequestInit) {
   throw new ApiError(
     response.type === 'opaqueredirect' || response.status === 401
       ? 'You are not signed in. Reload the page.'
-      : `The server answers with status ${response.status}.`,
+      : `The server responded with status ${response.status}.`,
   )
 }
 

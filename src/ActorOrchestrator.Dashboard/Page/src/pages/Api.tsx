@@ -29,8 +29,8 @@ type Route = Operation & { path: string; method: string }
 export const Api = () => (
   <>
     <p>
-      All that this page shows comes from these routes. <a href="openapi/v1.json">openapi/v1.json</a> describes them for
-      tools.
+      The dashboard gets all its data from these routes. The OpenAPI document is{' '}
+      <a href="openapi/v1.json">openapi/v1.json</a>.
     </p>
     <Loaded live={useOnce<Document>('../../openapi/v1.json')}>
       {({ paths }) => {

@@ -15,10 +15,11 @@ const endings: Record<TenureEnding, [Tone, string]> = {
   resigned: ['good', 'resigned'],
   sessionLost: ['bad', 'session lost'],
   keyDeleted: ['warn', 'key deleted'],
-  unknown: ['idle', 'end not seen'],
+  unknown: ['idle', 'unknown'],
 }
 
-const endingOf = (tenure: Tenure): [Tone, string] => (tenure.ending ? endings[tenure.ending] : ['lead', 'leads'])
+const endingOf = (tenure: Tenure): [Tone, string] =>
+  tenure.ending ? endings[tenure.ending] : ['lead', 'current leader']
 
 const spans = { '5 min': '300', '1 h': '3600', All: undefined }
 
@@ -36,16 +37,16 @@ export function Election({ info }: { info: ClusterInfo }) {
           {(all) => <Timeline tenures={all} members={info.members.filter((one) => one.root === info.root)} />}
         </Loaded>
       </Card>
-      <Card title="Queue">
+      <Card title="Candidates">
         <Queue members={info.members.filter((one) => one.root === info.root)} />
       </Card>
-      <Card title="Tenures">{tenures.data && <Tenures tenures={tenures.data} />}</Card>
+      <Card title="Leadership terms">{tenures.data && <Tenures tenures={tenures.data} />}</Card>
     </>
   )
 }
 
 function Timeline({ tenures, members }: { tenures: Tenure[]; members: ClusterMember[] }) {
-  if (!tenures.length) return <Empty>No member has led yet.</Empty>
+  if (!tenures.length) return <Empty>No leader has been elected yet.</Empty>
   const end = now.value
   const first = Math.min(end - 10_000, ...tenures.map((one) => Date.parse(one.since ?? one.until ?? '') || end))
   const span = 1000 * Number(parameter('span')) || 1.04 * (end - first)
@@ -63,7 +64,7 @@ function Timeline({ tenures, members }: { tenures: Tenure[]; members: ClusterMem
 
   return (
     <>
-      <div class="timeline" role="img" aria-label="The tenures of the table below, one lane for each member">
+      <div class="timeline" role="img" aria-label="Timeline of leadership terms, one row per member">
         {lanes.map((member) => (
           <div class="lane" key={member}>
             <span title={member}>{member}</span>
@@ -91,7 +92,7 @@ function Timeline({ tenures, members }: { tenures: Tenure[]; members: ClusterMem
         </div>
       </div>
       <p class="row">
-        <State of={['lead', 'leads']} />
+        <State of={['lead', 'current leader']} />
         {Object.values(endings).map((ending) => (
           <State key={ending[1]} of={ending} />
         ))}
@@ -102,7 +103,7 @@ function Timeline({ tenures, members }: { tenures: Tenure[]; members: ClusterMem
 
 const Queue = ({ members }: { members: ClusterMember[] }) => (
   <Table
-    label="Queue"
+    label="Candidates"
     rows={members.toSorted((a, b) => (a.place ?? members.length) - (b.place ?? members.length))}
     id={(member) => member.member}
     empty={
@@ -114,7 +115,7 @@ const Queue = ({ members }: { members: ClusterMember[] }) => (
       { name: 'Member', value: (one) => one.member },
       { name: 'Role', value: (one) => roleOf(one)[1], cell: (one) => <Role member={one} /> },
       { name: 'Lease', value: (one) => one.leaseRemaining, cell: (one) => <Lease member={one} /> },
-      { name: 'Session began', value: (one) => one.startedAt, cell: (one) => <Ago at={one.startedAt} /> },
+      { name: 'Session started', value: (one) => one.startedAt, cell: (one) => <Ago at={one.startedAt} /> },
       { name: 'Address', value: (one) => one.address },
       { name: 'Version', value: (one) => one.version },
     ]}
@@ -126,7 +127,7 @@ const Queue = ({ members }: { members: ClusterMember[] }) => (
         !silence && (
           <>
             {place === 0 && order('Resign', 'resign')}
-            {status?.isEvicted ? order('Campaign', 'cancel-evict') : order('Evict', 'evict')}
+            {status?.isEvicted ? order('Cancel eviction', 'cancel-evict') : order('Evict', 'evict')}
             {order('Drain', 'drain', true)}
           </>
         )
@@ -139,27 +140,27 @@ const lengthOf = ({ since, until }: Tenure) => (since && until ? (Date.parse(unt
 
 const Tenures = ({ tenures }: { tenures: Tenure[] }) => (
   <Table
-    label="Tenures"
+    label="Leadership terms"
     rows={tenures.toReversed()}
     id={(tenure) => tenure.term}
-    empty="No member has led yet."
+    empty="No leader has been elected yet."
     columns={[
       { name: 'Leader', value: (one) => one.member },
       { name: 'Term', value: (one) => one.term, cell: (one) => `${one.term}` },
       {
-        name: 'From',
+        name: 'Started',
         value: (one) => one.since && utc(one.since),
-        cell: (one) => (one.since ? <Clock at={one.since} /> : <span class="muted">not seen</span>),
+        cell: (one) => (one.since ? <Clock at={one.since} /> : <span class="muted">unknown</span>),
       },
       {
-        name: 'Lasted',
+        name: 'Duration',
         value: lengthOf,
         cell: (one) => {
           const length = lengthOf(one)
           return length !== null ? duration(length) : one.since && !one.ending && <Age of={one.since} />
         },
       },
-      { name: 'End', value: (one) => endingOf(one)[1], cell: (one) => <State of={endingOf(one)} /> },
+      { name: 'Outcome', value: (one) => endingOf(one)[1], cell: (one) => <State of={endingOf(one)} /> },
     ]}
   />
 )

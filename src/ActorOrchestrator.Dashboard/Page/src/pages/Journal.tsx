@@ -23,11 +23,11 @@ const Decisions = () => (
           label="Decisions"
           rows={entries.toReversed()}
           id={(entry) => entry.id}
-          empty="No leader has decided anything yet."
+          empty="No decisions have been recorded yet."
           columns={[
             { name: 'Time', value: (one) => utc(one.at), cell: (one) => <Clock at={one.at} /> },
             { name: 'Term', value: (one) => one.term, cell: (one) => `${one.term}` },
-            { name: 'About', value: (one) => one.subject },
+            { name: 'Subject', value: (one) => one.subject },
             {
               name: 'Decision',
               kind: 'prose',

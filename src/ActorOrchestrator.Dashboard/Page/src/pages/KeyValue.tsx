@@ -77,9 +77,9 @@ function History({ history }: { history: KeyHistory }) {
   const against = named('against') ?? revisions.find((one) => one.revision < shown.revision)
   const notes = [
     shown.isMasked && 'Secrets are masked.',
-    shown.isBinary && 'It is binary, shown in hex.',
+    shown.isBinary && 'The value is binary and shown in hex.',
     shown.isCut && 'Only the first 64 KiB are shown.',
-    history.isCompacted && 'Older values have been compacted away.',
+    history.isCompacted && 'Older values were removed by compaction.',
   ].filter(Boolean)
   const choices = (name: string, chosen: KeyRevision, label: string) => (
     <nav class="row" aria-label={label}>

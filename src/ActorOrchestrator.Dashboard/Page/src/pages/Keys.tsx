@@ -51,13 +51,13 @@ export function Keys({ info }: { info: ClusterInfo }) {
                 id={(entry) => `${'key' in entry} ${nameOf(entry)}`}
                 empty={
                   <>
-                    No key begins with this prefix. Put one with <code>ao kv put KEY VALUE</code>.
+                    No key starts with this prefix. Create one with <code>ao kv put KEY VALUE</code>.
                   </>
                 }
                 columns={[
                   { name: 'Name', kind: 'prose', value: nameOf, cell: (one) => <Link entry={one} folder={folder} /> },
                   {
-                    name: 'Holds',
+                    name: 'Contents',
                     kind: 'figure',
                     value: (one) => ('keys' in one ? one.keys : null),
                     cell: (one) => ('keys' in one ? count(one.keys, 'key') : one.lease && 'leased'),
@@ -72,7 +72,7 @@ export function Keys({ info }: { info: ClusterInfo }) {
       </Card>
       {key === undefined ? (
         <Card title="Value">
-          <Empty>Choose a key to see its value and its history.</Empty>
+          <Empty>Select a key to see its value and history.</Empty>
         </Card>
       ) : (
         <KeyValue key={key} name={key} mayChange={info.allowsCommands} />

@@ -22,7 +22,7 @@ export const Locks = () => (
       ) : (
         <Empty>
           No schema change is waiting. A lock appears when one shard of a merged table is altered before the others;{' '}
-          <code>ao dm journal</code> has the past ones.
+          <code>ao dm journal</code> lists past locks.
         </Empty>
       )
     }
@@ -100,7 +100,7 @@ const Steps = ({ lock }: { lock: LockInfo }) => (
     </div>
     <div>
       <h3>
-        {lock.sources.filter((one) => one.hasArrived).length} of {count(lock.sources.length, 'source')} reached it
+        {lock.sources.filter((one) => one.hasArrived).length} of {count(lock.sources.length, 'source')} reached the DDL
       </h3>
       <ul class="arrivals">
         {lock.sources
@@ -112,7 +112,7 @@ const Steps = ({ lock }: { lock: LockInfo }) => (
               <Mark tone={hasArrived ? 'good' : 'warn'}>{hasArrived ? 'arrived' : 'missing'}</Mark>
               {since && (
                 <span class="muted">
-                  waits since <Clock at={since} />
+                  waiting since <Clock at={since} />
                 </span>
               )}
             </li>
@@ -147,7 +147,7 @@ const Matrix = ({ grid }: { grid: LockGrid }) => (
                 {names(form.tables).map((name) => (
                   <code key={name}>{name}</code>
                 ))}
-                {form.isWaiting && <Mark tone="warn">waits</Mark>}
+                {form.isWaiting && <Mark tone="warn">waiting</Mark>}
               </th>
             ))}
             <th>Merged table</th>

@@ -32,7 +32,7 @@ export function Overview({ info }: { info: ClusterInfo }) {
         samples={samples}
         show={[hasTasks ? 'rows' : info.changefeeds ? 'changes' : 'writes', 'ticks', 'commits', 'lag']}
       />
-      <Card title="Last events" actions={<a href={linkTo('journal')}>All events</a>}>
+      <Card title="Recent events" actions={<a href={linkTo('journal')}>All events</a>}>
         <Events last={8} />
       </Card>
     </>
@@ -50,12 +50,12 @@ function Summary({ info }: { info: ClusterInfo }) {
     changefeeds && count(changefeeds, 'feed'),
     jobs && count(jobs, 'job'),
   ]
-  const missing = [silent && `${silent} not answering`, lost.length && `${namesOf(lost)} lost`]
+  const missing = [silent && `${silent} not responding`, lost.length && `${namesOf(lost)} lost`]
   return (
     <div class="tiles">
       <div class={`tile ${errors ? 'bad' : concerns.length ? 'warn' : 'good'}`}>
         <span>Health</span>
-        <b>{errors ? count(errors, 'error') : concerns.length ? count(concerns.length, 'warning') : 'All well'}</b>
+        <b>{errors ? count(errors, 'error') : concerns.length ? count(concerns.length, 'warning') : 'Healthy'}</b>
         <span>
           {errors ? 'action required' : concerns.length ? 'may resolve by itself' : 'nothing needs attention'}
         </span>
@@ -137,7 +137,7 @@ const Members = ({ info: { members, lost, root, revision } }: { info: ClusterInf
         { name: 'Role', value: (one) => roleOf(one)[1], cell: (one) => <Role member={one} /> },
         { name: 'Lease', value: (one) => one.leaseRemaining, cell: (one) => <Lease member={one} /> },
         {
-          name: 'Its reactors wait for',
+          name: 'Reactor status',
           kind: 'prose',
           value: (one) =>
             treesOf(one)
@@ -146,7 +146,7 @@ const Members = ({ info: { members, lost, root, revision } }: { info: ClusterInf
           cell: (one) => {
             const trees = treesOf(one)
             return trees?.length === 0
-              ? 'The leadership.'
+              ? 'Idle until this member becomes leader.'
               : (trees?.map((tree) => (
                   <div key={tree.reactor}>
                     <b>{tree.reactor}</b> {whyNoTick(tree)}
@@ -258,7 +258,7 @@ const Locks = () => (
               ),
             },
             { name: 'State', value: (one) => lockStateOf(one)[1], cell: (one) => <State of={lockStateOf(one)} /> },
-            { name: 'Why', kind: 'prose', value: (one) => one.waits.map((wait) => wait.reason).join(' ') },
+            { name: 'Reason', kind: 'prose', value: (one) => one.waits.map((wait) => wait.reason).join(' ') },
           ]}
         />
       )}

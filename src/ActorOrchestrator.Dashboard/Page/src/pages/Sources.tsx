@@ -59,7 +59,7 @@ const SourceTable = ({ sources }: { sources: SourceInfo[] }) => (
       { name: 'Tasks', value: (one) => one.tasks.join(', ') },
       { name: 'Relay', value: (one) => one.relay ?? 'none' },
       {
-        name: 'Why',
+        name: 'Reason',
         kind: 'prose',
         value: (one) => one.reason ?? one.lastMove?.cause,
         cell: ({ reason, lastMove }) =>
@@ -93,7 +93,7 @@ const Placement = ({ source }: { source: SourceInfo }) => (
     isDetail
     title={`Where ${source.source} can run`}
     note={<code class="muted">{source.from}</code>}
-    actions={<a href={linkTo('journal', { q: `source:${source.source}` })}>Its history</a>}
+    actions={<a href={linkTo('journal', { q: `source:${source.source}` })}>History</a>}
   >
     <Loaded live={useLive<PlacementInfo[]>(path`sources/${source.source}/placement`)}>
       {(places) => (
@@ -105,15 +105,15 @@ const Placement = ({ source }: { source: SourceInfo }) => (
           columns={[
             { name: 'Worker', value: (one) => one.worker },
             {
-              name: 'May serve it',
+              name: 'Eligible',
               value: (one) => `${one.mayServe}`,
               cell: ({ worker, mayServe }) => (
                 <Mark tone={worker === source.worker ? 'lead' : mayServe ? 'good' : 'idle'}>
-                  {worker === source.worker ? 'serves it' : mayServe ? 'yes' : 'no'}
+                  {worker === source.worker ? 'assigned' : mayServe ? 'yes' : 'no'}
                 </Mark>
               ),
             },
-            { name: 'Why', kind: 'prose', value: (one) => one.reason },
+            { name: 'Reason', kind: 'prose', value: (one) => one.reason },
           ]}
           commands={({ worker, mayServe }) =>
             mayServe &&

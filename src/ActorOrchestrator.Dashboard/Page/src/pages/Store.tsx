@@ -15,12 +15,12 @@ export const Store = () => (
     <Loaded live={useLive<StoreInfo>('store')}>
       {(store) => (
         <>
-          <Card title="Members of etcd">
+          <Card title="etcd members">
             <Table
-              label="Members of etcd"
+              label="etcd members"
               rows={store.members}
               id={(member) => member.id}
-              empty="No endpoint has answered yet."
+              empty="No endpoint has responded yet."
               columns={[
                 { name: 'Name', value: (one) => one.name || '(not started)' },
                 {
@@ -28,7 +28,7 @@ export const Store = () => (
                   value: (one) => one.role,
                   cell: ({ role }) => <Mark tone={role === 'leader' ? 'lead' : 'idle'}>{role}</Mark>,
                 },
-                { name: 'Id', value: (one) => one.id, cell: (one) => <code>{one.id}</code> },
+                { name: 'ID', value: (one) => one.id, cell: (one) => <code>{one.id}</code> },
                 { name: 'Client URLs', kind: 'prose', value: (one) => one.clientUrls.join(', ') },
               ]}
               commands={({ id, name, role }) =>
@@ -50,12 +50,16 @@ export const Store = () => (
 )
 
 function Endpoint({ of: { endpoint, status, failure }, store }: { of: StoreEndpoint; store: StoreInfo }) {
-  const errors = [failure, status?.leader === null && 'It has no leader.', ...(status?.errors ?? [])].filter(Boolean)
+  const errors = [failure, status?.leader === null && 'This member has no leader.', ...(status?.errors ?? [])].filter(
+    Boolean,
+  )
   return (
     <Card
       title={<code>{endpoint}</code>}
       note={
-        <Mark tone={errors.length ? 'bad' : 'good'}>{!status ? 'silent' : errors.length ? 'alarm' : 'healthy'}</Mark>
+        <Mark tone={errors.length ? 'bad' : 'good'}>
+          {!status ? 'not responding' : errors.length ? 'alarm' : 'healthy'}
+        </Mark>
       }
       actions={
         status && <Command label="Defragment" of={endpoint} route={withQuery('store/defragment', { endpoint })} />
@@ -75,7 +79,7 @@ function Endpoint({ of: { endpoint, status, failure }, store }: { of: StoreEndpo
             'Committed index': number(status.index),
             'Applied index': number(status.appliedIndex),
             Revision: number(status.revision),
-            'Answers in': duration(status.took),
+            'Response time': duration(status.took),
             Size: bytes(status.sizeBytes),
             'In use': bytes(status.sizeInUseBytes),
             Quota: status.quotaBytes === null ? 'not reported' : bytes(status.quotaBytes),

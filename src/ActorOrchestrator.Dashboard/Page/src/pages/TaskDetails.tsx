@@ -25,7 +25,7 @@ export function TaskDetails({ task }: { task: string }) {
                 ))}
               </ul>
             ) : (
-              <Empty>The journal has no failure of this task.</Empty>
+              <Empty>The journal has no errors for this task.</Empty>
             )}
           </Card>
           <Card title="Tables">
@@ -34,12 +34,12 @@ export function TaskDetails({ task }: { task: string }) {
             ) : (
               <p>
                 <button type="button" onClick={() => setShowsTables(true)}>
-                  Ask the sources
+                  Load tables from the sources
                 </button>
               </p>
             )}
           </Card>
-          <Card title="File">
+          <Card title="Configuration">
             <pre>{indented(file)}</pre>
           </Card>
         </>
@@ -50,10 +50,10 @@ export function TaskDetails({ task }: { task: string }) {
 
 // Asked once, also after a failure: each request logs in to every server of the task.
 function Tables({ task }: { task: string }) {
-  const [text, setText] = useState('Asking…')
+  const [text, setText] = useState('Loading…')
   useEffect(() => {
     call<TaskTables>(path`tasks/${task}/tables`).then(
-      ({ lines }) => setText(lines.join('\n') || 'Its sources are event logs. Type ao dm downstream tables.'),
+      ({ lines }) => setText(lines.join('\n') || 'The sources are event logs. Run ao dm downstream tables.'),
       (thrown) => setText(errorOf(thrown).message),
     )
   }, [task])

@@ -94,7 +94,7 @@ function Task({ task, isChosen }: { task: TaskInfo; isChosen: boolean }) {
 const verdicts = {
   equal: ['good', 'equal'],
   differs: ['bad', 'differs'],
-  incomplete: ['warn', 'not all compared'],
+  incomplete: ['warn', 'incomplete'],
 } as const
 
 function Verified({ of }: { of: VerifyInfo }) {
@@ -105,7 +105,7 @@ function Verified({ of }: { of: VerifyInfo }) {
       Verified <Ago at={of.at} />: <Mark tone={tone}>{word}</Mark> {tables.length > 0 && `in ${tables.join(', ')} `}
       <span class="muted">
         {count(of.rows, 'row')} in {count(of.tables, 'table')}
-        {!of.isWhole && '; the others were not asked for'}
+        {!of.isWhole && '; other tables were not selected'}
       </span>
     </p>
   )
@@ -116,10 +116,10 @@ const Subtasks = ({ task, subtasks }: { task: string; subtasks: SubtaskInfo[] })
     label={`Subtasks of ${task}`}
     rows={subtasks}
     id={(subtask) => subtask.source}
-    empty="It has no subtasks."
+    empty="This task has no subtasks."
     columns={[
       { name: 'Subtask', value: (one) => `${one.task}/${one.source}`, cell: (one) => one.source },
-      { name: 'Stage', value: (one) => stageOf(one)[1], cell: (one) => <State of={stageOf(one)} /> },
+      { name: 'State', value: (one) => stageOf(one)[1], cell: (one) => <State of={stageOf(one)} /> },
       { name: 'Worker', value: (one) => one.worker },
       { name: 'Progress', value: (one) => one.percent, cell: (one) => <Progress percent={one.percent} /> },
       { name: 'Rows', kind: 'figure', value: (one) => one.rows },
@@ -131,7 +131,7 @@ const Subtasks = ({ task, subtasks }: { task: string; subtasks: SubtaskInfo[] })
         cell: (one) => one.delay !== null && duration(one.delay),
       },
       {
-        name: 'Where',
+        name: 'Details',
         kind: 'prose',
         value: (one) => [one.unit, one.position, one.reason, ...one.warnings].filter(Boolean).join(' '),
         cell: (one) => <Where subtask={one} />,
@@ -185,7 +185,7 @@ const Operations = ({ operations }: { operations: OperationInfo[] }) => (
       empty="There are no operations."
       columns={[
         { name: 'Kind', value: (one) => one.kind },
-        { name: 'On', value: (one) => one.on.join(', ') },
+        { name: 'Applies to', value: (one) => one.on.join(', ') },
         {
           name: 'State',
           value: (one) => one.state,

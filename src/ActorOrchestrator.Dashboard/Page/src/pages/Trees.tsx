@@ -143,12 +143,12 @@ function Tree({ member, tree }: { member: ClusterMember; tree: TreeStatus }) {
               <li key={actor} class={holders[tree.waits] === actor ? 'holds' : undefined}>
                 <b title={`${actor}Actor`}>{actor}</b>
                 <span>{first}</span>
-                <span class="muted">{holders[tree.waits] === actor ? 'the tick waits here' : second}</span>
+                <span class="muted">{holders[tree.waits] === actor ? 'blocks the next tick' : second}</span>
               </li>
             ))}
           </ol>
           <p class="why">
-            <b>Why no tick?</b> {whyNoTick(tree)}{' '}
+            <b>Tick status:</b> {whyNoTick(tree)}{' '}
             {tree.waitsSince >= 1 && <span class="muted nowrap">for {duration(tree.waitsSince)}</span>}
           </p>
         </>

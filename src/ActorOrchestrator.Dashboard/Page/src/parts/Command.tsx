@@ -45,17 +45,17 @@ function Confirmation({ order }: { order: Order }) {
 
   return (
     <>
-      {isPreview && !error && <p class="muted">Nothing is done yet. If you confirm:</p>}
+      {isPreview && !error && <p class="muted">Nothing has been changed yet. If you confirm:</p>}
       <div role="status">
         {error ? (
           <p class="notice bad">
             <b>{error.message}</b>{' '}
             {error.problem
               ? `${error.problem.workaround} (${error.problem.code})`
-              : isSent && 'The command may or may not have been carried out.'}
+              : isSent && 'The command may or may not have been executed.'}
           </p>
         ) : (
-          <p class={answer && !isPreview ? 'notice good' : 'text'}>{answer?.text ?? 'Asking for a preview…'}</p>
+          <p class={answer && !isPreview ? 'notice good' : 'text'}>{answer?.text ?? 'Loading preview…'}</p>
         )}
       </div>
       {isPreview && !error && (

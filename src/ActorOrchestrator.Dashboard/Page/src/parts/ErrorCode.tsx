@@ -15,7 +15,9 @@ export const ErrorCode = ({ code }: { code: string | null }) =>
 
 const Explanation = ({ code }: { code: string }) => (
   <Loaded live={useOnce<AoError>(path`errors/${code}`)}>
-    {(line) => <Facts of={{ What: line.message, Why: line.cause, 'What to do': <Prose text={line.workaround} /> }} />}
+    {(line) => (
+      <Facts of={{ Error: line.message, Cause: line.cause, 'What to do': <Prose text={line.workaround} /> }} />
+    )}
   </Loaded>
 )
 

@@ -15,13 +15,13 @@ export const Events = ({ last }: { last?: number }) => (
       label="Events"
       rows={events.value.slice(0, last)}
       id={(event) => event.id}
-      empty="Nothing has happened yet."
+      empty="There are no events yet."
       columns={[
         { name: 'Time', value: (event) => utc(event.at), cell: (event) => <Clock at={event.at} /> },
         { name: 'Member', value: (event) => event.member },
         { name: 'Kind', value: (event) => words(event.kind) },
         {
-          name: 'What happened',
+          name: 'Event',
           kind: 'prose',
           value: (event) => `${event.text} ${event.code ?? ''}`.trim(),
           cell: (event) => (

@@ -111,7 +111,7 @@ export function Table<T>({ label, rows, columns, id, empty, commands }: TablePro
       <div class="foot">
         {chosen.length > limit && (
           <button type="button" onClick={() => setLimit(limit + 4 * rowsPerStep)}>
-            Show more of {number(chosen.length)}
+            Show more ({number(chosen.length)} in total)
           </button>
         )}
         <button type="button" class="quiet" onClick={copy} onBlur={() => setCopied(false)}>

@@ -3,9 +3,9 @@ import { duration, sentence } from './format'
 import { Bar, Mark, type Tone } from './Mark'
 
 export function roleOf({ place, status, silence, address }: ClusterMember): [Tone, string] {
-  if (silence && address) return ['warn', place === 0 ? 'leads, silent' : 'silent']
+  if (silence && address) return ['warn', place === 0 ? 'leader, not responding' : 'not responding']
   if (status && !silence && status.phase !== 'running') return ['warn', status.phase]
-  if (place === 0) return ['lead', 'leads']
+  if (place === 0) return ['lead', 'leader']
   if (place !== null) return ['good', place === 1 ? 'next in line' : `place ${place} in line`]
   return ['idle', status?.isEvicted ? 'evicted' : 'not campaigning']
 }
@@ -30,11 +30,11 @@ export function whyNoTick(tree: TreeStatus) {
   // What an idle reactor waits for can begin with a member's name, whose case must stay.
   if (tree.phase === 'idle') return sentence(`Not running${tree.waitsFor && `: ${tree.waitsFor}`}`)
   if (tree.waitsFor) return sentence(tree.waitsFor.charAt(0).toUpperCase() + tree.waitsFor.slice(1))
-  return tree.phase === 'ready' ? 'It is ticking.' : `It is ${tree.phase}.`
+  return tree.phase === 'ready' ? 'The reactor is ticking.' : `The reactor is ${tree.phase}.`
 }
 
 /** Why nothing is known of a member's reactors. */
 export const whyUnknown = (member: ClusterMember) =>
   member.address
-    ? sentence(`It does not answer: ${member.silence}`)
-    : 'It publishes no address. Set OrchestratorOptions.Address to its URL to see its reactors here.'
+    ? sentence(`The member is not responding: ${member.silence}`)
+    : 'The member publishes no address. Set OrchestratorOptions.Address to its URL to see its reactors here.'

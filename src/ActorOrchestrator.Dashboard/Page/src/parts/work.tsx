@@ -37,16 +37,16 @@ export const Progress = ({ percent }: { percent: number | null }) =>
     <Bar part={percent / 100}>{number(Math.floor(percent))} %</Bar>
   )
 
-const feedTones: Record<FeedState, Tone> = {
-  normal: 'good',
-  pending: 'warn',
-  warning: 'warn',
-  failed: 'bad',
-  stopped: 'idle',
+// The API keeps TiCDC's names; the dashboard uses the same words as for tasks and jobs.
+const feedStates: Record<FeedState, [Tone, string]> = {
+  normal: ['good', 'running'],
+  pending: ['warn', 'pending'],
+  warning: ['warn', 'retrying'],
+  failed: ['bad', 'failed'],
+  stopped: ['idle', 'paused'],
 }
 
-export const feedStateOf = (feed: ChangefeedInfo): [Tone, string] =>
-  troubles[feed.health] ?? [feedTones[feed.state], feed.state]
+export const feedStateOf = (feed: ChangefeedInfo): [Tone, string] => troubles[feed.health] ?? feedStates[feed.state]
 
 export const FeedMark = ({ feed }: { feed: ChangefeedInfo }) => <State of={feedStateOf(feed)} />
 

@@ -77,7 +77,7 @@ function Menu({ info }: { info?: ClusterInfo }) {
               {!!count && (
                 <span class="count">
                   {count}
-                  <span class="unseen"> to look at</span>
+                  <span class="unseen"> needing attention</span>
                 </span>
               )}
             </a>
@@ -102,7 +102,7 @@ function Freshness() {
     <span class="freshness">
       {staleness.value ? <Mark tone="warn">Stale</Mark> : info ? <Mark tone="good">Live</Mark> : <Mark>Loading</Mark>}
       {info && !info.allowsCommands && (
-        <span class="muted" title="Changes need --allow-commands, or DashboardOptions.AllowCommands.">
+        <span class="muted" title="Changes require --allow-commands or DashboardOptions.AllowCommands.">
           read-only
         </span>
       )}
@@ -138,8 +138,8 @@ function TokenForm() {
   return (
     <Card title="This cluster requires a token">
       <p>
-        Type <code>ao member token</code> to see it. It is kept until this tab is closed.
-        {sessionStorage.getItem('ao-token') && ' The last one was refused.'}
+        Run <code>ao member token</code> to get the token. It is stored until this tab is closed.
+        {sessionStorage.getItem('ao-token') && ' The last token was rejected.'}
       </p>
       <form class="row" onSubmit={submit}>
         <input name="token" type="password" aria-label="Token" autocomplete="off" required />
@@ -159,7 +159,7 @@ function Content({ page, info }: { page?: Page; info: ClusterInfo }) {
     <page.view info={info} />
   ) : (
     <Empty>
-      This cluster has no page {pageName.value}. <a href={linkTo('overview')}>Go to the overview.</a>
+      There is no page named {pageName.value}. <a href={linkTo('overview')}>Go to the overview.</a>
     </Empty>
   )
 }

@@ -19,12 +19,12 @@ export function showHelp() {
   const keys = [
     ...pagesOf(cluster.value.data).map((page) => [`g ${page.key}`, page.title]),
     ['/', 'Filter this page'],
-    ['t', 'Light or dark'],
-    ['?', 'This help'],
-    ['Esc', 'Close, or leave the filter'],
+    ['t', 'Toggle light or dark theme'],
+    ['?', 'Show this help'],
+    ['Esc', 'Close the dialog or leave the filter'],
   ]
   openDialog(
-    'Keyboard',
+    'Keyboard shortcuts',
     <dl class="keys">
       {keys.map(([key, what]) => (
         <div key={key}>
