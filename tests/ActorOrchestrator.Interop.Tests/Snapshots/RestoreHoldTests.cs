@@ -71,7 +71,7 @@ public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
         await AoAsync("kv put /watched/late 1");
         await StartNodeAsync();
 
-        await UntilOnlyAlertAsync("these are held: task t, feed f. Every command");
+        await UntilOnlyAlertAsync("these are held: task t, feed f. Commands");
         await AoAsync("store release --dry-run");
         Assert.Contains("but held", await AoAsync("feed resume f"), StringComparison.Ordinal);
         Assert.Contains("AO-ORC-0111", (await TryAsync("feed show f -o json")).Output, StringComparison.Ordinal);
@@ -99,7 +99,7 @@ public sealed class RestoreHoldTests : IAsyncLifetime, IDisposable
 
         // The node keeps running.
         await RestoreAsync(flags => _ao.RunAsync("store snapshot restore night.snap", flags));
-        await UntilOnlyAlertAsync("these are held: task t. Every command");
+        await UntilOnlyAlertAsync("these are held: task t. Commands");
         await AoAsync("store release --yes");
 
         await UntilOnlyAlertAsync("Task t was cut over at");
