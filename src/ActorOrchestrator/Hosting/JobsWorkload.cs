@@ -25,6 +25,9 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
     private long _revision;
     private (long At, long Revision) _listed;
 
+    // Null until the first list: a job that is waiting then may have waited for hours.
+    private Dictionary<(string Kind, string Id), DateTimeOffset?>? _placingSince;
+
     /// <summary>Whether <see cref="Jobs"/> is wanted. Ten thousand statuses take megabytes.</summary>
     public bool KeepsJobs { get; init; }
 
@@ -47,18 +50,29 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
         long[] counts = [.. probe.Responses.Select(response => response.ResponseRange.Count)];
         if (counts[0] == 0)
         {
-            (Jobs, _report) = ([], WorkloadReport.Empty);
+            (Jobs, _report, _placingSince) = ([], WorkloadReport.Empty, []);
         }
         else if (!probe.Succeeded || !counts.SequenceEqual(_counts) || isOld)
         {
             ImmutableArray<JobStatus> jobs =
                 await new JobClient(etcd, root, reservedPath).ListAsync(kind: null, stop).ConfigureAwait(false);
-            (Jobs, _report) = (KeepsJobs ? jobs : [], JobAlerts.ReportOf(jobs));
+            (Jobs, _report) = (KeepsJobs ? jobs : [], ReportOf(jobs));
             _listed = (time.GetTimestamp(), probe.Header.Revision);
         }
 
         (_revision, _counts) = (probe.Header.Revision, counts);
         return _report;
+    }
+
+    // etcd does not record when a wait began, and the short wait of a start or a move must not be an alert.
+    private WorkloadReport ReportOf(ImmutableArray<JobStatus> jobs)
+    {
+        Dictionary<(string Kind, string Id), DateTimeOffset?>? before = _placingSince;
+        DateTimeOffset now = time.GetUtcNow();
+        _placingSince = jobs.Where(job => job.IsBeingPlaced)
+            .DistinctBy(job => (job.Kind, job.Id))
+            .ToDictionary(job => (job.Kind, job.Id), job => before?.GetValueOrDefault((job.Kind, job.Id), now));
+        return JobAlerts.ReportOf(jobs, job => _placingSince.GetValueOrDefault((job.Kind, job.Id)));
     }
 
     private static RequestOp CountOf(KeyRange range) =>

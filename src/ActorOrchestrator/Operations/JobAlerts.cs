@@ -19,11 +19,14 @@ internal static class JobAlerts
     };
 
     /// <summary>One alert for each kind and state, so that a thousand failing jobs do not hide all others.</summary>
-    public static WorkloadReport ReportOf(ImmutableArray<JobStatus> jobs)
+    /// <param name="jobs">All jobs.</param>
+    /// <param name="waitingSince">When a waiting job began to wait; null if that is not known.</param>
+    public static WorkloadReport ReportOf(
+        ImmutableArray<JobStatus> jobs, Func<JobStatus, DateTimeOffset?>? waitingSince = null)
     {
         IEnumerable<Alert> alerts = jobs.GroupBy(job => (job.Kind, State: AlertedStateOf(job), job.IsQuarantined))
             .Where(same => same.Key.State is JobState.Stuck or JobState.Failed or JobState.Retrying or JobState.Waiting)
-            .Select(same => AlertOf([.. same], same.Key.State));
+            .Select(same => AlertOf([.. same], same.Key.State, waitingSince ?? (_ => null)));
         IEnumerable<JobTally> tallies =
             from kind in jobs.GroupBy(job => job.Kind, StringComparer.Ordinal)
             from state in Enum.GetValues<JobState>()
@@ -37,7 +40,7 @@ internal static class JobAlerts
     private static JobState AlertedStateOf(JobStatus job) =>
         job is { State: JobState.Running, FailingSince: not null } ? JobState.Retrying : job.State;
 
-    private static Alert AlertOf(JobStatus[] jobs, JobState state)
+    private static Alert AlertOf(JobStatus[] jobs, JobState state, Func<JobStatus, DateTimeOffset?> waitingSince)
     {
         JobStatus first = jobs[0];
         (HealthState health, string? code, string reason) = state switch
@@ -51,7 +54,12 @@ internal static class JobAlerts
             ? ($"{first.Kind}/{first.Id}", $"The job is {Word(state)}: {reason}")
             : (first.Kind,
                 FormattableString.Invariant($"{jobs.Length:N0} jobs are {Word(state)}, such as {first.Id}: {reason}"));
-        DateTimeOffset? since = state is JobState.Retrying ? jobs.Min(job => job.FailingSince) : null;
+        DateTimeOffset? since = state switch
+        {
+            JobState.Retrying => jobs.Min(job => job.FailingSince),
+            JobState.Waiting when jobs.All(job => waitingSince(job) is not null) => jobs.Min(waitingSince),
+            _ => null,
+        };
         return Alert.Of(health, Area.Job, subject, text) with { Code = code, Since = since };
     }
 }

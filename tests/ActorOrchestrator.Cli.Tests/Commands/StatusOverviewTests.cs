@@ -23,7 +23,7 @@ public sealed class StatusOverviewTests
         Report table = StatusOverview.Members(members, MemberRows.Leads);
 
         Assert.Equal(
-            ["a leads tasks", "b leads feeds", "c running", "d unreachable"],
+            ["a leader (tasks)", "b leader (feeds)", "c running", "d not responding"],
             table.Rows.Select(row => $"{row.Values[0]} {row.Values[1]}"));
     }
 

@@ -27,7 +27,7 @@ public sealed class ServiceStatusTests
 
         await RealTime.UntilAsync(
             async () => (status = await ao.TryAsync(command)).Exit == ExitCodes.Done, () => status.Output);
-        Assert.Contains("leads", status.Output, StringComparison.Ordinal);
+        Assert.Contains(" leader ", status.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("no leader", status.Output, StringComparison.Ordinal);
 
         await host.Services.GetRequiredService<IJobs<int>>().PutAsync("a", 1);

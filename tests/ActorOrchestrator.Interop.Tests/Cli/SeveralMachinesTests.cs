@@ -58,7 +58,7 @@ public sealed class SeveralMachinesTests
         string said = "";
         await RealTime.UntilAsync(
             async () => (said = (await RunAsync(server, "status", "--cacert", tls.CaFile)).Output)
-                .Contains(" leads tasks and feeds ", StringComparison.Ordinal),
+                .Contains(" leader (tasks, feeds) ", StringComparison.Ordinal),
             () => said);
         (int exit, said) = await RunAsync(server, "status");
 

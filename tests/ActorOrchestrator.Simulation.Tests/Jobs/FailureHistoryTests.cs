@@ -1,6 +1,7 @@
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Testing.Model.Faults;
 
 namespace ActorOrchestrator.Simulation.Tests.Jobs;
 
@@ -20,7 +21,7 @@ public sealed class FailureHistoryTests
         await using TestCluster cluster = await StartAsync(
             run => new InvalidOperationException($"run {run}", new IOException("disk")), maxAttempts: 13);
 
-        FailureHistory history = await ReadAsync(cluster);
+        FailureHistory history = Read(cluster);
 
         Assert.Equal(
             Enumerable.Range(4, 10).Reverse().Select(run => $"InvalidOperationException: run {run}"),
@@ -36,13 +37,11 @@ public sealed class FailureHistoryTests
     public async Task The_same_exception_is_written_once_and_is_deleted_with_its_job()
     {
         await using TestCluster cluster = await StartAsync(_ => new IOException("disk"), maxAttempts: 5);
-        IEtcdClient etcd = cluster.Members[0].Etcd;
 
-        KeyValue stored = Assert.Single((await etcd.Kv.GetAsync(KeyRange.Prefix($"{Keys}failure/work/x/e"))).Kvs);
-        Assert.Equal(1, stored.Version);
+        Assert.Equal(1, Assert.Single(Stored(cluster, "failure/work/x/exceptions")).Version);
 
         await cluster.Members[0].Jobs<int>().DeleteAsync("x");
-        Assert.Empty((await etcd.Kv.GetAsync(KeyRange.Prefix($"{Keys}failure/"))).Kvs);
+        Assert.Empty(Stored(cluster, "failure/"));
     }
 
     [Fact]
@@ -53,7 +52,7 @@ public sealed class FailureHistoryTests
             .Aggregate<int, Exception>(new IOException("root"), (inner, _) => new FormatException(huge, inner));
         await using TestCluster cluster = await StartAsync(_ => chain, maxAttempts: 1);
 
-        FailureHistory history = await ReadAsync(cluster);
+        FailureHistory history = Read(cluster);
 
         Assert.Equal([999, 999, 999, 999, 4], history.Exceptions.Select(one => one.Message.Length));
         Assert.InRange(Assert.Single(history.Attempts).Error.Length, 299, 300);
@@ -63,15 +62,14 @@ public sealed class FailureHistoryTests
     public async Task What_release_0_3_leaves_behind_is_not_shown_for_another_error_or_another_job()
     {
         await using TestCluster cluster = await StartAsync(_ => new IOException("disk"), maxAttempts: 1);
-        IEtcdClient etcd = cluster.Members[0].Etcd;
 
-        await etcd.Kv.PutAsync($"{Keys}report/work/x", """{"error":"another"}""");
-        FailureHistory history = await ReadAsync(cluster);
+        cluster.Etcd.Foreign(new ForeignWrite($"{Keys}report/work/x", """{"error":"another"}"""));
+        FailureHistory history = Read(cluster);
         Assert.Equal((1, 0), (history.Attempts.Length, history.Exceptions.Length));
 
-        await etcd.Kv.DeleteAsync(KeyRange.Prefix($"{Keys}plan/spec/work/x"));
-        await etcd.Kv.PutAsync($"{Keys}plan/spec/work/x", "{\"paused\":true}\n0");
-        Assert.Empty((await ReadAsync(cluster)).Attempts);
+        cluster.Time.Run(() => cluster.Members[0].Etcd.Kv.DeleteAsync(KeyRange.Prefix($"{Keys}plan/spec/")).AsTask());
+        cluster.Etcd.Foreign(new ForeignWrite($"{Keys}plan/spec/work/x", "{\"paused\":true}\n0"));
+        Assert.Empty(Read(cluster).Attempts);
     }
 
     [Fact]
@@ -90,9 +88,12 @@ public sealed class FailureHistoryTests
         Assert.False((await jobs.GetStatusAsync("x"))!.IsRestartPending);
     }
 
-    private static Task<FailureHistory> ReadAsync(TestCluster cluster) =>
-        new JobClient(cluster.Members[0].Etcd, KeyPrefix.Of("/simulated/"), "__ao__", TaskCreationOptions.None)
-            .GetFailuresAsync("work", "x", CancellationToken.None);
+    private static FailureHistory Read(TestCluster cluster) => cluster.Time.Run(() =>
+        new JobClient(cluster.Members[0].Etcd, KeyPrefix.Of("/simulated/"))
+            .GetFailuresAsync("work", "x", CancellationToken.None));
+
+    private static KeyValue[] Stored(TestCluster cluster, string prefix) =>
+        [.. cluster.Time.Run(() => cluster.Members[0].Etcd.Kv.GetAsync(KeyRange.Prefix(Keys + prefix)).AsTask()).Kvs];
 
     private async Task<TestCluster> StartAsync(Func<int, Exception> faultOfRun, int maxAttempts)
     {

@@ -44,6 +44,28 @@ public sealed class JobsWorkloadTests
         });
 
     [Fact]
+    public void A_job_that_is_being_placed_is_an_alert_only_after_ten_seconds() => _etcd.Time.Run(async () =>
+    {
+        await using IEtcdClient etcd = _etcd.CreateClient("test");
+        var reader = new JobsWorkload(etcd, KeyPrefix.Of("/app/"), "__ao__", _etcd.Time);
+        await etcd.Kv.PutAsync($"{Jobs}plan/spec/before/a", "{}\n1");
+        Assert.Equal(["before/a"], await AlertsAsync());
+
+        await etcd.Kv.PutAsync($"{Jobs}plan/spec/new/a", "{}\n1");
+        await etcd.Kv.PutAsync($"{Jobs}plan/spec/unfit/a", "{}\n1");
+        await etcd.Kv.PutAsync($"{Jobs}plan/wait/unfit/a", """{"why":"no process runs jobs of this kind"}""");
+        Assert.Equal(["before/a", "unfit/a"], await AlertsAsync());
+
+        await Task.Delay(TimeSpan.FromSeconds(11), _etcd.Time);
+        await etcd.Kv.PutAsync($"{Jobs}report/new/a", "{}");
+        Assert.Equal(["before/a", "new/a", "unfit/a"], await AlertsAsync());
+
+        async Task<IEnumerable<string>> AlertsAsync() => AlertList
+            .Of([await reader.ReadAsync(_etcd.Revision, CancellationToken.None)], _etcd.Time.GetUtcNow())
+            .Select(alert => alert.Subject);
+    });
+
+    [Fact]
     public void The_snapshot_that_migrations_and_feeds_are_polled_with_reads_around_the_keys_of_jobs()
     {
         const string Checkpoint = $"{Jobs}checkpoint/k/a";

@@ -23,13 +23,13 @@ internal static class StatusOverview
         {
             if (process.Any(member => member is { Address: not "", Status: null }))
             {
-                return "unreachable";
+                return "not responding";
             }
 
             string[] led = [.. process.Where(leads).Select(member => WorkOf(member.Root))];
             if (led is not [])
             {
-                return hasRoots ? $"leads {string.Join(" and ", led)}" : "leads";
+                return hasRoots ? $"leader ({string.Join(", ", led)})" : "leader";
             }
 
             return process[0].Status switch

@@ -28,6 +28,13 @@ internal abstract class JobChangeVerb : OneJobVerb
         JobStatus job;
         while (!change.HasHappened(job = await FindAsync(call, etcd, jobs, stop)))
         {
+            if (job.State is JobState.Failed && change.Order is JobOrder.Resume or JobOrder.Restart)
+            {
+                string failed = $"{job.Name()} has failed again: {job.Reason}";
+                call.Print(ReportOf(job, "failed", failed) with { Sentence = Line(failed) });
+                return ExitCodes.Unhealthy;
+            }
+
             if (call.Shell.Time.GetElapsedTime(began) > call.Settings.Timeout)
             {
                 throw new CliException(

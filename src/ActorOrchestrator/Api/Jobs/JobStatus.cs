@@ -55,6 +55,10 @@ public sealed record JobStatus(string Kind, string Id, JobState State)
     /// <summary>Since when it has failed again and again on its process; null if it runs well.</summary>
     internal DateTimeOffset? FailingSince { get; init; }
 
+    /// <summary>Whether it waits only for the leader's decision or a member's claim, as with every start and move.
+    /// </summary>
+    internal bool IsBeingPlaced { get; init; }
+
     /// <summary>Whether a restart was requested, and no instance has started since.</summary>
     internal bool IsRestartPending { get; init; }
 }

@@ -74,6 +74,7 @@ internal sealed record StoredJob(
             FailedAt = report.FailedAt,
             NextTry = state is JobState.Retrying ? report.NextTry : null,
             FailingSince = isCurrent ? report.FailingSince : null,
+            IsBeingPlaced = state is JobState.Waiting && ClaimKey is null && wait is null,
             IsRestartPending = report.Generation < spec.Generation,
             SavedAt = report.SavedAt,
             Crashes = report.Crash?.Crashes ?? 0,

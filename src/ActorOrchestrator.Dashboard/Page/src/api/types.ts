@@ -277,11 +277,29 @@ export interface JobText {
   isMasked: boolean
 }
 
+export interface FailedAttempt {
+  at: string
+  member: string
+  error: string
+}
+
+export interface ExceptionDetail {
+  type: string
+  message: string
+  stackTrace: string
+}
+
+export interface FailureHistory {
+  attempts: FailedAttempt[]
+  exceptions: ExceptionDetail[]
+}
+
 export interface JobDetail {
   job: JobInfo
   value: JobText | null
   checkpoint: JobText | null
   members: string[]
+  failures: FailureHistory
 }
 
 export type SourceState = 'disabled' | 'unbound' | 'bound' | 'served'

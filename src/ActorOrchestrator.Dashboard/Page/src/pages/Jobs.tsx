@@ -178,7 +178,7 @@ const Failures = ({ history: { exceptions, attempts } }: { history: FailureHisto
       <section key={index} class="exception">
         <h3>{index ? `Inner exception: ${type}` : type}</h3>
         <p class="text">{message}</p>
-        {stackTrace && <pre class="value">{stackTrace.replace(/^ +/gm, '')}</pre>}
+        {stackTrace && <StackTrace text={stackTrace} />}
       </section>
     ))}
     {attempts.length > 0 && (
@@ -198,6 +198,20 @@ const Failures = ({ history: { exceptions, attempts } }: { history: FailureHisto
       </>
     )}
   </>
+)
+
+// A frame reads "at Method(…) in File.cs:line 12". The method is what a reader looks for.
+const StackTrace = ({ text }: { text: string }) => (
+  <pre class="value">
+    {text.split(/\r?\n/).map((frame, index) => {
+      const [method, file] = frame.trim().split(/(?<=\)) (?=in )/)
+      return (
+        <span key={index} class="frame">
+          {method} {file && <span class="muted">{file}</span>}
+        </span>
+      )
+    })}
+  </pre>
 )
 
 const Stored = ({ title, of, absent }: { title: string; of: JobText | null; absent: string }) => (
