@@ -75,6 +75,22 @@ internal static class Limits
     /// <summary>Readers of one server's log from which a check warns: each receives all of it.</summary>
     public const int LogReaders = 7;
 
+    /// <summary>Moves for balance that are in progress at once; each interrupts a healthy feed.</summary>
+    public const int Handovers = 8;
+
+    /// <summary>How long an imbalance must last, with the same captures, before feeds move.</summary>
+    public static readonly TimeSpan BalanceDelay = TimeSpan.FromSeconds(5);
+
+    /// <summary>After this time the owner moves a feed without its capture; well above <see cref="LastWrite"/>.
+    /// </summary>
+    public static readonly TimeSpan HandoverTimeout = TimeSpan.FromSeconds(30);
+
+    /// <summary>For this long after a move, a feed's failure is blamed on its new capture.</summary>
+    public static readonly TimeSpan MoveProbation = TimeSpan.FromMinutes(5);
+
+    /// <summary>During that time, retries that last this long count as a failure.</summary>
+    public static readonly TimeSpan BlockedAfterMove = TimeSpan.FromSeconds(30);
+
     /// <summary>How often a status is written at most; so much is repeated after a crash.</summary>
     public static readonly TimeSpan StatusInterval = TimeSpan.FromSeconds(1);
 
@@ -107,6 +123,9 @@ internal static class Limits
 
     /// <summary>How often an idle etcd source asks how far the store has come.</summary>
     public static readonly TimeSpan Progress = TimeSpan.FromSeconds(10);
+
+    /// <summary>How often a client that waits for a feed reads its status.</summary>
+    public static readonly TimeSpan WaitPoll = TimeSpan.FromMilliseconds(200);
 
     /// <summary>How often a capture that drains looks whether its feeds have stopped.</summary>
     public static readonly TimeSpan DrainLook = TimeSpan.FromMilliseconds(100);

@@ -17,6 +17,7 @@ public sealed class TranscriptTests
     [InlineData("lease.txt")]
     [InlineData("lease-holders.txt")]
     [InlineData("feed.txt")]
+    [InlineData("feed-wait.txt")]
     [InlineData("job.txt")]
     [InlineData("election.txt")]
     [InlineData("endpoint.txt")]

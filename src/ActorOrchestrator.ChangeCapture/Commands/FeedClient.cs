@@ -4,13 +4,14 @@ using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Commands;
 using ActorOrchestrator.ChangeCapture.Hosting;
 using ActorOrchestrator.ChangeCapture.Keys;
+using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.Running.Context;
 
 namespace ActorOrchestrator.ChangeCapture;
 
 /// <summary>
 /// Creates, controls and inspects the feeds of a cluster. It only writes the desired state, so it works while no
-/// capture is running; <see cref="GetAsync"/> shows when a capture has acted on it.
+/// capture is running; <see cref="WaitAsync"/> waits until a capture has acted on it.
 /// </summary>
 /// <remarks>
 /// Thread-safe. Its calls throw <see cref="FeedException"/> if they are refused (AO-CAP-8301, 8302, 8304), and
@@ -43,8 +44,7 @@ public sealed class FeedClient
 
     /// <summary>Gets the status of one feed.</summary>
     public async Task<FeedView> GetAsync(string name, CancellationToken cancellationToken = default) =>
-        (await ListAsync(cancellationToken).ConfigureAwait(false))
-        .FirstOrDefault(feed => feed.Name.Equals(name, StringComparison.Ordinal)) ?? throw Missing(name);
+        Find(await ListAsync(cancellationToken).ConfigureAwait(false), name);
 
     /// <summary>Creates a feed, or changes it. It keeps its position, and stays paused if it was; tables that are
     /// added get their snapshot. A cluster has at most 200 feeds.</summary>
@@ -87,11 +87,67 @@ public sealed class FeedClient
         _ = gone.Deleted > 0 ? gone : throw Missing(name);
     }
 
+    /// <summary>Waits until the commands for a feed have taken effect: it runs with its latest definition, or, if it is
+    /// paused, its capture has stopped it and stored its checkpoint.</summary>
+    /// <param name="name">The feed.</param>
+    /// <param name="onWaiting">Receives a sentence whenever the reason for waiting changes.</param>
+    /// <param name="cancellationToken">Ends the wait, which has no time limit of its own.</param>
+    /// <exception cref="FeedException">The feed does not exist, or has failed; then with its error code.</exception>
+    public Task WaitAsync(
+        string name, Action<string>? onWaiting = null, CancellationToken cancellationToken = default) =>
+        WaitForAllAsync([name], onWaiting, cancellationToken);
+
+    /// <summary>Waits until a feed is running and has sent all its snapshots.</summary>
+    /// <inheritdoc cref="WaitAsync" path="/param"/>
+    /// <exception cref="FeedException">The feed does not exist, is paused, or has failed.</exception>
+    public Task WaitForSnapshotAsync(
+        string name, Action<string>? onWaiting = null, CancellationToken cancellationToken = default) => PollAsync(
+        async () => FeedWait.CheckSnapshot(await GetAsync(name, cancellationToken).ConfigureAwait(false)), onWaiting,
+        cancellationToken);
+
+    /// <summary>Waits until a removed feed is no longer assigned to a capture. A write to its sink that is in progress
+    /// may still complete; to rule that out, pause the feed and wait before you remove it.</summary>
+    /// <inheritdoc cref="WaitAsync" path="/param"/>
+    public Task WaitForRemovalAsync(
+        string name, Action<string>? onWaiting = null, CancellationToken cancellationToken = default)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        return PollAsync(CheckAsync, onWaiting, cancellationToken);
+
+        async Task<string?> CheckAsync()
+        {
+            Snapshot work = await Snapshot.ReadAsync(_etcd, _keys.Work, cancellationToken).ConfigureAwait(false);
+
+            // Without a capture nothing runs, and there is no owner to delete the assignment.
+            bool isAssigned = work.Find(_keys.Assignments.At(name).Key) is not null && work.All(_keys.Captures).Any();
+            bool exists = work.Find(_keys.Feeds.At(name).Key) is not null;
+            return exists || isAssigned ? $"{name} is not removed yet." : null;
+        }
+    }
+
     /// <summary>Lets the feeds continue that are held because etcd was restored from a backup. They continue from the
     /// backup's checkpoints and with its definitions, so first repeat the changes that were made since.</summary>
     /// <returns>False if nothing was held.</returns>
     public Task<bool> ReleaseAfterRestoreAsync(CancellationToken cancellationToken = default) =>
         new RestoreClient(_etcd, _keys.Restore, _time).ReleaseAsync(cancellationToken);
+
+    /// <summary><see cref="WaitAsync"/> for several feeds; it ends as soon as any of them fails.</summary>
+    internal Task WaitForAllAsync(ImmutableArray<string> names, Action<string>? onWaiting, CancellationToken stop)
+    {
+        return PollAsync(CheckAsync, onWaiting, stop);
+
+        async Task<string?> CheckAsync()
+        {
+            ImmutableArray<FeedView> all = await ListAsync(stop).ConfigureAwait(false);
+            string[] reasons = [.. names.Select(name => FeedWait.Check(Find(all, name))).OfType<string>()];
+            return reasons switch
+            {
+                [] => null,
+                [var only] => only,
+                [var first, ..] => $"{first} In all, {reasons.Length} feeds are not running yet.",
+            };
+        }
+    }
 
     /// <returns>The feeds that are held after a restore, by name; null if there is no hold.</returns>
     internal async Task<IReadOnlyList<string>?> FindHeldAsync(CancellationToken stop) =>
@@ -118,6 +174,25 @@ public sealed class FeedClient
     }
 
     private static FeedException Missing(string name) => new("AO-CAP-8301", $"There is no feed {name}.");
+
+    private static FeedView Find(ImmutableArray<FeedView> feeds, string name) =>
+        feeds.FirstOrDefault(feed => feed.Name.Equals(name, StringComparison.Ordinal)) ?? throw Missing(name);
+
+    private async Task PollAsync(Func<Task<string?>> check, Action<string>? onWaiting, CancellationToken stop)
+    {
+        string? reported = null;
+        while (await check().ConfigureAwait(false) is { } reason)
+        {
+            if (!reason.Equals(reported, StringComparison.Ordinal))
+            {
+                reported = reason;
+                onWaiting?.Invoke(reason);
+            }
+
+            await CaptureScope.PauseAsync(Limits.WaitPoll, _time, stop).ConfigureAwait(false);
+            stop.ThrowIfCancellationRequested();
+        }
+    }
 
     private string KeyOf(string name) => string.IsNullOrEmpty(name) ? throw Missing("without a name")
         : $"{_keys.Feeds.At(name).Key}";

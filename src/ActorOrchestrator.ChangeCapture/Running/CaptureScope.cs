@@ -30,10 +30,13 @@ internal sealed record CaptureScope(FeedKeys Keys, IEtcdClient Etcd, TimeProvide
     public ILogger Log { get; init; } = NullLogger.Instance;
 
     /// <summary>Waits, and ends early without an exception. It stays on the caller's thread in virtual time.</summary>
-    public async Task PauseAsync(TimeSpan time, CancellationToken stop)
+    public Task PauseAsync(TimeSpan time, CancellationToken stop) => PauseAsync(time, Time, stop);
+
+    /// <inheritdoc cref="PauseAsync(TimeSpan, CancellationToken)"/>
+    public static async Task PauseAsync(TimeSpan time, TimeProvider clock, CancellationToken stop)
     {
         var over = new TaskCompletionSource();
-        using ITimer timer = Time.CreateTimer(_ => over.TrySetResult(), null, time, Timeout.InfiniteTimeSpan);
+        using ITimer timer = clock.CreateTimer(_ => over.TrySetResult(), null, time, Timeout.InfiniteTimeSpan);
         using CancellationTokenRegistration early = stop.UnsafeRegister(_ => over.TrySetResult(), null);
         await over.Task.ConfigureAwait(false);
     }

@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture.Commands;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
 
@@ -14,7 +15,7 @@ internal sealed class FeedJournal(CaptureScope scope, string feed)
         scope.Meters?.Show(FeedView.Of(feed, status, now));
         if (status.State != _last?.State && status.State is FeedState.Normal or FeedState.Stopped)
         {
-            string state = FeedMeters.Word(status.State);
+            string state = FeedStateText.Of(status.State);
             scope.Log.FeedIs(feed, state, status.Checkpoint.Position);
         }
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Commands;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.Cli.Commands;
 using ActorOrchestrator.Cli.Nodes;
@@ -83,7 +84,7 @@ internal sealed class FeedDemo(Call call, DevCluster cluster, IEtcdClient etcd, 
 
             FeedView feed = await _feeds.GetAsync(Feed, stop);
             string now =
-                $"{Feed} is {Values.Word(feed.State)}{(feed.Capture is { } on ? $" on {on}" : "")}. {feed.Reason}";
+                $"{Feed} is {FeedStateText.Of(feed.State)}{(feed.Capture is { } on ? $" on {on}" : "")}. {feed.Reason}";
             if (!now.Equals(_told, StringComparison.Ordinal))
             {
                 call.Progress((_told = now).TrimEnd());

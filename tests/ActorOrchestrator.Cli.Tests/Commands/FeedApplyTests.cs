@@ -34,10 +34,10 @@ public sealed class FeedApplyTests : IDisposable
     {
         var ao = new AoOnModel { Folder = _folder.FullName, Width = 200 };
 
-        AoOnModel.Result result = ao.Run(["feed", "apply", .. Files(1), "--wait", "-o", "plain"]);
+        AoOnModel.Result result = ao.Run(["feed", "create", .. Files(1), "--wait", "-o", "plain"]);
 
         Assert.Equal((ExitCodes.StillGoing, "f1\tcreated\n"), (result.Exit, result.Out));
-        Assert.Contains("f1 (pending): No capture is running.", result.Error, StringComparison.Ordinal);
+        Assert.Contains("f1 (waiting): No capture is running.", result.Error, StringComparison.Ordinal);
     }
 
     public void Dispose() => _folder.Delete(recursive: true);

@@ -14,13 +14,14 @@ internal sealed class FeedApply : FeedVerb
     private static readonly TimeSpan RoutesTimeout = TimeSpan.FromSeconds(5);
 
     private readonly Argument<string[]> _files =
-        new("FILE") { Description = "The feeds.", Arity = ArgumentArity.OneOrMore };
+        new("FILE") { Description = "The feed files.", Arity = ArgumentArity.OneOrMore };
 
-    private readonly Option<bool> _wait = Flag("--wait", "Waits until each feed runs with its file, up to --timeout.");
+    private readonly Option<bool> _wait = Flag("--wait", "Waits until each feed is running, up to --timeout.");
 
     public FeedApply()
-        : base("apply", "Creates feeds, or changes them after showing the difference.", "ao feed apply shop.yaml")
+        : base("apply", "Creates feeds, or updates them after showing the differences.", "ao feed apply shop.yaml")
     {
+        Aliases.Add("create");
         Add(_files);
         Add(_wait);
     }
@@ -60,46 +61,11 @@ internal sealed class FeedApply : FeedVerb
         await ApplyAsync(call, client, plans.Select(plan => (plan.Feed, plan.IsNew)), stop);
         if (call.Arguments.GetValue(_wait))
         {
-            await WaitAsync(call, client, [.. feeds.Select(feed => feed.Name)], stop);
+            ImmutableArray<string> names = [.. feeds.Select(feed => feed.Name)];
+            await FeedWaiting.RunAsync(call, (report, token) => client.WaitForAllAsync(names, report, token), stop);
         }
 
         return ExitCodes.Done;
-    }
-
-    /// <summary>A feed is pending until a capture has reported on its newest file; a paused one stays paused.</summary>
-    private static async Task WaitAsync(Call call, FeedClient client, HashSet<string> names, CancellationToken stop)
-    {
-        long began = call.Shell.Time.GetTimestamp();
-        while (true)
-        {
-            FeedView[] behind =
-            [
-                .. (await client.ListAsync(stop)).Where(feed =>
-                    names.Contains(feed.Name) && feed.State is not (FeedState.Normal or FeedState.Stopped)),
-            ];
-            if (behind is [])
-            {
-                return;
-            }
-
-            ImmutableArray<string> details =
-                [.. behind.Select(feed => $"{feed.Name} ({Values.Word(feed.State)}): {feed.Reason ?? "It connects."}")];
-            if (Array.Find(behind, feed => feed.State is FeedState.Failed) is { } failed)
-            {
-                throw new CliException(
-                    failed.Code ?? "AO-CAP-8302", $"The feed {failed.Name} is applied, and has failed.",
-                    details: details);
-            }
-
-            if (call.Shell.Time.GetElapsedTime(began) > call.Settings.Timeout)
-            {
-                throw new CliException(
-                    "AO-CLI-9205", "All feeds are applied, but not all of them run yet.",
-                    "Check `ao feed list`, or wait longer with --timeout.", ExitCodes.StillGoing, details);
-            }
-
-            await Task.Delay(Limits.EffectPause, call.Shell.Time, stop);
-        }
     }
 
     /// <summary>Each feed has a transaction of its own, so a failure must not hide those that were applied before it.

@@ -1,17 +1,25 @@
 using System.CommandLine;
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Commands;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.Cli.Output;
 
 namespace ActorOrchestrator.Cli.Commands.Feed;
 
-/// <summary>A verb that changes one feed. It asks first if changes would be lost.</summary>
+/// <summary>A command that changes one feed. It asks first if changes would be lost, and can wait for the effect.
+/// </summary>
 internal abstract class FeedCommand : FeedVerb
 {
-    private readonly Argument<string> _feed = Required<string>("NAME", "The feed.");
+    private readonly Argument<string> _feed = Required<string>("NAME", "The name of the feed.");
+    private readonly Option<bool> _wait;
 
-    protected FeedCommand(string name, string what, string example)
-        : base(name, what, example) => Add(_feed);
+    protected FeedCommand(string name, string what, string example, string waitsUntil)
+        : base(name, what, example)
+    {
+        _wait = Flag("--wait", $"Waits until {waitsUntil}, up to --timeout.");
+        Add(_feed);
+        Add(_wait);
+    }
 
     /// <inheritdoc/>
     protected sealed override async Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop)
@@ -20,16 +28,37 @@ internal abstract class FeedCommand : FeedVerb
         var client = new FeedClient(etcd, keys.Cluster, call.Shell.Time);
         string? loss = LossOf(call.Arguments);
         FeedView feed = await client.GetAsync(call.Arguments.GetRequiredValue(_feed), stop);
-        var preview = Report.One(("feed", feed.Name), ("state", Values.Word(feed.State)), ("position", feed.Position));
+        var preview = Report.One(("feed", feed.Name), ("state", StateOf(call, feed)), ("position", feed.Position));
         if ((loss is not null || call.Settings.DryRun) && !await call.ConfirmAsync(preview with { Note = loss }, stop))
         {
             return ExitCodes.Done;
         }
 
         string done = await ChangeAsync(client, feed.Name, call.Arguments, stop);
+        string? position = feed.Position;
+        if (call.Arguments.GetValue(_wait))
+        {
+            await FeedWaiting.RunAsync(call, (report, token) => WaitAsync(client, feed.Name, report, token), stop);
+
+            // A script that pauses a feed needs the position at which it has stopped.
+            FeedView? after = (await client.ListAsync(stop))
+                .FirstOrDefault(one => one.Name.Equals(feed.Name, StringComparison.Ordinal));
+            if (after is not null)
+            {
+                (position, done) = (after.Position, OutcomeOf(after));
+            }
+        }
+
         return call.Print(
-            Report.One(("feed", feed.Name), ("position", feed.Position)) with { Sentence = $"{feed.Name} {done}" });
+            Report.One(("feed", feed.Name), ("position", position)) with { Sentence = $"{feed.Name} {done}" });
     }
+
+    /// <summary>Waits for the effect of the command.</summary>
+    protected virtual Task WaitAsync(FeedClient client, string feed, Action<string> report, CancellationToken stop) =>
+        client.WaitAsync(feed, report, stop);
+
+    /// <summary>What the wait has reached, as the rest of a sentence.</summary>
+    protected virtual string OutcomeOf(FeedView feed) => $"is {FeedStateText.Of(feed.State)}.";
 
     /// <summary>What would be lost, as a sentence; null for nothing.</summary>
     protected virtual string? LossOf(ParseResult arguments) => null;
@@ -40,29 +69,35 @@ internal abstract class FeedCommand : FeedVerb
 }
 
 /// <summary><c>ao feed pause</c>.</summary>
-internal sealed class FeedPause() : FeedCommand("pause", "Stops a feed at its checkpoint.", "ao feed pause shop")
+internal sealed class FeedPause() : FeedCommand(
+    "pause", "Pauses a feed at its checkpoint.", "ao feed pause shop", "the feed has stopped and saved its checkpoint")
 {
+    private const string Advice = "Resume it before the source deletes its log.";
+
+    /// <inheritdoc/>
+    protected override string OutcomeOf(FeedView feed) => $"{base.OutcomeOf(feed)} {Advice}";
+
     /// <inheritdoc/>
     protected override async Task<string> ChangeAsync(
         FeedClient client, string feed, ParseResult arguments, CancellationToken stop)
     {
         await client.PauseAsync(feed, stop);
-        return "stops after its current write. Resume it before the source deletes its log.";
+        return $"pauses after its current write. {Advice}";
     }
 }
 
 /// <summary><c>ao feed resume</c>.</summary>
 internal sealed class FeedResume : FeedCommand
 {
-    private readonly Option<bool> _now = Flag("--from-now", "Skips the changes up to now.");
+    private readonly Option<bool> _now = Flag("--from-now", "Skips all changes up to now.");
     private readonly Option<bool> _snapshot = Flag("--snapshot",
-        "Skips the changes up to now, and sends all rows again.");
-    private readonly Option<string?> _from = Value<string?>("--from", "Continues after this position.", "GTIDS");
+        "Skips all changes up to now, and sends a new snapshot of all tables.");
+    private readonly Option<string?> _from = Value<string?>("--from", "Resumes after this position.", "GTIDS");
     private readonly Option<string?> _skip =
-        Value<string?>("--skip", "Continues at the checkpoint, but leaves out this transaction.", "GTID");
+        Value<string?>("--skip", "Resumes at the checkpoint, but skips this transaction.", "GTID");
 
     public FeedResume()
-        : base("resume", "Continues a feed that is paused or has failed.", "ao feed resume shop")
+        : base("resume", "Resumes a paused or failed feed.", "ao feed resume shop", "the feed is running")
     {
         Add(_now);
         Add(_snapshot);
@@ -105,12 +140,19 @@ internal sealed class FeedResume : FeedCommand
 internal sealed class FeedSnapshot : FeedCommand
 {
     private readonly Argument<string[]> _tables =
-        new("TABLE") { Description = "Such as shop.orders or 'shop.*'.", Arity = ArgumentArity.OneOrMore };
+        new("TABLE") { Description = "Tables, such as shop.orders or 'shop.*'.", Arity = ArgumentArity.OneOrMore };
 
     public FeedSnapshot()
-        : base("snapshot", "Sends the rows of tables again, while changes continue.",
-            "ao feed snapshot shop shop.orders") =>
+        : base("snapshot", "Sends a new snapshot of tables, while the feed keeps streaming changes.",
+            "ao feed snapshot shop shop.orders", "the snapshot is finished") =>
         Add(_tables);
+
+    /// <inheritdoc/>
+    protected override Task WaitAsync(FeedClient client, string feed, Action<string> report, CancellationToken stop) =>
+        client.WaitForSnapshotAsync(feed, report, stop);
+
+    /// <inheritdoc/>
+    protected override string OutcomeOf(FeedView feed) => "has finished its snapshot.";
 
     /// <inheritdoc/>
     protected override async Task<string> ChangeAsync(
@@ -122,8 +164,16 @@ internal sealed class FeedSnapshot : FeedCommand
 }
 
 /// <summary><c>ao feed remove</c>.</summary>
-internal sealed class FeedRemove() : FeedCommand("remove", "Removes a feed with its checkpoint.", "ao feed remove shop")
+internal sealed class FeedRemove : FeedCommand
 {
+    public FeedRemove()
+        : base("remove", "Deletes a feed and its checkpoint.", "ao feed remove shop", "no capture has the feed") =>
+        Aliases.Add("delete");
+
+    /// <inheritdoc/>
+    protected override Task WaitAsync(FeedClient client, string feed, Action<string> report, CancellationToken stop) =>
+        client.WaitForRemovalAsync(feed, report, stop);
+
     /// <inheritdoc/>
     protected override string LossOf(ParseResult arguments) => "The feed and this position will be deleted.";
 

@@ -8,10 +8,10 @@ namespace ActorOrchestrator.Cli.Commands.Feed;
 /// <summary><c>ao feed import</c>.</summary>
 internal sealed class FeedImport : FeedVerb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "The connector's configuration.");
+    private readonly Argument<string> _file = Required<string>("FILE", "The connector's configuration file.");
 
     public FeedImport()
-        : base("import", "Prints the feed that replaces a Debezium connector, without its secrets.",
+        : base("import", "Converts a Debezium connector configuration to a feed file, without its secrets.",
             "ao feed import connector.json") =>
         Add(_file);
 

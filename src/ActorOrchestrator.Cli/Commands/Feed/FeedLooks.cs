@@ -4,13 +4,13 @@ using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Operations;
 using ActorOrchestrator.Cli.Output;
-using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.Operations;
 
 namespace ActorOrchestrator.Cli.Commands.Feed;
 
 /// <summary><c>ao feed list</c>.</summary>
 internal sealed class FeedList()
-    : FeedVerb("list", "Shows all feeds; exits with 5 if one has failed or no capture runs.", "ao feed list")
+    : FeedVerb("list", "Lists all feeds. Exits with 5 if a feed has failed or no capture is running.", "ao feed list")
 {
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop)
@@ -21,7 +21,7 @@ internal sealed class FeedList()
             ["feed", "state", new("delay", "s"), "perSecond", "capture", "snapshot", new("reason", IsLong: true)],
             [
                 .. feeds.Select(feed => new Row(
-                    feed.Name, Values.Word(feed.State), feed.Delay, feed.ChangesPerSecond, feed.Capture,
+                    feed.Name, StateOf(call, feed), feed.Delay, feed.ChangesPerSecond, feed.Capture,
                     feed.Snapshot is null ? null : feed.Snapshot.Table ?? "waits", feed.Reason)),
             ])
         {
@@ -42,12 +42,13 @@ internal sealed class FeedList()
 /// <summary><c>ao feed show</c>.</summary>
 internal sealed class FeedShow : FeedVerb
 {
-    private readonly Argument<string> _feed = Required<string>("NAME", "The feed.");
+    private readonly Argument<string> _feed = Required<string>("NAME", "The name of the feed.");
 
     public FeedShow()
         : base(
-            "show", "Shows a feed's status; exits with 5 if it has failed or no capture runs.", "ao feed show shop") =>
-            Add(_feed);
+            "show", "Shows the status of a feed. Exits with 5 if it has failed or no capture is running.",
+            "ao feed show shop") =>
+        Add(_feed);
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, FeedKeys keys, CancellationToken stop)
@@ -55,18 +56,22 @@ internal sealed class FeedShow : FeedVerb
         await using IEtcdClient etcd = call.Connect();
         FeedView feed = await new FeedClient(etcd, keys.Cluster, call.Shell.Time)
             .GetAsync(call.Arguments.GetRequiredValue(_feed), stop);
+        bool isForPeople = call.Settings.Output is OutputFormat.Table;
+
+        // People would read the state twice, as "running" and as "normal".
+        HealthState health = FeedAlerts.HealthOf(feed);
+        string? healthText = isForPeople && health is HealthState.Normal ? null : Values.Word(health);
         (Column Column, object? Value)[] facts =
         [
-            ("feed", feed.Name), ("state", Values.Word(feed.State)), ("since", feed.Since), ("code", feed.Code),
+            ("feed", feed.Name), ("state", StateOf(call, feed)), ("since", feed.Since), ("code", feed.Code),
             ("reason", feed.Reason), ("nextTry", feed.NextTry), (new("delay", "s"), feed.Delay),
             (new("logIsKept", "h"), feed.KeepsLog?.TotalHours), ("changes", feed.Changes),
             ("perSecond", feed.ChangesPerSecond), ("position", feed.Position), ("checkpointTs", $"{feed.CheckpointTs}"),
             ("resolvedTs", $"{feed.ResolvedTs}"),
             ("snapshot", feed.Snapshot is not { } under ? "done" : under.Table ?? "waits"),
             ("snapshotRows", feed.Snapshot?.Rows), ("tablesLeft", feed.Snapshot?.TablesLeft), ("capture", feed.Capture),
-            ("host", feed.Host), ("health", Values.Word(FeedAlerts.HealthOf(feed))),
+            ("host", feed.Host), ("health", healthText),
         ];
-        bool isForPeople = call.Settings.Output is OutputFormat.Table;
         call.Print(
             Report.One([.. facts.Where(fact => fact.Value is not null || !isForPeople)]).With("notes", feed.Notes));
         return feed.NeedsOperator ? ExitCodes.Unhealthy : ExitCodes.Done;

@@ -9,10 +9,10 @@ namespace ActorOrchestrator.Cli.Commands.Feed;
 /// <summary><c>ao feed check</c>.</summary>
 internal sealed class FeedCheck : FeedVerb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "The feed.");
+    private readonly Argument<string> _file = Required<string>("FILE", "The feed file.");
 
     public FeedCheck()
-        : base("check", "Connects to a feed's source and sink, and lists what will move and all problems.",
+        : base("check", "Checks a feed's source and sink, and lists its tables and any problems.",
             "ao feed check shop.yaml") =>
         Add(_file);
 
@@ -38,7 +38,7 @@ internal sealed class FeedCheck : FeedVerb
 /// <summary><c>ao feed tail</c>.</summary>
 internal sealed class FeedTail : FeedVerb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "The feed.");
+    private readonly Argument<string> _file = Required<string>("FILE", "The feed file.");
     private readonly Option<long> _count = Number("--count", "Exits after this many messages.");
 
     public FeedTail()

@@ -13,13 +13,13 @@ namespace ActorOrchestrator.Cli.Commands.Feed;
 internal sealed class FeedRun : FeedVerb
 {
     private readonly Argument<string[]> _files =
-        new("FILE") { Description = "The feeds.", Arity = ArgumentArity.OneOrMore };
+        new("FILE") { Description = "The feed files.", Arity = ArgumentArity.OneOrMore };
 
     private readonly Option<string?> _name =
-        Value<string?>("--name", "The capture's name; derived from machine and process by default.", "NAME");
+        Value<string?>("--name", "The name of the capture. Defaults to the host name and process id.", "NAME");
 
     public FeedRun()
-        : base("run", "Runs feeds until Ctrl+C, on an etcd in ./.ao unless --endpoints names one.",
+        : base("run", "Runs feeds until Ctrl+C. Uses an embedded etcd in ./.ao unless --endpoints is set.",
             "ao feed run shop.yaml")
     {
         Add(_files);

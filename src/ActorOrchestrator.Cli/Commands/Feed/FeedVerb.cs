@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Commands;
 using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Running;
@@ -12,7 +13,7 @@ internal abstract class FeedVerb(string name, string what, string example) : Ver
 {
     /// <summary>The noun with its verbs.</summary>
     public static Command Tree() =>
-        new("feed", "Changefeeds: every change of a database to Kafka, a web hook or files.")
+        new("feed", "Changefeeds: stream the changes of a database to Kafka, a webhook or files.")
     {
         new FeedRun(), new FeedCheck(), new FeedTail(), new FeedApply(), new FeedList(), new FeedShow(),
         new FeedPause(), new FeedResume(), new FeedSnapshot(), new FeedRemove(), new FeedImport(),
@@ -32,6 +33,12 @@ internal abstract class FeedVerb(string name, string what, string example) : Ver
             ? throw CliException.Usage("AO-CAP-8100", $"Two files have the name {twice.Key}.")
             : feeds;
     }
+
+    /// <summary>Tables use the same words as for jobs and tasks; output for programs keeps the released values.
+    /// </summary>
+    protected static string StateOf(Call call, FeedView feed) => call.Settings.Output is Output.OutputFormat.Table
+        ? FeedStateText.Of(feed.State)
+        : Output.Values.Word(feed.State);
 
     /// <summary>Lends a probe for a feed, with its secrets from this shell.</summary>
     protected static async Task<T> ProbeAsync<T>(
