@@ -43,7 +43,8 @@ public static class ChangeCaptureExtensions
             options.Orchestrator.ForEach(change => change(orchestrator));
             AddReactors(orchestrator, keys, provider => new CaptureReactor(
                 keys, SettingOf(provider!, cluster).MemberId,
-                new CaptureRecord([.. options.Sinks.Keys.Order(StringComparer.Ordinal)]), DeskOf(provider!).Take));
+                new CaptureRecord([.. options.Sinks.Keys.Order(StringComparer.Ordinal)]) { SupportsHandover = true },
+                DeskOf(provider!).Take));
             orchestrator.Monitor.Workloads.Add((etcd, time, _) => new FeedsWorkload(etcd, cluster, time));
             orchestrator.AddActor(CaptureReactor.Name, provider =>
                 ProcessorsActor.Props(DeskOf(provider!), ScopeOf(provider!)));

@@ -44,10 +44,12 @@ internal sealed class FeedKeys
     /// <summary>Written by users.</summary>
     public KeyFamily<string, Stored<FeedRecord>> Feeds { get; }
 
-    /// <summary>Written by the owner. The revision of its last change is the feed's epoch.</summary>
+    /// <summary>Written by the owner, or by the capture that hands the feed over. The revision of its last change is
+    /// the feed's epoch.</summary>
     public KeyFamily<string, Stored<AssignmentRecord>> Assignments { get; }
 
-    /// <summary>Written by each capture under its session, and deleted when it has stopped its feeds.</summary>
+    /// <summary>Written by each capture under its session, and deleted when it has stopped its feeds. The owner
+    /// adds handovers to it.</summary>
     public KeyFamily<string, Stored<CaptureRecord>> Captures { get; }
 
     /// <summary>Written by a feed's processor, while the epoch is its own.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace ActorOrchestrator.ChangeCapture.Keys;
 
@@ -46,8 +47,35 @@ internal sealed record FeedRequest
 /// <summary>Who runs a feed.</summary>
 /// <param name="Capture">Its member id.</param>
 /// <param name="Since">The create revision of its key: a capture that comes back is another one.</param>
-internal sealed record AssignmentRecord(string Capture, long Since) : StoredRecord;
+internal sealed record AssignmentRecord(string Capture, long Since) : StoredRecord
+{
+    /// <summary>When the owner asked the previous capture to hand the feed over; null if there was no handover.
+    /// </summary>
+    public DateTimeOffset? MovedAt { get; init; }
+
+    /// <summary>The captures that the feed avoids, by their <see cref="Since"/>, so a restart clears the mark.
+    /// </summary>
+    public ImmutableArray<long>? FailedOn { get; init; }
+}
 
 /// <summary>A process that takes feeds.</summary>
 /// <param name="Sinks">The types that it has.</param>
-internal sealed record CaptureRecord(ImmutableArray<string> Sinks) : StoredRecord;
+internal sealed record CaptureRecord(ImmutableArray<string> Sinks) : StoredRecord
+{
+    /// <summary>Whether the capture reads <see cref="Handovers"/>. Release 0.3.0 does not.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SupportsHandover { get; init; }
+
+    /// <summary>Written by the owner; null for none.</summary>
+    public ImmutableArray<Handover>? Handovers { get; init; }
+
+    /// <returns>Null if the capture keeps the feed.</returns>
+    public Handover? HandoverOf(string feed, long epoch) =>
+        Handovers?.FirstOrDefault(one => (one?.Feed, one?.Epoch) == (feed, epoch));
+}
+
+/// <summary>Asks a capture to stop a feed, store its checkpoint, and then write the feed's next assignment.</summary>
+/// <param name="Feed">The feed.</param>
+/// <param name="Epoch">The request is void once the feed has another epoch.</param>
+/// <param name="To">The next assignment.</param>
+internal sealed record Handover(string Feed, long Epoch, AssignmentRecord To);

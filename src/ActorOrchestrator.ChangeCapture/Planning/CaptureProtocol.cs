@@ -19,4 +19,8 @@ internal static class CaptureProtocol
 }
 
 /// <summary>One feed for one capture. Another epoch or revision means another processor.</summary>
-internal sealed record FeedOrder(string Name, long Epoch, long Revision, Stored<FeedRecord> Feed);
+internal sealed record FeedOrder(string Name, long Epoch, long Revision, Stored<FeedRecord> Feed)
+{
+    /// <summary>If set, the capture hands the feed over instead of running it.</summary>
+    public Handover? Handover { get; init; }
+}

@@ -40,12 +40,16 @@ internal sealed class CaptureReactor(FeedKeys keys, string member, CaptureRecord
 
     private IEnumerable<FeedOrder> OrdersOf(Snapshot snapshot, long? since)
     {
+        CaptureRecord own = snapshot.Get(keys.Captures, member).OrElse(new(offer)).Value ?? offer;
         foreach ((string name, Lookup<Stored<AssignmentRecord>>.Found found) in snapshot.Entries(keys.Assignments))
         {
             if (found.Value.Value is { } to && (to.Capture, to.Since) == (member, since)
                 && snapshot.Get(keys.Feeds, name) is Lookup<Stored<FeedRecord>>.Found feed)
             {
-                yield return new FeedOrder(name, found.State.ModRevision, feed.State.ModRevision, feed.Value);
+                yield return new FeedOrder(name, found.State.ModRevision, feed.State.ModRevision, feed.Value)
+                {
+                    Handover = own.HandoverOf(name, found.State.ModRevision),
+                };
             }
         }
     }

@@ -22,4 +22,7 @@ internal static partial class CaptureLog
 
     [LoggerMessage(8006, LogLevel.Information, "Feed {Feed} has read a DDL, {Ddl}, before {Position}.")]
     public static partial void DdlRead(this ILogger log, string feed, string ddl, string? position);
+
+    [LoggerMessage(8007, LogLevel.Information, "Feed {Feed} was handed over to {Capture}.")]
+    public static partial void HandedOver(this ILogger log, string feed, string capture);
 }

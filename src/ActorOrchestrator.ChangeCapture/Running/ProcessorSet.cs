@@ -3,7 +3,7 @@ using ActorOrchestrator.ChangeCapture.Planning;
 namespace ActorOrchestrator.ChangeCapture.Running;
 
 /// <summary>Starts and stops processors until they are what was ordered. The next one of a feed begins when the one
-/// before has ended. For one thread at a time.</summary>
+/// before has ended, and so does its handover. For one thread at a time.</summary>
 internal sealed class ProcessorSet(CaptureScope scope)
 {
     private readonly Dictionary<string, Run> _runs = new(StringComparer.Ordinal);
@@ -65,13 +65,25 @@ internal sealed class ProcessorSet(CaptureScope scope)
                 _before = null;
                 try
                 {
-                    await new Processor(scope, order, mayAct).RunAsync(stop.Token, abort.Token).ConfigureAwait(false);
+                    await WorkAsync().ConfigureAwait(false);
                 }
                 catch (Exception bug)
                 {
                     _abort();
                     scope.Log.FeedFailed("AO-CAP-8305", order.Name, bug.Message, bug);
                 }
+            }
+
+            async Task WorkAsync()
+            {
+                if (order.Handover is not { } handover)
+                {
+                    await new Processor(scope, order, mayAct).RunAsync(stop.Token, abort.Token).ConfigureAwait(false);
+                    return;
+                }
+
+                using var either = CancellationTokenSource.CreateLinkedTokenSource(stop.Token, abort.Token);
+                await HandoverWriter.WriteAsync(scope, handover, either.Token).ConfigureAwait(false);
             }
         }
 
@@ -80,7 +92,9 @@ internal sealed class ProcessorSet(CaptureScope scope)
 
         public bool IsStopping { get; private set; }
 
-        public bool Serves(FeedOrder order) => (order.Epoch, order.Revision) == (_order.Epoch, _order.Revision);
+        public bool Serves(FeedOrder order) =>
+            (order.Epoch, order.Revision, order.Handover is null)
+            == (_order.Epoch, _order.Revision, _order.Handover is null);
 
         public void Stop()
         {

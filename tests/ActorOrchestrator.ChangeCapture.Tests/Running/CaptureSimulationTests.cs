@@ -1,5 +1,4 @@
 using ActorOrchestrator.ChangeCapture.Keys;
-using ActorOrchestrator.ChangeCapture.Planning;
 using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
 using ActorOrchestrator.Testing.Clusters;
@@ -107,8 +106,8 @@ public sealed class CaptureSimulationTests
         {
             for (int count = 0; count < 3; count++)
             {
-                TestMember member = null!;
-                member = await cluster.AddMemberAsync(options => Configure(options, () => member));
+                await SimulatedCapture.AddAsync(
+                    cluster, (_, context, time) => new ProcessSink(this, context, time), _meters);
             }
 
             cluster.Time.Run(() => Feeds.ApplyAsync(Definition));
@@ -189,30 +188,6 @@ public sealed class CaptureSimulationTests
             Assert.True(all.Select(one => one.After?["value"]).OfType<string>().Distinct().Count() == _writes, seed);
             Assert.True(_epochs.SequenceEqual(_epochs.Order()), seed);
             Assert.True(crashes || all.DistinctBy(one => one.Ts).Count() == all.Length, seed);
-        }
-
-        /// <summary>Does what the actor of the processors does in a host.</summary>
-        private void Configure(OrchestratorOptions options, Func<TestMember> member)
-        {
-            ProcessorSet? processors = null;
-            ChangeCaptureExtensions.AddReactors(
-                options, _keys, _ => new CaptureReactor(_keys, member().Name, new CaptureRecord(["memory"]), Obey));
-
-            void Obey(CaptureProtocol.Obey orders)
-            {
-                var process = member().Process;
-                processors ??= new ProcessorSet(new CaptureScope(_keys, process.Etcd, process.Setting.Time)
-                {
-                    Meters = _meters,
-                    Sinks = CaptureScope.BuiltIn.Add(
-                        "memory", context => new ProcessSink(this, context, process.Setting.Time)),
-                });
-                processors.Obey(orders);
-                _ = orders.IsDrain && processors.Stopped.IsCompleted
-                    ? member()
-                        .Send(new OrchestratorProtocol.SendInput(new CaptureProtocol.Stopped(), CaptureReactor.Name))
-                    : null;
-            }
         }
 
         /// <summary>The answer to a batch waits for the process, which may be suspended.</summary>
