@@ -118,6 +118,11 @@ internal static class Errors
             "The feed began before a DDL that the server had executed already, or a DDL was not logged.",
             "Nothing, unless a default, BOOLEAN or UUID has changed: then type `ao feed snapshot NAME TABLE`."),
         new(
+            "AO-CAP-8129",
+            "A feed skips keys that contain the cluster's credentials.",
+            "Its prefix covers an API token, or the sources, tasks and commands of migration below /dm/.",
+            "Nothing, if the consumer does not need them: all other keys are sent. A narrower prefix avoids the note."),
+        new(
             "AO-CAP-8201",
             "The sink has permanently rejected a message.",
             "A retry would get the same response.",

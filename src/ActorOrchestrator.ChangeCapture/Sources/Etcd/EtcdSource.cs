@@ -10,6 +10,7 @@ using Google.Protobuf;
 namespace ActorOrchestrator.ChangeCapture.Sources.Etcd;
 
 /// <summary>The keys of a prefix as the table <c>etcd.kv</c>. Position and ts are the revision.</summary>
+/// <remarks>It skips the <see cref="CredentialKeys"/>.</remarks>
 internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChangeSource
 {
     private readonly KeyRange _range = KeyRange.Prefix(spec.Prefix);
@@ -24,11 +25,17 @@ internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChange
         [0]);
 
     private int _chunkKeys = Limits.FirstChunkRows;
+    private bool _hasNotedCredentials;
 
     public async Task<ImmutableArray<Finding>> CheckAsync(CancellationToken stop)
     {
-        await RangeAsync(_range.Key, 1, stop).ConfigureAwait(false);
-        return [.. TableCheck.Of(context.Spec, [_table])];
+        // The prefix may be the root of a cluster. A token below a deeper root is reported when the feed skips it.
+        var token = ByteString.CopyFromUtf8(spec.Prefix + CredentialKeys.ApiToken);
+        RangeResponse found = await RangeAsync(token, 1, stop).ConfigureAwait(false);
+        bool hasCredentials =
+            CredentialKeys.OverlapsMigration(spec.Prefix) || found.Kvs.Any(pair => CredentialKeys.Contains(pair.Key));
+        ImmutableArray<Finding> findings = [.. TableCheck.Of(context.Spec, [_table])];
+        return hasCredentials ? findings.Add(CredentialKeys.Warning) : findings;
     }
 
     public Task<ImmutableArray<QualifiedName>> TablesAsync(CancellationToken stop) =>
@@ -131,8 +138,11 @@ internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChange
         }
 
         DateTimeOffset now = context.Time.GetUtcNow();
+
+        // Skipped keys keep their numbers, which a checkpoint inside a transaction refers to.
         IEnumerable<Change> changes = batch.Events.GroupBy(one => one.Kv.ModRevision).SelectMany(revision =>
-            revision.Select((one, number) => ChangeOf(one, OriginAt(revision.Key, now)) with { Number = number }));
+            revision.Index().Where(one => Admit(one.Item.Kv))
+                .Select(one => ChangeOf(one.Item, OriginAt(revision.Key, now)) with { Number = one.Index }));
         return new Piece([.. changes], At(cursor, batch.LastRevision), now);
     }
 
@@ -163,11 +173,28 @@ internal sealed class EtcdSource(SourceContext context, EtcdSpec spec) : IChange
         long newest = context.Spec.RuleOf(table).Operations.IsEmpty ? cursor.Ts : long.MaxValue;
         Change[] rows =
         [
-            .. page.Kvs.Where(pair => pair.ModRevision <= newest).Select((pair, number) =>
+            .. page.Kvs.Where(pair => pair.ModRevision <= newest && Admit(pair)).Select((pair, number) =>
                 new Change(ChangeKind.Snapshot, _table, null, RowOf(pair), origin) { Number = number }),
         ];
         after = page.More ? [Convert.ToHexString(page.Kvs[^1].Key.Span)] : [];
         return new Piece(rows, plan.Advance(cursor, table, after, rows.Length), origin.Time);
+    }
+
+    /// <summary>Returns whether a key may be sent, and leaves a note at the first that may not.</summary>
+    private bool Admit(KeyValue pair)
+    {
+        if (!CredentialKeys.Contains(pair.Key))
+        {
+            return true;
+        }
+
+        if (!_hasNotedCredentials)
+        {
+            _hasNotedCredentials = true;
+            context.Note(CredentialKeys.Warning);
+        }
+
+        return false;
     }
 
     private static ChangeOrigin OriginAt(long revision, DateTimeOffset now) =>
