@@ -6,7 +6,7 @@ using System.Text;
 
 // The one program behind build.sh, build.cmd, build.ps1 and .ci/run, so that they cannot drift apart.
 const string Solution = "ActorOrchestrator.sln";
-const string Ao = "src/ActorOrchestrator.Cli", Dashboard = "src/ActorOrchestrator.Dashboard";
+const string Ao = "src/ActorOrchestrator.Cli", Web = "src/ActorOrchestrator.Web";
 const string Runner = "tests/Runner";
 
 // Simulations take several times as long without it. A plain dotnet build stays unoptimized, for debuggers.
@@ -144,7 +144,7 @@ bool WasCompiledAfter(string stamp) => Directory.GetDirectories("src")
     .SelectMany(folder => Directory.GetFiles(folder, "*.dll"))
     .Any(assembly => File.GetLastWriteTimeUtc(assembly) > File.GetLastWriteTimeUtc(stamp));
 
-bool HasPage() => File.Exists($"{Dashboard}/obj/page/index.html");
+bool HasPage() => File.Exists($"{Web}/obj/page/index.html");
 
 int Stamping(string[] projects, params Func<int>[] steps)
 {
@@ -224,7 +224,7 @@ int Release(string folder, params string[] command)
 
     if (!HasPage())
     {
-        Say("Left out: the dashboard's web page, in ao and in ActorOrchestrator.Dashboard. Building it needs Node.js "
+        Say("Left out: the dashboard's web page, in ao and in ActorOrchestrator.Web. Building it needs Node.js "
             + "20.19 or later and npm. Everything else is complete, including the HTTP API.");
     }
 
@@ -239,7 +239,7 @@ int Format()
     return InTurn(
         () => Dotnet(["format", "whitespace", "--folder", "--exclude", "**/bin", "**/obj", .. verify]),
         () => fix ? Dotnet("format", "style", Solution, "--no-restore") : 0,
-        () => OnPath("node") ? Start(["node", $"{Dashboard}/Page/build.mjs", fix ? "--fix" : "--check"])
+        () => OnPath("node") ? Start(["node", $"{Web}/Page/build.mjs", fix ? "--fix" : "--check"])
             : Fail("The page cannot be checked: install Node.js 20.19 or later."));
 }
 

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Packages.Tests;
 [Collection(PackedFeedTests.Name)]
 public sealed class PageTests(PackedFeed feed)
 {
-    private const string Project = "ActorOrchestrator.Dashboard";
+    private const string Project = "ActorOrchestrator.Web";
     private const string Advice = "Install Node.js from nodejs.org, then build again.";
 
     [Fact]

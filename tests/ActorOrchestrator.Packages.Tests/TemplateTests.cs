@@ -30,6 +30,12 @@ public sealed class TemplateTests(PackedFeed feed)
         Assert.Matches("Passed: +2,", tests);
         Assert.Equal("1", order);
 
+        // The service has the dashboard, but nothing of migration or change capture.
+        terminal.Run("dotnet", "publish", "My-Shop", "-c", "Debug", "--no-build", "-o", "published");
+        string[] published = [.. new DirectoryInfo($"{folder}/published").GetFiles().Select(file => file.Name)];
+        Assert.Contains("ActorOrchestrator.Web.dll", published, StringComparer.Ordinal);
+        Assert.All(published, name => Assert.DoesNotMatch("MySql|DataMigration|ChangeCapture|YamlDotNet", name));
+
         // The guide's test with Akka.Hosting.TestKit is about this service.
         string kit = Directory.CreateDirectory(Path.Combine(folder, "HostingKit")).FullName;
         foreach (string file in Directory.GetFiles(

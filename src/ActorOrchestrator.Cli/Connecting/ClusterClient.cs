@@ -24,7 +24,8 @@ internal sealed class ClusterClient : IAsyncDisposable
     public ClusterClient(IEtcdClient etcd, Settings settings, TimeProvider time, bool withCaptures)
     {
         (_etcd, _settings, _time) = (etcd, settings, time);
-        Subject = Subjects.Of(etcd, settings.Root, withCaptures && !settings.IsRootGiven);
+        var shown = new DashboardOptions { ShowsTasksAndFeeds = withCaptures && !settings.IsRootGiven };
+        Subject = Subjects.Of(etcd, settings.Root, shown.Web);
         _nodes = new NodeClient(settings.Timeout, time, new ApiToken(etcd, settings.Root), settings.CaFile)
         {
             RootOf = member => RootOf(member),

@@ -5,6 +5,7 @@ using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Cli.Nodes.Telemetry;
 using ActorOrchestrator.Dashboard;
+using ActorOrchestrator.Dashboard.Api;
 using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Keys;
@@ -71,7 +72,7 @@ internal sealed class NodeHost : IAsyncDisposable
         AddServices(builder.Services, setting with { Name = name }, address, connect);
         WebApplication app = builder.Build();
         NodeApi.Map(app, setting.Feeds?.Root);
-        HealthRoutes.Map(app);
+        HealthRoutes.Map(app, HealthTable.Of);
         app.MapPrometheusScrapingEndpoint();
 
         var node = new NodeHost(app, name, address);
@@ -103,12 +104,12 @@ internal sealed class NodeHost : IAsyncDisposable
         services.AddSingleton(provider => connect(provider.GetRequiredService<ILogger<EtcdClient>>()));
         services.AddActorOrchestratorDashboard(o =>
         {
-            (o.IsMemberOnly, o.ObeysPrograms, o.AllowCommands) = (!setting.HasDashboard, true, setting.AllowsCommands);
-            (o.ShowsTasksAndFeeds, o.IsMissed) = (true, setting.IsMissed);
+            (o.Web.IsMemberOnly, o.Web.ObeysPrograms, o.Web.IsMissed) = (!setting.HasDashboard, true, setting.IsMissed);
+            (o.ShowsTasksAndFeeds, o.AllowCommands) = (true, setting.AllowsCommands);
             (o.SecretKey, o.Sinks, o.References) = (setting.Migration.SecretKey, CaptureRoot.Sinks, references);
             if (setting is { Work: NodeWork.Migration, Feeds: { } feeds })
             {
-                (o.Orchestrator, o.Twin) = (migration, (feeds.Cluster, CapturePath));
+                (o.Orchestrator, o.Web.Twin) = (migration, (feeds.Cluster, CapturePath));
             }
         });
         switch (setting)

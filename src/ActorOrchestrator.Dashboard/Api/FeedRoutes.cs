@@ -1,5 +1,6 @@
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.Dashboard.Reading;
+using ActorOrchestrator.Dashboard.Views;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

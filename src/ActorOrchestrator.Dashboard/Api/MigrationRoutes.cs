@@ -11,6 +11,8 @@ namespace ActorOrchestrator.Dashboard.Api;
 /// <summary>What a migration cluster does, by its store alone: it needs no leader.</summary>
 internal static class MigrationRoutes
 {
+    private const int MaxJournalEntries = 1_000;
+
     public static void Map(RouteGroupBuilder api)
     {
         api.MapGet("/sources", async ([AsParameters] ClusterCall call, [AsParameters] Paging page) => page.Of(
@@ -69,6 +71,6 @@ internal static class MigrationRoutes
         IEnumerable<JournalView> chosen = subject is null ? all
             : all.SelectMany(entry => entry.Parts)
                 .Where(part => part.Subject.Equals(subject, StringComparison.Ordinal));
-        return [.. chosen.TakeLast(Limits.JournalListed).Select(MigrationViews.Of)];
+        return [.. chosen.TakeLast(MaxJournalEntries).Select(MigrationViews.Of)];
     }
 }

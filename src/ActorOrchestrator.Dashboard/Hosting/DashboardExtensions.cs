@@ -1,9 +1,4 @@
-using ActorOrchestrator.Dashboard.Api;
-using ActorOrchestrator.Dashboard.Reading;
-using ActorOrchestrator.Hosting;
-using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
@@ -16,18 +11,17 @@ namespace ActorOrchestrator.Dashboard;
 /// </code></example>
 public static class DashboardExtensions
 {
+    private static readonly WebRegistration Registration = new("Dashboard");
+
     /// <summary>Adds the services of the dashboard. A host has one; a second call only configures it further.</summary>
     /// <param name="services">The container.</param>
     /// <param name="configure">Sets options; null keeps the defaults, which are read-only.</param>
+    /// <exception cref="InvalidOperationException"><c>AddActorOrchestratorWeb</c> was called too.</exception>
     public static IServiceCollection AddActorOrchestratorDashboard(
         this IServiceCollection services, Action<DashboardOptions>? configure = null)
     {
         ArgumentNullException.ThrowIfNull(services);
-        if (!services.Any(service => service.ServiceType == typeof(DashboardHost)))
-        {
-            AddServices(services);
-        }
-
+        Registration.Add<DashboardOptions, DashboardRules>(services, options => options.Web);
         return configure is null ? services : services.Configure(configure);
     }
 
@@ -44,41 +38,6 @@ public static class DashboardExtensions
     {
         ArgumentNullException.ThrowIfNull(endpoints);
         ArgumentNullException.ThrowIfNull(path);
-        MemberClient members = endpoints.ServiceProvider.GetService<MemberClient>()
-            ?? throw new InvalidOperationException(
-                "The dashboard's services are missing. Call builder.Services.AddActorOrchestratorDashboard() first.");
-        DashboardOptions options = endpoints.ServiceProvider.GetRequiredService<IOptions<DashboardOptions>>().Value;
-        string prefix = $"/{path.Trim('/')}".TrimEnd('/');
-        members.Path = options.MemberPath?.TrimEnd('/') ?? prefix;
-        RouteGroupBuilder all = endpoints.MapGroup(prefix);
-        DashboardApi.Map(all, options);
-        return all;
-    }
-
-    private static void AddServices(IServiceCollection services)
-    {
-        _ = OrchestratorDirectory.Of(services);
-        services.AddOptions<DashboardOptions>().Configure<IConfiguration>((options, configuration) => configuration
-            .GetSection(DashboardOptions.SectionName)
-            .Bind(options, binder => binder.ErrorOnUnknownConfiguration = true));
-        services.AddSingleton<IValidateOptions<DashboardOptions>, DashboardRules>();
-
-        // Members are reached directly, and only at the address that they publish. The polling is not worth a log line.
-        services.AddHttpClient(DashboardOptions.HttpClientName, http =>
-                (http.MaxResponseContentBufferSize, http.Timeout) = (Limits.AnswerBytes, Timeout.InfiniteTimeSpan))
-            .ConfigurePrimaryHttpMessageHandler(() =>
-                new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, UseCookies = false })
-            .RemoveAllLoggers();
-        services.AddSingleton(provider => new MemberClient(
-            () => provider.GetRequiredService<IHttpClientFactory>().CreateClient(DashboardOptions.HttpClientName),
-            DashboardDefaults.ClockOf(provider)));
-        services.AddSingleton(provider => Subjects.OwnOf(provider, OptionsOf(provider)));
-        services.AddSingleton(provider =>
-            new ClusterObserver(DashboardDefaults.ClockOf(provider), OptionsOf(provider).AlwaysPoll));
-        services.AddSingleton<DashboardHost>();
-        services.AddHostedService(provider => provider.GetRequiredService<DashboardHost>());
-
-        static DashboardOptions OptionsOf(IServiceProvider provider) =>
-            provider.GetRequiredService<IOptions<DashboardOptions>>().Value;
+        return Registration.Map(endpoints, path);
     }
 }

@@ -32,7 +32,7 @@ internal static partial class ErrorCodes
             ["ActorOrchestrator.EtcdServer.Engine"] = [("RFT", 6000, 6999), ("SRV", 7000, 7999)],
             ["ActorOrchestrator.ChangeCapture"] = [("CAP", 8000, 8999)],
             ["ActorOrchestrator.Cli"] = [("CLI", 9000, 9499)],
-            ["ActorOrchestrator.Dashboard"] = [("API", 9500, 9999), ("CLI", 9202, 9203)],
+            ["ActorOrchestrator.Web"] = [("API", 9500, 9999), ("CLI", 9202, 9203)],
         };
 
     /// <summary>The lines of a project's catalogues: static properties <c>All</c> of errors.</summary>

@@ -72,7 +72,7 @@ internal static partial class KnowledgeOfAkka
     [GeneratedRegex(
         @"^(src/ActorOrchestrator\.(Etcd|DotnetEtcd|Testing|Templates|Cli/(?!Output/|Grammar/|Top/)"
         + @"|MySql/(?!Schemas/|Patterns/)|DataMigration\.MySql/"
-        + @"|Dashboard/(Api|Reading|Streaming)/"
+        + @"|(Dashboard|Web)/(Api|Reading|Streaming)/"
         + @"|ChangeCapture(\.Kafka|/(Sources|Sinks|Running))/"
         + "|DataMigration/(Connectors|Workers/(EventLog|Downstream|Running))/)|samples/)",
         RegexOptions.ExplicitCapture,

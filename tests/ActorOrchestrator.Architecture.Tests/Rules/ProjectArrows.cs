@@ -24,17 +24,18 @@ internal static class ProjectArrows
         ["ActorOrchestrator.MySql"] = [],
         ["ActorOrchestrator.DataMigration"] = ["ActorOrchestrator", "ActorOrchestrator.MySql"],
         ["ActorOrchestrator.DataMigration.MySql"] = ["ActorOrchestrator.DataMigration", "ActorOrchestrator.MySql"],
+        ["ActorOrchestrator.Web"] = ["ActorOrchestrator"],
         ["ActorOrchestrator.Dashboard"] =
         [
             "ActorOrchestrator", "ActorOrchestrator.ChangeCapture", "ActorOrchestrator.DataMigration",
-            "ActorOrchestrator.DataMigration.MySql",
+            "ActorOrchestrator.DataMigration.MySql", "ActorOrchestrator.Web",
         ],
         ["ActorOrchestrator.Cli"] =
         [
             "ActorOrchestrator", "ActorOrchestrator.ChangeCapture", "ActorOrchestrator.Dashboard",
             "ActorOrchestrator.DataMigration", "ActorOrchestrator.Etcd", "ActorOrchestrator.Etcd.Protocol",
             "ActorOrchestrator.EtcdServer", "ActorOrchestrator.Raft", "ActorOrchestrator.MySql",
-            "ActorOrchestrator.DataMigration.MySql", "ActorOrchestrator.ChangeCapture.Kafka",
+            "ActorOrchestrator.DataMigration.MySql", "ActorOrchestrator.ChangeCapture.Kafka", "ActorOrchestrator.Web",
         ],
     };
 

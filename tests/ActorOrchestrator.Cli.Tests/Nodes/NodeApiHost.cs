@@ -5,6 +5,7 @@ using ActorOrchestrator.Cli.Connecting;
 using ActorOrchestrator.Cli.Nodes;
 using ActorOrchestrator.Cli.Nodes.Api;
 using ActorOrchestrator.Dashboard;
+using ActorOrchestrator.Dashboard.Api;
 using ActorOrchestrator.Dashboard.Reading;
 using Akka.Actor;
 using Microsoft.AspNetCore.Builder;
@@ -39,7 +40,7 @@ internal sealed class NodeApiHost : IAsyncDisposable
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.Services.AddActorOrchestratorDashboard(o => (o.IsMemberOnly, o.ObeysPrograms) = (true, true));
+        builder.Services.AddActorOrchestratorDashboard(o => (o.Web.IsMemberOnly, o.Web.ObeysPrograms) = (true, true));
 
         // The orchestrator is the test's: none has to be found or started.
         builder.Services.RemoveAll<IHostedService>().RemoveAll<IValidateOptions<DashboardOptions>>();
@@ -51,7 +52,7 @@ internal sealed class NodeApiHost : IAsyncDisposable
         WebApplication app = builder.Build();
         app.Urls.Add("http://127.0.0.1:0");
         NodeApi.Map(app.MapGroup(path));
-        HealthRoutes.Map(app);
+        HealthRoutes.Map(app, HealthTable.Of);
         await app.StartAsync();
         return new NodeApiHost(app);
     }

@@ -26,7 +26,7 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
                 : $"\nexport type {name} = {TypeOf(schema)}\n");
         }
 
-        Checkout.Is("src/ActorOrchestrator.Dashboard/Page/src/api/types.ts", text.ToString());
+        Checkout.Is("src/ActorOrchestrator.Web/Page/src/api/types.ts", text.ToString());
     }
 
     [Fact]
@@ -54,8 +54,8 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
         JsonObject schemas = (await cluster.App.GetAsync(Document))["components"]!["schemas"]!.AsObject();
 
         Assert.Empty(schemas.Where(schema => schema.Value!["enum"] is not null).Select(schema => schema.Key).Except(
-            ApiJson.Default.Options.Converters.SelectMany(one => one.GetType().GenericTypeArguments)
-                .Select(type => type.Name)));
+            ApiJson.Default.Options.Converters.Concat(ModuleJson.Default.Options.Converters)
+                .SelectMany(one => one.GetType().GenericTypeArguments).Select(type => type.Name)));
     }
 
     [Fact]

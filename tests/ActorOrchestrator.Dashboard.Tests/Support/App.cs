@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using ActorOrchestrator.Web;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -31,19 +32,24 @@ internal sealed class App : IAsyncDisposable
     /// <param name="add">Gets the host, and the address that it will have.</param>
     /// <param name="map">Gets the application, and the routes of the dashboard.</param>
     /// <param name="address">Null for a free one.</param>
+    /// <param name="isWebOnly">Whether it calls the Web package instead of the Dashboard package.</param>
     public static async Task<App> StartAsync(
         Action<WebApplicationBuilder, string> add, Action<WebApplication, RouteGroupBuilder>? map = null,
-        string? address = null)
+        string? address = null, bool isWebOnly = false)
     {
         address ??= $"http://127.0.0.1:{FreePorts.Take(1)[0]}";
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.Configuration.Sources.Clear();
-        builder.Services.AddActorOrchestratorDashboard(o => o.Interval = TimeSpan.FromMilliseconds(500));
+        var interval = TimeSpan.FromMilliseconds(500);
+        _ = isWebOnly
+            ? builder.Services.AddActorOrchestratorWeb(o => o.Interval = interval)
+            : builder.Services.AddActorOrchestratorDashboard(o => o.Interval = interval);
         add(builder, address);
         WebApplication app = builder.Build();
         app.Urls.Add(address);
-        RouteGroupBuilder routes = app.MapActorOrchestratorDashboard("/ao");
+        RouteGroupBuilder routes =
+            isWebOnly ? app.MapActorOrchestratorWeb("/ao") : app.MapActorOrchestratorDashboard("/ao");
         map?.Invoke(app, routes);
         await app.StartAsync();
         return new App(app, address);

@@ -62,7 +62,7 @@ internal sealed class Tab : IAsyncDisposable
         if (!await Page.EvaluateAsync<bool>("'axe' in window"))
         {
             await Page.EvaluateAsync(await File.ReadAllTextAsync(
-                Checkout.PathOf("src/ActorOrchestrator.Dashboard/Page/node_modules/axe-core/axe.min.js")) + ";0");
+                Checkout.PathOf("src/ActorOrchestrator.Web/Page/node_modules/axe-core/axe.min.js")) + ";0");
         }
 
         return await Page.EvaluateAsync<string[]>("""

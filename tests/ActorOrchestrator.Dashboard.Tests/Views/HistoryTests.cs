@@ -1,6 +1,7 @@
 using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.ShardDdl;
+using ActorOrchestrator.Operations;
 
 namespace ActorOrchestrator.Dashboard.Tests.Views;
 
@@ -36,8 +37,9 @@ public sealed class HistoryTests
     public void Figures_of_feeds_are_summed_or_chosen_by_name()
     {
         var series = new Series();
+        var feeds = new FeedsLook([Feed("a", 10, 1), Feed("b", 5, 7)], WorkloadReport.Empty);
 
-        series.Add(At(0), At(1) with { Feeds = new([Feed("a", 10, 1), Feed("b", 5, 7)]) });
+        series.Add(At(0), At(1) with { Modules = At(1).Modules.Add(Area.Changefeed, new(feeds)) });
 
         Assert.Equal(
             [(15, 7), (10, 1), (null, null)], new[] { null, "a", "c" }.Select(name => series.After(null, null, name)[0])

@@ -58,5 +58,7 @@ public sealed class KeyValuesTests
     }
 
     private static KeyRevision Of(string key, string value) =>
-        KeyValues.Of(new KeyValue { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFromUtf8(value) });
+        KeyValues.Of(
+            new KeyValue { Key = ByteString.CopyFromUtf8(key), Value = ByteString.CopyFromUtf8(value) },
+            new DashboardOptions().Web.Modules);
 }

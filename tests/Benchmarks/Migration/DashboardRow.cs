@@ -1,5 +1,6 @@
 using ActorOrchestrator.Dashboard;
 using ActorOrchestrator.Dashboard.Reading;
+using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.Etcd;
 using Benchmarks.Core;

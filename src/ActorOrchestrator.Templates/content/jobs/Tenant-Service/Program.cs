@@ -1,5 +1,6 @@
 using ActorOrchestrator;
 using ActorOrchestrator.EtcdServer;
+using ActorOrchestrator.Web;
 using Akka.Actor;
 using Akka.Hosting;
 using Tenant_Service;
@@ -12,6 +13,7 @@ builder.Services.AddActorOrchestrator("shop", o => o.UseConfiguredEtcd()
     .AddJobs<TenantActor, Tenant, long>("tenants")
     .AddLeaderActor<LeaderActor>("leader")
     .AddMessage<Order>().AddMessage<long>().AddMessage<string>());
+builder.Services.AddActorOrchestratorWeb();
 
 // Every process answers, wherever the actor runs.
 WebApplication app = builder.Build();
@@ -19,4 +21,5 @@ app.MapGet("/tenants", (IJobs<Tenant> jobs) => jobs.ListAsync());
 app.MapPut("/tenants/{id}", (string id, Tenant tenant, IJobs<Tenant> jobs) => jobs.PutAsync(id, tenant));
 app.MapPost("/tenants/{id}/orders", (string id, IJobs<Tenant> jobs) => jobs.AskAsync<long>(id, new Order()));
 app.MapGet("/leader", (IRequiredActor<LeaderActor> leader) => leader.ActorRef.Ask<string>("who"));
+app.MapActorOrchestratorWeb("/ao"); // The dashboard. By default it is read-only, and serves only this machine.
 app.Run();

@@ -1,0 +1,67 @@
+using System.Text.Json.Nodes;
+using ActorOrchestrator.EtcdServer;
+using ActorOrchestrator.Web;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace ActorOrchestrator.Cli.Tests.Nodes;
+
+/// <summary>
+/// Goal: <c>ao</c> operates a jobs service that has only the Web package.
+/// Method: the tool as a process, and the service with its etcd in this process.
+/// </summary>
+/// <remarks>Runs alone, because its orchestrator's instruments would show in the metrics of other nodes.</remarks>
+[Collection(nameof(Telemetry.NodeTelemetryTests))]
+public sealed class WebServiceTests
+{
+    [Fact]
+    public async Task The_tool_asks_the_service_for_its_status_and_pauses_and_lists_its_jobs()
+    {
+        string[] urls = [.. FreePorts.Take(2).Select(port => $"http://127.0.0.1:{port}")];
+        (string etcd, string address) = (urls[0], urls[1]);
+        var options = new EtcdServerOptions { Durability = Durability.None };
+        options.ListenClientUrls.Clear();
+        options.ListenClientUrls.Add(EtcdEndpoint.Parse(etcd));
+        await using EmbeddedEtcd server = await EmbeddedEtcd.StartAsync(options);
+        await using WebApplication service = await StartServiceAsync(etcd, address);
+        IJobs<string> jobs = service.Services.GetRequiredService<IJobs<string>>();
+        await jobs.PutAsync("acme", "");
+        await RealTime.UntilAsync(async () => await jobs.GetStatusAsync("acme") is { State: JobState.Running });
+
+        string status = await RunAsync(etcd, "status", "-o", "json");
+        await RunAsync(etcd, "job", "pause", "tenants", "acme", "--wait", "--yes");
+        string list = await RunAsync(etcd, "job", "list", "-o", "plain");
+
+        // Only the service's HTTP API tells the id of its process.
+        Assert.Equal(Environment.ProcessId, (int?)JsonNode.Parse(status)![0]!["processId"]);
+        Assert.Matches(@"acme\s+paused", list);
+        await service.StopAsync();
+    }
+
+    private static async Task<WebApplication> StartServiceAsync(string etcd, string address)
+    {
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
+        builder.Logging.ClearProviders();
+        builder.Services.AddActorOrchestratorWeb().AddActorOrchestrator("app", o =>
+        {
+            o.Advanced.Address = address;
+            o.UseEtcd(etcd).AddJobs<string, string>("tenants", job => Task.Delay(
+                Timeout.InfiniteTimeSpan, new EtcdClientOptions().Time, job.Stopping));
+        });
+        WebApplication app = builder.Build();
+        app.Urls.Add(address);
+        app.MapActorOrchestratorWeb();
+        await app.StartAsync();
+        return app;
+    }
+
+    private static async Task<string> RunAsync(string etcd, params string[] words)
+    {
+        await using var ao = ToolProcess.Start(
+            Path.Combine(AppContext.BaseDirectory, "ao"), [.. words, "--endpoints", etcd, "--root", "/app/"]);
+        await ao.EndAsync($"ao {words[0]}");
+        Assert.True(ao.ExitCode is 0, ao.Output);
+        return ao.Output;
+    }
+}
