@@ -1,3 +1,4 @@
+using ActorOrchestrator.ChangeCapture;
 using static ActorOrchestrator.Dashboard.Views.News;
 
 namespace ActorOrchestrator.Dashboard.Views;
@@ -14,9 +15,18 @@ internal sealed record FeedsLook(ImmutableArray<ChangefeedInfo> Feeds, WorkloadR
     {
         ({ } one, null) => Told("changefeed", "", $"Feed {one.Feed} was removed."),
         (_, { } one) when (old?.State, old?.Capture) != (one.State, one.Capture) => Told(
-            "changefeed", one.Capture ?? "", $"Feed {one.Feed} is in state {Word(one.State)}. {one.Reason}".TrimEnd())
+            "changefeed", one.Capture ?? "", $"Feed {one.Feed} {StateOf(one)}. {one.Reason}".TrimEnd())
             with
         { Code = one.Code },
         _ => null,
+    };
+
+    private static string StateOf(ChangefeedInfo feed) => feed.State switch
+    {
+        FeedState.Normal => "is running",
+        FeedState.Stopped => "is paused",
+        FeedState.Warning => "is retrying",
+        FeedState.Failed => "has failed",
+        _ => $"is {Word(feed.State)}",
     };
 }

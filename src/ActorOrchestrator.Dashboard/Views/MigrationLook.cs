@@ -39,7 +39,7 @@ internal sealed record MigrationLook(
 
     private static NodeEvent? OfSubtask(SubtaskInfo? old, SubtaskInfo? now) => (old, now) switch
     {
-        ({ } one, null) => Told("subtask", "", $"Task {one.Task} is removed from {one.Source}."),
+        ({ } one, null) => Told("subtask", "", $"Task {one.Task} was removed from {one.Source}."),
         (_, { } one) when KeyOf(old) != KeyOf(one) => Told(
             "subtask", one.Worker ?? "",
             $"Task {one.Task} {StateOf(one)} on {one.Source}{(one.Code is null ? "." : $": {one.Reason}")}") with
@@ -60,7 +60,7 @@ internal sealed record MigrationLook(
 
     private static NodeEvent? OfLock(LockInfo? old, LockInfo? now) => (old, now) switch
     {
-        ({ } one, null) => Told("lock", "", $"Lock {one.Lock} is resolved."),
+        ({ } one, null) => Told("lock", "", $"Lock {one.Lock} was resolved."),
         (_, { } one) when !one.State.Equals(old?.State, StringComparison.Ordinal) =>
             Told("lock", "", $"Lock {one.Lock}: {one.Waits[0].Reason}"),
         _ => null,

@@ -31,6 +31,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 [JsonSerializable(typeof(ImmutableArray<Alert>))]
 [JsonSerializable(typeof(JobList))]
 [JsonSerializable(typeof(JobDetail))]
+[JsonSerializable(typeof(Deciding.Jobs.FailureHistory))]
 [JsonSerializable(typeof(StoreInfo))]
 [JsonSerializable(typeof(KeyList))]
 [JsonSerializable(typeof(KeyHistory))]

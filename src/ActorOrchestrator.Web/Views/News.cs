@@ -12,18 +12,18 @@ internal static class News
             .. now.Modules.SelectMany(module => OfModule(before.PartOf(module.Key).Value, module.Value.Value)),
         ];
         IEnumerable<NodeEvent> kept = all.Length <= Limits.EventsPerLook ? all : all.Take(Limits.EventsPerLook)
-            .Append(Told("eventsLost", "", $"{all.Length - Limits.EventsPerLook} more changes happened at once."));
+            .Append(Told("eventsLost", "", $"{all.Length - Limits.EventsPerLook} more events were omitted."));
         return [.. kept.Select(told => told with { At = now.At })];
     }
 
     /// <summary>A tenure has begun or ended.</summary>
     public static NodeEvent Of(Tenure tenure, DateTimeOffset at) => Told("leader", tenure.Member, tenure.Ending switch
     {
-        null => $"{tenure.Member} leads.",
+        null => $"{tenure.Member} became leader.",
         TenureEnding.Resigned => $"{tenure.Member} resigned.",
-        TenureEnding.SessionLost => $"{tenure.Member} lost the leadership with its session.",
-        TenureEnding.KeyDeleted => $"{tenure.Member} lost the leadership: its key in the election was deleted.",
-        _ => $"{tenure.Member} no longer leads.",
+        TenureEnding.SessionLost => $"{tenure.Member} lost leadership: its session was lost.",
+        TenureEnding.KeyDeleted => $"{tenure.Member} lost leadership: its election key was deleted.",
+        _ => $"{tenure.Member} is no longer leader.",
     }) with
     { At = at };
 
@@ -55,13 +55,13 @@ internal static class News
 
         if (now.Members.Failure is null && before.Members.Failure is not null)
         {
-            yield return Told("store", "", "etcd answers again.");
+            yield return Told("store", "", "etcd is reachable again.");
         }
 
         if (before.Store.ReadAt is not null && LeaderOf(now) is { } leader
             && !leader.Id.Equals(LeaderOf(before)?.Id, StringComparison.Ordinal))
         {
-            yield return Told("store", "", $"{leader.Name} leads etcd.");
+            yield return Told("store", "", $"{leader.Name} became the etcd leader.");
         }
 
         static StoreMember? LeaderOf(Look look) =>
@@ -71,10 +71,11 @@ internal static class News
     private static NodeEvent? OfMember(ClusterMember? old, ClusterMember? now) => (old, now) switch
     {
         (null, { } one) => Told("member", one.Member, $"{one.Member} joined."),
-        ({ } one, null) => Told("member", one.Member, $"{one.Member} is gone."),
+        ({ } one, null) => Told("member", one.Member, $"{one.Member} left the cluster."),
         ({ Silence: null }, { Silence: { } why } one) =>
-            Told("member", one.Member, $"{one.Member} does not answer: {why}.") with { Code = "AO-API-9505" },
-        ({ Silence: not null }, { Silence: null } one) => Told("member", one.Member, $"{one.Member} answers."),
+            Told("member", one.Member, $"{one.Member} is not responding: {why}.") with { Code = "AO-API-9505" },
+        ({ Silence: not null }, { Silence: null } one) =>
+            Told("member", one.Member, $"{one.Member} is responding again."),
         _ => null,
     };
 

@@ -59,7 +59,8 @@ public sealed class WebServiceTests
     private static async Task<string> RunAsync(string etcd, params string[] words)
     {
         await using var ao = ToolProcess.Start(
-            Path.Combine(AppContext.BaseDirectory, "ao"), [.. words, "--endpoints", etcd, "--root", "/app/"]);
+            Path.Combine(AppContext.BaseDirectory, "ao"),
+            [.. words, "--endpoints", etcd, "--root", "/app/", "--timeout", "60s"]);
         await ao.EndAsync($"ao {words[0]}");
         Assert.True(ao.ExitCode is 0, ao.Output);
         return ao.Output;
