@@ -1,5 +1,7 @@
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.Cli.Commands.Migration;
 using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.EtcdServer;
 
@@ -60,6 +62,7 @@ internal sealed record Fault(string Code, string Message, string Cause, string W
         EtcdException failed => Of(failed),
         ServerException stopped => Of(stopped),
         JobException refused => new CliException(refused.Code, refused.Reason()).Fault,
+        MigrationException failed => MigrationFaults.Of(failed),
         RunnerException failed => new CliException(failed.Code, failed.Reason).Fault,
         FeedException refused => new CliException(
             refused.Code, refused.Reason, details: refused.Details,

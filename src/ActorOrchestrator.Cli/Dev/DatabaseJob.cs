@@ -1,5 +1,5 @@
-using ActorOrchestrator.Cli.Commands.Migration;
 using ActorOrchestrator.Cli.LocalServers;
+using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
 using MySqlConnector;
@@ -87,8 +87,9 @@ internal sealed class DatabaseJob(DevDatabases databases, string folder, DevSett
         List<TableResult> tables = [];
         foreach ((string name, _) in ShopWorkload.Tables)
         {
-            await using ConnectedTask task = await ConnectedTask.OpenAsync(_etcd!, setting.Migration, name, time, stop);
-            var job = new VerifyJob(task, new VerifyOptions { ShowsValues = true }, (_, _, _) => { });
+            var client = new MigrationClient(_etcd!, setting.Migration, time);
+            await using ConnectedTask task = await ConnectedTask.OpenAsync(client, name, stop);
+            var job = new VerifyJob(task, new VerifyOptions { ShowsValues = true }, progress: null);
             await job.AllAsync(begun: null, stop);
             tables.AddRange(job.Tables);
         }

@@ -8,6 +8,8 @@ namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 /// <param name="Blind">Where an account may not see all there is, with what to do.</param>
 internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, ImmutableArray<string> Blind)
 {
+    public static SchemaObjects None { get; } = new([], []);
+
     /// <param name="servers">Of the task.</param>
     /// <param name="keepsDefiners">False leaves all objects to the account that creates them.</param>
     /// <param name="stop">Gives up.</param>

@@ -1,9 +1,11 @@
 using System.Buffers;
 using System.Globalization;
 using System.Runtime.ExceptionServices;
+using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration.Secrets;
 using ActorOrchestrator.DataMigration.Hosting;
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.Scheduling;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Running.Mailbox;
 using Google.Protobuf;
@@ -11,7 +13,8 @@ using Google.Protobuf;
 namespace ActorOrchestrator.DataMigration;
 
 /// <summary>
-/// Sends commands to the leader of a migration cluster. It only needs etcd, and does not need to know the leader.
+/// Sends commands to the leader of a migration cluster, and reads the status of its tasks. It only needs etcd, and does
+/// not need to know the leader.
 /// </summary>
 /// <remarks>
 /// A command is a key. The leader writes the reply to that key in the same transaction that executes the command. So a
@@ -28,22 +31,93 @@ public sealed class MigrationClient
     // A command has a lease, so that it does not outlive its sender for long; it cannot wait for ever.
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(10);
 
-    private readonly MailboxClient _mailbox;
-    private readonly SecretKey? _secretKey;
+    private readonly Func<IEtcdClient> _etcd;
+    private readonly Lazy<MailboxClient> _mailbox;
 
     /// <param name="etcd">The cluster's etcd client; it is not disposed.</param>
     /// <param name="options">The cluster's name and secret key; null for the default cluster.</param>
     /// <param name="time">Null for the real clock.</param>
     public MigrationClient(IEtcdClient etcd, MigrationOptions? options = null, TimeProvider? time = null)
+        : this(() => etcd, options, time) => ArgumentNullException.ThrowIfNull(etcd);
+
+    /// <summary>Asks for the etcd client only at the first call: a host creates its services before an embedded etcd
+    /// has started.</summary>
+    internal MigrationClient(Func<IEtcdClient> etcd, MigrationOptions? options, TimeProvider? time)
     {
-        ArgumentNullException.ThrowIfNull(etcd);
-        string folder = DmKeys.Of((options ?? new MigrationOptions()).Cluster).CommandFolder;
-        _mailbox = new MailboxClient(etcd, folder, time ?? MigrationDefaults.Clock, staysOpen: false);
-        _secretKey = options?.SecretKey;
+        _etcd = etcd;
+        Options = options ?? new MigrationOptions();
+        Time = time ?? MigrationDefaults.Clock;
+        string folder = DmKeys.Of(Options.Cluster).CommandFolder;
+
+        // This mode does not cache an exception. A mailbox that loses the race holds nothing yet.
+        _mailbox = new Lazy<MailboxClient>(
+            () => new MailboxClient(etcd(), folder, Time, staysOpen: false), LazyThreadSafetyMode.PublicationOnly);
     }
 
     /// <summary>The caller's name, which is recorded in the journal.</summary>
     public string By { get; init; } = "";
+
+    internal IEtcdClient Etcd => _etcd();
+
+    internal MigrationOptions Options { get; }
+
+    internal TimeProvider Time { get; }
+
+    /// <summary>Reads the status of all tasks, ordered by name. It needs no leader.</summary>
+    /// <param name="cancellationToken">Cancels the read.</param>
+    /// <exception cref="EtcdException">etcd could not be reached.</exception>
+    public async Task<ImmutableArray<MigrationTaskStatus>> ListTasksAsync(CancellationToken cancellationToken = default)
+    {
+        MigrationPicture picture = await ReadAsync(cancellationToken).ConfigureAwait(false);
+        return [.. picture.Tasks.Select(task => new MigrationTaskStatus(task))];
+    }
+
+    /// <summary>Reads the status of one task. It needs no leader.</summary>
+    /// <param name="task">The name of the task.</param>
+    /// <param name="cancellationToken">Cancels the read.</param>
+    /// <returns>Null if there is no such task.</returns>
+    /// <exception cref="EtcdException">etcd could not be reached.</exception>
+    public async Task<MigrationTaskStatus?> GetTaskAsync(string task, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(task);
+        ImmutableArray<MigrationTaskStatus> all = await ListTasksAsync(cancellationToken).ConfigureAwait(false);
+        return all.FirstOrDefault(status => status.Name.Equals(task, StringComparison.Ordinal));
+    }
+
+    /// <summary>Waits until a task has reached a goal on all of its sources. The wait continues while the task retries
+    /// or has no worker.</summary>
+    /// <param name="task">The name of the task.</param>
+    /// <param name="goal">What to wait for.</param>
+    /// <param name="timeout">How long to wait; null for 5 minutes. It can be infinite.</param>
+    /// <param name="progress">Receives what is being waited for, whenever that changes.</param>
+    /// <param name="cancellationToken">Stops waiting.</param>
+    /// <returns>The status in which the task has reached the goal.</returns>
+    /// <exception cref="MigrationException">The task has failed before it reached the goal; the code is that of its
+    /// error. Or AO-MST-4330: the time has run out; AO-MST-4331: the task is paused; AO-SCH-4016: there is no such
+    /// task.</exception>
+    /// <exception cref="EtcdException">etcd could not be reached.</exception>
+    public async Task<MigrationTaskStatus> WaitAsync(
+        string task, TaskGoal goal, TimeSpan? timeout = null, IProgress<MigrationProgress>? progress = null,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(task);
+        if (!Enum.IsDefined(goal))
+        {
+            throw new ArgumentOutOfRangeException(nameof(goal), goal, "There is no such goal.");
+        }
+
+        TaskView? latest = null;
+        var waiter = new TaskWaiter(Time, TaskWaiter.Checked(timeout ?? TaskWaiter.DefaultTimeout), progress);
+        await waiter.UntilAsync($"Task {task} cannot be looked at.", PollAsync, cancellationToken)
+            .ConfigureAwait(false);
+        return new MigrationTaskStatus(latest!);
+
+        async Task<string?> PollAsync(CancellationToken token)
+        {
+            latest = (await ReadAsync(token).ConfigureAwait(false)).RequireTask(task);
+            return TaskGoals.Missing(latest, goal);
+        }
+    }
 
     /// <summary>Sends a command and waits for the result.</summary>
     /// <param name="command">The command to execute.</param>
@@ -59,10 +133,11 @@ public sealed class MigrationClient
         ArgumentNullException.ThrowIfNull(command);
         TimeSpan patience = timeout == Timeout.InfiniteTimeSpan ? LongestWait : timeout ?? Limits.AnswerWait;
         ArgumentOutOfRangeException.ThrowIfLessThan(patience, TimeSpan.Zero, nameof(timeout));
-        MigrationCommand sent = _secretKey is null ? command : StoredSecrets.Encrypted(command, _secretKey);
+        SecretKey? key = Options.SecretKey;
+        MigrationCommand sent = key is null ? command : StoredSecrets.Encrypted(command, key);
         var value = new ArrayBufferWriter<byte>();
         Codec.Write(new CommandRecord(sent, By), value);
-        Delivery delivery = await _mailbox
+        Delivery delivery = await _mailbox.Value
             .SendAsync(ByteString.CopyFrom(value.WrittenSpan), patience, condition: null, cancellationToken)
             .ConfigureAwait(false);
         if (delivery is Delivery.Failed failed)
@@ -74,8 +149,16 @@ public sealed class MigrationClient
             ? ReplyOf(AnswerOf(answered), answered.Revision)
             : NotTaken(patience);
         return reply is MigrationReply.Accepted accepted
-            ? accepted with { Notes = accepted.Notes.AddRange(StoredSecrets.Warnings(command, _secretKey)) }
+            ? accepted with { Notes = accepted.Notes.AddRange(StoredSecrets.Warnings(command, key)) }
             : reply;
+    }
+
+    /// <summary>Reads the whole cluster at one revision.</summary>
+    internal async Task<MigrationPicture> ReadAsync(CancellationToken stop)
+    {
+        var keys = DmKeys.Of(Options.Cluster);
+        Snapshot snapshot = await Snapshot.ReadAsync(Etcd, keys.Root, stop).ConfigureAwait(false);
+        return new MigrationPicture(SchedulerView.Of(keys, snapshot), Options, Time.GetUtcNow());
     }
 
     private static AnswerRecord AnswerOf(Delivery.Answered answered) => Codec.Read(answered.Value.Span).Answer

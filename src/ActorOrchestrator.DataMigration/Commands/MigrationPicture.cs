@@ -26,6 +26,19 @@ internal sealed record MigrationPicture(SchedulerView View, MigrationOptions Opt
             .OrderBy(one => one.Id.ToString(), StringComparer.Ordinal),
     ];
 
+    /// <exception cref="MigrationException">AO-SCH-4016: there is no such task.</exception>
+    public TaskView RequireTask(string name)
+    {
+        ImmutableArray<TaskView> tasks = Tasks;
+        return tasks.FirstOrDefault(task => task.Name.Equals(name, StringComparison.Ordinal))
+            ?? throw new MigrationException("AO-SCH-4016", $"There is no task {name}.")
+            {
+                Kind = MigrationFailure.UnknownTask,
+                TaskName = name,
+                KnownTasks = [.. tasks.Select(task => task.Name)],
+            };
+    }
+
     /// <summary>What the leader would say to a command.</summary>
     public Ruling? Rehearse(MigrationCommand command) => Rehearsal.Of(
         command, MigrationExtensions.Components(), View.Keys, View.Snapshot, Options, Now);

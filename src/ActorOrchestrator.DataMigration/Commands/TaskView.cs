@@ -73,7 +73,7 @@ internal sealed record TaskView(string Name, TaskRecord Record, string Summary)
         _ => $"{StageOf(subtasks)}",
     };
 
-    private static Stage StageOf(ImmutableArray<SubtaskView> subtasks)
+    public static Stage StageOf(ImmutableArray<SubtaskView> subtasks)
     {
         Stage[] stages = [.. subtasks.Select(subtask => subtask.Stage).Distinct()];
         return stages.Contains(Stage.Paused) ? Stage.Paused

@@ -9,6 +9,8 @@ using ActorOrchestrator.DataMigration.Workers;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
 using ActorOrchestrator.DataMigration.Workers.EventLog;
 using ActorOrchestrator.DataMigration.Workers.Running;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -66,6 +68,30 @@ public static class MigrationExtensions
             }
 
             return WorkerActor.Props(desk, maker.Make, time);
+        });
+    }
+
+    /// <summary>Adds a <see cref="MigrationClient"/> as a singleton. It can be injected anywhere, and used once the
+    /// orchestrator has started.</summary>
+    /// <param name="services">The container.</param>
+    /// <param name="orchestrator">The name of the orchestrator whose etcd client it uses.</param>
+    /// <param name="options">The cluster's name and secret key, as for its members.</param>
+    /// <exception cref="ArgumentException">Options are wrong; the message has all errors.</exception>
+    public static IServiceCollection AddMigrationClient(
+        this IServiceCollection services, string orchestrator, MigrationOptions? options = null)
+    {
+        ArgumentNullException.ThrowIfNull(services);
+        ArgumentException.ThrowIfNullOrEmpty(orchestrator);
+        MigrationOptions used = MigrationRules.Checked(options ?? new MigrationOptions());
+        return services.AddSingleton(provider =>
+        {
+            return new MigrationClient(FindEtcd, used, provider.GetService<TimeProvider>()) { By = orchestrator };
+
+            IEtcdClient FindEtcd() => provider.GetKeyedService<IOrchestrator>(orchestrator) is Orchestrator found
+                ? found.Setting.Etcd
+                : throw new InvalidOperationException(
+                    $"There is no orchestrator \"{orchestrator}\". Pass AddMigrationClient the name that you gave to "
+                    + "AddActorOrchestrator.");
         });
     }
 

@@ -46,5 +46,15 @@ internal static class MasterCatalogue
             "A task is behind by more than half of the time for which its source keeps the binlog.",
             "The task is paused, fails, or is slower than the source. After a purge it needs a new full copy.",
             "Resume or repair the task, or raise binlog_expire_logs_seconds (on RDS: binlog retention hours)."),
+        new(
+            "AO-MST-4330",
+            "A wait for a task has timed out.",
+            "The task is slow, is retrying or has no worker, or a cutover's source is not read-only yet.",
+            "The message says what is missing. Check the task's status, or wait again with a longer timeout."),
+        new(
+            "AO-MST-4331",
+            "A wait has ended because the task is paused.",
+            "The task or its relay was paused, or its source is disabled.",
+            "Resume the task, and wait again."),
     ];
 }

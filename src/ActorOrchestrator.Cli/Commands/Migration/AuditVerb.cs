@@ -9,10 +9,10 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm audit</c>.</summary>
 internal sealed class AuditVerb : MigrationVerb
 {
-    private readonly Option<bool> _clean = Flag("--clean", "Deletes them, after confirmation.");
+    private readonly Option<bool> _clean = Flag("--clean", "Deletes the orphaned keys, after confirmation.");
 
     public AuditVerb()
-        : base("audit", "Shows orphaned keys.", "ao dm audit") => Add(_clean);
+        : base("audit", "Lists the orphaned keys of a migration cluster in etcd.", "ao dm audit") => Add(_clean);
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, MigrationStore store, CancellationToken stop)

@@ -6,11 +6,10 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary>The options of the verbs that compare rows.</summary>
 internal sealed class CompareOptions
 {
-    private const int DefaultLoad = 50;
-
     private readonly Option<int?> _load = new("--max-load")
     {
-        Description = $"The share of the time that the servers spend on it, in percent; {DefaultLoad} by default.",
+        Description = $"Throttles the comparison to this duty cycle, in percent; {TaskVerifier.DefaultMaxLoad} by "
+            + "default.",
         HelpName = "N",
     };
 
@@ -26,11 +25,12 @@ internal sealed class CompareOptions
         verb.Add(new SecretKeyOption());
     }
 
-    /// <exception cref="CliException">A value is out of range.</exception>
-    public VerifyOptions Read(Call call) => (call.Arguments.GetValue(_load) ?? DefaultLoad) switch
+    public bool RowsOnly(Call call) => call.Arguments.GetValue(_rowsOnly);
+
+    /// <exception cref="CliException">It is out of range.</exception>
+    public int MaxLoad(Call call) => (call.Arguments.GetValue(_load) ?? TaskVerifier.DefaultMaxLoad) switch
     {
-        >= 1 and <= 100 and var load =>
-            new VerifyOptions { MaxLoad = load, ComparesOnlyRows = call.Arguments.GetValue(_rowsOnly) },
+        >= 1 and <= 100 and var load => load,
         var wrong => throw CliException.Usage("AO-CLI-9003", $"--max-load is {wrong}. Allowed: 1 to 100."),
     };
 }

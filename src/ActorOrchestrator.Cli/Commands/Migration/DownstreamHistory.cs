@@ -8,11 +8,12 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm downstream history</c>.</summary>
 internal sealed class DownstreamHistory : DownstreamVerb
 {
-    private readonly Argument<string?> _table = Optional<string?>("TABLE", "Such as shop.orders; all by default.");
+    private readonly Argument<string?> _table =
+        Optional<string?>("TABLE", "The table, such as shop.orders; all tables by default.");
 
     public DownstreamHistory()
         : base(
-            "history", "Shows the DDLs that reached merged tables, and their outcomes.",
+            "history", "Lists the DDL statements for merged tables, with their outcomes.",
             "ao dm downstream history orders") => Add(_table);
 
     /// <inheritdoc/>

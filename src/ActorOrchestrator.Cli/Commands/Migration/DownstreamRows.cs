@@ -7,14 +7,14 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm downstream rows</c>.</summary>
 internal sealed class DownstreamRows : DownstreamVerb
 {
-    private readonly Argument<string> _table = Required<string>("TABLE", "Such as shop.orders.");
-    private readonly Option<long> _limit = Number("--limit", "Number of rows; 100 by default.");
+    private readonly Argument<string> _table = Required<string>("TABLE", "The table, such as shop.orders.");
+    private readonly Option<long> _limit = Number("--limit", "The maximum number of rows; 100 by default.");
     private readonly Option<string?> _after = Value<string?>("--after",
         "Continues after the row with this key.", "KEY");
 
     public DownstreamRows()
         : base(
-            "rows", "Shows rows of a merged table, and where they are from.",
+            "rows", "Shows the rows of a merged table, with their sources.",
             "ao dm downstream rows orders shop.orders")
     {
         Add(_table);

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class DownstreamTables : DownstreamVerb
 {
     public DownstreamTables()
-        : base("tables", "Shows the tables that a task has merged.", "ao dm downstream tables orders")
+        : base("tables", "Lists a task's tables in the target.", "ao dm downstream tables orders")
     {
     }
 

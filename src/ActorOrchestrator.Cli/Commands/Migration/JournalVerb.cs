@@ -12,12 +12,14 @@ internal sealed class JournalVerb : LookVerb
     private readonly ImmutableArray<Option<string?>> _subjects =
         [.. Kinds.Select(kind => Value<string?>($"--{kind}", $"Only entries about this {kind}.", "NAME"))];
 
-    private readonly Option<string?> _since = Value<string?>("--since", "How far back to look.", "TIME");
+    private readonly Option<string?> _since =
+        Value<string?>("--since", "Only entries from this recent period, such as 10m.", "TIME");
+
     private readonly Option<bool> _explain = Flag("--explain",
         "Also shows the alternatives, and why they were rejected.");
 
     public JournalVerb()
-        : base("journal", "Shows what leaders have decided, and why.", "ao dm journal --since 10m", canWatch: true)
+        : base("journal", "Shows the log of leader decisions.", "ao dm journal --since 10m", canWatch: true)
     {
         Array.ForEach<Option>([.. _subjects, _since, _explain], Add);
     }

@@ -12,7 +12,7 @@ internal sealed class LockList : LookVerb
     private readonly Option<string[]> _sources = SourcesOption("Only for this source; can be repeated.");
 
     public LockList()
-        : base("list", "Shows what shard DDLs are waiting for.", "ao dm lock list", canWatch: true)
+        : base("list", "Lists the shard DDL locks, and what each is waiting for.", "ao dm lock list", canWatch: true)
     {
         Add(_task);
         Add(_sources);

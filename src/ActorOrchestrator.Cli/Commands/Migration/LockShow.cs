@@ -12,7 +12,7 @@ internal sealed class LockShow : LookVerb
         Required<string>("LOCK", "The lock id from ao dm lock list, in single quotes.");
 
     public LockShow()
-        : base("show", "Shows a lock, step by step or table by table.", "ao dm lock show 'orders-`shop`.`orders`'") =>
+        : base("show", "Shows a lock with the state of each shard.", "ao dm lock show 'orders-`shop`.`orders`'") =>
         Add(_lock);
 
     /// <inheritdoc/>

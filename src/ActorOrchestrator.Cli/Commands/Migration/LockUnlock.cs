@@ -25,11 +25,11 @@ internal sealed class LockUnlock : ChangeVerb
         Value<string?>("--table", "Optimistic: the table of that source; by default the only one waiting.", "TABLE");
 
     private readonly Option<string?> _action =
-        Value<string?>("--action", "Optimistic: skip leaves the DDLs out, exec executes them.", "skip|exec");
+        Value<string?>("--action", "Optimistic: whether to skip or execute the DDL statements.", "skip|exec");
 
     public LockUnlock()
         : base(
-            "unlock", "Unlocks a lock that does not resolve by itself.",
+            "unlock", "Releases a lock that cannot resolve by itself.",
             "ao dm lock unlock 'orders-`shop`.`orders`' --owner east")
     {
         _source.Aliases.Add("-s");

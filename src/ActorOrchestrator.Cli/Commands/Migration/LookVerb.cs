@@ -7,7 +7,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary>A verb that shows something of a migration cluster. It needs no leader.</summary>
 internal abstract class LookVerb : MigrationVerb
 {
-    private readonly Option<bool> _watch = Flag("--watch", "Follows changes until Ctrl+C.", "-w");
+    private readonly Option<bool> _watch = Flag("--watch", "Keeps printing changes until you press Ctrl+C.", "-w");
 
     /// <param name="name">As it is typed.</param>
     /// <param name="what">What it does, a sentence.</param>

@@ -19,10 +19,13 @@ internal static class Lookups
     {
         T[] known = [.. all];
         return known.FirstOrDefault(one => nameOf(one).Equals(name, StringComparison.Ordinal))
-            ?? throw CliException.Usage(
-                "AO-CLI-9131", $"There is no {kind} {name}.{Suggestions.Question(name, known.Select(nameOf))}",
-                $"Type `ao dm {kind} list` to see all.");
+            ?? throw Unknown(kind, name, known.Select(nameOf));
     }
+
+    /// <summary>The error for a name that does not exist, with the nearest ones that do.</summary>
+    public static CliException Unknown(string kind, string name, IEnumerable<string> known) => CliException.Usage(
+        "AO-CLI-9131", $"There is no {kind} {name}.{Suggestions.Question(name, known)}",
+        $"Type `ao dm {kind} list` to see all.");
 
     /// <summary>The source of a name.</summary>
     public static SourceStatus Source(this MigrationPicture picture, string name) =>

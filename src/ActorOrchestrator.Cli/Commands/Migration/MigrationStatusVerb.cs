@@ -11,7 +11,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm status</c>: the subtasks, and whether their tasks are well.</summary>
 internal sealed class MigrationStatusVerb : LookVerb
 {
-    private readonly Argument<string?> _task = Optional<string?>("TASK", "The task; all by default.");
+    private readonly Argument<string?> _task = Optional<string?>("TASK", "The task; all tasks by default.");
     private readonly Option<string[]> _sources = SourcesOption("Only this source; can be repeated.");
     private readonly Option<bool> _more = Flag("--more", "Also shows positions, events and waiting tables.");
 
@@ -41,7 +41,7 @@ internal sealed class MigrationStatusVerb : LookVerb
             .. from task in tasks
                where task.Verified is not null
                select Escapes.Controls(
-                   $"{task.Name}: {VerifyText.Dated(task.Verified!, picture.Now)}. {task.Difference}".TrimEnd()),
+                   $"{task.Name}: {VerifyOutput.Dated(task.Verified!, picture.Now)}. {task.Difference}".TrimEnd()),
             .. from subtask in tasks.SelectMany(task => task.Subtasks)
                from warning in subtask.Warnings
                select $"{subtask.Config.Task} of {subtask.Config.Source}: {Escapes.Controls(warning)}",
@@ -58,7 +58,7 @@ internal sealed class MigrationStatusVerb : LookVerb
         var verified = tasks.ToDictionary(task => task.Name, task => task.Verified, StringComparer.Ordinal);
         foreach ((int at, SubtaskView subtask) in subtasks.Index())
         {
-            document[at]!["verify"] = VerifyText.Json(verified[subtask.Config.Task]);
+            document[at]!["verify"] = VerifyOutput.Json(verified[subtask.Config.Task]);
         }
 
         return Table(subtasks, more) with

@@ -1,42 +1,37 @@
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
-using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.Scheduling;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
 /// <summary>The store of a migration cluster: verbs look there, and ask the leader there.</summary>
-internal sealed class MigrationStore(Call call, MigrationOptions options) : IAsyncDisposable
+internal sealed class MigrationStore : IAsyncDisposable
 {
-    private readonly IEtcdClient _etcd = call.Connect();
+    private readonly IEtcdClient _etcd;
+    private readonly TimeSpan _timeout;
+
+    public MigrationStore(Call call, MigrationOptions options)
+    {
+        _etcd = call.Connect();
+        _timeout = call.Settings.Timeout;
+        string? user = call.Shell.Variable("USER") ?? call.Shell.Variable("USERNAME");
+        Client = new MigrationClient(_etcd, options, call.Shell.Time) { By = user is null ? "ao" : $"{user}, by ao" };
+    }
+
+    public MigrationClient Client { get; }
 
     /// <summary>Connects to the database servers of a task.</summary>
     public Task<ConnectedTask> ConnectAsync(string task, CancellationToken stop) =>
-        ConnectedTask.OpenAsync(_etcd, options, task, call.Shell.Time, stop);
+        ConnectedTask.OpenAsync(Client, task, stop);
 
     /// <summary>How the cluster is now.</summary>
-    public Task<MigrationPicture> LookAsync(CancellationToken stop) =>
-        LookAsync(_etcd, options, call.Shell.Time, stop);
-
-    /// <inheritdoc cref="LookAsync(CancellationToken)"/>
-    public static async Task<MigrationPicture> LookAsync(
-        IEtcdClient etcd, MigrationOptions options, TimeProvider time, CancellationToken stop)
-    {
-        var keys = DmKeys.Of(options.Cluster);
-        Snapshot snapshot = await Snapshot.ReadAsync(etcd, keys.Root, stop);
-        return new MigrationPicture(SchedulerView.Of(keys, snapshot), options, time.GetUtcNow());
-    }
+    public Task<MigrationPicture> LookAsync(CancellationToken stop) => Client.ReadAsync(stop);
 
     /// <summary>Has the leader do something.</summary>
     /// <exception cref="CliException">It refuses, or there is none.</exception>
     public async Task<MigrationReply.Accepted> AskAsync(MigrationCommand command, CancellationToken stop)
     {
-        string? user = call.Shell.Variable("USER") ?? call.Shell.Variable("USERNAME");
-        var client = new MigrationClient(_etcd, options, call.Shell.Time)
-        {
-            By = user is null ? "ao" : $"{user}, by ao",
-        };
-        return await client.AskAsync(command, call.Settings.Timeout, stop) switch
+        return await Client.AskAsync(command, _timeout, stop) switch
         {
             MigrationReply.Accepted accepted => accepted,
             MigrationReply.Refused refused => throw new CliException(Refusal.Of(

@@ -7,7 +7,7 @@ internal static class MigrationTree
 {
     /// <summary>Makes the noun with all its verbs.</summary>
     public static Command Create() => new(
-        "dm", "Migrates data from many sources into one downstream. The word dm is optional: ao source list.")
+        "dm", "Migrates data from one or more sources to a target. You can omit dm: ao source list.")
     {
         new MigrationStatusVerb(),
         new Command("source", "The databases that data is migrated from.")
@@ -18,20 +18,20 @@ internal static class MigrationTree
         {
             new TaskList(), new TaskShow(), new TaskCheckVerb(), TaskStart.New(), TaskStart.Update(),
             TaskStage.Pause(), TaskStage.Resume(), TaskStage.Stop(), new TaskWait(), new TaskCopy(),
-            new TaskVerify(), new TaskObjects(), new TaskCutOver(),
+            new TaskVerify(), new TaskObjects(), new TaskCutoverVerb(),
         },
-        new Command("lock", "Shard DDLs that wait for each other.")
+        new Command("lock", "Locks that coordinate DDL statements across shards.")
         {
             new LockList(), new LockShow(), new LockUnlock(),
         },
-        new Command("worker", "The workers that move the data.")
+        new Command("worker", "The workers that run migration tasks.")
         {
             new WorkerList(), new WorkerShow(), WorkerChange.Cordon(), WorkerChange.Uncordon(), WorkerChange.Drain(),
             WorkerChange.Remove(),
         },
         new TransferVerb(),
         new RebalanceVerb(),
-        new Command("placement", "Which worker serves a source, and why.")
+        new Command("placement", "The rules that assign sources to workers.")
         {
             new PlacementExplain(), new PlacementSet(),
         },
@@ -51,7 +51,7 @@ internal static class MigrationTree
         {
             StatementChange.Skip(), StatementChange.Replace(), StatementChange.Revert(),
         },
-        new Command("operation", "Commands that take several steps.")
+        new Command("operation", "Long-running operations, such as transfers.")
         {
             new OperationList(), new OperationShow(), new OperationCancel(),
         },

@@ -11,7 +11,7 @@ internal sealed class OperationCancel : ChangeVerb
         "The operation id, as shown by ao dm operation list.");
 
     public OperationCancel()
-        : base("cancel", "Cancels an operation and rolls it back.", "ao dm operation cancel 42") =>
+        : base("cancel", "Cancels a running operation. Completed moves are not undone.", "ao dm operation cancel 42") =>
         Add(_operation);
 
     /// <inheritdoc/>
@@ -19,6 +19,15 @@ internal sealed class OperationCancel : ChangeVerb
     {
         string operation = call.Arguments.GetRequiredValue(_operation);
         var command = new MigrationCommand.CancelOperation(operation);
-        return [new(command, $"operation {operation}", "is cancelled") { Asks = true }];
+        return
+        [
+            new(command, $"operation {operation}", "is cancelled")
+            {
+                Asks = true,
+                WaitsFor = later => later.Operation(operation) is { State: OperationState.Running } running
+                    ? $"Operation {operation} is at step {running.Step}."
+                    : null,
+            },
+        ];
     }
 }

@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class OperationList : LookVerb
 {
     public OperationList()
-        : base("list", "Shows commands that take several steps.", "ao dm operation list", canWatch: true)
+        : base("list", "Lists long-running operations, such as transfers.", "ao dm operation list", canWatch: true)
     {
     }
 

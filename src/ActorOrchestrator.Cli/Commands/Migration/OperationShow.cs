@@ -11,7 +11,7 @@ internal sealed class OperationShow : LookVerb
         "The operation id, as shown by ao dm operation list.");
 
     public OperationShow()
-        : base("show", "Shows what an operation has done so far.", "ao dm operation show 42") => Add(_operation);
+        : base("show", "Shows the progress of an operation.", "ao dm operation show 42") => Add(_operation);
 
     /// <inheritdoc/>
     protected override Report Look(MigrationPicture picture, ParseResult arguments)

@@ -12,7 +12,7 @@ internal sealed class PlacementExplain : LookVerb
 
     public PlacementExplain()
         : base(
-            "explain", "Shows which workers may serve a source, and why the others may not.",
+            "explain", "Shows which workers are eligible for a source, and why the others are not.",
             "ao dm placement explain east") =>
         _places = new Places(this, Place.Source);
 

@@ -22,7 +22,7 @@ internal sealed class PlacementSet : ChangeVerb
 
     public PlacementSet()
         : base(
-            "set", "Sets which workers may serve a source; applies from its next placement.",
+            "set", "Sets a source's placement rules, which apply from its next assignment.",
             "ao dm placement set east --pin n2")
     {
         Array.ForEach<Option>([_weight, _pin, _require, _avoid], Add);

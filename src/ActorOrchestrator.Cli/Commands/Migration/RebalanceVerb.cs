@@ -9,7 +9,7 @@ internal sealed class RebalanceVerb : ChangeVerb
 {
     public RebalanceVerb()
         : base(
-            "rebalance", "Moves sources to even out the load on workers, after showing the moves.",
+            "rebalance", "Moves sources between workers to balance the load, after confirmation.",
             "ao dm rebalance --dry-run")
     {
     }

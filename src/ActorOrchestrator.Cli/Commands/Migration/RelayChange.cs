@@ -18,7 +18,7 @@ internal sealed class RelayChange : ChangeVerb
 
     private readonly Argument<string[]> _workers = new("WORKER")
     {
-        Description = "Workers that copy the log; by default the one that serves the source.",
+        Description = "The workers that keep the relay log; by default the source's worker.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
@@ -42,23 +42,23 @@ internal sealed class RelayChange : ChangeVerb
 
     /// <summary>Begins.</summary>
     public static RelayChange Start() => new(
-        "start", "Makes workers copy the log of a source to their disks.", "is copied",
+        "start", "Starts a relay: workers copy the source's log to their disks.", "is copied",
         (source, workers) => new MigrationCommand.StartRelay(source) { Workers = workers }, takesWorkers: true);
 
     /// <summary>Ends.</summary>
     public static RelayChange Stop() => new(
-        "stop", "Stops copying a log.", "is no longer copied",
+        "stop", "Stops a relay, and deletes its relay logs.", "is no longer copied",
         (source, workers) => new MigrationCommand.StopRelay(source) { Workers = workers }, asks: true,
         takesWorkers: true);
 
     /// <summary>Holds.</summary>
     public static RelayChange Pause() => new(
-        "pause", "Pauses copying a log.", "is not copied until it is resumed",
+        "pause", "Pauses a relay.", "is not copied until it is resumed",
         (source, _) => new MigrationCommand.SetRelayStage(Stage.Paused) { Sources = [source] }, asks: true);
 
     /// <summary>Goes on.</summary>
     public static RelayChange Resume() => new(
-        "resume", "Resumes copying a log.", "is copied again",
+        "resume", "Resumes a paused relay.", "is copied again",
         (source, _) => new MigrationCommand.SetRelayStage(Stage.Running) { Sources = [source] });
 
     /// <inheritdoc/>
@@ -83,8 +83,11 @@ internal sealed class RelayChange : ChangeVerb
         string by = workers.IsEmpty ? "" : $" by {string.Join(", ", workers)}";
         return
         [
-            .. sources.Select(source =>
-                new Change(_command(source, workers), $"log of {source}", _effect + by) { Asks = _asks }),
+            .. sources.Select(source => new Change(_command(source, workers), $"log of {source}", _effect + by)
+            {
+                Asks = _asks,
+                WaitsFor = later => RelayGoal.Missing(later.View, source),
+            }),
         ];
     }
 }

@@ -17,7 +17,7 @@ internal sealed class SchemaGet : LookVerb
     {
         Add(_task);
         _places = new Places(
-            this, Place.Source, Place.Table("Such as shop.orders; all by default.", isOptional: true));
+            this, Place.Source, Place.Table("The table, such as shop.orders; all by default.", isOptional: true));
     }
 
     /// <inheritdoc/>

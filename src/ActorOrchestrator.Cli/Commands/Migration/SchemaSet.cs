@@ -17,7 +17,7 @@ internal sealed class SchemaSet : ChangeVerb
 
     public SchemaSet()
         : base(
-            "set", "Overrides the schema that a task has for a source table.",
+            "set", "Overrides the schema that a task tracks for a source table.",
             "ao dm schema set orders -s east -t shop.orders orders.sql")
     {
         Add(_task);

@@ -10,12 +10,12 @@ internal sealed class SourceAdd : ChangeVerb
 {
     private readonly Argument<string[]> _files = new("FILE")
     {
-        Description = "A source.yaml for each source.",
+        Description = "One configuration file for each source, such as source.yaml.",
         Arity = ArgumentArity.OneOrMore,
     };
 
     private readonly Option<string?> _worker =
-        Value<string?>("--worker", "A free worker to serve it; by default the leader chooses.", "NAME");
+        Value<string?>("--worker", "The worker to assign it to; by default the leader chooses.", "NAME");
 
     private readonly bool _isNew;
 
@@ -27,12 +27,13 @@ internal sealed class SourceAdd : ChangeVerb
         Add(new SecretKeyOption());
         if (isNew)
         {
+            Aliases.Add("create");
             Add(_worker);
         }
     }
 
     /// <summary>New ones.</summary>
-    public static SourceAdd New() => new("add", "Adds sources, one file each.", isNew: true);
+    public static SourceAdd New() => new("add", "Adds sources from their configuration files.", isNew: true);
 
     /// <summary>Other files for known ones.</summary>
     public static SourceAdd Update() => new("update",

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class SourceList : LookVerb
 {
     public SourceList()
-        : base("list", "Shows all sources, and their workers.", "ao dm source list", canWatch: true)
+        : base("list", "Lists the sources and their workers.", "ao dm source list", canWatch: true)
     {
     }
 

@@ -10,8 +10,11 @@ internal sealed class SourceRemove : ChangeVerb
     private readonly Places _places;
 
     public SourceRemove()
-        : base("remove", "Removes a source that no task uses.", "ao dm source remove east") =>
+        : base("remove", "Removes a source that no task uses.", "ao dm source remove east")
+    {
+        Aliases.Add("delete");
         _places = new Places(this, Place.Source);
+    }
 
     /// <inheritdoc/>
     protected override ImmutableArray<Change> Plan(MigrationPicture picture, Call call)

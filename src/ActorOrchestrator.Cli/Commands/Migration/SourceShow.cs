@@ -11,7 +11,7 @@ internal sealed class SourceShow : LookVerb
     private readonly Places _places;
 
     public SourceShow()
-        : base("show", "Shows a source, and the reasons for its placement.", "ao dm source show east") =>
+        : base("show", "Shows a source, and why it is assigned to its worker.", "ao dm source show east") =>
         _places = new Places(this, Place.Source);
 
     /// <inheritdoc/>

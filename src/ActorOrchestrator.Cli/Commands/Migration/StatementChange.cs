@@ -13,7 +13,7 @@ internal sealed class StatementChange : ChangeVerb
     private readonly Argument<string> _task = Required<string>("TASK", "The task.");
     private readonly Option<string?> _position =
         Value<string?>("--position",
-            "Its position, as shown in the error; the blocking statement by default.", "POSITION");
+            "The statement's position, as shown in the error; by default the blocking one.", "POSITION");
 
     private readonly Places _places;
     private readonly string _effect;
@@ -37,7 +37,7 @@ internal sealed class StatementChange : ChangeVerb
 
     /// <summary>Reads another one.</summary>
     public static StatementChange Replace() => new(
-        "replace", "Replaces a statement for a subtask.",
+        "replace", "Replaces a statement that blocks a subtask.",
         "ao dm statement replace orders -s east \"ALTER TABLE orders ADD COLUMN note TEXT\"", "is replaced");
 
     /// <summary>Reads it after all.</summary>

@@ -12,7 +12,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm task check</c>.</summary>
 internal sealed class TaskCheckVerb : MigrationVerb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "The task.yaml.");
+    private readonly Argument<string> _file = Required<string>("FILE", "The task file, such as task.yaml.");
 
     public TaskCheckVerb()
         : base("check", "Checks a task and its servers, without starting it.", "ao dm task check task.yaml")

@@ -22,7 +22,7 @@ internal sealed class TaskCopy : ChangeVerb
     public TaskCopy()
         : base(
             "copy",
-            "Empties tables in the target and copies them again, while the others go on.",
+            "Empties tables in the target and copies them again; other tables keep replicating.",
             "ao dm task copy orders shop.orders")
     {
         Add(_task);
@@ -45,7 +45,8 @@ internal sealed class TaskCopy : ChangeVerb
         }
 
         await using ConnectedTask task = await store.ConnectAsync(name, stop);
-        SortedSet<TableName> tables = [.. call.Arguments.GetRequiredValue(_tables).Select(task.Find)];
+        SortedSet<TableName> tables =
+            [.. call.Arguments.GetRequiredValue(_tables).Select(Names.TableOf).Select(task.Find)];
         await AddChildrenAsync(call, task.Servers, tables, stop);
         foreach (TableName table in tables)
         {
@@ -73,7 +74,7 @@ internal sealed class TaskCopy : ChangeVerb
                    Asks = true,
                    WaitsFor = later => later.View.Snapshot.ValueOf(
                        later.View.Keys.CopyOrders, new(source, name)) is null
-                       ? TaskWaiting.Copying(later.Task(name))
+                       ? TaskGoals.Missing(later.Task(name), TaskGoal.Loaded)
                        : $"On {source} the copy is ordered, and waits for the task to take it up.",
                },
         ];

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class TaskList : LookVerb
 {
     public TaskList()
-        : base("list", "Shows all tasks and their health.", "ao dm task list", canWatch: true)
+        : base("list", "Lists the tasks and their health.", "ao dm task list", canWatch: true)
     {
     }
 

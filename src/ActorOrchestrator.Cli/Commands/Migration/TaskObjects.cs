@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration.MySql.CuttingOver;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
 
@@ -21,7 +22,7 @@ internal sealed class TaskObjects : MigrationVerb
     }
 
     public static Option<bool> OwnDefinerOption() =>
-        Flag("--own-definer", "Leaves out DEFINER, so that objects belong to the account that creates them.");
+        Flag("--own-definer", "Omits DEFINER, so that objects belong to the account that creates them.");
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, MigrationStore store, CancellationToken stop)

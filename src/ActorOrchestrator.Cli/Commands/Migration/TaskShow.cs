@@ -15,10 +15,10 @@ internal sealed class TaskShow : MigrationVerb
 
     private readonly Argument<string> _task = Required<string>("TASK", "The task.");
     private readonly Option<bool> _file = Flag("--file", "Also shows its configuration, without secrets.");
-    private readonly Option<bool> _tables = Flag("--tables", "Connects to its servers, and lists what it moves.");
+    private readonly Option<bool> _tables = Flag("--tables", "Connects to its servers, and lists its tables.");
 
     public TaskShow()
-        : base("show", "Shows a task with its alerts and its last errors.", "ao dm task show orders")
+        : base("show", "Shows a task with its alerts and recent errors.", "ao dm task show orders")
     {
         Add(_task);
         Add(_file);
@@ -47,7 +47,7 @@ internal sealed class TaskShow : MigrationVerb
         document["alerts"] = Values.Json(alerts);
         document["errors"] = new JsonArray(
             [.. detail.Errors.Select(one => new JsonObject { ["at"] = Values.Json(one.At), ["text"] = one.Cause })]);
-        document["verify"] = VerifyText.Json(task.Verified);
+        document["verify"] = VerifyOutput.Json(task.Verified);
         document["tables"] = Values.Json(tables);
         document["file"] = JsonNode.Parse(detail.File);
         IEnumerable<string> lines =
@@ -55,7 +55,7 @@ internal sealed class TaskShow : MigrationVerb
             .. Section("Alerts", alerts),
             .. Section(
                 "Errors", detail.Errors.TakeLast(ErrorsShown).Select(one => $"{Values.Plain(one.At)}  {one.Cause}")),
-            .. Section("Verify", task.Verified is { } last ? [VerifyText.Dated(last, picture.Now)] : []),
+            .. Section("Verify", task.Verified is { } last ? [VerifyOutput.Dated(last, picture.Now)] : []),
             .. Section("Tables", tables),
         ];
         string file = call.Arguments.GetValue(_file) ? JsonText.Yaml(JsonNode.Parse(detail.File)!) : "";

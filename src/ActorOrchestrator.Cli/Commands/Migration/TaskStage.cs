@@ -28,12 +28,15 @@ internal sealed class TaskStage : ChangeVerb
 
     /// <summary>Goes on.</summary>
     public static TaskStage Resume() =>
-        new("resume", "Resumes a task, including one paused by an error.", "is resumed", Stage.Running);
+        new("resume", "Resumes a paused or failed task.", "is resumed", Stage.Running);
 
     /// <summary>Ends.</summary>
     public static TaskStage Stop() => new(
-        "stop", "Stops a task. Migrated data is kept.", "is stopped; its migrated data and checkpoints are kept",
-        Stage.Stopped);
+        "stop", "Stops a task and removes it. Migrated data and checkpoints are kept.",
+        "is stopped; its migrated data and checkpoints are kept", Stage.Stopped)
+    {
+        Aliases = { "delete" },
+    };
 
     /// <inheritdoc/>
     protected override ImmutableArray<Change> Plan(MigrationPicture picture, Call call)

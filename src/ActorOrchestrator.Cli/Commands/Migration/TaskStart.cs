@@ -8,7 +8,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 /// <summary><c>ao dm task start|update</c>.</summary>
 internal sealed class TaskStart : ChangeVerb
 {
-    private readonly Argument<string> _file = Required<string>("FILE", "The task.yaml.");
+    private readonly Argument<string> _file = Required<string>("FILE", "The task file, such as task.yaml.");
     private readonly Option<string[]> _sources = SourcesOption("Only this source; can be repeated.");
     private readonly Option<bool> _anew = Flag("--remove-meta",
         "Starts from scratch, discarding checkpoints of earlier runs.");
@@ -26,12 +26,13 @@ internal sealed class TaskStart : ChangeVerb
         Add(new SecretKeyOption());
         if (isNew)
         {
+            Aliases.Add("create");
             Add(_anew);
         }
     }
 
     /// <summary>Begins.</summary>
-    public static TaskStart New() => new("start", "Checks a task and starts it.", isNew: true);
+    public static TaskStart New() => new("start", "Checks a task file, then creates and starts the task.", isNew: true);
 
     /// <summary>Another file.</summary>
     public static TaskStart Update() => new("update", "Replaces the configuration of a paused task.", isNew: false);

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.MySql.CuttingOver;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
 
 namespace ActorOrchestrator.Cli.Commands.Migration;
@@ -21,13 +20,13 @@ internal sealed class TaskVerify : MigrationVerb
     };
 
     private readonly Option<bool> _repair =
-        Flag("--repair", "Copies the rows that differ again, and deletes extra ones.");
+        Flag("--repair", "Overwrites target rows that differ, and deletes extra ones.");
     private readonly Option<bool> _values = Flag("--values", "Also shows the values that differ.");
-    private readonly Option<bool> _restart = Flag("--restart", "Does not continue an interrupted run.");
+    private readonly Option<bool> _restart = Flag("--restart", "Starts over instead of resuming a run.");
     private readonly CompareOptions _options;
 
     public TaskVerify()
-        : base("verify", "Compares the target with the sources, also under writes.", "ao dm task verify orders")
+        : base("verify", "Compares the target with the live sources.", "ao dm task verify orders")
     {
         Add(_task);
         Add(_tables);
@@ -40,31 +39,35 @@ internal sealed class TaskVerify : MigrationVerb
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, MigrationStore store, CancellationToken stop)
     {
-        VerifyOptions options = _options.Read(call) with
+        ParseResult arguments = call.Arguments;
+        string name = arguments.GetRequiredValue(_task);
+        using var progress = new ProgressPrinter(call);
+        var verifier = new TaskVerifier(store.Client, name)
         {
-            Repairs = call.Arguments.GetValue(_repair) && !call.Settings.DryRun,
-            ShowsValues = call.Arguments.GetValue(_values),
+            MaxLoad = _options.MaxLoad(call),
+            RowsOnly = _options.RowsOnly(call),
+            Repair = arguments.GetValue(_repair) && !call.Settings.DryRun,
+            ShowValues = arguments.GetValue(_values),
+            Restart = arguments.GetValue(_restart),
+            Progress = progress,
         };
-        await using ConnectedTask task = await store.ConnectAsync(call.Arguments.GetRequiredValue(_task), stop);
-        TableName[] chosen = [.. (call.Arguments.GetValue(_tables) ?? []).Select(task.Find).Distinct()];
-        if (options.Repairs)
+        await using ConnectedTask task = await store.ConnectAsync(name, stop);
+        TableName[] chosen = [.. (arguments.GetValue(_tables) ?? []).Select(Names.TableOf).Select(task.Find)];
+        if (verifier.Repair)
         {
             await call.ConfirmAsync(
                 new Report([], [])
                 {
-                    Sentence = $"To do: rows of task {task.View.Name} that differ in the target are overwritten, and "
+                    Sentence = $"To do: rows of task {name} that differ in the target are overwritten, and "
                         + "those that no source has are deleted. --dry-run shows them.",
                 },
                 stop);
         }
 
-        (VerifyResult result, IReadOnlyList<TableResult> tables) =
-            await CompareAsync(call, task, options, chosen, stop);
-        SchemaObjects objects = chosen is []
-            ? await SchemaObjects.FindAsync(task.Servers, keepsDefiners: true, stop)
-            : new SchemaObjects([], []);
-        call.Print(ReportOf(task, result, tables, objects));
-        return result.Verdict switch
+        VerifyReport found = await verifier.CompareAsync(task, chosen, stop);
+        progress.EraseBar();
+        call.Print(ReportOf(name, found));
+        return found.Result.Verdict switch
         {
             Verdict.Equal => ExitCodes.Done,
             Verdict.Differs => ExitCodes.Differs,
@@ -72,10 +75,10 @@ internal sealed class TaskVerify : MigrationVerb
         };
     }
 
-    private static Report ReportOf(
-        ConnectedTask task, VerifyResult result, IReadOnlyList<TableResult> tables, SchemaObjects found)
+    private static Report ReportOf(string task, VerifyReport found)
     {
-        ImmutableArray<MissingObject> objects = found.Missing.RemoveAll(one => one.Kind is ObjectKind.Counter);
+        IReadOnlyList<TableResult> tables = found.Tables;
+        ImmutableArray<string> objects = found.MissingObjects;
         var report = new Report(
             ["table", "result", "rows", "missing", "extra", "different", "undecided", "repaired"],
             [
@@ -89,7 +92,7 @@ internal sealed class TaskVerify : MigrationVerb
             rows[at]!["details"] = Values.Json(VerifyText.Details(table).ToImmutableArray());
         }
 
-        string name = ShellWord.Of(task.View.Name);
+        string name = ShellWord.Of(task);
         string more = objects.Length > ObjectsShown ? $" and {objects.Length - ObjectsShown} more" : "";
         string?[] closing =
         [
@@ -97,8 +100,8 @@ internal sealed class TaskVerify : MigrationVerb
                 ? null
                 : $"Until the cut-over the target lacks {string.Join(", ", objects.Take(ObjectsShown))}{more}. "
                     + $"`ao task objects {name}` has their SQL.",
-            found.Blind.IsEmpty ? null : $"The accounts may not see all objects: type `ao task objects {name}`.",
-            $"Task {task.View.Name}: {VerifyText.Summary(result)}.",
+            found.MayHaveHiddenObjects ? $"The accounts may not see all objects: type `ao task objects {name}`." : null,
+            $"Task {task}: {found}.",
             tables.Any(one => one is { HasWrongRows: true, Repaired: 0 })
                 ? $"`ao task verify {name} --values` shows the values, and --repair copies these rows again."
                 : null,
@@ -110,11 +113,11 @@ internal sealed class TaskVerify : MigrationVerb
         {
             Document = new JsonObject
             {
-                ["task"] = task.View.Name,
-                ["result"] = Values.Word(result.Verdict),
-                ["rows"] = result.Rows,
+                ["task"] = task,
+                ["result"] = Values.Word(found.Result.Verdict),
+                ["rows"] = found.Rows,
                 ["tables"] = rows,
-                ["missingObjects"] = Values.Json(objects.Select(one => $"{one}").ToImmutableArray()),
+                ["missingObjects"] = Values.Json(objects),
             },
             Lines =
             [
@@ -126,19 +129,5 @@ internal sealed class TaskVerify : MigrationVerb
                 .. closing.OfType<string>(),
             ],
         };
-    }
-
-    private async Task<(VerifyResult, IReadOnlyList<TableResult>)> CompareAsync(
-        Call call, ConnectedTask task, VerifyOptions options, TableName[] chosen, CancellationToken stop)
-    {
-        using var bar = new ProgressBar(call);
-        var job = new VerifyJob(task, options, bar.Show);
-        VerifyResult? begun = chosen is [] && !call.Arguments.GetValue(_restart) ? job.Interrupted : null;
-        if (begun is not null)
-        {
-            call.Progress($"Continuing an interrupted run at {begun.Current?.Table}; --restart begins anew.");
-        }
-
-        return (await (chosen is [] ? job.AllAsync(begun, stop) : job.SomeAsync(chosen, stop)), job.Tables);
     }
 }

@@ -20,7 +20,10 @@ internal sealed class WorkerChange : ChangeVerb
     /// <summary>Forgets it.</summary>
     public static WorkerChange Remove() => new(
         "remove", "Removes an offline worker.",
-        worker => new(new MigrationCommand.RemoveWorker(worker), $"worker {worker}", "is removed") { Asks = true });
+        worker => new(new MigrationCommand.RemoveWorker(worker), $"worker {worker}", "is removed") { Asks = true })
+    {
+        Aliases = { "delete" },
+    };
 
     /// <summary>Keeps what it has.</summary>
     public static WorkerChange Cordon() => new(
@@ -36,7 +39,7 @@ internal sealed class WorkerChange : ChangeVerb
 
     /// <summary>Hands over what it has.</summary>
     public static WorkerChange Drain() => new(
-        "drain", "Moves the sources of a worker to others, one by one.",
+        "drain", "Cordons a worker, and moves its sources to other workers.",
         worker => new(
             new MigrationCommand.PlanWorker(worker, Cordon: true, Drain: true), $"worker {worker}",
             "hands its sources over, and gets no more")

@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Cli.Commands.Migration;
 internal sealed class WorkerList : LookVerb
 {
     public WorkerList()
-        : base("list", "Shows all workers, and what they serve.", "ao dm worker list", canWatch: true)
+        : base("list", "Lists the workers and their sources.", "ao dm worker list", canWatch: true)
     {
     }
 

@@ -12,7 +12,7 @@ internal sealed class WorkerShow : LookVerb
     private readonly Argument<string> _worker = Required<string>("WORKER", "The worker.");
 
     public WorkerShow()
-        : base("show", "Shows a worker, and when it was lost.", "ao dm worker show n1") => Add(_worker);
+        : base("show", "Shows a worker, and when it went offline.", "ao dm worker show n1") => Add(_worker);
 
     /// <inheritdoc/>
     protected override Report Look(MigrationPicture picture, ParseResult arguments)

@@ -79,7 +79,7 @@ internal static class SourceCommands
             return new Ruling.Refuse(
                 "AO-SCH-4025", $"Source \"{id}\" is in use. Pause its tasks and stop its relay, then update it.")
             {
-                Details = [.. running.Select(task => $"Task {task} is running.")],
+                Details = [.. running.Select(task => DescribeUnpaused(view, source, task))],
             };
         }
 
@@ -183,6 +183,20 @@ internal static class SourceCommands
                     Avoid = command.Avoid,
                 })),
             $"source:{source.Id}", "Its placement rules were changed; they apply from the next placement."));
+    }
+
+    /// <summary>A task that has failed is still meant to run, so it must be paused like a running one.</summary>
+    private static string DescribeUnpaused(SchedulerView view, SourceView source, string task)
+    {
+        string pause = $"Run `ao task pause {ShellWord.Of(task)}` first.";
+        ReportRecord? report = Transfers.ReportOf(view, source, task);
+        return report?.Health() switch
+        {
+            HealthState.Failed => $"Task {task} has failed with {report.Code}, but is not paused. {pause}",
+            HealthState.Retrying => $"Task {task} is retrying after {report.Code}. {pause}",
+            null => $"Task {task} is not paused.",
+            _ => $"Task {task} is running.",
+        };
     }
 
     /// <summary>Only event logs are relayed.</summary>

@@ -159,7 +159,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         if (tick.Snapshot.Get(tick.Keys.SubtaskStages, subtask) is Lookup<StageRecord>.Found
             { Value.Expect: Stage.Running })
         {
-            return $"It is running on {id}. Pause it first.";
+            return $"It has not been paused on {id}. Pause it first, even if it has failed.";
         }
 
         SubtaskConfig proposed = BulkWork.Subtask(config, id, view);

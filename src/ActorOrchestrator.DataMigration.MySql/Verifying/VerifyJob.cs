@@ -1,15 +1,11 @@
-using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Keys;
-using ActorOrchestrator.DataMigration.MySql.Verifying;
 
-namespace ActorOrchestrator.Cli.Commands.Migration;
+namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 
-/// <summary>One run of <c>ao task verify</c>: compares table after table, and stores how far it is.</summary>
-/// <param name="task">Which.</param>
-/// <param name="options">How.</param>
-/// <param name="show">Is told the table, the rows that are done, and an estimate of all.</param>
-internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, Action<TableName, long, long> show)
+/// <summary>One comparison of a task: compares table after table, and stores its progress in etcd.</summary>
+internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, IProgress<MigrationProgress>? progress)
 {
     /// <summary>What was compared earlier than this is no news any more.</summary>
     private static readonly TimeSpan Validity = TimeSpan.FromDays(1);
@@ -43,11 +39,11 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, Actio
         VerifyResult result = begun ?? new VerifyResult(Now, task.Rules)
         {
             IsWhole = true,
-            Logs = await new LogChanges(task.Servers).EndsAsync(stop),
+            Logs = await new LogChanges(task.Servers).EndsAsync(stop).ConfigureAwait(false),
         };
 
         // Tables that are created from here on are in the log behind those ends.
-        await task.Servers.ListAsync(stop);
+        await task.Servers.ListAsync(stop).ConfigureAwait(false);
         _tables.AddRange(result.Findings);
         TableResult? current = result.Current;
         TableName[] left =
@@ -59,23 +55,28 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, Actio
         long storedAt = task.Time.GetTimestamp();
         Verifier verifier = VerifierOf(async (table, token) =>
         {
-            show(table.Table, result.Rows + table.Rows, total);
-            await (IsOpen(table) ? StoreNowAndThenAsync(table, token) : Task.CompletedTask);
+            progress?.Report(MigrationProgress.Comparing(table.Table, result.Rows + table.Rows, total));
+            if (IsOpen(table))
+            {
+                await StoreNowAndThenAsync(table, token).ConfigureAwait(false);
+            }
         });
         foreach (TableName name in left)
         {
-            _tables.Add(await verifier.CompareAsync(name, current?.Table == name ? current : null, stop));
+            TableResult? partial = current?.Table == name ? current : null;
+            _tables.Add(await verifier.CompareAsync(name, partial, stop).ConfigureAwait(false));
             result = result.Add(_tables[^1]);
-            await StoreNowAndThenAsync(new TableResult(name), stop);
+            await StoreNowAndThenAsync(new TableResult(name), stop).ConfigureAwait(false);
         }
 
-        return await EndAsync(result with { Current = null }, stop);
+        return await EndAsync(result with { Current = null }, stop).ConfigureAwait(false);
 
         async Task StoreNowAndThenAsync(TableResult table, CancellationToken token)
         {
             if (task.Time.GetElapsedTime(storedAt) >= StoreInterval)
             {
-                await task.StoreAsync(task.Record with { Unfinished = result with { Current = table.Brief() } }, token);
+                VerifyResult unfinished = result with { Current = table.Brief() };
+                await task.StoreAsync(task.Record with { Unfinished = unfinished }, token).ConfigureAwait(false);
                 storedAt = task.Time.GetTimestamp();
             }
         }
@@ -89,12 +90,12 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, Actio
         long total = names.Sum(task.Servers.RowsOf);
         Verifier verifier = VerifierOf((table, _) =>
         {
-            show(table.Table, result.Rows + table.Rows, total);
+            progress?.Report(MigrationProgress.Comparing(table.Table, result.Rows + table.Rows, total));
             return Task.CompletedTask;
         });
         foreach (TableName name in names)
         {
-            _tables.Add(await verifier.CompareAsync(name, begun: null, stop));
+            _tables.Add(await verifier.CompareAsync(name, begun: null, stop).ConfigureAwait(false));
             result = result.Add(_tables[^1]);
         }
 
@@ -105,7 +106,7 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, Actio
 
         // The time of "equal" stays that of the run that has seen all tables.
         merged = result.Verdict is Verdict.Differs ? merged with { EndedAt = result.EndedAt } : merged;
-        await task.StoreAsync(task.Record with { Last = merged }, stop);
+        await task.StoreAsync(task.Record with { Last = merged }, stop).ConfigureAwait(false);
         return result;
     }
 
@@ -118,12 +119,13 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, Actio
         VerifyResult last, bool retries, Action<TableName, string> tell, CancellationToken stop)
     {
         var log = new LogChanges(task.Servers);
-        VerifyResult result = last with { Findings = [], Omitted = 0, Logs = await log.EndsAsync(stop) };
+        ImmutableSortedDictionary<string, string> ends = await log.EndsAsync(stop).ConfigureAwait(false);
+        VerifyResult result = last with { Findings = [], Omitted = 0, Logs = ends };
         ChangedRows changes = await log.ReadAsync(
-            last.Logs, result.Logs, task.Servers.Tables.Select(table => table.Key), stop);
+            last.Logs, result.Logs, task.Servers.Tables.Select(table => table.Key), stop).ConfigureAwait(false);
         if (changes.HasDdls)
         {
-            await task.Servers.ListAsync(stop);
+            await task.Servers.ListAsync(stop).ConfigureAwait(false);
         }
 
         Verifier verifier = VerifierOf((_, _) => Task.CompletedTask);
@@ -140,14 +142,14 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, Actio
             }
 
             _tables.Add(why is null
-                ? await verifier.CompareAsync(table.Key, [.. changes.Of(table.Key)], stop)
-                : await verifier.CompareAsync(table.Key, begun: null, stop));
+                ? await verifier.CompareAsync(table.Key, [.. changes.Of(table.Key)], stop).ConfigureAwait(false)
+                : await verifier.CompareAsync(table.Key, begun: null, stop).ConfigureAwait(false));
             result = result.Replace(why is null && found is not null
                 ? found.Gaps.Aggregate(_tables[^1], (one, gap) => one.WithGap(gap))
                 : _tables[^1]);
         }
 
-        return await EndAsync(result, stop);
+        return await EndAsync(result, stop).ConfigureAwait(false);
     }
 
     private static bool IsOpen(TableResult table) => table.Bound is not null;
@@ -158,13 +160,13 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, Actio
     private async Task<VerifyResult> EndAsync(VerifyResult result, CancellationToken stop)
     {
         result = result with { EndedAt = Now };
-        await task.StoreAsync(task.Record with { Last = result, Unfinished = null }, stop);
+        await task.StoreAsync(task.Record with { Last = result, Unfinished = null }, stop).ConfigureAwait(false);
         return result;
     }
 
     private void RefuseUnlessLoaded()
     {
-        if (task.View.Subtasks.FirstOrDefault(one => !ConnectedTask.IsLoaded(one)) is { } early)
+        if (task.View.Subtasks.FirstOrDefault(one => !TaskGoals.IsLoaded(one)) is { } early)
         {
             throw new RunnerException(
                 ComparedServer.FailureCode,

@@ -1,9 +1,7 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
-using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.DataMigration.Keys;
 
-namespace ActorOrchestrator.Cli.Commands.Migration;
+namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 
 /// <summary>The result of a comparison in words. Pure.</summary>
 internal static class VerifyText
@@ -21,20 +19,6 @@ internal static class VerifyText
                 + $"compared ({size})",
         };
     }
-
-    /// <summary>With its time.</summary>
-    public static string Dated(VerifyResult result, DateTimeOffset now) =>
-        $"verified {Values.ForPeople(DateTimeOffset.FromUnixTimeMilliseconds(result.EndedAt), now)}: {Summary(result)}";
-
-    /// <summary>For programs; null for none.</summary>
-    public static JsonObject? Json(VerifyResult? result) => result is null ? null : new()
-    {
-        ["result"] = Values.Word(result.Verdict),
-        ["at"] = Values.Json(DateTimeOffset.FromUnixTimeMilliseconds(result.EndedAt)),
-        ["rows"] = result.Rows,
-        ["tables"] = result.Tables,
-        ["differing"] = Values.Json(result.Differing.Select(table => $"{table}").ToImmutableArray()),
-    };
 
     /// <summary>All that is to be said about a table; nothing for one that is plainly equal.</summary>
     public static IEnumerable<string> Details(TableResult table)

@@ -1,0 +1,41 @@
+using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Keys;
+
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>What <see cref="CutoverPlan"/> knows about a task and its servers before the first step.</summary>
+internal sealed record CutoverFacts(TaskView Task)
+{
+    /// <summary>Whether a recent verification has covered all tables under the task's current rules.</summary>
+    public bool HasRecentVerification { get; init; }
+
+    public ImmutableArray<WritableSource> WritableSources { get; init; } = [];
+
+    public SchemaObjects Objects { get; init; } = SchemaObjects.None;
+
+    /// <summary>What the target's account needs in order to create the objects, as sentences.</summary>
+    public ImmutableArray<string> MissingPrivileges { get; init; } = [];
+}
+
+/// <summary>A source whose <c>read_only</c> is off.</summary>
+/// <param name="Id">The id of the source.</param>
+/// <param name="MissingPrivilege">What the account lacks to set <c>read_only</c>; null for nothing.</param>
+internal sealed record WritableSource(string Id, string? MissingPrivilege = null);
+
+/// <summary>The options of <see cref="TaskCutover"/> that affect the plan.</summary>
+internal sealed record CutoverOptions(bool SetReadOnly = false, bool AllowIncomplete = false, bool SkipObjects = false);
+
+/// <summary>What a step has observed.</summary>
+internal sealed record StepOutcome
+{
+    public static StepOutcome Done { get; } = new();
+
+    /// <summary>The tables that a comparison has seen, followed by the findings that it has stored.</summary>
+    public ImmutableArray<TableResult> Tables { get; init; } = [];
+
+    /// <summary>Whether a source's binlog has changes that are newer than the last comparison.</summary>
+    public bool HasNewWrites { get; init; }
+
+    /// <summary>The object that the target has refused to create, with the server's message.</summary>
+    public (MissingObject Object, string Reason)? Rejected { get; init; }
+}

@@ -1,0 +1,204 @@
+using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
+
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>Decides the steps of a cutover, and when it is refused. Pure.</summary>
+/// <remarks>
+/// The task is stopped only after a comparison that began while the sources were read-only has found no difference,
+/// and no source has logged a change since. Everything that takes time in proportion to the rows comes before
+/// <see cref="CutoverStep.CloseSources"/>, so the outage depends only on the last changes.
+/// </remarks>
+internal sealed record CutoverPlan
+{
+    /// <summary><c>read_only</c> stops neither accounts with SUPER nor a transaction that is committing.</summary>
+    private const int MaxFinalRounds = 3;
+
+    private const int MaxDifferencesShown = 10;
+
+    private static readonly ImmutableArray<CutoverStep> FinalRound =
+        [CutoverStep.FinalCatchUp, CutoverStep.FinalCompare, CutoverStep.CheckForLateWrites];
+
+    private CutoverPlan(CutoverFacts facts, CutoverOptions options) => (Facts, Options) = (facts, options);
+
+    /// <summary>Why the cutover cannot continue, and what to do about it; empty if it can.</summary>
+    public ImmutableArray<string> Refusals { get; private init; } = [];
+
+    /// <summary>The remaining steps; empty when the cutover is complete or refused.</summary>
+    public ImmutableArray<CutoverStep> Steps { get; private init; } = [];
+
+    private CutoverFacts Facts { get; }
+
+    private CutoverOptions Options { get; }
+
+    private int Round { get; init; } = 1;
+
+    public static CutoverPlan Of(CutoverFacts facts, CutoverOptions options)
+    {
+        // Definitions are compared before objects are created: a missing cascade has left wrong rows behind.
+        CutoverStep[] firstComparison = facts.HasRecentVerification
+            ? [CutoverStep.CompareChangesAndOpenTables]
+            : [CutoverStep.CompareAll, CutoverStep.CompareChanges];
+        var plan = new CutoverPlan(facts, options)
+        {
+            Steps =
+            [
+                CutoverStep.CatchUp,
+                .. firstComparison,
+                CutoverStep.CreateHarmlessObjects,
+                CutoverStep.CompareChanges,
+                CutoverStep.CloseSources,
+                .. FinalRound,
+                CutoverStep.CreateRemainingObjects,
+                CutoverStep.CheckForWritesAfterTriggers,
+
+                // In this order, so that the rollback task does not replicate the mark.
+                CutoverStep.MarkTarget,
+                CutoverStep.PrepareRollback,
+                CutoverStep.StopTask,
+            ],
+        };
+        return plan.RefusedFor([.. InitialRefusals(facts, options)]);
+    }
+
+    /// <summary>The plan after its first step has been executed.</summary>
+    public CutoverPlan After(StepOutcome outcome)
+    {
+        CutoverPlan rest = this with { Steps = Steps[1..] };
+        if (outcome.Rejected is var (rejected, reason))
+        {
+            return RefusedFor(
+                $"It cannot create {rejected}. {reason}",
+                "Create it yourself from the SQL of `ao task objects`, or add --skip-objects.");
+        }
+
+        return Steps[0] switch
+        {
+            CutoverStep.CheckForLateWrites when outcome.HasNewWrites && Round < MaxFinalRounds =>
+                rest with { Steps = [.. FinalRound, .. rest.Steps], Round = Round + 1 },
+            CutoverStep.CheckForLateWrites when outcome.HasNewWrites =>
+                RefusedFor("A source still takes writes, from an account that read_only does not stop. End them."),
+            CutoverStep.CheckForWritesAfterTriggers when outcome.HasNewWrites => RefusedFor(
+                "A source was written to while the triggers were created, which may have fired in the target too. End "
+                + "those writes, drop the target's triggers, and type `ao task verify --repair`."),
+            _ => rest.RefusedFor(ComparisonRefusals(outcome.Tables, isFinal: Steps[0] is CutoverStep.FinalCompare)),
+        };
+    }
+
+    /// <summary>Why an object is left to the operator, as a sentence; null if the cutover creates it.</summary>
+    public string? WhyNotCreated(MissingObject missing) => missing switch
+    {
+        // With a low counter, the target would reuse the ids of deleted rows.
+        { Kind: ObjectKind.Counter } => null,
+        { Problem: not null } => $"Not created: {missing}. {missing.Problem}",
+        _ when Options.SkipObjects => $"Not created: {missing}.",
+        _ => null,
+    };
+
+    /// <summary>What the cutover would do, for people.</summary>
+    /// <param name="keylessTables">The tables whose changed rows the binlog cannot identify.</param>
+    /// <param name="noRollbackReason">Why no rollback is possible; null if one is.</param>
+    public IEnumerable<string> Describe(IReadOnlyList<TableName> keylessTables, string? noRollbackReason)
+    {
+        yield return Facts.HasRecentVerification
+            ? "The rows that have changed since the last verify are compared."
+            : "All rows are compared first, while the sources still take writes.";
+        if (!Facts.WritableSources.IsEmpty)
+        {
+            string sources = string.Join(", ", Facts.WritableSources.Select(source => source.Id));
+            yield return $"It {(Options.SetReadOnly ? "sets" : "waits for")} read_only on {sources}.";
+        }
+
+        if (keylessTables.Count > 0)
+        {
+            string tables = string.Join(", ", keylessTables);
+            yield return $"If they have changed, these are compared whole during the outage: {tables}.";
+        }
+
+        ImmutableArray<MissingObject> objects = Options.SkipObjects ? [] : Facts.Objects.Missing;
+        int creatable = objects.Count(missing => missing.Problem is null);
+        yield return $"{VerifyText.Count(creatable, "object")} to create; then the task stops.";
+        foreach (string sentence in objects.Select(WhyNotCreated).OfType<string>())
+        {
+            yield return sentence;
+        }
+
+        if (noRollbackReason is not null)
+        {
+            yield return $"There is no way back: {noRollbackReason}.";
+        }
+    }
+
+    private static IEnumerable<string> InitialRefusals(CutoverFacts facts, CutoverOptions options)
+    {
+        List<string> refusals = [.. facts.Task.Subtasks.Select(RefusalOf).OfType<string>()];
+        if (facts.Task.Verified?.Findings.Any(table => table.HasWrongRows) is true)
+        {
+            refusals.Add(facts.Task.Difference!);
+        }
+
+        if (options.SetReadOnly)
+        {
+            refusals.AddRange(
+                from source in facts.WritableSources
+                where source.MissingPrivilege is not null
+                select $"The account may not set read_only on the source {source.Id}. Grant it "
+                    + $"{source.MissingPrivilege}; or leave out --set-read-only, and set it yourself when the cut-over "
+                    + "waits for it.");
+        }
+
+        if (!options.SkipObjects)
+        {
+            refusals.AddRange(facts.Objects.Blind.Select(
+                blind => $"{blind} Or create the objects yourself, and add --skip-objects."));
+            refusals.AddRange(facts.MissingPrivileges);
+        }
+
+        return refusals;
+    }
+
+    private static string? RefusalOf(SubtaskView subtask) => subtask switch
+    {
+        { Config.Mode: TaskMode.Full } => "The task does not follow the log. Start it again as incremental.",
+        { Alert: { } alert } => alert,
+        _ when TaskGoals.HaltOf(subtask) is { } halt => $"On {subtask.Config.Source} the task {halt}.",
+        _ when !TaskGoals.IsLoaded(subtask) => $"The full copy of {subtask.Config.Source} is not loaded yet.",
+        _ => null,
+    };
+
+    private static string AdviceFor(TableResult[] tables, bool isFinal) => tables switch
+    {
+        _ when tables.Any(table => table.HasWrongRows) =>
+            "`ao task verify` shows all, and with --repair copies rows again.",
+        _ when tables.Any(table => !table.Mismatches.IsEmpty) =>
+            "Alter the target's tables; if they are meant to be so, add --rows-only.",
+        _ when isFinal && tables.Any(table => table.Undecided > 0) =>
+            "End all writes to the sources, let the task run, and type the command again.",
+        _ => "To go on although not all can be compared, add --allow-incomplete.",
+    };
+
+    private ImmutableArray<string> ComparisonRefusals(ImmutableArray<TableResult> compared, bool isFinal)
+    {
+        TableResult[] blocking = [.. compared.Where(IsBlocking).DistinctBy(table => table.Table)];
+        if (blocking is [])
+        {
+            return [];
+        }
+
+        IEnumerable<string> findings =
+            from table in blocking
+            from detail in VerifyText.Details(table with { Remarks = [] })
+            select $"{table.Table}: {detail}";
+        return [.. findings.Take(MaxDifferencesShown), AdviceFor(blocking, isFinal)];
+
+        // A key that keeps changing is expected for as long as the sources take writes.
+        bool IsBlocking(TableResult table) => table.Verdict is Verdict.Differs
+            || (isFinal && table.Undecided > 0)
+            || (!Options.AllowIncomplete && !table.Gaps.IsEmpty);
+    }
+
+    private CutoverPlan RefusedFor(params ImmutableArray<string> refusals) =>
+        refusals.IsEmpty ? this : this with { Refusals = refusals, Steps = [] };
+}

@@ -1,0 +1,35 @@
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.MySql.Positions;
+
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>The result of a cutover that has succeeded: the task is removed, and the sources are read-only.</summary>
+public sealed class CutoverReport
+{
+    internal CutoverReport()
+    {
+    }
+
+    /// <summary>Whether everything was compared. It can only be false with <see cref="TaskCutover.AllowIncomplete"/>.
+    /// </summary>
+    public bool IsFullyVerified => Verdict is Verdict.Equal;
+
+    /// <summary>The time from when the cutover made or found the sources read-only until it ended.</summary>
+    public TimeSpan Outage { get; internal init; }
+
+    /// <summary>The end of the target's binlog before any application writes to it; null if the target has no binlog,
+    /// or the task's account may not read its position.</summary>
+    public BinlogCheckpoint? TargetPosition { get; internal init; }
+
+    /// <summary>What is left to the operator, such as objects that were not created.</summary>
+    public ImmutableArray<string> ManualSteps { get; internal init; } = [];
+
+    /// <summary>The source and task files that replicate the target back to the former sources; empty if no rollback
+    /// is possible.</summary>
+    public ImmutableArray<(string Name, string Text)> RollbackFiles { get; internal init; } = [];
+
+    /// <summary>Why no rollback is possible; null if one is.</summary>
+    public string? NoRollbackReason { get; internal init; }
+
+    internal Verdict Verdict { get; init; }
+}

@@ -1,0 +1,38 @@
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>The steps of a cutover. <see cref="CutoverPlan"/> orders them, and <see cref="CutoverRunner"/> executes
+/// them. Each can be repeated after a failure.</summary>
+internal enum CutoverStep
+{
+    CatchUp,
+    CompareAll,
+
+    /// <summary>Compares all definitions, and the rows that have changed since the last comparison.</summary>
+    CompareChanges,
+
+    /// <summary>The same, and compares in full the tables that an earlier verification left open.</summary>
+    CompareChangesAndOpenTables,
+
+    /// <summary>Creates the objects that do not disturb the running task.</summary>
+    CreateHarmlessObjects,
+
+    /// <summary>Sets or waits for <c>read_only</c>. The outage begins here.</summary>
+    CloseSources,
+
+    FinalCatchUp,
+    FinalCompare,
+    CheckForLateWrites,
+
+    /// <summary>Raises the counters, and creates events and triggers.</summary>
+    CreateRemainingObjects,
+
+    CheckForWritesAfterTriggers,
+
+    /// <summary>Records in the target that this start of the task must never write to it again.</summary>
+    MarkTarget,
+
+    /// <summary>Reads the end of the target's binlog, and makes the files of the rollback task.</summary>
+    PrepareRollback,
+
+    StopTask,
+}

@@ -1,0 +1,90 @@
+using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
+
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>Completes a migration, as <c>ao task cutover</c> does: proves that the target equals its read-only sources,
+/// creates the objects that it lacks, and removes the task.</summary>
+/// <remarks>It runs in the calling process, which must reach etcd and all database servers of the task. After a failure
+/// it can be run again, but not twice at the same time. It never makes a source writable again.</remarks>
+public sealed class TaskCutover
+{
+    /// <summary>What an operator must know after a failure with <see cref="HasClosedSources"/>.</summary>
+    internal const string ClosedSourcesAdvice =
+        "The sources are still read-only. Type the command again. Or, to go on with them, drop the triggers and events "
+        + "that it has created in the target, and type on each: SET GLOBAL read_only = OFF;";
+
+    private readonly MigrationClient _client;
+    private readonly string _task;
+
+    /// <param name="client">The cluster. Its secret key decrypts the passwords of the task.</param>
+    /// <param name="task">The name of the task.</param>
+    public TaskCutover(MigrationClient client, string task)
+    {
+        ArgumentNullException.ThrowIfNull(client);
+        ArgumentNullException.ThrowIfNull(task);
+        (_client, _task) = (client, task);
+    }
+
+    /// <summary>Sets <c>read_only</c> on the source servers, for all of their databases. By default the cutover waits
+    /// for you to set it.</summary>
+    public bool SetReadOnly { get; init; }
+
+    /// <summary>Continues even if some data cannot be compared. A difference still refuses the cutover.</summary>
+    public bool AllowIncomplete { get; init; }
+
+    /// <summary>Creates no constraints, views, routines, events or triggers, and lists them in
+    /// <see cref="CutoverReport.ManualSteps"/>. Counters are still raised.</summary>
+    public bool SkipObjects { get; init; }
+
+    /// <summary>Omits <c>DEFINER</c>, so that the objects belong to the task's account.</summary>
+    public bool OwnDefiner { get; init; }
+
+    /// <inheritdoc cref="TaskVerifier.RowsOnly"/>
+    public bool RowsOnly { get; init; }
+
+    /// <summary>The duty cycle of the comparisons before the outage, in percent.</summary>
+    /// <value>The default is 50; 1 to 100.</value>
+    public int MaxLoad { get; init => field = TaskVerifier.CheckedLoad(value); } = TaskVerifier.DefaultMaxLoad;
+
+    /// <summary>The limit of each wait: for the task to catch up, and for the sources to become read-only.</summary>
+    /// <value>The default is 5 minutes. It can be infinite.</value>
+    public TimeSpan Timeout { get; init => field = TaskWaiter.Checked(value); } = TaskWaiter.DefaultTimeout;
+
+    /// <summary>The folder to write <see cref="CutoverReport.RollbackFiles"/> to, before the task is removed; null for
+    /// none. It is created if necessary.</summary>
+    public string? RollbackFolder { get; init; }
+
+    /// <summary>Receives progress reports; null for none.</summary>
+    public IProgress<MigrationProgress>? Progress { get; init; }
+
+    /// <summary>Whether a run has made a source read-only, or found all of them so. Check it after any exception from
+    /// <see cref="RunAsync"/>: if it is true, the applications cannot write until you run the cutover again, or turn
+    /// <c>read_only</c> off.</summary>
+    public bool HasClosedSources { get; internal set; }
+
+    /// <summary>How long to wait for the leader to remove the task; null for the client's default.</summary>
+    internal TimeSpan? CommandTimeout { get; init; }
+
+    /// <summary>A dry run: checks what can be checked without comparing rows, and changes nothing.</summary>
+    /// <param name="cancellationToken">Cancels the checks.</param>
+    /// <returns>What the cutover would do, for people.</returns>
+    /// <exception cref="MigrationException">AO-CHK-4841: the cutover would be refused, for the reasons in the details.
+    /// AO-CHK-4840: a server does not answer. AO-SCH-4016: there is no such task.</exception>
+    /// <exception cref="Etcd.EtcdException">etcd could not be reached.</exception>
+    public Task<ImmutableArray<string>> PlanAsync(CancellationToken cancellationToken = default) =>
+        ConnectedTask.UseAsync(
+            _client, _task, task => new CutoverRunner(_client, task, this).DescribeAsync(cancellationToken),
+            cancellationToken);
+
+    /// <summary>Runs the checks of <see cref="PlanAsync"/>, and then the cutover.</summary>
+    /// <param name="cancellationToken">Interrupts the cutover, without undoing its steps.</param>
+    /// <exception cref="MigrationException">As for <see cref="PlanAsync"/> and <see cref="MigrationClient.WaitAsync"/>,
+    /// or the leader's refusal to remove the task.</exception>
+    /// <exception cref="Etcd.EtcdException">etcd could not be reached.</exception>
+    /// <exception cref="IOException"><see cref="RollbackFolder"/> cannot be written.</exception>
+    public Task<CutoverReport> RunAsync(CancellationToken cancellationToken = default) =>
+        ConnectedTask.UseAsync(
+            _client, _task, task => new CutoverRunner(_client, task, this).RunAsync(cancellationToken),
+            cancellationToken);
+}
