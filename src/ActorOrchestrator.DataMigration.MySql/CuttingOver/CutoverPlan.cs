@@ -131,7 +131,7 @@ internal sealed record CutoverPlan
         }
     }
 
-    private static IEnumerable<string> InitialRefusals(CutoverFacts facts, CutoverOptions options)
+    private static List<string> InitialRefusals(CutoverFacts facts, CutoverOptions options)
     {
         List<string> refusals = [.. facts.Task.Subtasks.Select(RefusalOf).OfType<string>()];
         if (facts.Task.Verified?.Findings.Any(table => table.HasWrongRows) is true)

@@ -44,7 +44,9 @@ internal sealed class TaskWaiter(TimeProvider time, TimeSpan timeout, IProgress<
                     progress?.Report(new MigrationProgress(sentence));
                 }
 
-                await Task.Delay(PollInterval, time, either.Token).ConfigureAwait(false);
+                // A cancelled delay would continue on the thread pool, outside of virtual time.
+                await Task.Delay(PollInterval, time, CancellationToken.None).WaitAsync(either.Token)
+                    .ConfigureAwait(false);
             }
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
