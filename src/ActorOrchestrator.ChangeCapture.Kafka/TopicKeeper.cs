@@ -150,6 +150,6 @@ internal sealed class TopicKeeper : IAsyncDisposable
     }
 
     private void Note(string what, string tables) => _context.Note(NoteList.Dated(
-        new Finding("AO-CAP-8207", $"{what} Type `ao feed snapshot {_context.Feed} {tables}` to send the rows again."),
+        new Finding("AO-CAP-8207", $"{what} Run `ao feed snapshot {_context.Feed} {tables}` to send the rows again."),
         _context.Time.GetUtcNow()));
 }

@@ -14,12 +14,12 @@ internal static class Errors
             "AO-CAP-8101",
             "The source is not set up for a feed.",
             "Its binary log lacks whole rows, or GTIDs for several hosts, or the account lacks a privilege.",
-            "Type `ao feed check FILE`: it lists the SQL that repairs it. Then type `ao feed resume NAME`."),
+            "Run `ao feed check FILE`: it lists the SQL that repairs it. Then run `ao feed resume NAME`."),
         new(
             "AO-CAP-8102",
             "The log that a feed needs is gone.",
             "The source has purged or compacted it while the feed was behind.",
-            "Type `ao feed resume NAME --snapshot`, or `--from-now`. Rows deleted in between stay at the consumer."),
+            "Run `ao feed resume NAME --snapshot`, or `--from-now`. Rows deleted in between stay at the consumer."),
         new(
             "AO-CAP-8103",
             "The log that a feed needs will be purged soon.",
@@ -35,7 +35,7 @@ internal static class Errors
             "The log lacks the names or the values of columns.",
             "A session lacked binlog_row_image = FULL. Or a table has changed before the feed knew its definition.",
             "Set that, and binlog_row_metadata = FULL, reconnect the writers, "
-            + "and type `ao feed resume NAME --snapshot`."),
+            + "and run `ao feed resume NAME --snapshot`."),
         new(
             "AO-CAP-8106",
             "Another client is reading the log with the feed's server id.",
@@ -45,12 +45,12 @@ internal static class Errors
             "AO-CAP-8107",
             "A value cannot be read exactly.",
             "Its type or character set is not supported, or the log is damaged.",
-            "Drop the column in the file's column rules, or type `ao feed resume NAME --skip GTID`."),
+            "Drop the column in the file's column rules, or run `ao feed resume NAME --skip GTID`."),
         new(
             "AO-CAP-8108",
             "The log does not say which rows have changed.",
             "A change was logged as SQL, the server has lost events, or a rollback came too late.",
-            "Set binlog_format = 'ROW' for all sessions, and type `ao feed resume NAME --snapshot`."),
+            "Set binlog_format = 'ROW' for all sessions, and run `ao feed resume NAME --snapshot`."),
         new(
             "AO-CAP-8109",
             "A feed is blocked by its source.",
@@ -66,17 +66,17 @@ internal static class Errors
             "AO-CAP-8111",
             "The source does not have the history that the feed has sent.",
             "It was restored from a backup, its log was reset, or a replica has taken over without all transactions.",
-            "Empty the consumer's tables, and type `ao feed resume NAME --snapshot`. Or list a host that has it."),
+            "Empty the consumer's tables, and run `ao feed resume NAME --snapshot`. Or list a host that has it."),
         new(
             "AO-CAP-8112",
             "Changes may be missing from the log that the feed has read.",
             "The server filters its log or its replication, or two hosts differ in errant transactions.",
-            "Remove the filter. If tables of the feed were affected, type `ao feed snapshot NAME TABLE`."),
+            "Remove the filter. If tables of the feed were affected, run `ao feed snapshot NAME TABLE`."),
         new(
             "AO-CAP-8120",
             "A protected column would be sent in clear.",
             "Its table or the column was renamed or copied, so its rule to mask, hash or drop it no longer matches.",
-            "Add the column rule that the message names, apply the file, and type `ao feed resume NAME`."),
+            "Add the column rule that the message names, apply the file, and run `ao feed resume NAME`."),
         new(
             "AO-CAP-8121",
             "Rows have left a table without deletes.",
@@ -86,17 +86,17 @@ internal static class Errors
             "AO-CAP-8122",
             "Rows have come into a table without inserts.",
             "A table was renamed into the feed, or a partition or tablespace brought rows, under `snapshot: none`.",
-            "Type `ao feed snapshot NAME TABLE`."),
+            "Run `ao feed snapshot NAME TABLE`."),
         new(
             "AO-CAP-8123",
             "A session logs statements instead of rows.",
             "They name other tables, but a trigger, a view or a function may have changed those of the feed.",
-            "Set binlog_format = 'ROW', reconnect the applications, and type `ao feed snapshot NAME TABLE`."),
+            "Set binlog_format = 'ROW', reconnect the applications, and run `ao feed snapshot NAME TABLE`."),
         new(
             "AO-CAP-8124",
             "A transaction was skipped.",
             "The feed was resumed with `--skip`.",
-            "Type `ao feed snapshot NAME TABLE` for its tables. Rows that it deleted stay at the consumer."),
+            "Run `ao feed snapshot NAME TABLE` for its tables. Rows that it deleted stay at the consumer."),
         new(
             "AO-CAP-8125",
             "A rule of a feed matches no table.",
@@ -111,12 +111,12 @@ internal static class Errors
             "AO-CAP-8127",
             "Rows may have changed without row events.",
             "A table was swapped with a copy, or altered in a way that can cut values or drop rows.",
-            "If its rows are different now, type `ao feed snapshot NAME TABLE`, and remove lost rows at the consumer."),
+            "If its rows are different now, run `ao feed snapshot NAME TABLE`, and remove lost rows at the consumer."),
         new(
             "AO-CAP-8128",
             "Rows were sent with a schema that is partly of a later time.",
             "The feed began before a DDL that the server had executed already, or a DDL was not logged.",
-            "Nothing, unless a default, BOOLEAN or UUID has changed: then type `ao feed snapshot NAME TABLE`."),
+            "Nothing, unless a default, BOOLEAN or UUID has changed: then run `ao feed snapshot NAME TABLE`."),
         new(
             "AO-CAP-8129",
             "A feed skips keys that contain the cluster's credentials.",
@@ -126,7 +126,7 @@ internal static class Errors
             "AO-CAP-8201",
             "The sink has permanently rejected a message.",
             "A retry would get the same response.",
-            "Repair the receiver or the file, and type `ao feed resume NAME`. Nothing was skipped."),
+            "Repair the receiver or the file, and run `ao feed resume NAME`. Nothing was skipped."),
         new(
             "AO-CAP-8202",
             "A message is too large for the sink.",
@@ -152,12 +152,12 @@ internal static class Errors
             "AO-CAP-8206",
             "A row cannot be written as a message.",
             "It has a value that JSON lacks, or its message does not fit into memory or 2 GiB.",
-            "Drop the column in the file's column rules, or type `ao feed resume NAME --skip GTID`."),
+            "Drop the column in the file's column rules, or run `ao feed resume NAME --skip GTID`."),
         new(
             "AO-CAP-8207",
             "The sink no longer has what the feed has sent.",
             "Kafka's cluster or a topic was deleted and made again, or the brokers belong to another cluster.",
-            "Type `ao feed snapshot NAME TABLE` for the tables whose earlier rows a consumer needs."),
+            "Run `ao feed snapshot NAME TABLE` for the tables whose earlier rows a consumer needs."),
         new(
             "AO-CAP-8208",
             "A topic may not suit the feed.",
@@ -167,7 +167,7 @@ internal static class Errors
             "AO-CAP-8209",
             "A change of the file does not reach what the feed has sent.",
             "Its rules, its topic names or its start were changed after it had begun.",
-            "Type `ao feed snapshot NAME TABLE` for new rules, or `ao feed resume NAME --from POSITION` for a start."),
+            "Run `ao feed snapshot NAME TABLE` for new rules, or `ao feed resume NAME --from POSITION` for a start."),
         new(
             "AO-CAP-8210",
             "A setting of a connector is not carried over.",
@@ -177,7 +177,7 @@ internal static class Errors
             "AO-CAP-8301",
             "There is no such feed.",
             "It was removed, or belongs to another cluster.",
-            "Type `ao feed list`. --root chooses the cluster, such as /cdc/default/."),
+            "Run `ao feed list`. --root chooses the cluster, such as /cdc/default/."),
         new(
             "AO-CAP-8302",
             "A command for a feed is refused.",
@@ -197,7 +197,7 @@ internal static class Errors
             "AO-CAP-8305",
             "A feed has failed unexpectedly.",
             "This is a bug; the log of its capture has the exception.",
-            "Type `ao feed resume NAME`, and report it if it repeats."),
+            "Run `ao feed resume NAME`, and report it if it repeats."),
         new(
             "AO-CAP-8306",
             "A feed or its status could not be written to etcd.",

@@ -105,7 +105,7 @@ internal static class Ao
             string verbs = string.Join(", ", command.Subcommands.Select(sub => sub.Name));
             throw UsageErrors.ValueMissing(parsed) is { } open
                 ? CliException.Usage("AO-CLI-9003", open)
-                : CliException.Usage("AO-CLI-9003", $"{Words.Path(command)} needs a verb.", $"Type one of {verbs}.");
+                : CliException.Usage("AO-CLI-9003", $"{Words.Path(command)} needs a command.", $"Use one of {verbs}.");
         }
 
         if (UsageErrors.First(parsed) is { } error)

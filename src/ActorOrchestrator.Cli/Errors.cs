@@ -20,12 +20,12 @@ internal static class Errors
             "AO-CLI-9002",
             "There is no such option.",
             "Every word that begins with '-' is treated as an option, up to the word '--'.",
-            "Type `--help` after the verb to see its options, or `--` before a value that begins with '-'."),
+            "Use `--help` after the verb to see its options, or `--` before a value that begins with '-'."),
         new(
             "AO-CLI-9003",
             "The arguments are invalid.",
             "An argument is missing, unexpected, or in the wrong format.",
-            "Type `--help` after the verb to see its usage, with an example."),
+            "Use `--help` after the verb to see its usage, with an example."),
         new(
             "AO-CLI-9004",
             "A setting is invalid.",
@@ -45,7 +45,7 @@ internal static class Errors
             "AO-CLI-9010",
             "There is no such error code.",
             "This version does not define it.",
-            "Type `ao error` to see all codes."),
+            "Run `ao error` to see all codes."),
         new(
             "AO-CLI-9011",
             "A file cannot be used.",
@@ -60,7 +60,7 @@ internal static class Errors
             "AO-CLI-9021",
             "There is no such lease.",
             "It has expired or was revoked.",
-            "Type `ao lease list` to see the active leases."),
+            "Run `ao lease list` to see the active leases."),
         new(
             "AO-CLI-9022",
             "The leadership was lost.",
@@ -75,7 +75,7 @@ internal static class Errors
             "AO-CLI-9100",
             "etcd is not installed.",
             "There is no program named etcd on the PATH.",
-            "Omit `--etcd real` to use the built-in server, which needs no installation. To install etcd, type `sudo "
+            "Omit `--etcd real` to use the built-in server, which needs no installation. To install etcd, run `sudo "
             + "apt-get install etcd-server` on Debian and Ubuntu, `brew install etcd` on macOS."),
         new(
             "AO-CLI-9101",
@@ -139,7 +139,7 @@ internal static class Errors
             "AO-CLI-9120",
             "etcd has no such member.",
             "No member of the cluster has this id or name.",
-            "Type `ao store member list` to see all members."),
+            "Run `ao store member list` to see all members."),
         new(
             "AO-CLI-9121",
             "The request did not reach the etcd leader.",
@@ -179,7 +179,7 @@ internal static class Errors
             "AO-CLI-9131",
             "The migration cluster has no such object.",
             "The name is misspelt, or it belongs to another cluster.",
-            "Type `list` after the noun to see all, or name the cluster with --cluster."),
+            "Run the `list` command to see all, or name the cluster with --cluster."),
         new(
             "AO-CLI-9132",
             "This type of downstream cannot be read.",
@@ -204,7 +204,7 @@ internal static class Errors
             "AO-CLI-9204",
             "There is no such member.",
             "No member key has this name.",
-            "Type `ao member list` to see all members."),
+            "Run `ao member list` to see all members."),
         new(
             "AO-CLI-9205",
             "The change did not take effect in time.",
@@ -214,7 +214,7 @@ internal static class Errors
             "AO-CLI-9206",
             "There is no such reactor.",
             "No reachable member runs a reactor with this name.",
-            "Type `ao tree list` to see all reactors."),
+            "Run `ao tree list` to see all reactors."),
         new(
             "AO-CLI-9207",
             "The member requires the cluster's token.",

@@ -80,7 +80,7 @@ internal static class ServerCatalogue
             "The data of members differs.",
             "They have applied the same log, but their keys, leases or users are not equal: a folder was changed or "
             + "swapped, memory has failed, or the server has a bug.",
-            "Type ao store alarm list. Remove the member that it names, and add it with an empty folder. If it names "
+            "Run ao store alarm list. Remove the member that it names, and add it with an empty folder. If it names "
             + "member 0, no majority agrees: restore a backup."),
         new(
             "AO-SRV-7015",

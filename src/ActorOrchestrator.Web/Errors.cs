@@ -91,6 +91,6 @@ internal static class Errors
             "AO-API-9513",
             "A member stopped unexpectedly.",
             "It has crashed, was killed, or cannot reach etcd. The others have taken its work as far as they can.",
-            "Start it again. If it is not to return, type `ao member forget NAME`; a day later it is forgotten."),
+            "Start it again. If it is not to return, run `ao member forget NAME`; a day later it is forgotten."),
     ];
 }

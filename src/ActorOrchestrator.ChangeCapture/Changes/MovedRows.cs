@@ -57,10 +57,10 @@ internal sealed class MovedRows
             "AO-CAP-8121", $"Rows have left {tables} by {by}. No deletes were sent: remove them at the consumer.")),
         .. Grouped(_came, (tables, by) => new(
             "AO-CAP-8122",
-            $"Rows have come into {tables} by {by}, and were not sent. Type `ao feed snapshot {_spec.Name} TABLE`.")),
+            $"Rows have come into {tables} by {by}, and were not sent. Run `ao feed snapshot {_spec.Name} TABLE`.")),
         .. Grouped(_doubted, (tables, by) => new(
             "AO-CAP-8127",
-            $"Rows of {tables} may have changed by {by}, and nothing was sent. If they have, type `ao feed snapshot "
+            $"Rows of {tables} may have changed by {by}, and nothing was sent. If they have, run `ao feed snapshot "
             + $"{_spec.Name} TABLE`, and remove lost rows at the consumer.")),
     ];
 

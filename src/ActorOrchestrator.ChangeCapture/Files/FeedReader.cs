@@ -158,7 +158,7 @@ internal static class FeedReader
         bool hasAvro = spec.Debezium is { Key: AvroSpec } or { Value: AvroSpec };
         if (hasAvro && sink.Type is not SinkSpec.Kafka)
         {
-            fields.Wrong("debezium", "Avro is for Kafka. Files and web hooks take JSON.");
+            fields.Wrong("debezium", "Avro is for Kafka. Files and webhooks take JSON.");
         }
 
         if (spec.Debezium is not null && (hasAvro || spec.IsOutbox)

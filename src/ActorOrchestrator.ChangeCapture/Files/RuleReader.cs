@@ -81,7 +81,7 @@ internal static class RuleReader
 
     private static string? ObjectionToPartition(SinkSpec? sink) =>
         sink is { Type: not (SinkSpec.Kafka or SinkSpec.Http) }
-            ? "Only Kafka and the connections of a web hook have partitions. Remove it."
+            ? "Only Kafka and the connections of a webhook have partitions. Remove it."
         : sink?.Options.Keys.Any(name => name.EndsWith("partitioner", StringComparison.Ordinal)) is true
             ? "It hashes as Java's producer does. Remove it, or sink.partitioner."
         : null;

@@ -97,7 +97,7 @@ internal static class StartPlan
         var note = new Finding(
             "AO-CAP-8209",
             "The feed's rules or topic names have changed. Rows that were sent keep their former topic, key and "
-            + $"partition. Type `ao feed snapshot {spec.Name} TABLE` to send them by the new ones, and remove those "
+            + $"partition. Run `ao feed snapshot {spec.Name} TABLE` to send them by the new ones, and remove those "
             + "that a consumer should no longer have.");
         bool isWorthANote = status.Checkpoint.Ts > 0 && !string.Equals(rules, status.Rules, StringComparison.Ordinal);
         return (isWorthANote ? NoteList.Add(status, note) : status) with { Rules = rules };

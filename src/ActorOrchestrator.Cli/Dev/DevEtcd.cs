@@ -151,7 +151,7 @@ internal sealed class DevEtcd : IAsyncDisposable
             ? ports
             : throw CliException.Usage(
                 "AO-CLI-9003", $"--etcd-members is {members}, but the etcd in {folder} has {found}.",
-                $"Type --etcd-members {found}, or choose another folder.");
+                $"Use --etcd-members {found}, or choose another folder.");
     }
 
     // What was founded a moment ago has no data yet, only addresses that did not work.

@@ -93,7 +93,7 @@ internal sealed class ClusterSetting
     {
         if (own.IsEmpty && Names is [var only])
         {
-            yield return $"--initial-cluster has the member {only}, but this one is {name}. Type --name {only}.";
+            yield return $"--initial-cluster has the member {only}, but this one is {name}. Use --name {only}.";
         }
 
         if (!HasOthers)
@@ -104,7 +104,7 @@ internal sealed class ClusterSetting
         if (own.IsEmpty)
         {
             yield return $"--initial-cluster has the members {string.Join(", ", Names)}, but this one is {name}. "
-                + "Type --name with one of them.";
+                + "Use --name with one of them.";
         }
         else if (!own.ToHashSet(StringComparer.OrdinalIgnoreCase).SetEquals(AdvertisedUrls.Select(Bare)))
         {
@@ -130,7 +130,7 @@ internal sealed class ClusterSetting
         listen.Port == 0 ? $"--listen-peer-urls has {listen}, but other members need a fixed port."
         : listen.Host is "localhost" || IPAddress.TryParse(listen.Host, out _) ? null
         : $"{(ListenUrls.IsEmpty ? "The advertised peer URL is" : "--listen-peer-urls has")} {listen}, but listening "
-            + $"needs an IP address. Type --listen-peer-urls {listen with { Host = "0.0.0.0" }}, or one interface.";
+            + $"needs an IP address. Use --listen-peer-urls {listen with { Host = "0.0.0.0" }}, or one interface.";
 
     private void CompleteTls(ServerSetting setting, ImmutableArray<EtcdEndpoint> listens)
     {

@@ -82,7 +82,7 @@ internal sealed class ServerSetting
         {
             double least = 5 * Options.HeartbeatInterval.TotalMilliseconds;
             Errors.Add(
-                $"--election-timeout is less than 5 times --heartbeat-interval. Type --election-timeout {least}.");
+                $"--election-timeout is less than 5 times --heartbeat-interval. Use --election-timeout {least}.");
         }
 
         if (Options.Durability is Durability.None)

@@ -67,7 +67,7 @@ internal sealed class TlsSetting
     {
         if (MinVersion is Newest && MaxVersion is not (null or Newest))
         {
-            errors.Add($"--tls-min-version is above --tls-max-version. Type --tls-max-version {Newest}.");
+            errors.Add($"--tls-min-version is above --tls-max-version. Use --tls-max-version {Newest}.");
         }
 
         return files with

@@ -1,4 +1,5 @@
 using ActorOrchestrator.ChangeCapture;
+using ActorOrchestrator.ChangeCapture.Commands;
 using static ActorOrchestrator.Dashboard.Views.News;
 
 namespace ActorOrchestrator.Dashboard.Views;
@@ -21,12 +22,6 @@ internal sealed record FeedsLook(ImmutableArray<ChangefeedInfo> Feeds, WorkloadR
         _ => null,
     };
 
-    private static string StateOf(ChangefeedInfo feed) => feed.State switch
-    {
-        FeedState.Normal => "is running",
-        FeedState.Stopped => "is paused",
-        FeedState.Warning => "is retrying",
-        FeedState.Failed => "has failed",
-        _ => $"is {Word(feed.State)}",
-    };
+    private static string StateOf(ChangefeedInfo feed) =>
+        feed.State is FeedState.Failed ? "has failed" : $"is {FeedStateText.Of(feed.State)}";
 }

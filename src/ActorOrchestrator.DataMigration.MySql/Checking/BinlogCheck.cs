@@ -39,7 +39,7 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
         {
             report.Error(
                 "AO-CHK-4806", CheckItems.ServerId,
-                $"{server.Name}: server-id in its file is the server's own. Remove it, and type `ao source update`.");
+                $"{server.Name}: server-id in its file is the server's own. Remove it, and run `ao source update`.");
         }
 
         CheckImage(tables);

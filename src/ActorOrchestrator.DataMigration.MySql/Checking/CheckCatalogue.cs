@@ -70,7 +70,7 @@ internal static class CheckCatalogue
             "AO-CHK-4812",
             "The target cannot have a foreign key while the task runs.",
             "Its parent is not moved, or tables are merged. The binlog lacks the changes made by CASCADE and SET NULL.",
-            "Do what the message says. A key that changes no rows can wait for the cut-over."),
+            "Do what the message says. A key that changes no rows can wait for the cutover."),
         new(
             "AO-CHK-4813",
             "The tables to be merged are incompatible.",
@@ -135,7 +135,7 @@ internal static class CheckCatalogue
             "AO-CHK-4833",
             "An update adds tables.",
             "They are copied between servers, unless the target has their rows or the task is incremental.",
-            "If ao dm status says that the target lacks their earlier rows, type ao task copy <task> <table>."),
+            "If ao dm status says that the target lacks their earlier rows, run ao task copy <task> <table>."),
         new(
             "AO-CHK-4834",
             "A table that exists in the target does not fit its source.",
@@ -145,16 +145,16 @@ internal static class CheckCatalogue
             "AO-CHK-4835",
             "A table cannot be copied again.",
             "Other sources or tasks write to it, or its task has finished or is not between database servers.",
-            "Type ao task verify <task> --repair, or give the table a task of its own."),
+            "Run ao task verify <task> --repair, or give the table a task of its own."),
         new(
             "AO-CHK-4840",
             "Source and target cannot be compared.",
             "One is not a server or does not answer, or the task's full copy is not loaded yet.",
-            "Remove the cause that the message names, and type the command again. A verify continues where it was."),
+            "Remove the cause that the message names, and run the command again. A verify continues where it was."),
         new(
             "AO-CHK-4841",
-            "A cut-over is held up.",
+            "A cutover was refused.",
             "The task has an error, a lock or a difference, a source still takes writes, or an object is refused.",
-            "Do what each line says, and type ao task cutover again. The task has not been stopped."),
+            "Do what each line says, and run ao task cutover again. The task has not been stopped."),
     ];
 }

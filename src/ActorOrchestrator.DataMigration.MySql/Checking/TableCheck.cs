@@ -94,7 +94,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
                 report.Warn(
                     "AO-CHK-4812", CheckItems.Tables,
                     $"{server.Name}: foreign key {Quoted.Write(key.Name)} of {table.Name} is not created in the target "
-                    + "while the task runs. ao task objects shows what the cut-over does with it.");
+                    + "while the task runs. ao task objects shows what the cutover does with it.");
             }
         }
     }

@@ -99,7 +99,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
                 report.Warn(
                     "AO-CHK-4818", CheckItems.Tables,
                     $"{server.Name}: {table} has rows already. They stay, and a duplicate key stops the task. If they "
-                    + $"are not needed, type there: TRUNCATE TABLE {table};");
+                    + $"are not needed, run there: TRUNCATE TABLE {table};");
             }
         }
 

@@ -70,7 +70,7 @@ internal sealed record CutoverPlan
         if (outcome.Rejected is var (rejected, reason))
         {
             return RefusedFor(
-                $"It cannot create {rejected}. {reason}",
+                $"The target rejected {rejected}. {reason}",
                 "Create it yourself from the SQL of `ao task objects`, or add --skip-objects.");
         }
 
@@ -82,7 +82,7 @@ internal sealed record CutoverPlan
                 RefusedFor("A source still takes writes, from an account that read_only does not stop. End them."),
             CutoverStep.CheckForWritesAfterTriggers when outcome.HasNewWrites => RefusedFor(
                 "A source was written to while the triggers were created, which may have fired in the target too. End "
-                + "those writes, drop the target's triggers, and type `ao task verify --repair`."),
+                + "those writes, drop the target's triggers, and run `ao task verify --repair`."),
             _ => rest.RefusedFor(ComparisonRefusals(outcome.Tables, isFinal: Steps[0] is CutoverStep.FinalCompare)),
         };
     }
@@ -127,7 +127,7 @@ internal sealed record CutoverPlan
 
         if (noRollbackReason is not null)
         {
-            yield return $"There is no way back: {noRollbackReason}.";
+            yield return $"No rollback is possible: {noRollbackReason}.";
         }
     }
 
@@ -145,7 +145,7 @@ internal sealed record CutoverPlan
                 from source in facts.WritableSources
                 where source.MissingPrivilege is not null
                 select $"The account may not set read_only on the source {source.Id}. Grant it "
-                    + $"{source.MissingPrivilege}; or leave out --set-read-only, and set it yourself when the cut-over "
+                    + $"{source.MissingPrivilege}; or leave out --set-read-only, and set it yourself when the cutover "
                     + "waits for it.");
         }
 
@@ -161,7 +161,7 @@ internal sealed record CutoverPlan
 
     private static string? RefusalOf(SubtaskView subtask) => subtask switch
     {
-        { Config.Mode: TaskMode.Full } => "The task does not follow the log. Start it again as incremental.",
+        { Config.Mode: TaskMode.Full } => "The task does not follow the binlog. Start it again as incremental.",
         { Alert: { } alert } => alert,
         _ when TaskGoals.HaltOf(subtask) is { } halt => $"On {subtask.Config.Source} the task {halt}.",
         _ when !TaskGoals.IsLoaded(subtask) => $"The full copy of {subtask.Config.Source} is not loaded yet.",
@@ -175,8 +175,8 @@ internal sealed record CutoverPlan
         _ when tables.Any(table => !table.Mismatches.IsEmpty) =>
             "Alter the target's tables; if they are meant to be so, add --rows-only.",
         _ when isFinal && tables.Any(table => table.Undecided > 0) =>
-            "End all writes to the sources, let the task run, and type the command again.",
-        _ => "To go on although not all can be compared, add --allow-incomplete.",
+            "End all writes to the sources, let the task run, and run the command again.",
+        _ => "To continue although some data cannot be compared, add --allow-incomplete.",
     };
 
     private ImmutableArray<string> ComparisonRefusals(ImmutableArray<TableResult> compared, bool isFinal)

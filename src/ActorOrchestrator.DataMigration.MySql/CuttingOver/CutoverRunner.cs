@@ -213,7 +213,7 @@ internal sealed class CutoverRunner(MigrationClient client, ConnectedTask task, 
             }
 
             return await WritableSourcesAsync(token).ConfigureAwait(false) is [var writable, ..]
-                ? $"Source {writable.Config.Source} takes writes. Stop the applications, and type there: SET GLOBAL "
+                ? $"Source {writable.Config.Source} takes writes. Stop the applications, and run there: SET GLOBAL "
                     + "read_only = ON;"
                 : null;
         }
@@ -290,7 +290,7 @@ internal sealed class CutoverRunner(MigrationClient client, ConnectedTask task, 
     private CutoverPlan ThrowIfRefused(CutoverPlan plan) => plan.Refusals.IsEmpty
         ? plan
         : throw new MigrationException(
-            RefusedCode, $"The cut-over of task {task.View.Name} is held up.", plan.Refusals);
+            RefusedCode, $"The cutover of task {task.View.Name} was refused.", plan.Refusals);
 
     private void Report(string message) => cutover.Progress?.Report(new MigrationProgress(message));
 }

@@ -24,7 +24,7 @@ internal static class ObjectPrivileges
                    StringComparer.Ordinal)
                let lacking = schema.Distinct(StringComparer.Ordinal).Where(one => !grants.Has(one, schema.Key))
                where lacking.Any()
-               select "The target's account may not create all objects. Type there: GRANT "
+               select "The target's account may not create all objects. Run there: GRANT "
                    + $"{string.Join(", ", lacking)} ON {Quoted.Write(schema.Key)}.* TO {account};",
         ];
         string setsDefiners = target.Profile switch

@@ -48,7 +48,7 @@ internal static class StoredPrograms
 
         return needed is []
             ? null
-            : $"The {server.Name} may hide triggers, events or routines from the account. Type there: "
+            : $"The {server.Name} may hide triggers, events or routines from the account. Run there: "
                 + string.Join(' ', needed);
     }
 

@@ -11,8 +11,8 @@ public sealed class TaskCutover
 {
     /// <summary>What an operator must know after a failure with <see cref="HasClosedSources"/>.</summary>
     internal const string ClosedSourcesAdvice =
-        "The sources are still read-only. Type the command again. Or, to go on with them, drop the triggers and events "
-        + "that it has created in the target, and type on each: SET GLOBAL read_only = OFF;";
+        "The sources are still read-only. Run the command again. Or, to keep using them, drop the triggers and events "
+        + "that it has created in the target, and run on each: SET GLOBAL read_only = OFF;";
 
     private readonly MigrationClient _client;
     private readonly string _task;

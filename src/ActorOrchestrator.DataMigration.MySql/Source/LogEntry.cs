@@ -144,6 +144,6 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
 
     private RunnerException WrongMeta(string problem) => new(
         "AO-SRC-4610",
-        $"In meta of source {scope.Config.Source}, {problem}. Correct the task's file, type ao task stop "
+        $"In meta of source {scope.Config.Source}, {problem}. Correct the task's file, run ao task stop "
         + $"{ShellWord.Of(scope.Config.Task)}, then ao task start <file>.");
 }

@@ -14,18 +14,18 @@ internal static class SourceCatalogue
             "AO-SRC-4601",
             "The upstream server refused the login.",
             "The user or the password in the source's file is wrong.",
-            "Correct the file. Type `ao source update <file>`, then `ao task resume <task>`."),
+            "Correct the file. Run `ao source update <file>`, then `ao task resume <task>`."),
         new(
             "AO-SRC-4602",
             "The upstream account lacks a privilege.",
             "It needs SELECT on the moved tables, REPLICATION SLAVE and REPLICATION CLIENT.",
-            "Run the GRANT statement from the message on the upstream server, and type `ao task resume <task>`."),
+            "Run the GRANT statement from the message on the upstream server, and run `ao task resume <task>`."),
         new(
             "AO-SRC-4603",
             "The upstream server does not log what the task needs.",
             "Its binlog is off or not ROW, it lacks the GTIDs that the source demands, or it is a replica that does "
                 + "not log.",
-            "Change the setting that the message names, and type `ao task resume <task>`."),
+            "Change the setting that the message names, and run `ao task resume <task>`."),
         new(
             "AO-SRC-4604",
             "The binlog that the task needs was purged.",
@@ -35,7 +35,7 @@ internal static class SourceCatalogue
             "AO-SRC-4605",
             "The upstream server refused a query.",
             "The message has the server's own reason.",
-            "Fix the cause upstream, and type `ao task resume <task>`."),
+            "Fix the cause upstream, and run `ao task resume <task>`."),
         new(
             "AO-SRC-4610",
             "A task's meta is not a valid binlog position.",
@@ -56,7 +56,7 @@ internal static class SourceCatalogue
             "AO-SRC-4613",
             "The columns of logged rows do not match their table.",
             "A DDL was skipped, filtered out, or run without the binlog.",
-            "Alter the target's table. Type `ao dm schema set`, then `ao task resume <task>`."),
+            "Alter the target's table. Run `ao dm schema set`, then `ao task resume <task>`."),
         new(
             "AO-SRC-4614",
             "A value cannot be moved exactly.",
@@ -71,7 +71,7 @@ internal static class SourceCatalogue
             "AO-SRC-4616",
             "Changes are missing from the binlog.",
             "The server logged an incident, or an XA transaction was prepared before the task's first position.",
-            "If no moved table is affected, type `ao dm statement skip`. Otherwise make a new full copy."),
+            "If no moved table is affected, run `ao dm statement skip`. Otherwise make a new full copy."),
         new(
             "AO-SRC-4617",
             "The target cannot have a foreign key with CASCADE or SET NULL.",
@@ -81,12 +81,12 @@ internal static class SourceCatalogue
             "AO-SRC-4618",
             "A logged statement cannot be replayed as is.",
             "It failed halfway upstream, or has bytes that are not text.",
-            "Type `ao dm statement replace` with a statement that has its actual effect, or `ao dm statement skip`."),
+            "Run `ao dm statement replace` with a statement that has its actual effect, or `ao dm statement skip`."),
         new(
             "AO-SRC-4630",
             "The full copy did not get the lock that it needs.",
             "The account lacks the privilege to lock, or a long statement or transaction is blocking it.",
-            "Grant RELOAD or LOCK TABLES, or wait for the statement. Then type `ao task resume <task>`."),
+            "Grant RELOAD or LOCK TABLES, or wait for the statement. Then run `ao task resume <task>`."),
         new(
             "AO-SRC-4631",
             "The full copy needs a new snapshot.",
@@ -96,11 +96,11 @@ internal static class SourceCatalogue
             "AO-SRC-4632",
             "The worker cannot store the full copy.",
             "Its disk is full or failing, or its folder is not writable.",
-            "Free space or fix the permissions, and type `ao task resume <task>`."),
+            "Free space or fix the permissions, and run `ao task resume <task>`."),
         new(
             "AO-SRC-4633",
             "The full copy on the worker cannot be read.",
             "Its files are damaged, or a newer version wrote them.",
-            "Check the disk, delete the folder that the message names, and type `ao task resume <task>`."),
+            "Check the disk, delete the folder that the message names, and run `ao task resume <task>`."),
     ];
 }

@@ -79,7 +79,7 @@ internal static class SourceFailures
     }
 
     private static RunnerException Login(SourceScope scope, string sentence, Exception cause) =>
-        new("AO-SRC-4601", $"{sentence} Type ao source update <file>, then {scope.Resume}", cause: cause);
+        new("AO-SRC-4601", $"{sentence} Run ao source update <file>, then {scope.Resume}", cause: cause);
 
     private static bool IsPassing(MySqlException failure) => failure.IsTransient
         || failure.Number is <= 0 or ConnectionKilled

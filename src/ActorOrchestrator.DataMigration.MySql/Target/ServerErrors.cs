@@ -63,7 +63,7 @@ internal static class ServerErrors
 
     public static RunnerException TooLarge(string subject, long bytes, ServerTraits server) => new(
         "AO-TGT-4712",
-        $"{subject} needs {bytes} bytes, but the target takes {server.PacketBytes}. Type SET GLOBAL "
+        $"{subject} needs {bytes} bytes, but the target takes {server.PacketBytes}. Run SET GLOBAL "
         + $"max_allowed_packet = {(((bytes + 1) >> 20) + 1) << 20} on the target, raise max-allowed-packet if the "
         + $"task's file has it, {Resume}");
 
@@ -75,17 +75,17 @@ internal static class ServerErrors
         {
             Trouble.Unreachable => ("AO-TGT-4701", $"{target} has stopped answering: {said}. Retrying from the "
                 + "checkpoint. If this persists, check that the server runs and has disk space.", true),
-            Trouble.Denied => ("AO-TGT-4703", $"{target} denies a privilege: {said}. Type GRANT SELECT, INSERT, "
+            Trouble.Denied => ("AO-TGT-4703", $"{target} denies a privilege: {said}. Run GRANT SELECT, INSERT, "
                 + "UPDATE, DELETE, CREATE, ALTER, DROP, INDEX, REFERENCES ON <schema>.* TO "
                 + $"{Quoted.Text(server.User)} there, {Resume}", false),
             Trouble.Full => ("AO-TGT-4704", $"{target} is out of disk space: {said}. Free or add space there; the "
                 + "task then continues by itself.", true),
-            Trouble.ReadOnly => ("AO-TGT-4705", $"{target} is read-only: {said}. If it is the right server, type SET "
+            Trouble.ReadOnly => ("AO-TGT-4705", $"{target} is read-only: {said}. If it is the right server, run SET "
                 + "GLOBAL read_only = 0 there; the task then continues by itself.", true),
             Trouble.Deadlock or Trouble.Locked => ("AO-TGT-4706", $"{target} has locks in the way: {said}. Retrying. "
-                + "If this persists, type SHOW PROCESSLIST there to find the session that holds them.", true),
+                + "If this persists, run SHOW PROCESSLIST there to find the session that holds them.", true),
             Trouble.StatementLog => ("AO-TGT-4707", $"{target} logs statements, which is unsafe for these writes. "
-                + $"Type SET GLOBAL binlog_format = 'ROW' there, {Resume}", false),
+                + $"Run SET GLOBAL binlog_format = 'ROW' there, {Resume}", false),
             Trouble.TooLarge => ("AO-TGT-4730", $"{target} cannot take a row or a transaction of this size: {said}. "
                 + $"Raise {SizeLimitOf(number)} there, {Resume}", false),
             _ => ("AO-TGT-4707", $"{target} answered with error {number}: {said}. Remove the cause, {Resume}",

@@ -30,7 +30,7 @@ internal static class TargetTriggers
                 where row[3] is "0" ? exact.Contains(table) : folded.Contains(Folded(table))
                 let trigger = table with { Table = row[2] }
                 select $"The target has the trigger {trigger} on {table}. It fires for the migrated rows, although "
-                    + "they include what the source's triggers did. Create it after the migration, and type there: "
+                    + "they include what the source's triggers did. Create it after the migration, and run there: "
                     + $"DROP TRIGGER {trigger};");
         }
 

@@ -170,7 +170,7 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, IProg
         {
             throw new RunnerException(
                 ComparedServer.FailureCode,
-                $"The full copy of {early.Config.Source} is not in the target yet. Type `ao task wait "
+                $"The full copy of {early.Config.Source} is not in the target yet. Run `ao task wait "
                 + $"{ShellWord.Of(task.View.Name)}` first.");
         }
     }

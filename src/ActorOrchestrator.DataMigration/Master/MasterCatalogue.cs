@@ -20,7 +20,7 @@ internal static class MasterCatalogue
             "AO-MST-4304",
             "The leader cannot work, and is resigning in favor of another member.",
             "For longer than StartTimeout the store was full, did not answer, or did not allow it to write.",
-            "Type `ao store alarm list`, and check the permissions of the member's user in etcd."),
+            "Run `ao store alarm list`, and check the permissions of the member's user in etcd."),
         new(
             "AO-MST-4305",
             "A component of the leader has failed.",

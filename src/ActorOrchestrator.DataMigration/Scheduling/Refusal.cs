@@ -13,13 +13,13 @@ internal static class Refusal
     public const string Stale = "AO-SCH-4041";
 
     public static Ruling.Refuse UnknownSource(string source) =>
-        new("AO-SCH-4008", $"There is no source \"{source}\". Type ao dm source list to see all.");
+        new("AO-SCH-4008", $"There is no source \"{source}\". Run ao dm source list to see all.");
 
     public static Ruling.Refuse UnknownWorker(string worker) =>
-        new("AO-SCH-4004", $"There is no worker \"{worker}\". Type ao dm worker list to see all.");
+        new("AO-SCH-4004", $"There is no worker \"{worker}\". Run ao dm worker list to see all.");
 
     public static Ruling.Refuse Held(string operation, OperationRecord record, string resource) => new(
         "AO-SCH-4024",
-        $"Operation {operation} ({record.Step}) holds {resource}. Wait for it to finish, or type ao dm operation "
+        $"Operation {operation} ({record.Step}) holds {resource}. Wait for it to finish, or run ao dm operation "
         + $"cancel {operation}.");
 }

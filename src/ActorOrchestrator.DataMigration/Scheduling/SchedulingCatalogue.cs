@@ -185,7 +185,7 @@ internal static class SchedulingCatalogue
             "AO-SCH-4039",
             "The worker accepts no new sources.",
             "It is cordoned or drained.",
-            "Type `ao dm worker uncordon`, or choose another worker."),
+            "Run `ao dm worker uncordon`, or choose another worker."),
         new(
             "AO-SCH-4040",
             "A name is too short or too long.",

@@ -76,9 +76,9 @@ internal sealed record DdlStep(
                 "AO-WRK-4234",
                 Statement is ""
                     ? $"{Target} in the target cannot take the rows of its source: {wrong.Reason} Alter or drop it "
-                        + "there, and type ao dm task resume <task>."
+                        + "there, and run ao dm task resume <task>."
                     : $"{string.Join("; ", Sql)} at {Position} cannot be executed: {wrong.Reason} Change the "
-                        + "downstream table and type ao dm task resume <task>, or replace or skip the statement: "
+                        + "downstream table and run ao dm task resume <task>, or replace or skip the statement: "
                         + "ao dm statement replace|skip <task> -s <source>.",
                 cause: wrong)
             {

@@ -49,7 +49,7 @@ internal static class FlavorConversion
             "AO-DDL-5154",
             $"The statement at {step.Position} {what}. The target may give some rows other values: SELECT * FROM "
             + $"{step.Target} WHERE {condition}; shows them there. Correct them, or accept that by changing the "
-            + "column's type there by hand. Then type ao task resume <task>.")
+            + "column's type there by hand. Then run ao task resume <task>.")
         {
             Statement = step.Position,
         });

@@ -38,8 +38,8 @@ internal static class ZoneConversion
         var refusal = new RunnerException(
             "AO-DDL-5154",
             $"The statement at {step.Position} converts times in a zone of the source whose offset changes, as "
-            + $"with summer time. The target would give some rows of {step.Target} other values. Type there: SET "
-            + $"time_zone = '<zone>'; ALTER TABLE {step.Target} {string.Join(", ", changes)}; then type ao task resume "
+            + $"with summer time. The target would give some rows of {step.Target} other values. Run there: SET "
+            + $"time_zone = '<zone>'; ALTER TABLE {step.Target} {string.Join(", ", changes)}; then run ao task resume "
             + "<task>. The zone is that of the source's session: a name such as Europe/Berlin, which needs the tables "
             + "of mysql_tzinfo_to_sql, or SYSTEM if the target's machine has the same.")
         {

@@ -20,7 +20,7 @@ internal sealed class RunnerClient(ISubtaskRunner runner)
         catch (Exception fault)
         {
             return new StepOutcome.Failed(
-                "AO-WRK-4219", $"The runner failed: {fault.Message} Type `ao dm task resume` to let it try again.");
+                "AO-WRK-4219", $"The runner failed: {fault.Message} Run `ao dm task resume` to let it try again.");
         }
     }
 }

@@ -21,7 +21,7 @@ public sealed partial class ContentTests(SeededCluster cluster, Browser browser)
         await Expect(tab.Rows("Members")).ToContainTextAsync(["n1 place 2 in line", "n2 leader", "n3 next in line"]);
         await Expect(tab.Rows("Members").Nth(1)).ToContainTextAsync("dm-master Nothing has changed.");
         await Expect(tab.Rows("Tasks")).ToContainTextAsync(["customerswaiting100 %", "orderswaiting"]);
-        await Expect(tab.Rows("Changefeeds")).ToContainTextAsync(["searchpending", "auditrunning"]);
+        await Expect(tab.Rows("Changefeeds")).ToContainTextAsync(["searchwaiting", "auditrunning"]);
         await Expect(tab.Rows("Events")).ToHaveCountAsync(8);
         await Expect(tab.Page.Locator(".chart .line").First).Not.ToHaveAttributeAsync("d", "");
         await tab.Button("AO-CAP-8303").First.ClickAsync();

@@ -43,7 +43,7 @@ public sealed class CutoverPlanTests
         Run(Healthy with { HasRecentVerification = true }, new()).Executed.Take(3));
 
     [Theory]
-    [InlineData("full mode", "does not follow the log")]
+    [InlineData("full mode", "does not follow the binlog")]
     [InlineData("failed", "On east: No answer.")]
     [InlineData("retrying", "On east, retrying: No answer.")]
     [InlineData("paused", "On east the task is paused.")]
@@ -218,7 +218,7 @@ public sealed class CutoverPlanTests
                 "If they have changed, these are compared whole during the outage: `shop`.`orders`.",
                 "1 object to create; then the task stops.",
                 "Not created: the trigger `shop`.`orders`. It is merged.",
-                "There is no way back: no binlog.",
+                "No rollback is possible: no binlog.",
             ],
             CutoverPlan.Of(facts, new()).Describe([Orders], "no binlog"));
     }

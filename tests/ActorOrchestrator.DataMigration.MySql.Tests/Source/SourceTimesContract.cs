@@ -30,7 +30,7 @@ public sealed class SourceTimesContract(SourceServers servers)
             $"{Local} INSERT INTO t VALUES (2, {Summer}); ALTER TABLE t {change}, ADD at DATETIME DEFAULT NOW()");
 
         string advice = (await subtask.FailsAsync("AO-DDL-5154", "summer time")).Message;
-        await subtask.Target.ExecuteAsync(advice.Split("Type there: ")[1].Split("; then")[0]
+        await subtask.Target.ExecuteAsync(advice.Split("Run there: ")[1].Split("; then")[0]
             .Replace("<zone>", "SYSTEM", StringComparison.Ordinal));
 
         await subtask.AssertEqualAsync("SELECT id, CONCAT(w), CONCAT(at) FROM t ORDER BY id");

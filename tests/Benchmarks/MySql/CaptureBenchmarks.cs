@@ -101,7 +101,7 @@ internal static class CaptureBenchmarks
             ("the same as Avro", $"{kafka}{Connector}  key.converter.schemas.enable: false\n"
                 + $"  value.converter: io.confluent.connect.avro.AvroConverter\n"
                 + $"  value.converter.schema.registry.url: {web.Urls.Single()}"),
-            ("log to a web hook", $"sink: {{ type: http, url: '{web.Urls.Single()}' }}\n{Tables}"),
+            ("log to a webhook", $"sink: {{ type: http, url: '{web.Urls.Single()}' }}\n{Tables}"),
             ("log to files, with schemas", Files(pair, Connector)),
             ("log to files, as canal-json", Files(pair, $"{Tables}format: canal-json")),
         })

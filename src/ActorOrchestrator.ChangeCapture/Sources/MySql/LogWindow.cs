@@ -349,7 +349,7 @@ internal sealed class LogWindow
             var note = new Finding(
                 "AO-CAP-8123",
                 "A session logs statements instead of rows. What they change in the feed's tables through a trigger, "
-                + $"a view or a function is not sent. {Advice} Then type `ao feed snapshot {_spec.Name} TABLE`.");
+                + $"a view or a function is not sent. {Advice} Then run `ao feed snapshot {_spec.Name} TABLE`.");
             _notes = _notes.Add(NoteList.Dated(note, _origin.Time, $", on {tables[0].Schema}.{tables[0].Table}"));
         }
     }

@@ -31,7 +31,7 @@ internal sealed class DownstreamRows : DownstreamVerb
         ShownRows table = await downstream.RowsAsync(Names.TableOf(name), arguments.GetValue(_after) ?? "", stop)
             ?? throw CliException.Usage(
                 "AO-CLI-9131", $"There is no table {name} downstream.",
-                "Type `ao dm downstream tables TASK` to see all.");
+                "Run `ao dm downstream tables TASK` to see all.");
         var pages = new RowPages(call.Printer, table.Columns);
         (long count, string last) = (0, arguments.GetValue(_after) ?? "");
         await foreach (ShownRow row in table.Rows.WithCancellation(stop))
@@ -39,7 +39,7 @@ internal sealed class DownstreamRows : DownstreamVerb
             if (count >= limit)
             {
                 string total = table.Total is { } all ? $" of {all}" : "";
-                pages.End($"{count}{total} rows. Type --after {ShellWord.Of(last)} for the next ones.");
+                pages.End($"{count}{total} rows. Use --after {ShellWord.Of(last)} for the next ones.");
                 return;
             }
 

@@ -68,7 +68,7 @@ internal sealed class LockUnlock : ChangeVerb
         ("skip", ShardMode.Optimistic) => false,
         (null, not ShardMode.Optimistic) => false,
         (null, _) => throw CliException.Usage(
-            "AO-CLI-9003", "An optimistic lock needs --action.", "Type --action skip, or --action exec."),
+            "AO-CLI-9003", "An optimistic lock needs --action.", "Use --action skip, or --action exec."),
         _ => throw CliException.Usage(
             "AO-CLI-9003", $"--action cannot be {action} here.",
             "Optimistic locks take --action skip and --action exec; pessimistic ones take --owner instead."),

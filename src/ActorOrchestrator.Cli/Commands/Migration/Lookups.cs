@@ -25,7 +25,7 @@ internal static class Lookups
     /// <summary>The error for a name that does not exist, with the nearest ones that do.</summary>
     public static CliException Unknown(string kind, string name, IEnumerable<string> known) => CliException.Usage(
         "AO-CLI-9131", $"There is no {kind} {name}.{Suggestions.Question(name, known)}",
-        $"Type `ao dm {kind} list` to see all.");
+        $"Run `ao dm {kind} list` to see all.");
 
     /// <summary>The source of a name.</summary>
     public static SourceStatus Source(this MigrationPicture picture, string name) =>

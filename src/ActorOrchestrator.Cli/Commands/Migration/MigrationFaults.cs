@@ -10,9 +10,9 @@ internal static class MigrationFaults
         MigrationFailure.UnknownTask => Lookups.Unknown("task", failure.TaskName, failure.KnownTasks).Fault,
         MigrationFailure.UnknownTable => CliException.Usage(
             "AO-CLI-9131", failure.Reason,
-            $"Type `ao task show {ShellWord.Of(failure.TaskName)} --tables` to see all.").Fault,
+            $"Run `ao task show {ShellWord.Of(failure.TaskName)} --tables` to see all.").Fault,
         MigrationFailure.TaskPaused => new CliException(
-            "AO-CLI-9205", failure.Reason, $"Type `ao task resume {failure.TaskName}`.", ExitCodes.Unhealthy).Fault,
+            "AO-CLI-9205", failure.Reason, $"Run `ao task resume {failure.TaskName}`.", ExitCodes.Unhealthy).Fault,
         MigrationFailure.TimedOut => new CliException(
             "AO-CLI-9205", failure.Reason, "Check `ao dm status`, or wait longer with --timeout.",
             ExitCodes.StillGoing).Fault,

@@ -37,7 +37,7 @@ internal sealed class MigrationStatusVerb : LookVerb
                 .Select(task => $"{task.Name}: {VerdictOf(task)}"),
             .. tasks.Where(task => task.Subtasks.Any(subtask => subtask.Config.Matching is Matching.First))
                 .Select(task => $"{task.Name}: its filters and routes match as in the version that started it. To use "
-                    + "the current rules, type `ao dm task pause`, `update FILE` and `resume`."),
+                    + "the current rules, run `ao dm task pause`, `update FILE` and `resume`."),
             .. from task in tasks
                where task.Verified is not null
                select Escapes.Controls(

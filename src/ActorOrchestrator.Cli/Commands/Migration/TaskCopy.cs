@@ -56,7 +56,7 @@ internal sealed class TaskCopy : ChangeVerb
                 throw new CliException(
                     "AO-CHK-4835",
                     $"{table} cannot be emptied: {why}.",
-                    $"Type `ao task verify {ShellWord.Of(name)} --repair`, which copies the rows that differ.");
+                    $"Run `ao task verify {ShellWord.Of(name)} --repair`, which copies the rows that differ.");
             }
         }
 

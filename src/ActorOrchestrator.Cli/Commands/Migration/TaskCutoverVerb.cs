@@ -65,7 +65,7 @@ internal sealed class TaskCutoverVerb : MigrationVerb
         ImmutableArray<string> plan = await cutover.PlanAsync(stop);
         var preview = new Report(["step"], [.. plan.Select(step => new Row(step))])
         {
-            Sentence = string.Join('\n', plan.Prepend($"To do for the cut-over of task {name}:")),
+            Sentence = string.Join('\n', plan.Prepend($"To do for the cutover of task {name}:")),
         };
         if (!await call.ConfirmAsync(preview, stop))
         {
@@ -103,9 +103,9 @@ internal sealed class TaskCutoverVerb : MigrationVerb
                 "",
                 "The task is stopped. Point the applications at the target.",
                 result.NoRollbackReason is null
-                    ? "For the way back, lock the applications' accounts on the former sources, drop the triggers "
+                    ? "To roll back, lock the applications' accounts on the former sources, drop the triggers "
                         + "and events there, turn read_only off, and start:"
-                    : $"There is no way back: {result.NoRollbackReason}.",
+                    : $"No rollback is possible: {result.NoRollbackReason}.",
                 .. result.RollbackFiles.SelectMany(
                     file => file.Text.TrimEnd().Split('\n').Prepend($"# {file.Name}").Prepend("")),
             ],

@@ -98,9 +98,9 @@ internal sealed class TaskVerify : MigrationVerb
         [
             objects.IsEmpty
                 ? null
-                : $"Until the cut-over the target lacks {string.Join(", ", objects.Take(ObjectsShown))}{more}. "
+                : $"Until the cutover the target lacks {string.Join(", ", objects.Take(ObjectsShown))}{more}. "
                     + $"`ao task objects {name}` has their SQL.",
-            found.MayHaveHiddenObjects ? $"The accounts may not see all objects: type `ao task objects {name}`." : null,
+            found.MayHaveHiddenObjects ? $"The accounts may not see all objects: run `ao task objects {name}`." : null,
             $"Task {task}: {found}.",
             tables.Any(one => one is { HasWrongRows: true, Repaired: 0 })
                 ? $"`ao task verify {name} --values` shows the values, and --repair copies these rows again."

@@ -68,7 +68,7 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
         {
             throw new RunnerException(
                 "AO-SRC-4616",
-                $"{problem} Position {position}. If no moved table is affected, type ao dm statement skip "
+                $"{problem} Position {position}. If no moved table is affected, run ao dm statement skip "
                 + $"{scope.Arguments}. Otherwise {scope.StartOver}")
             {
                 Statement = position.ToString(),

@@ -30,7 +30,7 @@ internal static class RowErrors
         { ServerError: RowIsReferenced or NoReferencedRow } => new(
             "AO-TGT-4716",
             $"{Subject(row)} is refused by a foreign key of the target: {Said(failure)}. Correct "
-            + $"the rows that a filter or a person has left there, or drop that key until the cut-over, {Resume}"
+            + $"the rows that a filter or a person has left there, or drop that key until the cutover, {Resume}"
             + " If its parent is being copied, copy this table too with ao task copy <task> <table>.",
             cause: failure),
         _ when ServerErrors.Classify(failure) is not Trouble.Duplicate =>
@@ -64,7 +64,7 @@ internal static class RowErrors
 
     public static RunnerException NoTransactions(TableName table) => new(
         "AO-TGT-4713",
-        $"{table} on the target is not transactional, so a crash would lose or repeat rows. Type ALTER TABLE {table} "
+        $"{table} on the target is not transactional, so a crash would lose or repeat rows. Run ALTER TABLE {table} "
         + $"ENGINE=InnoDB there, {Resume} If its engine was changed while the task ran, it may have a part of this "
         + "batch: copy it again with ao task copy.");
 

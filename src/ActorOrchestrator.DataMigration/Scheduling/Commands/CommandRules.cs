@@ -71,7 +71,7 @@ internal sealed class CommandRules(MasterTick tick, SchedulerView view, int numb
         if (!view.Operations.TryGetValue(id, out OperationRecord? record))
         {
             return new Ruling.Refuse(
-                "AO-SCH-4042", $"There is no operation \"{id}\". Type ao dm operation list to see all.");
+                "AO-SCH-4042", $"There is no operation \"{id}\". Run ao dm operation list to see all.");
         }
 
         PatchGroup group = tick.Group($"cancel/{id}");

@@ -16,7 +16,7 @@ internal static class SourceCommands
         if (view.Source(config.SourceId) is not null)
         {
             return new Ruling.Refuse(
-                "AO-SCH-4007", $"Source \"{config.SourceId}\" already exists. Type ao dm source update to change it.");
+                "AO-SCH-4007", $"Source \"{config.SourceId}\" already exists. Run ao dm source update to change it.");
         }
 
         PatchGroup group = tick.Group($"add/{config.SourceId}").Mutate(tick.Keys.Sources, config.SourceId, old =>

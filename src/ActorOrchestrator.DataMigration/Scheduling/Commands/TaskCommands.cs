@@ -34,7 +34,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         if (wanted[true].Any() && !wanted[false].Any())
         {
             return new Ruling.Refuse(
-                "AO-SCH-4014", $"Task \"{config.Name}\" already runs on these sources. Type ao dm task update to "
+                "AO-SCH-4014", $"Task \"{config.Name}\" already runs on these sources. Run ao dm task update to "
                 + "change it, or stop it first.");
         }
 
@@ -140,7 +140,7 @@ internal sealed class TaskCommands(MasterTick tick, SchedulerView view, BulkWork
         sources = some;
         if (tick.Snapshot.Get(tick.Keys.Tasks, task) is not Lookup<TaskRecord>.Found found)
         {
-            return new Ruling.Refuse(unknown, $"There is no task \"{task}\". Type ao dm task list to see all.");
+            return new Ruling.Refuse(unknown, $"There is no task \"{task}\". Run ao dm task list to see all.");
         }
 
         ImmutableArray<string> all = found.Value.Sources;

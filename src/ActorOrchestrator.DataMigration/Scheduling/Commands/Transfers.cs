@@ -125,11 +125,11 @@ internal static class Transfers
     public static Ruling.Refuse? WhyAgainstRules(PlaceRecord place, WorkerView worker) =>
         PlacementBoard.WhyAgainstRules(place, worker) is { } rule
             ? new Ruling.Refuse(
-                "AO-SCH-4037", $"Worker \"{worker.Name}\" must not serve it: {rule} Type ao dm placement set to change "
+                "AO-SCH-4037", $"Worker \"{worker.Name}\" must not serve it: {rule} Run ao dm placement set to change "
                 + "that.")
             : worker.Plan.Cordon || worker.Plan.Drain
                 ? new Ruling.Refuse(
-                    "AO-SCH-4039", $"Worker \"{worker.Name}\" accepts no new sources. Type ao dm worker uncordon "
+                    "AO-SCH-4039", $"Worker \"{worker.Name}\" accepts no new sources. Run ao dm worker uncordon "
                     + $"{worker.Name} to change that.")
                 : null;
 

@@ -80,7 +80,7 @@ internal static class WorkerCommands
         return new Ruling.Accept(tick.Journaled(group, $"worker:{worker.Name}", cause))
         {
             Notes = command.Drain && worker.Sources.Count > 0
-                ? ["Its sources will leave it one by one. Type ao dm operation list to watch them."]
+                ? ["Its sources will leave it one by one. Run ao dm operation list to watch them."]
                 : [],
         };
     }

@@ -65,7 +65,7 @@ internal sealed class TransferSteps(MasterTick tick, SchedulerView view)
 
         if (began?.ModRevision <= tick.FirstRevision)
         {
-            return new Ruling.Refuse(Refusal.Stale, "The leader changed during the transfer. Type the command again.");
+            return new Ruling.Refuse(Refusal.Stale, "The leader changed during the transfer. Run the command again.");
         }
 
         long now = tick.Now.ToUnixTimeMilliseconds();

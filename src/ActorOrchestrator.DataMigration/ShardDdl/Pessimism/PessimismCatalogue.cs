@@ -15,7 +15,7 @@ internal static class PessimismCatalogue
             "AO-DDL-5002",
             "There is no such lock.",
             "It has resolved, its task was stopped, or the id belongs to another lock.",
-            "Type `ao dm lock list` to see all locks."),
+            "Run `ao dm lock list` to see all locks."),
         new(
             "AO-DDL-5003",
             "The lock is already resolved.",
@@ -31,7 +31,7 @@ internal static class PessimismCatalogue
             "The unlock failed because no source executed the DDLs.",
             "The chosen source is paused, has no worker, or took longer than the unlock timeout. The lock is still "
             + "waiting.",
-            "Type `ao dm status` to see what the source is doing. Name another one with --owner, or skip the execution "
+            "Run `ao dm status` to see what the source is doing. Name another one with --owner, or skip the execution "
             + "with --force: then the DDLs have to be executed by hand."),
         new(
             "AO-DDL-5007",

@@ -14,7 +14,7 @@ internal static class PessimistUnlock
         {
             return new Ruling.Refuse(
                 "AO-DDL-5007",
-                $"\"{command.Lock}\" is not a lock id, such as task-db.t. Type `ao dm lock list` to see all.");
+                $"\"{command.Lock}\" is not a lock id, such as task-db.t. Run `ao dm lock list` to see all.");
         }
 
         var task = tick.Snapshot.Get(tick.Keys.Tasks, id.Task) as Lookup<TaskRecord>.Found;
@@ -27,12 +27,12 @@ internal static class PessimistUnlock
         return round switch
         {
             null or { State: PessimistState.Residual } => new Ruling.Refuse(
-                "AO-DDL-5002", $"There is no lock {id}. Type `ao dm lock list` to see all."),
+                "AO-DDL-5002", $"There is no lock {id}. Run `ao dm lock list` to see all."),
             { IsOver: true } => new Ruling.Refuse(
                 "AO-DDL-5003", $"Lock {id} is already resolved. Nothing is left to do."),
             _ when UnlockRun.All(tick).FirstOrDefault(run => run.Lock == id) is { } run => new Ruling.Refuse(
                 "AO-SCH-4024",
-                $"Lock {id} is already being unlocked. Type `ao dm operation show {run.Id}` to see its progress."),
+                $"Lock {id} is already being unlocked. Run `ao dm operation show {run.Id}` to see its progress."),
             { IsExecuted: true } or { Owner: "" } => UnlockRun.BeginSkipping(command, id, tick),
             _ => Execute(command, round, command.Owner is "" ? round.Owner : command.Owner, tick),
         };
@@ -61,7 +61,7 @@ internal static class PessimistUnlock
             return new Ruling.Refuse(
                 "AO-DDL-5004",
                 $"\"{owner}\" has not reached the DDLs of lock {round.Id}, so it cannot execute them. "
-                + $"Type `ao dm lock unlock {round.Id.Typed()} --owner {ShellWord.Of(round.Ready[0])}`, or name "
+                + $"Run `ao dm lock unlock {round.Id.Typed()} --owner {ShellWord.Of(round.Ready[0])}`, or name "
                 + $"another one of these: {NameList.Of(round.Ready)}.");
         }
 

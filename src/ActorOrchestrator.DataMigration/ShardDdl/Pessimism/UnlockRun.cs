@@ -130,8 +130,8 @@ internal sealed class UnlockRun(string id, LockId lockId, Lookup<OperationRecord
         result);
 
     private string WhatToDo(PessimistLock round) =>
-        $"{round.Owner} did not execute the DDLs in time. Type `ao dm status {ShellWord.Of(lockId.Task)} -s "
-        + $"{ShellWord.Of(round.Owner)}` to see why. Or type `ao dm lock unlock {lockId.Typed()}` with --owner and one "
+        $"{round.Owner} did not execute the DDLs in time. Run `ao dm status {ShellWord.Of(lockId.Task)} -s "
+        + $"{ShellWord.Of(round.Owner)}` to see why. Or run `ao dm lock unlock {lockId.Typed()}` with --owner and one "
         + $"of {NameList.Of(round.Ready)}, or with --force to continue without executing them.";
 
     /// <summary>As if the owner had executed the DDLs. It begins a lock of its own when it is back.</summary>
@@ -156,7 +156,7 @@ internal sealed class UnlockRun(string id, LockId lockId, Lookup<OperationRecord
         return Write(
             Group(tick), tick, _record with { Step = Remove, Memory = [.. parts.Select(part => part.Source)] },
             $"The lock is removed, although {NameList.Of(silent)} did not skip the DDLs. A source that reaches them "
-            + $"later starts a new lock. Then type `ao dm lock unlock {lockId.Typed()}`.");
+            + $"later starts a new lock. Then run `ao dm lock unlock {lockId.Typed()}`.");
     }
 
     /// <summary>Only keys that were there when it was decided: a source that goes on may have begun the next round.

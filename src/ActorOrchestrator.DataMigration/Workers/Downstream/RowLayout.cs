@@ -85,7 +85,7 @@ internal sealed class RowLayout
     private static RunnerException Misfit(RowChange change, string problem) => new(
         "AO-WRK-4216",
         $"The row of {change.Kind.Origin.Table} at {change.Position} does not fit: {change.Kind.Target} "
-        + $"{problem.TrimEnd('.')}. Fix the line, or the table, and type ao dm task resume <task>.");
+        + $"{problem.TrimEnd('.')}. Fix the line, or the table, and run ao dm task resume <task>.");
 
     /// <summary>What a database holds in a column of this type is valid, even if strict mode refuses it.</summary>
     private static bool IsStoredUpstream(RowKind kind, ColumnSchema column, string json) => kind.IsVerified

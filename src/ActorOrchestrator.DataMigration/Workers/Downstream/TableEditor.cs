@@ -160,7 +160,7 @@ internal sealed class TableEditor(TableName name, DownstreamTable before, bool i
         "AO-WRK-4237",
         $"The row of {change.Kind.Origin.Table} that the event at {change.Position} "
         + $"{(change.Kind.Names.IsEmpty ? "deletes" : "changes")} is not in {name}: no row there has its key "
-        + $"{Schema.Key!.ColumnList}. Nothing was written. If the line is wrong, repair it, and type ao dm task resume "
+        + $"{Schema.Key!.ColumnList}. Nothing was written. If the line is wrong, repair it, and run ao dm task resume "
         + "<task>. If rows were never copied, start the task again with --remove-meta and task-mode: all.");
 
     private static bool Same(string one, string? other) => string.Equals(one, other, StringComparison.Ordinal);

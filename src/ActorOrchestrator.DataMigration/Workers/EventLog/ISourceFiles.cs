@@ -24,7 +24,7 @@ internal interface ISourceFiles
         var text = FileText.Of(bytes.AsSpan(0, Read(path, 0, bytes)));
         return text.Text ?? throw new RunnerException(
             "AO-WRK-4212",
-            $"{path}, line {text.Line}, {text.Problem} {FileText.Fix} Then type ao dm task resume <task>.");
+            $"{path}, line {text.Line}, {text.Problem} {FileText.Fix} Then run ao dm task resume <task>.");
     }
 
     /// <summary>Writes at a position; what was behind it is gone. Folders are made.</summary>

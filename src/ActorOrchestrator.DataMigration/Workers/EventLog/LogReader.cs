@@ -206,7 +206,7 @@ internal sealed class LogReader(ISourceFiles files, string folder, string? dump 
 
         return new RunnerException(
             "AO-WRK-4212",
-            $"{Shown}, line {line}, column {column + 1}: {reason}. Fix the line, and type ao dm task resume <task>.",
+            $"{Shown}, line {line}, column {column + 1}: {reason}. Fix the line, and run ao dm task resume <task>.",
             cause: cause);
     }
 }

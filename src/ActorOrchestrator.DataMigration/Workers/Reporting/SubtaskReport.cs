@@ -62,7 +62,7 @@ internal sealed class SubtaskReport
         if (runner.Ddl is { Length: > Limits.InfoLength } large)
         {
             return ("AO-DDL-5109", $"The statements at {large.Position} and the schemas of their table have "
-                + $"{large.Length} characters, but the limit for sharing them is {Limits.InfoLength}. Type ao dm "
+                + $"{large.Length} characters, but the limit for sharing them is {Limits.InfoLength}. Run ao dm "
                 + "statement replace or skip.");
         }
 

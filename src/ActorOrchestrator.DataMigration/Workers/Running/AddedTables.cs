@@ -64,8 +64,8 @@ internal static class AddedTables
             { IsBetweenServers: false } => $"{Subject} not copied; only their changes are moved. To copy them, give "
                 + "them a task of their own, or start this one with --remove-meta.",
             { Mode: TaskMode.Incremental } =>
-                $"{Subject} not copied in task-mode: incremental. To copy one, type ao task copy {task} <table>.",
-            _ => $"{Subject} copied unless the target has rows of them. To empty and copy one, type ao task copy "
+                $"{Subject} not copied in task-mode: incremental. To copy one, run ao task copy {task} <table>.",
+            _ => $"{Subject} copied unless the target has rows of them. To empty and copy one, run ao task copy "
                 + $"{task} <table>.",
         };
     }

@@ -10,7 +10,7 @@ internal static class RunningCatalogue
             "A partly loaded copy cannot continue.",
             "Its files are on another worker, or its key has changed. A new copy would leave rows in the target that "
             + "were deleted upstream since.",
-            "Start that worker, or type ao task copy <task> <table> if the message offers it. Otherwise empty the "
+            "Start that worker, or run ao task copy <task> <table> if the message offers it. Otherwise empty the "
             + "task's tables in the target, and start the task again with --remove-meta."),
         new(
             "AO-WRK-4241",

@@ -28,7 +28,7 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
         SubtaskConfig config, TableName table, TableName target, string why, string otherwise = "") => new(
         "AO-WRK-4240",
         $"The copy of {table} has to start over: {why}. {otherwise}{target} in the target may have rows that no copy "
-        + "brings back, so the task does not empty it by itself. If only this source writes to it, type ao task copy "
+        + "brings back, so the task does not empty it by itself. If only this source writes to it, run ao task copy "
         + $"{ShellWord.Of(config.Task)} {ShellWord.Of($"{target}")}. Otherwise empty the task's tables and type "
         + StartOver);
 

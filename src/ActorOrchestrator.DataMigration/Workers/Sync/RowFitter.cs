@@ -46,7 +46,7 @@ internal sealed class RowFitter(SubtaskConfig config, ValueFilter filter, bool g
         + (row.IsVerified || row.End.Transaction > 0
             ? "Pause the task, correct the schema with ao dm schema set"
             : "Fix the line")
-        + ", and type ao dm task resume <task>.");
+        + ", and run ao dm task resume <task>.");
 
     /// <summary>How rows with certain columns fit a table.</summary>
     private sealed class RowFit

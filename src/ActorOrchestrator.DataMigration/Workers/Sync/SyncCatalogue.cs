@@ -14,7 +14,7 @@ internal static class SyncCatalogue
             "AO-WRK-4212",
             "A line of the event log is malformed.",
             "It is not JSON, is not an event, or is truncated; the message names file, line and column.",
-            "Fix the line, and type ao dm task resume <task>."),
+            "Fix the line, and run ao dm task resume <task>."),
         new(
             "AO-WRK-4214",
             "An event log file is missing, or shorter than before.",
@@ -24,13 +24,13 @@ internal static class SyncCatalogue
             "AO-WRK-4215",
             "The schema of a table is not known.",
             "Neither the checkpoint, nor the folder schema/, nor the log has its CREATE TABLE statement.",
-            "Give the statement to ao dm schema set, or add it to schema/ of an event log, and type ao dm task resume "
+            "Give the statement to ao dm schema set, or add it to schema/ of an event log, and run ao dm task resume "
             + "<task>; or leave the table out."),
         new(
             "AO-WRK-4216",
             "A row does not fit the schema of its table.",
             "It has an unknown column, lacks one that is needed, or a value does not match its column's type.",
-            "Correct the schema with ao dm schema set, or the event log's line, and type ao dm task resume <task>."),
+            "Correct the schema with ao dm schema set, or the event log's line, and run ao dm task resume <task>."),
         new(
             "AO-WRK-4217",
             "A statement is not supported here.",
@@ -76,14 +76,14 @@ internal static class SyncCatalogue
             "An expression filter cannot be evaluated for a row.",
             "Its expression names a column that the table or the event does not have, or compares values that are not "
                 + "comparable.",
-            "Correct expression-filter in the task's file, and type ao dm task update <file>, then ao dm task resume "
+            "Correct expression-filter in the task's file, and run ao dm task update <file>, then ao dm task resume "
             + "<task>."),
         new(
             "AO-WRK-4237",
             "The row to change was not found.",
             "An event changes or deletes a row that is not downstream: it was never copied, or the line has the wrong "
             + "key.",
-            "Fix the line, and type ao dm task resume <task>, or start the task again with --remove-meta and "
+            "Fix the line, and run ao dm task resume <task>, or start the task again with --remove-meta and "
             + "task-mode: all."),
         new(
             "AO-DDL-5008",

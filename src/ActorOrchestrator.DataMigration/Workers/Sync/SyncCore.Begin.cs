@@ -42,7 +42,7 @@ internal sealed partial class SyncCore
     /// <exception cref="RunnerException">It is something else.</exception>
     public static CreateTable Describe(string file, string sql)
     {
-        const string Repair = "Correct the file, and type ao dm task resume <task>.";
+        const string Repair = "Correct the file, and run ao dm task resume <task>.";
         try
         {
             return DdlStatement.Parse(sql, file.Split('.')[0]) is [CreateTable create]

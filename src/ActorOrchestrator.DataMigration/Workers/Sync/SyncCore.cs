@@ -79,7 +79,7 @@ internal sealed partial class SyncCore(
         + (position.Transaction > 0
             ? "Pause the task, give its CREATE TABLE statement to ao dm schema set,"
             : "Put its CREATE TABLE statement into the folder schema/ of the source")
-        + " and type ao dm task resume <task>, or exclude the table with a block-allow-list.")
+        + " and run ao dm task resume <task>, or exclude the table with a block-allow-list.")
     {
         Unknown = table,
     };
@@ -120,7 +120,7 @@ internal sealed partial class SyncCore(
             throw new RunnerException(
                 "AO-DDL-5155",
                 $"A filter with action: Error forbids the change of a row in {row.Table} at {row.End}. Change the "
-                + "filter, and type ao task update <file>, then ao task resume <task>.");
+                + "filter, and run ao task update <file>, then ao task resume <task>.");
         }
 
         RowChange? change = isDumped

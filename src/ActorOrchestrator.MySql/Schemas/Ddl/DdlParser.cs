@@ -142,7 +142,7 @@ internal sealed partial class DdlParser(WrittenDdl ddl)
         && (ddl.Session is null ? true : throw new DdlException(
             "AO-DDL-5203",
             $"{Quoted.Write(_subject?.Table ?? "")} has system versioning, which is not supported: its history would "
-            + "arrive as current rows. Exclude the table, or type ALTER TABLE ... DROP SYSTEM VERSIONING at the source "
+            + "arrive as current rows. Exclude the table, or run ALTER TABLE ... DROP SYSTEM VERSIONING at the source "
             + "and copy it again."));
 
     /// <summary>Names of columns and indexes are the same in capitals.</summary>

@@ -26,7 +26,7 @@ public sealed class DownstreamTests : IDisposable
             """
             FROM                    ID  NOTE
             east `shop_1`.`orders`  1   it's 1
-            ! 1 of 2 rows. Type --after
+            ! 1 of 2 rows. Use --after
             """,
             $"{_ao.Run("dm", "downstream", "rows", "orders", "shop.orders", "--limit", "1")}",
             StringComparison.Ordinal);

@@ -40,7 +40,7 @@ export const Progress = ({ percent }: { percent: number | null }) =>
 // The API keeps TiCDC's names; the dashboard uses the same words as for tasks and jobs.
 const feedStates: Record<FeedState, [Tone, string]> = {
   normal: ['good', 'running'],
-  pending: ['warn', 'pending'],
+  pending: ['warn', 'waiting'],
   warning: ['warn', 'retrying'],
   failed: ['bad', 'failed'],
   stopped: ['idle', 'paused'],
