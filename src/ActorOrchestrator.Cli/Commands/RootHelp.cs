@@ -24,8 +24,8 @@ internal static class RootHelp
     {
         Command[] commands = [.. root.Subcommands.Where(command => !command.Hidden)];
         Command[] withNested = [.. commands, .. commands.Single(command => command.Name is "dm").Subcommands];
-        IEnumerable<string> others =
-            commands.Select(command => command.Name).Except(Groups.SelectMany(group => group.Names));
+        IEnumerable<string> others = commands.Select(command => command.Name)
+            .Except(Groups.SelectMany(group => group.Names), StringComparer.Ordinal);
         int nameWidth = commands.Max(command => command.Name.Length);
 
         List<string> lines = [$"{root.Description}", "", "Usage:", $"{Indent}ao <command> [options]"];

@@ -34,7 +34,7 @@ internal sealed class StatusVerb : Verb
         catch (CliException none) when (none.Fault.Code is ClusterClient.NoMember)
         {
             ImmutableArray<string> roots = await RootFinder.FindAsync(etcd, RootFinder.HasMembersOrJobsAsync, stop);
-            string? remedy = RootFinder.RemedyOf(roots.Remove(call.Settings.Root.Text));
+            string? remedy = RootFinder.RemedyOf(roots.Remove(call.Settings.Root.Text, StringComparer.Ordinal));
             nobody = new CliException(none.Fault.Code, none.Fault.Message, remedy, none.Fault.Exit);
         }
 
