@@ -6,6 +6,7 @@ using ActorOrchestrator.EtcdServer;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using MySqlCutover;
 
 // A whole MySQL migration in one process: start, wait, verify and cutover. It leaves the source server read-only.
 if (args is not [var sourceFile, var taskFile, var folder])
@@ -103,17 +104,5 @@ async Task CutOverAsync()
     {
         await Console.Error.WriteLineAsync("The source is still read-only. Run the cutover again, or reopen it.");
         throw;
-    }
-}
-
-/// <summary>Prints each report at once. <see cref="Progress{T}"/> could reorder them in a console program.</summary>
-internal sealed class ConsoleProgress : IProgress<MigrationProgress>
-{
-    public void Report(MigrationProgress value)
-    {
-        if (value.Table is null)
-        {
-            Console.WriteLine(value.Message);
-        }
     }
 }
