@@ -72,7 +72,7 @@ public sealed class TickGateTests
     public void Who_waits_for_an_event_names_it()
     {
         Assert.Null(Decide(WaitReason.PendingGroups).Until);
-        Assert.Contains("1 groups", Decide(WaitReason.PendingGroups).Text);
+        Assert.Contains("1 pending", Decide(WaitReason.PendingGroups).Text);
         Assert.Contains("revision 8", Decide(WaitReason.Barrier).Text);
     }
 
