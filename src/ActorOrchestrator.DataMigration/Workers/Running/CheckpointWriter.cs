@@ -17,6 +17,8 @@ internal sealed class CheckpointWriter(ITarget target, RunnerSetting setting) : 
     /// <summary>What the target is doing, for people; null while it is not asked. Readable from any thread.</summary>
     public string? Awaited => _awaited;
 
+    public bool HasFailed => _commit.IsFaulted;
+
     public BatchOptions Batching { get; private set; } = new();
 
     /// <summary>Rows that fill the next batch.</summary>

@@ -78,7 +78,8 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
             await SendAsync(stop).ConfigureAwait(false);
         }
 
-        if (IsAtEnd)
+        // While the source writes only to other tables, no next batch would reveal a failed commit.
+        if (IsAtEnd || writer.HasFailed)
         {
             await writer.SettleAsync().ConfigureAwait(false);
         }

@@ -31,6 +31,23 @@ public sealed class EventPumpTests
     }
 
     [Fact]
+    public async Task A_failed_commit_is_reported_while_the_source_writes_only_to_other_tables()
+    {
+        _rig.Source.Length = long.MaxValue;
+        _rig.Source.Log = id => id is 1
+            ? ScriptedSource.Insert(id)
+            : new LogEvent.Heartbeat(ScriptedSource.At(1), ScriptedSource.At(1), 0);
+        _rig.Target.Batching = new BatchOptions(Rows: 1, ReadsAhead: true);
+        _rig.Target.BeforeCommit = batch =>
+            batch.Rows.IsEmpty ? Task.CompletedTask : throw new RunnerException("TEST-1", "The row is refused.");
+        ISubtaskRunner runner = _rig.Runner();
+
+        // The clock stands still, so no later checkpoint reveals the failure.
+        await RealTime.UntilAsync(
+            async () => await runner.StepAsync(default) is StepOutcome.Failed { Code: "TEST-1" });
+    }
+
+    [Fact]
     public async Task A_transaction_of_a_million_rows_is_never_held_whole()
     {
         (long rows, long largest) = (0, 0);
