@@ -26,4 +26,23 @@ public sealed class FailingSinceTests
         await cluster.AdvanceAsync(TimeSpan.FromMinutes(2));
         Assert.Null((await jobs.GetStatusAsync("x"))!.FailingSince);
     }
+
+    [Theory]
+    [InlineData(0, 60)]
+    [InlineData(120, 0)]
+    public async Task The_time_continues_with_a_new_claim_unless_the_job_was_paused_for_long(int pause, int minutes)
+    {
+        await using TestCluster cluster = await TestCluster.StartAsync(1, configure: o => o.AddJobs<int>(
+            "work", Task (_) => throw new InvalidOperationException("boom"), jobs => jobs.Declare("x", 0)));
+        IJobs<int> jobs = cluster.Members[0].Jobs<int>();
+        await cluster.AdvanceAsync(TimeSpan.FromMinutes(60));
+
+        await jobs.PauseAsync("x");
+        await cluster.AdvanceAsync(TimeSpan.FromMinutes(pause) + TimeSpan.FromSeconds(5));
+        await jobs.ResumeAsync("x");
+        await cluster.AdvanceAsync(TimeSpan.FromSeconds(10));
+
+        DateTimeOffset? since = (await jobs.GetStatusAsync("x"))!.FailingSince;
+        Assert.InRange((cluster.Time.GetUtcNow() - since!.Value).TotalMinutes, minutes, minutes + 1);
+    }
 }

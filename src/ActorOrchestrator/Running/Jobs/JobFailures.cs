@@ -18,9 +18,13 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     private static readonly TimeSpan Stable = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
 
+    // Longer than a move or a deployment takes. After a longer gap, such as a pause, a failure is a new one.
+    private static readonly TimeSpan MaxHandover = TimeSpan.FromMinutes(10);
+
     // Identifies the timer that is valid.
     private int _timers;
     private bool _isRestartAfterMessage;
+    private DateTimeOffset? _inheritedFailingSince;
 
     // Most jobs never fail, and need none.
     private FailureRecorder? _recorder;
@@ -44,9 +48,13 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     public bool IsBackingOff => Report.NextTry is not null;
 
     /// <summary>Begins with a new claim, and continues counting from what earlier holders have reported.</summary>
-    public void Adopt(JobReport stored) =>
+    public void Adopt(JobReport stored)
+    {
+        bool isRecent = host.Setting.Time.GetUtcNow() - (stored.NextTry ?? stored.FailedAt) < MaxHandover;
+        _inheritedFailingSince = isRecent ? stored.FailingSince : null;
         (Report, FinalFailure, _recorder) =
             (stored with { Token = 0, NextTry = null, FailingSince = null, Stuck = Report.Stuck }, null, null);
+    }
 
     /// <summary>The writes that add the new failures to the job's history. They go with <see cref="Report"/>.</summary>
     public List<RequestOp> TakeHistoryWrites() =>
@@ -119,10 +127,11 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
 
         TimeSpan first = kind.Options.RestartDelay;
         TimeSpan delay = host.Pauses.Around(Backoff.Doubled(first, first > MaxDelay ? first : MaxDelay, Consecutive++));
+        DateTimeOffset? inherited = Lifetime < Stable ? _inheritedFailingSince : null;
         Report = Report with
         {
             NextTry = Report.FailedAt + delay,
-            FailingSince = Report.FailingSince ?? Report.FailedAt,
+            FailingSince = Report.FailingSince ?? inherited ?? Report.FailedAt,
         };
         host.Setting.Jobs.Set("AO-JOB-0311", address, $"{address} has failed: {Report.Error}");
         Remind(delay, () => Report = Report with { NextTry = null });
@@ -132,7 +141,7 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     /// </summary>
     public void Recover()
     {
-        (Consecutive, _isRestartAfterMessage) = (0, false);
+        (Consecutive, _isRestartAfterMessage, _inheritedFailingSince) = (0, false, null);
         Report = Report with { NextTry = null, FailingSince = null };
         _timers++;
         host.Setting.Jobs.Clear("AO-JOB-0311", address);
