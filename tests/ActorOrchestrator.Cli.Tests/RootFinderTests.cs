@@ -62,5 +62,26 @@ public sealed class RootFinderTests
         Assert.Equal(ExitCodes.Failed, answer.Exit);
     }
 
+    [Fact]
+    public void The_status_of_the_default_root_names_the_roots_that_it_leaves_out()
+    {
+        Put("/shop/");
+        _ao.Run("kv", "put", "/dm/default/__ao__/member/n1", """{"id":"n1","address":"","version":"1"}""");
+
+        Assert.Contains("show one with --root: /shop/.", _ao.Run("status").Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("/shop/", _ao.Run("status", "--root", "/dm/default/").Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/dm/default/task/orders")]
+    [InlineData("/cdc/default/feed/orders")]
+    public void A_default_cluster_without_members_is_not_replaced_by_another_root(string key)
+    {
+        Put("/shop/");
+        _ao.Run("kv", "put", key, "{}");
+
+        Assert.DoesNotContain("Using --root", _ao.Run("status").Error, StringComparison.Ordinal);
+    }
+
     private void Put(string root) => _ao.Run("kv", "put", root + Job, "{}\n{}");
 }

@@ -16,10 +16,18 @@ internal static class RootFinder
 
     /// <summary>Whether a root has jobs, or a process that runs jobs.</summary>
     public static Task<bool> HasJobsAsync(IEtcdClient etcd, string root, CancellationToken stop) =>
-        HasKeysAsync(etcd, root, "jobs/", stop);
+        HasKeysAsync(etcd, $"{root}{Reserved[1..]}jobs/", stop);
 
     public static async Task<bool> HasMembersOrJobsAsync(IEtcdClient etcd, string root, CancellationToken stop) =>
-        await HasKeysAsync(etcd, root, "member/", stop) || await HasJobsAsync(etcd, root, stop);
+        await HasKeysAsync(etcd, $"{root}{Reserved[1..]}member/", stop) || await HasJobsAsync(etcd, root, stop);
+
+    public static async Task<bool> HasKeysAsync(IEtcdClient etcd, string prefix, CancellationToken stop)
+    {
+        var keys = KeyRange.Prefix(prefix);
+        RangeResponse found = await etcd.Kv.RangeAsync(
+            new RangeRequest { Key = keys.Key, RangeEnd = keys.End, CountOnly = true }, cancellationToken: stop);
+        return found.Count > 0;
+    }
 
     /// <returns>The roots that pass the test, in order; none if the login may not read all keys.</returns>
     public static async Task<ImmutableArray<string>> FindAsync(
@@ -90,13 +98,5 @@ internal static class RootFinder
 
         string[] folders = key.Split('/')[1..^1];
         return folders is [] ? null : $"/{string.Join('/', folders.Take(depth))}/";
-    }
-
-    private static async Task<bool> HasKeysAsync(IEtcdClient etcd, string root, string part, CancellationToken stop)
-    {
-        var keys = KeyRange.Prefix($"{root}{Reserved[1..]}{part}");
-        RangeResponse found = await etcd.Kv.RangeAsync(
-            new RangeRequest { Key = keys.Key, RangeEnd = keys.End, CountOnly = true }, cancellationToken: stop);
-        return found.Count > 0;
     }
 }

@@ -12,6 +12,7 @@ internal static class Values
     {
         null => "-",
         "" => "\"\"",
+        StateWord state => state.ForPeople,
         string text => Escapes.Controls(text),
         ImmutableArray<string> names => names.IsEmpty ? "-" : Escapes.Controls(string.Join(", ", names)),
         bool yes => yes ? "yes" : "no",
@@ -25,6 +26,7 @@ internal static class Values
     public static string Plain(object? value) => value switch
     {
         null => "",
+        StateWord state => state.ForPrograms,
         string text => Escapes.Controls(text),
         ImmutableArray<string> names => Escapes.Controls(string.Join(',', names)),
         bool yes => yes ? "true" : "false",
@@ -39,6 +41,7 @@ internal static class Values
     {
         null => null,
         string text => text,
+        StateWord state => state.ForPrograms,
         ImmutableArray<string> names => new JsonArray([.. names.Select(name => (JsonNode)name)]),
         bool yes => yes,
         int number => number,

@@ -68,5 +68,14 @@ internal sealed record JobChange(JobStatus Job, JobOrder Order, string? Member)
         _ => true,
     };
 
+    /// <summary>Why the attempt that this change has started failed; null if it has not.</summary>
+    public string? FailureOf(JobStatus now) => (Order, now) switch
+    {
+        (JobOrder.Resume or JobOrder.Restart, { State: JobState.Failed }) => now.Reason,
+        (JobOrder.Resume or JobOrder.Restart or JobOrder.Reset, { State: JobState.Retrying, IsRestartPending: false })
+            when now.FailedAt != Job.FailedAt => now.LastError,
+        _ => null,
+    };
+
     private bool IsThere(JobStatus job) => string.Equals(job.Member, Member, StringComparison.Ordinal);
 }

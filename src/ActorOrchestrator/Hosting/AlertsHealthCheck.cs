@@ -13,15 +13,15 @@ internal sealed class AlertsHealthCheck(Func<Orchestrator?> find) : IHealthCheck
     public Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        IReadOnlyList<Alert> alerts = find()?.Alerts ?? [];
-        if (alerts is not [var worst, ..])
+        if (find() is not { Alerts: [var worst, ..] alerts } orchestrator)
         {
             return Task.FromResult(HealthCheckResult.Healthy());
         }
 
         // A health endpoint needs no token, and the text of an alert can quote a row.
         string more = alerts.Count > 1 ? $", and {alerts.Count - 1} more" : "";
-        string reason = $"{worst.Severity.ToString().ToLowerInvariant()}: {worst.Title}{more}. Run `ao status`.";
+        string reason = $"{worst.Severity.ToString().ToLowerInvariant()}: {worst.Title}{more}. "
+            + $"Run `ao status --root {orchestrator.Setting.Root}`.";
         var data = new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["code"] = worst.Code,

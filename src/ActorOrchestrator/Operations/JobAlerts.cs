@@ -50,10 +50,11 @@ internal static class JobAlerts
             JobState.Retrying => (HealthState.Retrying, "AO-JOB-0311", first.LastError ?? ""),
             _ => (HealthState.Waiting, (string?)null, $"{first.Reason}."),
         };
+        (string one, string many) = state is JobState.Failed ? ("has", "have") : ("is", "are");
         (string subject, string text) = jobs.Length == 1
-            ? ($"{first.Kind}/{first.Id}", $"The job is {Word(state)}: {reason}")
-            : (first.Kind,
-                FormattableString.Invariant($"{jobs.Length:N0} jobs are {Word(state)}, such as {first.Id}: {reason}"));
+            ? ($"{first.Kind}/{first.Id}", $"The job {one} {Word(state)}: {reason}")
+            : (first.Kind, FormattableString.Invariant(
+                $"{jobs.Length:N0} jobs {many} {Word(state)}, such as {first.Id}: {reason}"));
         DateTimeOffset? since = state switch
         {
             JobState.Retrying => jobs.Min(job => job.FailingSince),

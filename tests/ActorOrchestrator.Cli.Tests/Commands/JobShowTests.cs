@@ -17,15 +17,15 @@ public sealed class JobShowTests
         ao.Run("kv", "put", $"{Jobs}failure/k/a/1", """{"at":"2000-01-01T00:00:00Z","member":"n1","error":"Bad"}""");
         ao.Run("kv", "put", $"{Jobs}failure/k/a/exceptions", """
             {"error":"Bad: no","exceptions":[
-              {"type":"Bad","message":"no","stackTrace":"   at A()\r\n   at B()"},
+              {"type":"Bad","message":"no\r\nway","stackTrace":"   at A()\r\n   at B()"},
               {"type":"Cause","message":"\u001b[2J","stackTrace":""}]}
             """);
 
         string shown = ao.Run("job", "show", "k", "a").Out;
 
         Assert.EndsWith(
-            "\n\nBad: no\n   at A()\n   at B()\n\nInner exception: Cause: \\x1b[2J\n\nRecent failed attempts:\n"
-            + "  0 s ago on n1: Bad\n",
+            "\n\nBad: no\n  way\n   at A()\n   at B()\n\nInner exception: Cause: \\x1b[2J\n\n"
+            + "Recent failed attempts:\n  0 s ago on n1: Bad\n",
             shown, StringComparison.Ordinal);
     }
 }

@@ -14,6 +14,10 @@ public sealed class JobWaitTests
     [InlineData("report/k/a", """{"generation":1}""", ExitCodes.Done, "k/a is running on n1.")]
     [InlineData("report/k/a", "{}", ExitCodes.StillGoing, "has not taken effect yet")]
     [InlineData("plan/spec/k/a", "{\"paused\":true,\"failed\":\"boom\"}\n1", ExitCodes.Unhealthy, "again: boom")]
+    [InlineData(
+        "report/k/a",
+        """{"token":3,"generation":1,"error":"no","failedAt":"2000-01-01","nextTry":"2000-01-02"}""",
+        ExitCodes.Unhealthy, "again: no")]
     public void A_restart_is_awaited_until_a_new_instance_runs_or_the_job_has_failed(
         string key, string value, int exit, string text)
     {

@@ -35,7 +35,7 @@ public sealed class WorkloadContractTests : IAsyncLifetime
 
         await jobs.PutAsync("a", 1);
 
-        await UntilAlertAsync("job", "imports/a");
+        await UntilAlertAsync("job", "imports/a", $"/{_name}/");
         Assert.Contains("1 imports failed", Exported("actororchestrator.jobs"), StringComparer.Ordinal);
         await jobs.DeleteAsync("a");
         await RealTime.UntilAsync(async () => await HealthAsync() is "Healthy ; Healthy ");
@@ -58,7 +58,7 @@ public sealed class WorkloadContractTests : IAsyncLifetime
 
         shards.Append("east", ["not an event"]);
 
-        await UntilAlertAsync("task", "orders");
+        await UntilAlertAsync("task", "orders", "/dm/default/");
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class WorkloadContractTests : IAsyncLifetime
         await new FeedClient(_store.Etcd, _name).ApplyAsync(
             FeedDefinition.Parse("{ name: audit, source: { type: etcd, prefix: /shop/ }, sink: { type: refusing } }"));
 
-        await UntilAlertAsync("changefeed", "audit");
+        await UntilAlertAsync("changefeed", "audit", $"/cdc/{_name}/");
     }
 
     private async Task StartAsync(Action<IServiceCollection, string> add)
@@ -85,9 +85,9 @@ public sealed class WorkloadContractTests : IAsyncLifetime
         }
     }
 
-    private async Task UntilAlertAsync(string area, string subject)
+    private async Task UntilAlertAsync(string area, string subject, string root)
     {
-        string each = $"Degraded error: {area} {subject}. Run `ao status`.";
+        string each = $"Degraded error: {area} {subject}. Run `ao status --root {root}`.";
         string found = "";
         await RealTime.UntilAsync(
             async () => (found = await HealthAsync()).Equals($"{each}; {each}", StringComparison.Ordinal), () => found);

@@ -30,7 +30,7 @@ public sealed class JobTests(JobTests.JobCluster cluster, Browser browser)
         await Expect(tab.Rows("Jobs")).ToContainTextAsync([Markup, "tenants/renderwaiting", "tenants/acmerunning"]);
         await tab.Link($"tenants/{Odd}").ClickAsync();
         await tab.ShowsAsync(
-            "The job failed", "Next attempt in", "Nothing was saved.", "JobCluster.RunAsync(",
+            "Last failure", "Next attempt in", "Nothing was saved.", "JobCluster.RunAsync(",
             "Inner exception: System.IO.IOException", "The disk is full.");
         await Expect(tab.Rows("Recent failed attempts").First).ToContainTextAsync(Markup);
         await Expect(tab.Main.Locator("img, script")).ToHaveCountAsync(0);

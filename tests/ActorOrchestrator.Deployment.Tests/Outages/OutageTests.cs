@@ -107,6 +107,12 @@ public sealed class OutageTests
         Assert.Contains("On east it has failed with AO-TGT-4710", said, StringComparison.Ordinal);
         Assert.Contains("east `east`.`t` → `shop`.`t`", said, StringComparison.Ordinal);
         Assert.DoesNotContain(site.Target.Password, said, StringComparison.Ordinal);
+        Assert.Contains("orders  failed", (await site.RunAsync("task", "list")).Output, StringComparison.Ordinal);
+        Assert.Contains("east    failed", (await site.RunAsync("dm", "status")).Output, StringComparison.Ordinal);
+        (_, said) = await site.RunAsync("dm", "status", "-o", "plain");
+        Assert.Contains("\teast\tpaused\t", said, StringComparison.Ordinal);
+        (_, said) = await site.RunAsync("task", "pause", "orders", "--dry-run");
+        Assert.Contains("has failed, and stays stopped", said, StringComparison.Ordinal);
 
         site.AnswerHookWith(HttpStatusCode.OK);
         await site.Target.ExecuteAsync("DELETE FROM shop.t WHERE id = 3");

@@ -53,30 +53,23 @@ internal static class StatusOverview
     }
 
     public static Report Tasks(IEnumerable<TaskInfo> tasks) => Limited(
-        ["task", "state", new("lag", "s"), "target"],
+        ["task", "state", new("delay", "s"), "target"],
         [
             .. tasks.OrderBy(task => task.Health)
-                .Select(task => new Row(task.Task, WordOf(task.Health), task.Delay, task.Target)),
+                .Select(task => new Row(task.Task, StateWord.Of(task.Health), task.Delay, task.Target)),
         ],
         "ao task list");
 
     public static Report Feeds(IEnumerable<ChangefeedInfo> feeds) => Limited(
-        ["feed", "state", new("lag", "s"), "member"],
+        ["feed", "state", new("delay", "s"), "capture"],
         [
             .. feeds.OrderBy(feed => feed.Health)
-                .Select(feed => new Row(feed.Feed, WordOf(feed.Health), feed.Delay, feed.Capture)),
+                .Select(feed => new Row(feed.Feed, StateWord.Of(feed.Health), feed.Delay, feed.Capture)),
         ],
         "ao feed list");
 
     private static string WorkOf(string root) =>
         root.StartsWith(ChangeCapture.Keys.FeedKeys.Above, StringComparison.Ordinal) ? "feeds" : "tasks";
-
-    private static string WordOf(HealthState health) => health switch
-    {
-        HealthState.Normal => "running",
-        HealthState.NoWorker => "unassigned",
-        _ => Values.Word(health),
-    };
 
     private static Report Limited(ImmutableArray<Column> columns, Row[] rows, string listCommand) =>
         new(columns, [.. rows.Take(MaxRows)])

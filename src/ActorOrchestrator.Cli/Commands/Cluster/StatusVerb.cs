@@ -21,6 +21,7 @@ internal sealed class StatusVerb : Verb
     public override async Task<int> RunAsync(Call call, CancellationToken stop)
     {
         await using IEtcdClient etcd = call.Connect();
+        bool isRootGiven = call.Settings.IsRootGiven;
         call = await call.WithFoundRootAsync(etcd, IsInUseAsync, stop);
         await using ClusterClient cluster = call.ConnectCluster(withCaptures: true);
         ImmutableArray<Said<NodeStatus>> said = [];
@@ -58,6 +59,10 @@ internal sealed class StatusVerb : Verb
         else if (call.Settings.Output is OutputFormat.Table)
         {
             PrintOverview(call, [.. members.Select(one => one.Member)], look, alerts);
+            if (!isRootGiven)
+            {
+                await MentionOtherRootsAsync(call, etcd, stop);
+            }
         }
         else
         {
@@ -68,22 +73,35 @@ internal sealed class StatusVerb : Verb
         return nobody?.Fault.Exit ?? (isWell ? ExitCodes.Done : ExitCodes.Unhealthy);
     }
 
-    // The default root also shows the feeds of the default cluster.
+    // The default root also shows the feeds of the default cluster. Tasks and feeds count when no member runs them.
     private static async Task<bool> IsInUseAsync(IEtcdClient etcd, string root, CancellationToken stop)
     {
-        if (await RootFinder.HasMembersOrJobsAsync(etcd, root, stop))
+        if (root is not SettingSources.DefaultRoot)
         {
-            return true;
+            return await RootFinder.HasMembersOrJobsAsync(etcd, root, stop);
         }
 
         try
         {
-            return root is SettingSources.DefaultRoot
-                && await RootFinder.HasMembersOrJobsAsync(etcd, CaptureRoot.Default.Root.Text, stop);
+            return await RootFinder.HasKeysAsync(etcd, root, stop)
+                || await RootFinder.HasKeysAsync(etcd, CaptureRoot.Default.Root.Text, stop);
         }
         catch (EtcdException denied) when (denied.Status is GrpcStatusCode.PermissionDenied)
         {
             return false;
+        }
+    }
+
+    // "There are no alerts" must not be taken for a statement about all applications in this etcd.
+    private static async Task MentionOtherRootsAsync(Call call, IEtcdClient etcd, CancellationToken stop)
+    {
+        string[] shown = call.Settings.IsRootGiven
+            ? [call.Settings.Root.Text]
+            : [call.Settings.Root.Text, CaptureRoot.Default.Root.Text];
+        ImmutableArray<string> roots = await RootFinder.FindAsync(etcd, RootFinder.HasMembersOrJobsAsync, stop);
+        if (roots.RemoveRange(shown, StringComparer.Ordinal) is { IsEmpty: false } others)
+        {
+            call.Progress($"Other roots are not included; show one with --root: {string.Join(", ", others)}.");
         }
     }
 

@@ -28,9 +28,9 @@ internal abstract class JobChangeVerb : OneJobVerb
         JobStatus job;
         while (!change.HasHappened(job = await FindAsync(call, etcd, jobs, stop)))
         {
-            if (job.State is JobState.Failed && change.Order is JobOrder.Resume or JobOrder.Restart)
+            if (change.FailureOf(job) is { } failure)
             {
-                string failed = $"{job.Name()} has failed again: {job.Reason}";
+                string failed = $"{job.Name()} has failed again: {failure}";
                 call.Print(ReportOf(job, "failed", failed) with { Sentence = Line(failed) });
                 return ExitCodes.Unhealthy;
             }

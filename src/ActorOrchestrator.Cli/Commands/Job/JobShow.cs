@@ -37,7 +37,9 @@ internal sealed class JobShow() : OneJobVerb(
         List<string> lines = [];
         foreach ((int index, ExceptionDetail exception) in failures.Exceptions.Index())
         {
-            lines.AddRange("", $"{(index == 0 ? "" : "Inner exception: ")}{exception.Type}: {exception.Message}");
+            string[] message = $"{exception.Message}".ReplaceLineEndings("\n").Split('\n');
+            lines.AddRange("", $"{(index == 0 ? "" : "Inner exception: ")}{exception.Type}: {message[0]}");
+            lines.AddRange(message[1..].Select(line => $"  {line}"));
             lines.AddRange($"{exception.StackTrace}".Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries));
         }
 

@@ -111,7 +111,9 @@ internal sealed class MigrationStatusVerb : LookVerb
     [
         subtask.Config.Task,
         subtask.Config.Source,
-        Values.Word(subtask.Stage),
+        subtask.Health is HealthState.Failed or HealthState.Retrying
+            ? new StateWord(StateWord.Of(subtask.Health), Values.Word(subtask.Stage))
+            : Values.Word(subtask.Stage),
         subtask.Percent,
         subtask.Delay is { } delay ? TimeSpan.FromSeconds(Math.Round(delay.TotalSeconds, 1)) : null,
         Values.Some(subtask.Reason),

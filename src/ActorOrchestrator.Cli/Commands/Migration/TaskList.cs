@@ -19,7 +19,9 @@ internal sealed class TaskList : LookVerb
         [
             .. picture.Tasks.Select(task => new Row(
                 task.Name,
-                task.Record.State is TaskState.Ready ? task.Summary : Values.Word(task.Record.State),
+                task.Record.State is TaskState.Ready
+                    ? new StateWord(StateWord.Of(task.Health), task.Summary)
+                    : Values.Word(task.Record.State),
                 Values.Word(task.Record.Config.TaskMode),
                 Values.Word(task.Record.Config.ShardMode),
                 task.Subtasks.Select(subtask => subtask.Config.Source).ToImmutableArray(),

@@ -47,9 +47,12 @@ internal sealed class TaskStage : ChangeVerb
         MigrationCommand command = _stage is Stage.Stopped
             ? new MigrationCommand.StopTask(task) { Sources = sources }
             : new MigrationCommand.SetTaskStage(task, _stage) { Sources = sources };
+        bool staysFailed = _stage is Stage.Paused
+            && SubtasksOf(picture, task, sources).Any(one => one.Health is HealthState.Failed);
+        string effect = staysFailed ? "has failed, and stays stopped until it is resumed" : _effect;
         return
         [
-            new(command, $"task {task}{where}", _effect)
+            new(command, $"task {task}{where}", effect)
             {
                 Asks = _stage is not Stage.Running,
                 WaitsFor = later => MissingOf(picture, later, task, sources),
@@ -57,16 +60,18 @@ internal sealed class TaskStage : ChangeVerb
         ];
     }
 
+    private static SubtaskView[] SubtasksOf(MigrationPicture picture, string task, ImmutableArray<string> sources) =>
+    [
+        .. picture.Tasks.Where(one => one.Name.Equals(task, StringComparison.Ordinal))
+            .SelectMany(one => one.Subtasks)
+            .Where(one => sources.IsEmpty || sources.Contains(one.Config.Source, StringComparer.Ordinal)),
+    ];
+
     private string? MissingOf(
         MigrationPicture before, MigrationPicture picture, string task, ImmutableArray<string> sources)
     {
         // A task that has stopped is gone.
-        SubtaskView[] subtasks =
-        [
-            .. picture.Tasks.Where(one => one.Name.Equals(task, StringComparison.Ordinal))
-                .SelectMany(one => one.Subtasks)
-                .Where(one => sources.IsEmpty || sources.Contains(one.Config.Source, StringComparer.Ordinal)),
-        ];
+        SubtaskView[] subtasks = SubtasksOf(picture, task, sources);
         string? stuck =
             _stage is Stage.Running && subtasks is not [] ? NotPastError(before.Task(task), subtasks) : null;
         return Array.Find(subtasks, one => one.Stage != _stage && one.Stage is not Stage.Finished) is { } slow

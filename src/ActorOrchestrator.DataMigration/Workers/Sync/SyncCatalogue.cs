@@ -81,10 +81,10 @@ internal static class SyncCatalogue
         new(
             "AO-WRK-4237",
             "The row to change was not found.",
-            "An event changes or deletes a row that is not downstream: it was never copied, or the line has the wrong "
-            + "key.",
-            "Fix the line, and run ao dm task resume <task>, or start the task again with --remove-meta and "
-            + "task-mode: all."),
+            "An event changes or deletes a row that is not downstream: it was never copied, it was deleted there, or "
+            + "the event has the wrong key.",
+            "Restore the row in the target or correct the event log, and run ao dm task resume <task>. Or start the "
+            + "task again with --remove-meta and task-mode: all."),
         new(
             "AO-DDL-5008",
             "Tables of one target have reached different DDLs.",

@@ -25,6 +25,9 @@ const nameOf = (job: JobInfo) => `${job.kind}/${job.id}`
 // Why a job fails matters more than why it is on its member.
 const detailsOf = (job: JobInfo) => (job.state === 'retrying' && job.lastError) || job.reason
 
+// The job's own card has the whole text.
+const shortened = (text: string) => (text.length > 200 ? `${Array.from(text).slice(0, 200).join('')}…` : text)
+
 const State = ({ job }: { job: JobInfo }) => <Mark tone={tones[job.state]}>{job.state}</Mark>
 
 // The server filters and cuts the list, so that a page costs the same with any number of jobs.
@@ -97,7 +100,7 @@ const JobTable = ({ jobs }: { jobs: JobInfo[] }) => (
       },
       { name: 'Since', value: (job) => job.since, cell: (job) => job.since && <Ago at={job.since} /> },
       { name: 'Restarts', kind: 'figure', value: (job) => job.restarts },
-      { name: 'Details', kind: 'prose', value: detailsOf },
+      { name: 'Details', kind: 'prose', value: detailsOf, cell: (job) => shortened(detailsOf(job)) },
     ]}
     commands={(job) => (
       <>
@@ -148,7 +151,7 @@ function Detail({ name }: { name: string }) {
         >
           {job.lastError && (
             <p class={['retrying', 'failed'].includes(job.state) ? `notice ${tones[job.state]}` : 'text'}>
-              The job failed <Ago at={job.failedAt} />: {job.lastError}
+              Last failure, <Ago at={job.failedAt} />: {job.lastError}
             </p>
           )}
           <Facts
