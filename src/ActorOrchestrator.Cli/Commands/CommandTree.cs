@@ -136,6 +136,13 @@ internal static class CommandTree
                 option.Hidden = true;
             }
 
+            // The parser sorts a command's names, which would put an alias before the name that the manual uses.
+            foreach (Command named in parseResult.CommandResult.Command.Subcommands.Where(it => it.Aliases.Count > 0))
+            {
+                named.Description += $" Alias: {string.Join(", ", named.Aliases)}.";
+                named.Aliases.Clear();
+            }
+
             // What a verb takes besides its options is told at the end.
             parseResult.CommandResult.Command.TreatUnmatchedTokensAsErrors = true;
             int exit = inner.Invoke(parseResult);
