@@ -49,6 +49,9 @@ public sealed class EtcdClient : IEtcdClient
     /// <inheritdoc cref="IEtcdCalls.Continuations"/>
     internal TaskCreationOptions Continuations => ((IEtcdCalls)_calls).Continuations;
 
+    /// <summary>The clock of its options.</summary>
+    internal TimeProvider Time => ((IEtcdCalls)_calls).Time;
+
     /// <summary>Null if the application has supplied the transport.</summary>
     internal CertificateProbe? Certificates { get; }
 

@@ -49,6 +49,26 @@ internal sealed class SimulatedJobs<TValue>(IJobs<TValue> jobs, VirtualTime time
     public Task SendAsync(string id, object message, CancellationToken cancel = default) =>
         Run(() => jobs.SendAsync(id, message, cancel));
 
+    public Task<bool> EnqueueAsync(
+        string jobId, object command, string? id = null, CancellationToken cancel = default) =>
+        Run(() => jobs.EnqueueAsync(jobId, command, id, cancel));
+
+    public Task ScheduleAsync(
+        string jobId, string name, object message, DateTimeOffset dueAt, CancellationToken cancel = default) =>
+        Run(() => jobs.ScheduleAsync(jobId, name, message, dueAt, cancel));
+
+    public Task<bool> CancelReminderAsync(string jobId, string name, CancellationToken cancel = default) =>
+        Run(() => jobs.CancelReminderAsync(jobId, name, cancel));
+
+    public Task<InboxStatus?> GetInboxAsync(string jobId, CancellationToken cancel = default) =>
+        Run(() => jobs.GetInboxAsync(jobId, cancel));
+
+    public Task<int> RetryDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
+        Run(() => jobs.RetryDeadLettersAsync(jobId, key, cancel));
+
+    public Task<int> DiscardDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
+        Run(() => jobs.DiscardDeadLettersAsync(jobId, key, cancel));
+
     private Task Run(Func<Task> call)
     {
         time.Run(call);

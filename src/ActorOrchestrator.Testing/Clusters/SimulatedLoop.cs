@@ -177,6 +177,7 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
         JobMessage? accepted = (next.Message as Delivered)?.Accepted;
         if (accepted is null || JobMailbox!.TryBegin(accepted))
         {
+            accepted?.Ticket?.OnHandlerEntered();
             Guarded(() => Handle(next.Message, next.From), accepted);
         }
 

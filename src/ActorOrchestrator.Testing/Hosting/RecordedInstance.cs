@@ -42,4 +42,8 @@ internal sealed class RecordedInstance(IUntypedJob instance, RecordedJob recorde
     // An instance that is not held refuses the save itself.
     public Task SaveAsync(ByteString checkpoint) =>
         IsHeld ? recorded.SaveAsync(checkpoint) : instance.SaveAsync(checkpoint);
+
+    public Task SaveAsync(ByteString? checkpoint, JobChanges changes) => recorded.SaveAsync(checkpoint, changes);
+
+    public Task<IDelivery?> ReceiveAsync() => instance.ReceiveAsync();
 }

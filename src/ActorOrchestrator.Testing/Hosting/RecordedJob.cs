@@ -79,6 +79,10 @@ internal sealed class RecordedJob(IJob owner, ByteString value, ByteString? chec
         }
     }
 
+    public Task SaveAsync(ByteString? checkpoint, JobChanges changes) => throw new NotSupportedException();
+
+    public Task<IDelivery?> ReceiveAsync() => throw new NotSupportedException();
+
     public void AskToStop() => _stopping.Cancel();
 
     public void Lose()

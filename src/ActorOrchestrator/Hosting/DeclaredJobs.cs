@@ -26,6 +26,8 @@ internal static class DeclaredJobs
             await Task.WhenAll(some.Select(job => PutOneAsync(job.Kind, job.Id, job.Value))).ConfigureAwait(false);
         }
 
+        setting.DeclaredJobsStored.TrySetResult();
+
         async Task PutOneAsync(JobKind kind, string id, object value)
         {
             string subject = $"declared {kind.Name}/{id}";

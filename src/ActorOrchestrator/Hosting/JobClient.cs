@@ -1,11 +1,14 @@
+using System.Security.Cryptography;
 using System.Text;
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Deciding.Durable;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Running.Jobs;
 using Google.Protobuf;
 
 namespace ActorOrchestrator;
@@ -23,6 +26,7 @@ public sealed class JobClient
     private readonly JobKeys _keys;
     private readonly JobTxns _txns;
     private readonly SharedTxnClient _shared;
+    private readonly TaskCreationOptions _continuations;
 
     /// <param name="etcd">It is not disposed.</param>
     /// <param name="root">Of the orchestrator: <c>/{name}/</c>, unless <see cref="OrchestratorOptions.Root"/> is set.
@@ -43,7 +47,11 @@ public sealed class JobClient
         _keys = new JobKeys(new ReservedKeys(root, reservedPath).Root);
         _txns = new JobTxns(_keys);
         _shared = new SharedTxnClient(etcd, _keys.PutMarker, continuations);
+        _continuations = continuations;
     }
+
+    /// <summary>An orchestrator passes its own, so that all its kinds share commits and stamps.</summary>
+    internal InboxClient Inboxes { get => LazyInitializer.EnsureInitialized(ref field!, MakeInboxClient); init; }
 
     /// <summary>Reads the status of the jobs, without values and checkpoints, in the order of kinds and ids.</summary>
     /// <param name="kind">Null for all kinds.</param>
@@ -74,6 +82,36 @@ public sealed class JobClient
             ? InFullStore(job)
             : job;
     }
+
+    /// <inheritdoc cref="IJobs{TValue}.GetInboxAsync"/>
+    public Task<InboxStatus?> GetInboxAsync(string kind, string id, CancellationToken cancel = default) =>
+        Guarded(mayWrite: false, () => Inboxes.GetAsync(JobKeys.PathOf(kind, id), cancel));
+
+    /// <summary>Reads the inboxes that are not empty, without their entries, in the order of kinds and ids.</summary>
+    /// <param name="kind">Null for all kinds.</param>
+    /// <param name="cancel">Cancels the read.</param>
+    public Task<ImmutableArray<InboxStatus>> ListInboxesAsync(
+        string? kind = null, CancellationToken cancel = default) =>
+        Guarded(mayWrite: false, () => Inboxes.ListAsync(kind, cancel));
+
+    /// <inheritdoc cref="IJobs{TValue}.RetryDeadLettersAsync" path="/summary|/returns"/>
+    public Task<int> RetryDeadLettersAsync(
+        string kind, string id, string? key = null, CancellationToken cancel = default) =>
+        Guarded(mayWrite: true, () => Inboxes.RetryAsync(JobKeys.PathOf(kind, id), key, cancel));
+
+    /// <inheritdoc cref="IJobs{TValue}.DiscardDeadLettersAsync" path="/summary|/returns"/>
+    public Task<int> DiscardDeadLettersAsync(
+        string kind, string id, string? key = null, CancellationToken cancel = default) =>
+        Guarded(mayWrite: true, () => Inboxes.DiscardAsync(JobKeys.PathOf(kind, id), key, cancel));
+
+    /// <inheritdoc cref="IJobs{TValue}.CancelReminderAsync"/>
+    internal Task<bool> CancelReminderAsync(string kind, string id, string name, CancellationToken cancel) =>
+        Guarded(mayWrite: true, () => Inboxes.CancelReminderAsync(JobKeys.PathOf(kind, id), name, cancel));
+
+    /// <summary>Stores a command that is encoded already, with the default limits.</summary>
+    internal Task EnqueueAsync(string kind, string id, string typeName, byte[] body, CancellationToken cancel) =>
+        Inboxes.EnqueueAsync(
+            new Envelope(JobKeys.PathOf(kind, id), typeName, body, Ask: 0), id: null, new JobOptions(), cancel);
 
     /// <inheritdoc cref="IJobs{TValue}.PauseAsync"/>
     public Task PauseAsync(string kind, string id, CancellationToken cancel = default) =>
@@ -302,7 +340,7 @@ public sealed class JobClient
                 if (job.SpecKey?.CreateRevision != created || (job.ClaimKey is null
                     && (await SendAsync(_txns.Purge(path, 0, job.SpecKey), cancel).ConfigureAwait(false)).Succeeded))
                 {
-                    return true;
+                    break;
                 }
 
                 if (time.GetElapsedTime(start) >= timeout)
@@ -315,7 +353,8 @@ public sealed class JobClient
                 await Task.Delay(Backoff.Doubled(FirstPoll, LastPoll, polls), time, cancel).ConfigureAwait(false);
             }
 
-            return false;
+            await Inboxes.RemoveOrphanAsync(path, cancel).ConfigureAwait(false);
+            return created is not null;
 
             JobSpec? Mark(StoredJob job)
             {
@@ -345,6 +384,14 @@ public sealed class JobClient
     private static JobStatus InFullStore(JobStatus job) => job.State is JobState.Running or JobState.Waiting
         ? job with { State = JobState.Waiting, Reason = "etcd is full (NOSPACE), so it cannot start or save" }
         : job;
+
+    private InboxClient MakeInboxClient()
+    {
+        TimeProvider time = (_etcd as EtcdClient)?.Time ?? new EtcdClientOptions().Time;
+        var sender = new EnqueueClient(_etcd, _keys, time, new OrchestratorOptions().TotalInboxLimit, _continuations);
+        var encoder = new MessageEncoder(RandomNumberGenerator.GetInt32(int.MaxValue));
+        return new InboxClient(_etcd, _keys, time, encoder, sender);
+    }
 
     private async Task<bool> IsFullAsync(CancellationToken cancel)
     {

@@ -95,6 +95,27 @@ internal static class JobRules
                 + "Remove one of the two.";
         }
 
+        if (kind.Options is { MaxDeliveries: < 1 } or { InboxLimit: < 1 })
+        {
+            yield return $"MaxDeliveries = {kind.Options.MaxDeliveries} and InboxLimit = {kind.Options.InboxLimit}. "
+                + "Allowed: 1 or more.";
+        }
+
+        if (kind.Options.RedeliveryDelay is { TotalMilliseconds: < 1 } or { TotalDays: > 1 })
+        {
+            yield return $"RedeliveryDelay = {kind.Options.RedeliveryDelay}. Allowed: 1 millisecond to 1 day.";
+        }
+
+        if (kind.Options.AcknowledgeTimeout is { TotalMilliseconds: < 1 } or { TotalDays: > 7 })
+        {
+            yield return $"AcknowledgeTimeout = {kind.Options.AcknowledgeTimeout}. Allowed: 1 millisecond to 7 days.";
+        }
+
+        if (kind.Options.DuplicateWindow is { TotalSeconds: < 1 } or { TotalDays: > 30 })
+        {
+            yield return $"DuplicateWindow = {kind.Options.DuplicateWindow}. Allowed: 1 second to 30 days.";
+        }
+
         if (kind.Options is { Decider: null } or { StopMessage: null })
         {
             yield return "Decider and StopMessage must not be null.";

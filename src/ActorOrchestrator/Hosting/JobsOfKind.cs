@@ -4,6 +4,7 @@ using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Running.Context;
 using Akka.Actor;
 using Google.Protobuf;
+using Envelope = ActorOrchestrator.Deciding.Jobs.Envelope;
 
 namespace ActorOrchestrator.Hosting;
 
@@ -83,6 +84,28 @@ internal class JobsOfKind<TValue>(
     public Task SendAsync(string id, object message, CancellationToken cancel = default) =>
         Own.Sender.SendAsync(JobKeys.PathOf(Own.Kind, id), message, wantsReply: false, limit: null, cancel);
 
+    public Task<bool> EnqueueAsync(
+        string jobId, object command, string? id = null, CancellationToken cancel = default) =>
+        StoreAsync(jobId, command, packed => Own.Sender.Inboxes.EnqueueAsync(packed, id, Own.Options, cancel), cancel);
+
+    public Task ScheduleAsync(
+        string jobId, string name, object message, DateTimeOffset dueAt, CancellationToken cancel = default) =>
+        StoreAsync(
+            jobId, message, packed => Own.Sender.Inboxes.ScheduleAsync(packed, name, dueAt, Own.Options, cancel),
+            cancel);
+
+    public Task<bool> CancelReminderAsync(string jobId, string name, CancellationToken cancel = default) =>
+        Own.Client.CancelReminderAsync(Own.Kind, jobId, name, cancel);
+
+    public Task<InboxStatus?> GetInboxAsync(string jobId, CancellationToken cancel = default) =>
+        Own.Client.GetInboxAsync(Own.Kind, jobId, cancel);
+
+    public Task<int> RetryDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
+        Own.Client.RetryDeadLettersAsync(Own.Kind, jobId, key, cancel);
+
+    public Task<int> DiscardDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
+        Own.Client.DiscardDeadLettersAsync(Own.Kind, jobId, key, cancel);
+
     public IActorRef RefOf(string id) => Own.Sender.Refs?.Of(JobKeys.PathOf(Own.Kind, id))
         ?? throw new NotSupportedException("An IActorRef needs an actor system. Test it with TestHosts.");
 
@@ -95,6 +118,33 @@ internal class JobsOfKind<TValue>(
             "AO-JOB-0323",
             $"{id} has replied with {TypeNames.Of(reply!.GetType())} instead of {TypeNames.Of(typeof(TReply))}.",
             isOutcomeUnknown: true);
+    }
+
+    private async Task<bool> StoreAsync(
+        string jobId, object message, Func<Envelope, Task<bool>> store, CancellationToken cancel)
+    {
+        ArgumentNullException.ThrowIfNull(message);
+        OrchestratorSetting setting = Own.Setting;
+        try
+        {
+            Envelope packed = setting.Envelopes.Pack(JobKeys.PathOf(Own.Kind, jobId), message);
+            if (!setting.DeclaredJobsStored.Task.IsCompleted
+                && Own.Options.Declared.TryGetValue(jobId, out object? value))
+            {
+                // A service may send to its singleton before the put at its start has reached etcd.
+                await Own.Client.TryAddAsync(Own.Kind, jobId, JobSpecs.Of(Own.Of, jobId, value), cancel)
+                    .ConfigureAwait(false);
+            }
+
+            bool isStored = await store(packed).ConfigureAwait(false);
+            setting.Telemetry.Jobs.CountCommand(Own.Kind, isStored ? "stored" : "duplicate");
+            return isStored;
+        }
+        catch (JobException failure)
+        {
+            setting.Telemetry.Jobs.CountCommand(Own.Kind, failure.IsOutcomeUnknown ? "unknown" : "refused");
+            throw;
+        }
     }
 
     private Task ResetToAsync(string id, ByteString? checkpoint, CancellationToken cancel) => Own.Client.ResetToAsync(
@@ -110,7 +160,10 @@ internal class JobsOfKind<TValue>(
                where one.Options is JobOptions<TValue> && (kind ?? one.Name).Equals(one.Name, StringComparison.Ordinal)
                select new Bound(
                    one, setting, started.Sender,
-                   new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations)),
+                   new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations)
+                   {
+                       Inboxes = started.Sender.Inboxes,
+                   }),
         ];
         string type = typeof(TValue).Name;
         return fitting switch

@@ -27,6 +27,15 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
     /// <summary>Null without an actor system.</summary>
     public JobRefs? Refs { get; set; }
 
+    /// <summary>For the durable messages of all kinds.</summary>
+    public InboxClient Inboxes => LazyInitializer.EnsureInitialized(ref field!, () =>
+    {
+        var keys = new JobKeys(setting.Reserved.Root);
+        var sender = new EnqueueClient(
+            setting.Etcd, keys, setting.Time, setting.Options.TotalInboxLimit, setting.Continuations);
+        return new InboxClient(setting.Etcd, keys, setting.Time, setting.Encoder, sender);
+    });
+
     /// <summary>See <see cref="Send"/>. A refusal is told before this returns.</summary>
     public void Send(
         string to, object message, Action<JobException?> onOutcome, Replied? onReply, CancellationToken cancel,

@@ -15,8 +15,8 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0302",
             "An id, value, checkpoint or message is beyond its limit.",
-            "Ids have up to 256 characters, values 64 KiB, checkpoints and messages 256 KiB; weights are 1 to "
-                + "1,000,000.",
+            "Ids have up to 256 characters, values and durable messages 64 KiB, checkpoints and other messages "
+                + "256 KiB; weights are 1 to 1,000,000.",
             "Store large data elsewhere, and pass on where it is."),
         new(
             "AO-JOB-0303",
@@ -106,5 +106,24 @@ internal static class JobCatalogue
             "It replied with a Status.Failure, with another type, or with one that is not registered.",
             "A Status.Failure is the actor's answer, and JobException.ExceptionType has its type. Otherwise fix the "
                 + "reply; the actor may have acted on the message."),
+        new(
+            "AO-JOB-0330",
+            "There is no room for a durable command or a reminder.",
+            "The job's inbox, all inboxes together or etcd are full, because commands come faster than they are "
+                + "handled, or a job does not run.",
+            "Find the backlog with ao job inbox. Let its job run, discard dead letters, or raise the limit that the "
+                + "message names. It is safe to send the command again."),
+        new(
+            "AO-JOB-0331",
+            "The delivery of a durable command or a reminder has failed.",
+            "Its handler threw, is missing or did not acknowledge it, its type cannot be decoded, or its save was "
+                + "refused.",
+            "Fix the error that the message names. It is retried with exponential backoff, and later commands of the "
+                + "job wait for it."),
+        new(
+            "AO-JOB-0332",
+            "A durable command or a reminder has become a dead letter.",
+            "Its delivery has failed JobOptions.MaxDeliveries times. It is kept, and later commands are delivered.",
+            "Read its error with ao job inbox. Fix the cause and retry it, or discard it."),
     ];
 }

@@ -52,7 +52,7 @@ public interface IJobs<in TValue>
     Task ResetAsync<TCheckpoint>(string id, TCheckpoint checkpoint, CancellationToken cancel = default) =>
         throw Unsupported();
 
-    /// <summary>Stops a job, and then removes it with its checkpoint. Returns when both are done.</summary>
+    /// <summary>Stops a job, and then removes it with its checkpoint and its inbox. Returns when it is gone.</summary>
     /// <remarks>A job must not await its own deletion, which waits for it: see <see cref="IJob{TValue}.Finish"/>.
     /// </remarks>
     /// <returns>False if there was no such job.</returns>
@@ -98,7 +98,7 @@ public interface IJobs<in TValue>
         throw Unsupported();
 
     /// <summary>Sends a message without a reply. Completes when it is in the job's mailbox, where it survives restarts,
-    /// moves and graceful shutdowns, but not a crash or a lost session.</summary>
+    /// moves and graceful shutdowns, but not a crash or a lost session; see <see cref="EnqueueAsync"/>.</summary>
     /// <inheritdoc cref="AskAsync{TReply}(string, object, CancellationToken)" path="/param|/exception"/>
     Task SendAsync(string id, object message, CancellationToken cancel = default);
 
@@ -133,6 +133,54 @@ public interface IJobs<in TValue>
             }
         }
     }
+
+    /// <summary>Stores a command for a job, and completes when etcd has it. The job gets it as a
+    /// <see cref="Delivery{T}"/> until a save acknowledges it, also after a crash, a pause or a move.</summary>
+    /// <remarks>The commands of one job are delivered one at a time, in the order of their commits.</remarks>
+    /// <param name="jobId">The job must exist, but need not run.</param>
+    /// <param name="command">Its type needs <c>AddMessage</c>. Up to 64 KiB when it is encoded.</param>
+    /// <param name="id">1 to 256 characters. With an id, it is safe to call again after an unknown outcome: the job
+    /// ignores a repetition within <see cref="JobOptions.DuplicateWindow"/>.</param>
+    /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
+    /// <returns>False if the id was repeated, and nothing was stored.</returns>
+    /// <exception cref="JobException">AO-JOB-0301: there is no such job. AO-JOB-0330: there is no room. AO-JOB-0305:
+    /// etcd has failed, and <see cref="JobException.IsOutcomeUnknown"/> says whether it may be stored.</exception>
+    Task<bool> EnqueueAsync(string jobId, object command, string? id = null, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>Sets a reminder of a job, in place of one with the same name. When it is due, the job gets it like a
+    /// durable command.</summary>
+    /// <param name="jobId">The job must exist, but need not run.</param>
+    /// <param name="name">1 to 256 characters.</param>
+    /// <param name="message">Its type needs <c>AddMessage</c>. Up to 64 KiB when it is encoded.</param>
+    /// <param name="dueAt">It is never delivered before this time, by the clock of the job's process.</param>
+    /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
+    /// <inheritdoc cref="EnqueueAsync" path="/exception"/>
+    Task ScheduleAsync(
+        string jobId, string name, object message, DateTimeOffset dueAt, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>Cancels a reminder. If it is due and its delivery has begun, that delivery is not recalled.</summary>
+    /// <returns>False if the job has no reminder with this name.</returns>
+    Task<bool> CancelReminderAsync(string jobId, string name, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>Reads the commands, reminders and dead letters of a job.</summary>
+    /// <returns>Null if there is no such job.</returns>
+    Task<InboxStatus?> GetInboxAsync(string jobId, CancellationToken cancel = default) => throw Unsupported();
+
+    /// <summary>Enqueues dead letters again, behind the commands that wait, and resets their attempts.</summary>
+    /// <param name="jobId">The job.</param>
+    /// <param name="key">The <see cref="InboxEntry.Key"/> of one; null for all.</param>
+    /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
+    /// <returns>How many there were.</returns>
+    Task<int> RetryDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
+        throw Unsupported();
+
+    /// <summary>Deletes dead letters for good.</summary>
+    /// <inheritdoc cref="RetryDeadLettersAsync" path="/param|/returns"/>
+    Task<int> DiscardDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
+        throw Unsupported();
 
     /// <summary>An actor reference that follows the job wherever it runs, for <c>Tell</c>, <c>Ask</c>, <c>Forward</c>
     /// and <c>PipeTo</c>. The job need not exist yet.</summary>

@@ -49,6 +49,34 @@ public interface IJob<out TValue> : IJob
     /// <remarks>A method can simply return instead. An actor that only stops itself counts as failed, since Akka also
     /// stops actors for errors, such as those of a journal.</remarks>
     void Finish();
+
+    /// <summary>Acknowledges a command or a reminder without saving a checkpoint.</summary>
+    /// <inheritdoc cref="CommitAsync" path="/exception"/>
+    Task AcknowledgeAsync(IDelivery delivery) => CommitAsync(new JobChanges().Acknowledge(delivery));
+
+    /// <summary>Commits changes of inboxes without a checkpoint, and completes when etcd has them. While etcd is away,
+    /// it waits.</summary>
+    /// <exception cref="OperationCanceledException">AO-JOB-0310: this instance has lost the job. The changes may or may
+    /// not be committed.</exception>
+    /// <exception cref="JobException">Nothing is committed. AO-JOB-0301 or AO-JOB-0330: a receiver does not exist, or
+    /// its inbox is full; this instance then ends, and the next one starts from the checkpoint. AO-JOB-0302 or
+    /// AO-JOB-0320: a message is too large, or is not registered.</exception>
+    /// <exception cref="InvalidOperationException">The delivery was acknowledged before, or another instance has
+    /// received it.</exception>
+    Task CommitAsync(JobChanges changes) => throw new NotSupportedException($"{GetType().Name} has no inbox.");
+
+    /// <summary>For a job that is a method: waits for its next durable command or reminder. That comes only after the
+    /// previous one was acknowledged. If the method throws before it acknowledges, the delivery has failed.</summary>
+    /// <returns>Null when the job is asked to stop.</returns>
+    /// <exception cref="InvalidOperationException">The job is an actor, which gets a <see cref="Delivery{T}"/> as a
+    /// message, or another call is waiting.</exception>
+    /// <example><code>
+    /// while (await job.ReceiveAsync() is { } delivery)
+    /// {
+    ///     await job.SaveAsync(balance += ((Charge)delivery.Message).Cents, acknowledge: delivery);
+    /// }
+    /// </code></example>
+    Task<IDelivery?> ReceiveAsync() => throw new NotSupportedException($"{GetType().Name} has no inbox.");
 }
 
 /// <summary>A job that saves its progress.</summary>
@@ -76,4 +104,16 @@ public interface IJob<out TValue, TCheckpoint> : IJob<TValue>
     /// may not begin with this checkpoint, but no checkpoint of a later owner is overwritten.</exception>
     /// <exception cref="JobException">AO-JOB-0302: it is too large.</exception>
     Task SaveAsync(TCheckpoint checkpoint);
+
+    /// <summary>Stores the progress and acknowledges a command or a reminder, in one transaction. So the message
+    /// changes the stored state exactly once.</summary>
+    /// <inheritdoc cref="IJob{TValue}.CommitAsync" path="/exception"/>
+    Task SaveAsync(TCheckpoint checkpoint, IDelivery acknowledge) =>
+        SaveAsync(checkpoint, new JobChanges().Acknowledge(acknowledge));
+
+    /// <summary>Stores the progress, an acknowledgement, commands for other jobs and reminders, in one transaction.
+    /// </summary>
+    /// <inheritdoc cref="IJob{TValue}.CommitAsync" path="/exception"/>
+    Task SaveAsync(TCheckpoint checkpoint, JobChanges changes) =>
+        throw new NotSupportedException($"{GetType().Name} has no inbox.");
 }

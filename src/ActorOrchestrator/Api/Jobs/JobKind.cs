@@ -45,4 +45,10 @@ internal interface IUntypedJob : IJob
     ByteString? LastCheckpoint { get; }
 
     Task SaveAsync(ByteString checkpoint);
+
+    /// <param name="checkpoint">Null to keep the stored one.</param>
+    /// <param name="changes">Committed with it.</param>
+    Task SaveAsync(ByteString? checkpoint, JobChanges changes);
+
+    Task<IDelivery?> ReceiveAsync();
 }

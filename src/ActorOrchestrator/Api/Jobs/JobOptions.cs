@@ -64,6 +64,31 @@ public class JobOptions
     /// <value>The default is null: it is kept until it is deleted by hand. 1 second to 10 years.</value>
     public TimeSpan? KeepFinished { get; set; }
 
+    /// <summary>How often the delivery of a durable command or a reminder may fail before it becomes a dead letter.
+    /// Later commands of the job wait until then.</summary>
+    /// <value>The default is 10, which takes about four minutes. At least 1.</value>
+    public int MaxDeliveries { get; set; } = 10;
+
+    /// <summary>The pause after the first failed delivery. It doubles with each further one, up to a minute or this
+    /// value, whichever is longer.</summary>
+    /// <value>The default is 1 second; 1 millisecond to 1 day.</value>
+    public TimeSpan RedeliveryDelay { get; set; } = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long a delivery may stay unacknowledged after its handler has returned. Then it has failed. A
+    /// handler that is still running has no limit.</summary>
+    /// <value>The default is 1 minute; 1 millisecond to 7 days.</value>
+    public TimeSpan AcknowledgeTimeout { get; set; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>For how long after a command was stored its id is at least remembered, and a repetition is ignored. The
+    /// value of the sending process counts.</summary>
+    /// <value>The default is 10 minutes; 1 second to 30 days.</value>
+    public TimeSpan DuplicateWindow { get; set; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>How many commands, reminders and dead letters one job may have. One above 1 KiB counts as 4, 16 or 64.
+    /// The saves of jobs may fill twice as much. The value of the sending process counts.</summary>
+    /// <value>The default is 10,000. At least 1.</value>
+    public int InboxLimit { get; set; } = 10_000;
+
     /// <summary>The jobs of <see cref="JobOptions{TValue}.Declare"/>, by id.</summary>
     internal Dictionary<string, object> Declared { get; } = new(StringComparer.Ordinal);
 

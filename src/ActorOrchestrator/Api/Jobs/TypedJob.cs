@@ -45,6 +45,14 @@ internal class TypedJob<TValue> : IJob<TValue>
 
     public void Finish() => Untyped.Finish();
 
+    public Task CommitAsync(JobChanges changes)
+    {
+        ArgumentNullException.ThrowIfNull(changes);
+        return Untyped.SaveAsync(checkpoint: null, changes);
+    }
+
+    public Task<IDelivery?> ReceiveAsync() => Untyped.ReceiveAsync();
+
     // A checkpoint that cannot be read must not be taken for none: the job would begin again, and overwrite it.
     protected static T Read<T>(ICodec<T> codec, ByteString bytes, string what)
     {
@@ -80,7 +88,15 @@ internal sealed class TypedJob<TValue, TCheckpoint>(
     public TCheckpoint? LastCheckpoint =>
         Untyped.LastCheckpoint is { } saved ? Read(checkpoints, saved, "checkpoint") : default;
 
-    public Task SaveAsync(TCheckpoint checkpoint)
+    public Task SaveAsync(TCheckpoint checkpoint) => Untyped.SaveAsync(Encode(checkpoint));
+
+    public Task SaveAsync(TCheckpoint checkpoint, JobChanges changes)
+    {
+        ArgumentNullException.ThrowIfNull(changes);
+        return Untyped.SaveAsync(Encode(checkpoint), changes);
+    }
+
+    private ByteString Encode(TCheckpoint checkpoint)
     {
         ArgumentNullException.ThrowIfNull(checkpoint);
         ByteString bytes = checkpoints.Encode(checkpoint);
@@ -91,6 +107,6 @@ internal sealed class TypedJob<TValue, TCheckpoint>(
             _previous = bytes;
         }
 
-        return Untyped.SaveAsync(bytes);
+        return bytes;
     }
 }

@@ -44,6 +44,9 @@ public sealed class AdvancedOrchestratorOptions
     /// <inheritdoc cref="OrchestratorOptions.RestartBurst"/>
     public int RestartBurst { get => _all.RestartBurst; set => _all.RestartBurst = value; }
 
+    /// <inheritdoc cref="OrchestratorOptions.TotalInboxLimit"/>
+    public int TotalInboxLimit { get => _all.TotalInboxLimit; set => _all.TotalInboxLimit = value; }
+
     /// <inheritdoc cref="OrchestratorOptions.ResignDrain"/>
     public TimeSpan ResignDrain { get => _all.ResignDrain; set => _all.ResignDrain = value; }
 

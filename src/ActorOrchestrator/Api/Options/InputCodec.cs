@@ -1,4 +1,5 @@
 using System.Buffers;
+using ActorOrchestrator.Api.Jobs;
 
 namespace ActorOrchestrator.Api.Options;
 
@@ -10,9 +11,15 @@ internal sealed record InputCodec(
     /// </summary>
     public Func<string?> FindFault { get; init; } = static () => null;
 
+    /// <summary>Wraps a decoded message in the <see cref="Delivery{T}"/> of the registered type.</summary>
+    public required Func<object, DeliveryTicket, IDelivery> Deliver { get; init; }
+
     public static InputCodec Of<T>(string name, ICodec<T> codec) => new(
         name, typeof(T), (input, to) => codec.Write((T)input, to),
-        bytes => codec.Read(bytes) ?? throw new FormatException("The codec returned null."));
+        bytes => codec.Read(bytes) ?? throw new FormatException("The codec returned null."))
+    {
+        Deliver = static (message, ticket) => new Delivery<T>((T)message, ticket),
+    };
 
     /// <summary>The codec of the input's own type, else the first of a base type; null if none fits.</summary>
     public static InputCodec? For(object? input, IReadOnlyList<InputCodec> all) =>

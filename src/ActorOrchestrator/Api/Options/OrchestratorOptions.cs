@@ -93,6 +93,13 @@ public sealed partial class OrchestratorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int RestartBurst { get; set => field = Sources.ByCode(value); } = 2;
 
+    /// <summary>How many durable commands, reminders and dead letters all jobs together may have. One above 1 KiB
+    /// counts as 4, 16 or 64.</summary>
+    /// <value>The default is 250000; 1 to 100000000.</value>
+    [Allowed("1", "100000000")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public int TotalInboxLimit { get; set => field = Sources.ByCode(value); } = 250_000;
+
     /// <summary>How long a leader that resigns may take to commit its last groups.</summary>
     /// <value>The default is 5 seconds; 0 to 10 minutes.</value>
     [Allowed("0s", "10m")]

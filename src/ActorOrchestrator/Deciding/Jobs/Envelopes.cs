@@ -105,6 +105,13 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
         static string Shortened(string text) => text[..Math.Min(text.Length, 2_000)];
     }
 
+    /// <returns>An <see cref="IDelivery"/>, or a <see cref="JobException"/> that says why there is none.</returns>
+    public object UnpackDelivery(Envelope envelope, DeliveryTicket ticket)
+    {
+        object message = Unpack(envelope);
+        return message is JobException ? message : _byName[envelope.Type].Deliver(message, ticket);
+    }
+
     /// <returns>The message, or a <see cref="JobException"/> that says why there is none.</returns>
     public object Unpack(Envelope envelope)
     {

@@ -20,6 +20,7 @@ internal sealed class JobKeys
     {
         _root = reserved + "jobs/";
         Plan = KeyPrefix.Own(_root + "plan");
+        Inbox = new InboxKeys(_root);
         var schema = KeySchema.Under(Plan);
         Specs = schema.Table<string, JobSpec>("spec/{path*}", JobSpec.Codec);
         Offers = schema.Table<string, Offer>("offer/{member}", Codec.Json(JobJson.Default.Offer));
@@ -31,6 +32,8 @@ internal sealed class JobKeys
     }
 
     public KeyPrefix Plan { get; }
+
+    public InboxKeys Inbox { get; }
 
     public KeyFamily<string, JobSpec> Specs { get; }
 

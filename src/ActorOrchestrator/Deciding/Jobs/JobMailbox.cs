@@ -1,3 +1,5 @@
+using ActorOrchestrator.Api.Jobs;
+
 namespace ActorOrchestrator.Deciding.Jobs;
 
 /// <summary>The messages that a job has accepted and that no instance has begun, in order. Thread-safe.</summary>
@@ -155,6 +157,19 @@ internal sealed class JobMailbox
         }
     }
 
+    public void Remove(JobMessage message)
+    {
+        lock (_lock)
+        {
+            if (message.Node.List is not null)
+            {
+                _waiting.Remove(message.Node);
+                _bytes -= message.Size;
+            }
+        }
+    }
+
+    /// <summary>Empties it. A durable message is left out, because etcd still has it.</summary>
     public JobMessage[] TakeAll()
     {
         lock (_lock)
@@ -162,7 +177,7 @@ internal sealed class JobMailbox
             JobMessage[] all = [.. _waiting];
             _waiting.Clear();
             _bytes -= all.Sum(message => (long)message.Size);
-            return all;
+            return Array.FindAll(all, message => message.Ticket is null);
         }
     }
 }
@@ -189,6 +204,9 @@ internal sealed class JobMessage(object payload, Envelope envelope, long from)
     /// <summary>The actor reference that the handler sees as its sender; null to make one from <see cref="Reply"/>.
     /// </summary>
     public object? Sender { get; init; }
+
+    /// <summary>Null unless it is the delivery of a durable message.</summary>
+    public DeliveryTicket? Ticket { get; init; }
 
     public int Size { get; } =
         envelope.Body.Length + envelope.Type.Length + (envelope.TraceState?.Length ?? 0) + Overhead;

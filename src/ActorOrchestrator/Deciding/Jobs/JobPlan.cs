@@ -13,9 +13,13 @@ internal static class JobPlan
 
     public static JobStep Next(in JobFacts job) => job switch
     {
+        // A job that commits without a pause must still report, read its inbox, and notice a change of its spec.
+        { IsHeld: true, IsCommitReady: true } when !job.HasJustCommitted || !(job.HasWrites || job.IsStale) =>
+            JobStep.Commit,
+        { IsHeld: true, IsStale: true, HasJustCommitted: true } => JobStep.Claim,
         { IsHeld: true, HasWrites: true } => JobStep.Save,
         { HasInstance: true, IsHeld: true, IsStale: true } => JobStep.Claim,
-        { HasInstance: true } => JobStep.Wait,
+        { HasInstance: true } or { HasCommit: true } => JobStep.Wait,
         { IsHeld: false, IsWanted: false } => JobStep.Forget,
         { IsHeld: false } => job.IsStale ? JobStep.Claim : JobStep.Wait,
 
@@ -57,8 +61,17 @@ internal readonly record struct JobFacts
     /// <summary>Whether the last instance has said that the job is done, or the job has failed for good.</summary>
     public bool HasFinished { get; init; }
 
-    /// <summary>Whether a checkpoint or a report waits.</summary>
+    /// <summary>Whether a checkpoint, a report or a read of the inbox waits.</summary>
     public bool HasWrites { get; init; }
+
+    /// <summary>Whether a transaction waits that changes inboxes.</summary>
+    public bool HasCommit { get; init; }
+
+    /// <summary>Whether that transaction has found the inboxes that it adds to.</summary>
+    public bool IsCommitReady { get; init; }
+
+    /// <summary>Whether the last step was such a transaction.</summary>
+    public bool HasJustCommitted { get; init; }
 
     public bool IsBackingOff { get; init; }
 
@@ -80,6 +93,9 @@ internal enum JobStep
     TakeBacklog,
     Start,
     Save,
+
+    /// <summary>A save with changes of inboxes, or the record of a failed delivery.</summary>
+    Commit,
     Finish,
     Purge,
     Release,

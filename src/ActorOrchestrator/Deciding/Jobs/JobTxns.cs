@@ -17,7 +17,8 @@ internal sealed class JobTxns(JobKeys keys)
         EtcdKey key = keys.Claims.At(path).Key;
         RequestOp[] reads =
         [
-            TxnParts.Read(keys.Unreleased(path)), TxnParts.Read(keys.Backlog(path), withValue: true), .. Reads(path),
+            Op.Get(keys.Inbox.Cursors(path)), TxnParts.Read(keys.Unreleased(path)),
+            TxnParts.Read(keys.Backlog(path), withValue: true), .. Reads(path),
         ];
         return new TxnRequest
         {
@@ -119,8 +120,19 @@ internal sealed class JobTxns(JobKeys keys)
         purge.Success.AddRange(KeysOf(path).Select(TxnParts.Delete));
         purge.Success.Add([TxnParts.Delete(keys.Backlog(path)), TxnParts.Delete(keys.Unreleased(path))]);
         purge.Success.Add(Op.Delete(new FailureKeys(keys, path).Range));
+        purge.Success.Add(Op.Delete(keys.Inbox.Committed(path)));
+        purge.Success.AddRange(keys.Inbox.RangesOf(path).Select(range => Op.Delete(range)));
         return purge;
     }
+
+    /// <summary>Removes an inbox that has outlived its job, unless another has taken its place.</summary>
+    /// <param name="path">The job.</param>
+    /// <param name="tail">As it was read.</param>
+    public TxnRequest RemoveInbox(string path, KeyState tail) => new()
+    {
+        Compare = { Created(tail.Key).EqualTo(tail.CreateRevision) },
+        Success = { keys.Inbox.RangesOf(path).Select(range => Op.Delete(range)) },
+    };
 
     private static NumberGuard Created(EtcdKey key) => Guard.CreateRevision(KeyRange.Single(key.Bytes));
 

@@ -33,6 +33,9 @@ internal sealed record StoredJob(
             BacklogKey = StateOf(responses[^5]),
         };
 
+    /// <summary>The keys of <see cref="InboxKeys.Cursors"/> in the answer to <see cref="JobTxns.Claim"/>.</summary>
+    public static IList<KeyValue> CursorsOfClaim(IList<ResponseOp> responses) => responses[^7].ResponseRange.Kvs;
+
     /// <summary>From an answer that ends with <see cref="JobTxns.Reads"/>.</summary>
     public static StoredJob Of(JobKeys keys, string path, IEnumerable<ResponseOp> responses)
     {

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Running.Loops;
@@ -94,6 +95,7 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
     /// <summary>An actor that does not handle the stop message has nothing to finish.</summary>
     public void OnUnhandled(object message)
     {
+        (message as ITicketed)?.Ticket.OnUnhandled?.Invoke();
         if (_job is not null && (message is StopJob || ReferenceEquals(message, _job.Kind.Options.StopMessage)))
         {
             Deliver(PoisonPill.Instance);
@@ -112,8 +114,12 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
         }
 
         // No handler is running: Akka defers the failure of a child until its parent's handler has returned.
+        bool isOfDelivery = queue.HasOpenDelivery;
         bool isOfMessage = queue.FailCurrent(cause);
         (Directive directive, cause) = AskDecider(cause);
+
+        // The handler may have applied the message in memory, and it is going to be delivered again.
+        directive = isOfDelivery && directive is Directive.Resume ? Directive.Restart : directive;
         if (directive is Directive.Resume && !isOfStart)
         {
             Job.OnResumed(cause);

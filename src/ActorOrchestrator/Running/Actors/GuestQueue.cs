@@ -33,6 +33,9 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
 
     public int Count => _unstashed.Count + inner.Count;
 
+    /// <summary>Whether the running handler has a durable message that it has not acknowledged.</summary>
+    public bool HasOpenDelivery => _current?.Message.Ticket is { IsOpen: true };
+
     public TimeSpan PushTimeOut => TimeSpan.Zero;
 
     private JobMailbox Mailbox => guest.Job.Mailbox;
@@ -114,6 +117,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
     private void EndCurrent()
     {
         _span?.Stop();
+        _current?.Message.Ticket?.OnHandlerLeft();
         (_current, _span) = (null, null);
     }
 
@@ -123,6 +127,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
         if (Mailbox.TryBegin(ticket.Message))
         {
             (_current, ticket.Delivered) = (ticket, envelope.Message);
+            ticket.Message.Ticket?.OnHandlerEntered();
             _span = MessageSpans.Start(guest.Job.Activities, ticket.Message.Envelope);
             return true;
         }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Deciding.Durable;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Deciding.Pacing;
 using ActorOrchestrator.Etcd;
@@ -48,7 +49,11 @@ internal sealed record OrchestratorSetting
         init => (field, Jobs) = (value, new JobBoard(value));
     }
 
-    public required int Seed { get; init; }
+    public required int Seed
+    {
+        get;
+        init => (field, Encoder) = (value, new MessageEncoder(value));
+    }
 
     public required OrchestratorTelemetry Telemetry { get; init; }
 
@@ -77,6 +82,11 @@ internal sealed record OrchestratorSetting
     public JobBoard Jobs { get; private init; } = null!;
 
     public Envelopes Envelopes { get; private init; } = null!;
+
+    public MessageEncoder Encoder { get; private init; } = null!;
+
+    /// <summary>Completes when etcd has the jobs that were declared at registration.</summary>
+    public TaskCompletionSource DeclaredJobsStored { get; } = new();
 
     /// <summary>Used by one campaign after the other.</summary>
     public TokenBucket CampaignPace { get; private init; } = null!;

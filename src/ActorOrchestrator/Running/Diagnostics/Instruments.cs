@@ -51,6 +51,11 @@ internal sealed class Instruments : IDisposable
         JobSaves = _meter.CreateCounter<long>("actororchestrator.jobs.saves", "{save}", "Checkpoints written.");
         JobMessages = _meter.CreateCounter<long>(
             "actororchestrator.jobs.messages", "{message}", "Messages to jobs and singleton actors, by outcome.");
+        JobCommands = _meter.CreateCounter<long>(
+            "actororchestrator.jobs.commands", "{command}", "Durable commands and reminders, by outcome.");
+        JobCommandDelay = _meter.CreateHistogram<double>(
+            "actororchestrator.jobs.commands.delay", "s",
+            "Time from storing a durable command, or from the due time of a reminder, to its first delivery.");
         Observe();
     }
 
@@ -91,6 +96,10 @@ internal sealed class Instruments : IDisposable
     public Counter<long> JobSaves { get; }
 
     public Counter<long> JobMessages { get; }
+
+    public Counter<long> JobCommands { get; }
+
+    public Histogram<double> JobCommandDelay { get; }
 
     /// <summary>Traces of ticks and transactions.</summary>
     public ActivitySource Activities { get; } = new(Name);

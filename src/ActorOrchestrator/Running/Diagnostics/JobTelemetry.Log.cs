@@ -29,6 +29,14 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
 
     public void Saved(string kind) => instruments.JobSaves.Add(1, Kind(kind));
 
+    /// <param name="kind">Of the job that gets it.</param>
+    /// <param name="outcome">stored, duplicate, refused, unknown, acknowledged, retried or dead_letter.</param>
+    public void CountCommand(string kind, string outcome) =>
+        instruments.JobCommands.Add(1, Kind(kind), new("outcome", outcome));
+
+    public void RecordDelay(string kind, TimeSpan delay) =>
+        instruments.JobCommandDelay.Record(Math.Max(0, delay.TotalSeconds), Kind(kind));
+
     /// <param name="failure">Null if it was delivered.</param>
     public void Sent(JobException? failure) => instruments.JobMessages.Add(
         1,
@@ -77,6 +85,16 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
         "The code for handing over leader actors could not be precompiled, so their first pause is longer.",
         EventName = "WarmupFailed")]
     public partial void WarmupFailed(Exception fault);
+
+    [LoggerMessage(
+        311, LogLevel.Warning, "{Code} {Message} for {Job} has failed in attempt {Attempt}, and is retried: {Reason}",
+        EventName = "DeliveryFailed")]
+    public partial void DeliveryFailed(string code, string message, string job, int attempt, string reason);
+
+    [LoggerMessage(
+        312, LogLevel.Error, "{Code} {Message} for {Job} is a dead letter after attempt {Attempt}: {Reason}",
+        EventName = "DeadLettered")]
+    public partial void DeadLettered(string code, string message, string job, int attempt, string reason);
 
     private static KeyValuePair<string, object?> Kind(string kind) => new("kind", kind);
 

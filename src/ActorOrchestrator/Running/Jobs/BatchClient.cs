@@ -67,7 +67,7 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
                     .ConfigureAwait(false);
                 if (answer.Succeeded)
                 {
-                    _markerRevision = answer.Header.Revision;
+                    _markerRevision = batch.HasWrites ? answer.Header.Revision : _markerRevision;
                     host.Later(() => OnAnswered(batch, answer));
                     return;
                 }
@@ -134,20 +134,24 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
     private TxnRequest RequestOf(TxnBatch batch)
     {
         FenceToken member = session.Member!;
-        return new TxnRequest
+        var request = new TxnRequest
         {
             Compare =
             {
                 new FencingToken(member.Key.Bytes, member.CreateRevision, member.LeaseId).Guard(),
                 TxnParts.IsAt(_marker, _markerRevision),
             },
-            Success =
-            {
-                batch.Parts.Select(part => Op.Txn(part.Request)),
-                TxnParts.Put(_marker, ByteString.Empty, member.LeaseId),
-            },
+            Success = { batch.Parts.Select(part => Op.Txn(part.Request)) },
             Failure = { TxnParts.Read(_marker) },
         };
+
+        // A request that only reads does no harm if it arrives late.
+        if (batch.HasWrites)
+        {
+            request.Success.Add(TxnParts.Put(_marker, ByteString.Empty, member.LeaseId));
+        }
+
+        return request;
     }
 
     private void OnFailed(TxnBatch batch, StoreFailure failure)

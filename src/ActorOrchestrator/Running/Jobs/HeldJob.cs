@@ -1,4 +1,5 @@
 using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Deciding.Durable;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Etcd.Protocol;
 using Google.Protobuf;
@@ -12,6 +13,9 @@ internal sealed class HeldJob : IDisposable
     // Writing the time with every save would double what a busy job adds to etcd's history.
     private static readonly TimeSpan SavedAtInterval = TimeSpan.FromSeconds(5);
 
+    // What a read of an inbox usually returns at most, so that a failover does not read all backlogs in one answer.
+    private const int InboxReadBytes = 16 * 1024;
+
     private readonly JobHost _host;
     private readonly JobRunner _runner;
     private readonly Action<HeldJob> _onChanged;
@@ -20,7 +24,11 @@ internal sealed class HeldJob : IDisposable
     private Claim? _claim;
     private ClaimHealth? _health;
     private ClaimWatchClient? _rival;
+    private JobInbox? _inbox;
     private long _token;
+    private long _answeredAt;
+    private long _readAt;
+    private bool _hasJustCommitted;
     private long _generation;
     private DateTimeOffset? _unreportedSave;
     private bool _isStale = true;
@@ -53,6 +61,11 @@ internal sealed class HeldJob : IDisposable
 
     private JobFailures Failures => _runner.Failures;
 
+    private JobInbox JobInbox => _inbox ??= new JobInbox(_host, _runner, () => _onChanged(this));
+
+    // A save must not overtake an earlier one that waits with its changes.
+    private bool HasPlainSave => _runner.Instance is { HasSave: true, HasChanges: false } && _inbox?.Commit is null;
+
     private Claim? WantedClaim => _health?.Annotate(_claim!);
 
     private JobFacts Facts => new()
@@ -66,8 +79,11 @@ internal sealed class HeldJob : IDisposable
         IsOutdated = _stored?.Spec is { } spec && _runner.Instance is { } last
             && (last.Value != spec.Value || _generation != spec.Generation),
         HasFinished = _runner.HasFinished || Failures.FinalFailure is not null,
-        HasWrites = _runner.Instance?.HasSave is true || Failures.Report != _written
-            || (_health is not null && WantedClaim != _claim),
+        HasWrites = HasPlainSave || Failures.Report != _written || (_health is not null && WantedClaim != _claim)
+            || _inbox is { NeedsRead: true },
+        HasCommit = _token != 0 && (_inbox?.Commit is not null || _runner.Instance is { HasChanges: true }),
+        IsCommitReady = _inbox?.Commit is { IsReady: true },
+        HasJustCommitted = _hasJustCommitted,
         IsBackingOff = Failures.IsBackingOff,
         HasMessages = _runner.IsIdle && !_runner.Mailbox.IsEmpty,
         HasBacklog = _stored?.BacklogKey is not null,
@@ -81,6 +97,27 @@ internal sealed class HeldJob : IDisposable
     {
         _isStale = true;
         _onChanged(this);
+    }
+
+    public void OnEntryCreated(StoredMessage entry, long revision)
+    {
+        JobInbox.OnCreated(entry, revision);
+        _onChanged(this);
+    }
+
+    /// <summary>The watch of the inboxes shows what is created after this revision, and may have missed the rest.
+    /// </summary>
+    public void OnWatchBegun(long revision)
+    {
+        if (_inbox is not null)
+        {
+            _inbox.Reload();
+            _onChanged(this);
+        }
+        else if (_readAt < revision)
+        {
+            Refresh();
+        }
     }
 
     /// <summary>The claim is gone, or cannot be relied on.</summary>
@@ -99,6 +136,12 @@ internal sealed class HeldJob : IDisposable
         if (JobPlan.MustStop(facts))
         {
             _runner.Stop(_runner.Kind.Options.StopTimeout);
+        }
+
+        if (_token != 0 && (_inbox is not null || facts.HasCommit))
+        {
+            JobInbox.Advance();
+            facts = Facts;
         }
 
         JobStep step = _isInBatch ? JobStep.Wait : JobPlan.Next(facts);
@@ -127,6 +170,14 @@ internal sealed class HeldJob : IDisposable
         }
     }
 
+    /// <summary>Whether the transaction of a step can share a request with those of a batch.</summary>
+    public bool Fits(JobStep step, TxnBatch batch) => step switch
+    {
+        JobStep.Commit => _inbox!.Commit!.Fits(batch),
+        JobStep.Purge => batch.MayPurge(Path),
+        _ => true,
+    };
+
     /// <summary>Adds the transaction of a step that <see cref="Advance"/> has just returned.</summary>
     public void Write(JobStep step, TxnBatch batch)
     {
@@ -134,22 +185,28 @@ internal sealed class HeldJob : IDisposable
         {
             JobStep.Claim => Claim(),
             JobStep.TakeBacklog => (Txns.TakeBacklog(Path, _token), OnBacklogTaken),
-            JobStep.Save => Save(),
+            JobStep.Save => Save(batch),
+            JobStep.Commit => Commit(batch),
             JobStep.Finish => (Txns.Finish(Path, _token, _stored!.SpecKey!, Ended(_stored.Spec!)), OnFinished),
-            JobStep.Purge => Purge(),
+            JobStep.Purge => Purge(batch),
             JobStep.Release => Release(),
             _ => throw new InvalidOperationException($"{step} writes nothing."),
         };
-        _isInBatch = true;
+        (_isInBatch, _hasJustCommitted) = (true, step is JobStep.Commit);
         batch.Add(request, (response, revision) =>
         {
             _isInBatch = false;
             then(response, revision);
+            _answeredAt = revision;
             _onChanged(this);
         });
     }
 
-    public void Dispose() => _rival?.Dispose();
+    public void Dispose()
+    {
+        _rival?.Dispose();
+        _inbox?.Dispose();
+    }
 
     // The next instance needs the checkpoint that this one has saved.
     private void OnRunnerChanged()
@@ -162,7 +219,8 @@ internal sealed class HeldJob : IDisposable
     private void EndClaim()
     {
         _health?.End();
-        (_token, _health) = (0, null);
+        _inbox?.Dispose();
+        (_token, _health, _inbox) = (0, null, null);
     }
 
     private (TxnRequest, TxnBatch.Answered) Claim()
@@ -183,9 +241,16 @@ internal sealed class HeldJob : IDisposable
 
         (StoredJob? before, _stored) = (_stored, StoredJob.OfClaim(_host.Keys, Path, response.Responses));
         long token = _stored.ClaimKey is { } own && own.LeaseId == _host.Lease ? own.CreateRevision : 0;
+        bool hasHeardOfEntries = _inbox is not null;
         if (token != _token)
         {
             BeginClaim(token);
+        }
+
+        _readAt = revision;
+        if (token != 0 && _inbox is null && _stored.SpecKey is { CreateRevision: var created })
+        {
+            OpenInbox(StoredJob.CursorsOfClaim(response.Responses), created, hasHeardOfEntries);
         }
 
         if (token == 0 && _stored.ClaimKey is { } other)
@@ -200,6 +265,19 @@ internal sealed class HeldJob : IDisposable
             && Facts.IsOutdated)
         {
             OnSpecChanged(spec);
+        }
+    }
+
+    private void OpenInbox(IList<KeyValue> cursors, long specCreated, bool hasHeardOfEntries)
+    {
+        if (InboxView.Exists(cursors, specCreated))
+        {
+            JobInbox.TakeCursors(cursors, specCreated, _readAt);
+        }
+        else if (hasHeardOfEntries)
+        {
+            // The first entry came after the claim, and the watch was faster than the claim's answer.
+            JobInbox.Reload();
         }
     }
 
@@ -249,10 +327,30 @@ internal sealed class HeldJob : IDisposable
         }
     }
 
-    private (TxnRequest, TxnBatch.Answered) Save()
+    private (TxnRequest, TxnBatch.Answered) Commit(TxnBatch batch)
+    {
+        (JobInbox inbox, long token) = (_inbox!, _token);
+        InboxCommit commit = inbox.Commit!;
+        return (inbox.BuildCommit(batch, token, _answeredAt), OnCommitted);
+
+        void OnCommitted(TxnResponse? response, long revision)
+        {
+            if (!inbox.OnCommitAnswered(response, token, _answeredAt))
+            {
+                Lose();
+            }
+            else if (commit.Save is { Checkpoint: not null, Done.Task.IsCompletedSuccessfully: true })
+            {
+                NoteSave();
+                _host.Telemetry.Saved(_runner.Kind.Name);
+            }
+        }
+    }
+
+    private (TxnRequest, TxnBatch.Answered) Save(TxnBatch batch)
     {
         JobInstance? instance = _runner.Instance;
-        JobInstance.PendingSave? save = instance?.TakeSave();
+        JobInstance.PendingSave? save = _inbox?.Commit is null ? instance?.TakePlainSave() : null;
         if (save is not null)
         {
             NoteSave();
@@ -265,10 +363,18 @@ internal sealed class HeldJob : IDisposable
             request.Success.Add(Txns.PutClaim(Path, _claim = claim, _host.Lease));
         }
 
+        TxnBatch.Answered? onRead = null;
+        if (_inbox is { NeedsRead: true })
+        {
+            onRead = _inbox.AddReads(request, _stored!.SpecKey?.CreateRevision ?? long.MaxValue);
+            batch.ExpectAnswer(InboxReadBytes);
+        }
+
         return (request, OnSaved);
 
         void OnSaved(TxnResponse? response, long revision)
         {
+            onRead?.Invoke(response, revision);
             bool isWritten = response is { Succeeded: true };
             if (response is { Succeeded: false })
             {
@@ -344,8 +450,9 @@ internal sealed class HeldJob : IDisposable
         (_runner.HasFinished, Failures.FinalFailure) = (false, null);
     }
 
-    private (TxnRequest, TxnBatch.Answered) Purge()
+    private (TxnRequest, TxnBatch.Answered) Purge(TxnBatch batch)
     {
+        batch.Purge(Path);
         _runner.Discard(_runner.Mailbox.TakeAll(), "the job was deleted");
         return (Txns.Purge(Path, _token, _stored!.SpecKey!), (_, _) => _isStale = true);
     }

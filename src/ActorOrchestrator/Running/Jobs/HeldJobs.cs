@@ -1,6 +1,7 @@
 using System.Text;
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Deciding.Durable;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd.Protocol;
@@ -66,9 +67,12 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
             _unfollow?.Invoke();
             _assigned.Clear();
             _offered = null;
-            _unfollow = host.Session is null || _kinds.Count == 0
-                ? null
-                : host.Follow("assignments", _folder, OnAssignments);
+            _unfollow = null;
+            if (host.Session is not null && _kinds.Count > 0)
+            {
+                _unfollow = host.Follow("inboxes", host.Keys.Inbox.All, OnInboxes, showsOnlyPuts: true)
+                    + host.Follow("assignments", _folder, OnAssignments);
+            }
         }
     }
 
@@ -86,10 +90,16 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         }
 
         _drain?.Fill(batch);
-        while (batch.HasRoom && _writers.TryDequeue(out HeldJob? job))
+        while (batch.HasRoom && _writers.TryPeek(out HeldJob? job))
         {
-            _queued.Remove(job);
-            if (Step(job) is not (JobStep.Wait or JobStep.Forget) and var step)
+            JobStep step = Step(job);
+            if (!job.Fits(step, batch))
+            {
+                return; // It is the first of the next batch.
+            }
+
+            _queued.Remove(_writers.Dequeue());
+            if (step is not (JobStep.Wait or JobStep.Forget))
             {
                 job.Write(step, batch);
             }
@@ -132,6 +142,25 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         foreach (HeldJob job in mirrored.IsListed ? _jobs.Values.ToList() : [])
         {
             job.Refresh();
+        }
+    }
+
+    private void OnInboxes(Mirrored mirrored)
+    {
+        foreach (HeldJob job in mirrored.IsListed ? _jobs.Values.ToList() : [])
+        {
+            job.OnWatchBegun(mirrored.Revision);
+        }
+
+        // A later version of an entry is its owner's own record of a failure.
+        foreach (KeyChange change in mirrored.Changes)
+        {
+            if (change.After is { Version: 1 } created && host.Keys.Inbox.Parse($"{change.Key}") is var (path, name)
+                && !name.StartsWith(InboxKeys.DeadLetters, StringComparison.Ordinal)
+                && _jobs.TryGetValue(path, out HeldJob? job))
+            {
+                job.OnEntryCreated(new StoredMessage(name, created.Value), created.ModRevision);
+            }
         }
     }
 

@@ -47,6 +47,9 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
 
     public bool IsBackingOff => Report.NextTry is not null;
 
+    public static string TextOf(Exception fault) =>
+        fault is JobException ? fault.Message : $"{fault.GetType().Name}: {fault.Message}";
+
     /// <summary>Begins with a new claim, and continues counting from what earlier holders have reported.</summary>
     public void Adopt(JobReport stored)
     {
@@ -149,7 +152,7 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
 
     private void Note(Exception fault, int restarts)
     {
-        string error = fault is JobException ? fault.Message : $"{fault.GetType().Name}: {fault.Message}";
+        string error = TextOf(fault);
         host.Telemetry.Failed("AO-JOB-0311", address, fault);
         DateTimeOffset now = host.Setting.Time.GetUtcNow();
         Report = Report with

@@ -21,6 +21,13 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
 
     public JobTxns Txns => field ??= new JobTxns(Keys);
 
+    public InboxAlarms Alarms => field ??= new InboxAlarms(this);
+
+    /// <summary>For the commands and reminders of saves.</summary>
+    public InboxGate Inboxes => field ??= new InboxGate(
+        setting.Etcd, Keys, setting.Time, (long)InboxCommit.HeadroomOfSaves * setting.Options.TotalInboxLimit,
+        setting.Continuations);
+
     public JobTelemetry Telemetry => setting.Telemetry.Jobs;
 
     public Pauses Pauses { get; } = new(new Random(setting.Seed));
@@ -90,10 +97,14 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
     }
 
     /// <summary>Follows a prefix until the result is called. While that fails, the process is degraded.</summary>
-    public Action Follow(string name, KeyPrefix prefix, Action<Mirrored> onChanges)
+    public Action Follow(string name, KeyPrefix prefix, Action<Mirrored> onChanges, bool showsOnlyPuts = false)
     {
         bool isOpen = true;
-        IPeer mirror = Start(name, new MirrorSpec(setting, name, prefix, told => Later(() => Take(told))), OnEnded);
+        var spec = new MirrorSpec(setting, name, prefix, told => Later(() => Take(told)))
+        {
+            ShowsOnlyPuts = showsOnlyPuts,
+        };
+        IPeer mirror = Start(name, spec, OnEnded);
         return () =>
         {
             isOpen = false;

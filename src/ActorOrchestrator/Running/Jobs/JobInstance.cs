@@ -1,6 +1,7 @@
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.Deciding.Campaign;
+using ActorOrchestrator.Deciding.Durable;
 using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Running.Context;
 using Google.Protobuf;
@@ -11,6 +12,8 @@ namespace ActorOrchestrator.Running.Jobs;
 /// <summary>One run of a job: what users' code and the host share. Thread-safe.</summary>
 internal sealed class JobInstance : IUntypedJob
 {
+    private const int MaxWaitingSaves = 1_000;
+
     private readonly Lock _lock = new();
     private readonly OrchestratorSetting _setting;
     private readonly FenceGate _gate;
@@ -26,6 +29,11 @@ internal sealed class JobInstance : IUntypedJob
     private volatile ByteString? _saved;
     private PendingSave? _pending;
     private PendingSave? _taken;
+
+    // Saves with changes cannot be merged, so those behind the first one wait here.
+    private LinkedList<PendingSave>? _later;
+    private TaskCompletionSource<IDelivery?>? _receiver;
+    private IDelivery? _received;
 
     /// <param name="setting">Of the orchestrator.</param>
     /// <param name="gate">Of the session or the tenure.</param>
@@ -49,6 +57,11 @@ internal sealed class JobInstance : IUntypedJob
     }
 
     public required string Id { get; init; }
+
+    /// <summary>The job's path, or the name of the leader's actor.</summary>
+    public required string Address { get; init; }
+
+    public required bool IsActor { get; init; }
 
     public required long Token { get; init; }
 
@@ -84,6 +97,12 @@ internal sealed class JobInstance : IUntypedJob
 
     public bool HasSave => Volatile.Read(ref _pending) is not null;
 
+    /// <summary>Whether the next save changes inboxes.</summary>
+    public bool HasChanges => Volatile.Read(ref _pending)?.Changes is not null;
+
+    /// <summary>Whether its method waits for a delivery.</summary>
+    public bool IsReceiving => Volatile.Read(ref _receiver) is not null;
+
     /// <summary>Whether it has said that it is done, while it had the job.</summary>
     public bool IsFinished => _isFinished;
 
@@ -101,37 +120,81 @@ internal sealed class JobInstance : IUntypedJob
         }
     }
 
-    public Task SaveAsync(ByteString checkpoint)
+    public Task SaveAsync(ByteString checkpoint) => AddSave(checkpoint, changes: null);
+
+    public Task SaveAsync(ByteString? checkpoint, JobChanges changes) => AddSave(
+        checkpoint,
+        InboxChanges.Of(
+            changes, Address, _setting.Options.Jobs, _setting.Envelopes, _setting.Encoder, Time.GetUtcNow()));
+
+    public Task<IDelivery?> ReceiveAsync()
     {
-        PendingSave save;
-        bool isFirst;
-        lock (_lock)
+        var receiver = new TaskCompletionSource<IDelivery?>(_setting.Continuations);
+        CancellationToken stopping = Stopping;
+        if (IsActor || Interlocked.CompareExchange(ref _receiver, receiver, null) is not null)
         {
-            if (!IsHeld)
-            {
-                return Task.FromException(LostException());
-            }
-
-            isFirst = _pending is null;
-            _pending = save = new PendingSave(checkpoint, _pending?.Done ?? new(_setting.Continuations));
+            throw new InvalidOperationException(IsActor
+                ? "An actor gets its durable messages as Delivery<T>, and does not call job.ReceiveAsync."
+                : "Another call of job.ReceiveAsync is waiting. A job gets one delivery at a time.");
         }
 
-        if (isFirst)
+        if (_received is not null)
         {
-            _wake();
+            DeliveryTicket.Of(_received).OnHandlerLeft();
         }
 
-        return save.Done.Task;
+        if (stopping.IsCancellationRequested)
+        {
+            Offer(delivery: null);
+        }
+
+        _wake();
+        return receiver.Task;
     }
 
-    /// <summary>The latest checkpoint that waits; null if none does. Whoever takes it settles it.</summary>
+    /// <summary>Ends the wait of its method, if that waits.</summary>
+    public void Offer(IDelivery? delivery)
+    {
+        if (Interlocked.Exchange(ref _receiver, null) is { } receiver)
+        {
+            _received = delivery;
+            (delivery as ITicketed)?.Ticket.OnHandlerEntered();
+            receiver.SetResult(delivery);
+        }
+    }
+
+    /// <summary>The next save; null if none waits. Whoever takes it settles it.</summary>
     public PendingSave? TakeSave()
     {
         lock (_lock)
         {
-            (PendingSave? save, _pending) = (_pending, null);
+            (PendingSave? save, _pending) = (_pending, _later?.First?.Value);
+            if (_pending is not null)
+            {
+                _later!.RemoveFirst();
+            }
+
             _taken = save ?? _taken;
             return save;
+        }
+    }
+
+    /// <summary>The next save, unless it has changes.</summary>
+    public PendingSave? TakePlainSave()
+    {
+        lock (_lock)
+        {
+            return HasChanges ? null : TakeSave();
+        }
+    }
+
+    /// <summary>Fails the saves that wait, after <see cref="Lose"/>. None of them is written.</summary>
+    public void DropSaves()
+    {
+        while (TakeSave() is { } save)
+        {
+            save.Changes?.Acknowledged?.RevokeAcknowledgement();
+            Settle(save, isWritten: false);
         }
     }
 
@@ -152,17 +215,26 @@ internal sealed class JobInstance : IUntypedJob
     /// <summary>Ends the waiting for saves that etcd has not answered. They may still be written.</summary>
     public void StopWaitingForSaves()
     {
-        Volatile.Read(ref _pending)?.Done.TrySetException(LostException());
-        _taken?.Done.TrySetException(LostException());
+        PendingSave?[] waiting;
+        lock (_lock)
+        {
+            waiting = [_taken, _pending, .. _later ?? []];
+        }
+
+        Array.ForEach(waiting, save => save?.Done.TrySetException(LostException()));
     }
 
-    public void AskToStop() => _stopping.Fire(isUrgent: false);
+    public void AskToStop()
+    {
+        _stopping.Fire(isUrgent: false);
+        Offer(delivery: null);
+    }
 
     // A thread for each of thousands of jobs is too much. The tokens say so at once; their listeners run on the pool.
     public void Lose()
     {
         _lost.Fire(isUrgent: false);
-        _stopping.Fire(isUrgent: false);
+        AskToStop();
     }
 
     /// <summary>Runs a job that is a method.</summary>
@@ -197,9 +269,64 @@ internal sealed class JobInstance : IUntypedJob
         }
     }
 
+    private Task AddSave(ByteString? checkpoint, InboxChanges? changes)
+    {
+        PendingSave save;
+        bool isFirst;
+        lock (_lock)
+        {
+            if (!IsHeld)
+            {
+                return Task.FromException(LostException());
+            }
+
+            PendingSave? last = _later?.Last?.Value ?? _pending;
+            bool isMerged = last is not null && (last.Changes is null || changes is null);
+            if (!isMerged && _later?.Count >= MaxWaitingSaves)
+            {
+                throw new JobException("AO-JOB-0302", $"{MaxWaitingSaves} saves of {Address} are waiting. Await them.");
+            }
+
+            Acknowledge(changes?.Acknowledged);
+            isFirst = last is null;
+            save = isMerged
+                ? new PendingSave(checkpoint ?? last!.Checkpoint, changes ?? last!.Changes, last!.Done)
+                : new PendingSave(checkpoint, changes, new TaskCompletionSource(_setting.Continuations));
+            if (isFirst || (isMerged && ReferenceEquals(last, _pending)))
+            {
+                _pending = save;
+            }
+            else if (isMerged)
+            {
+                _later!.Last!.Value = save;
+            }
+            else
+            {
+                (_later ??= []).AddLast(save);
+            }
+        }
+
+        if (isFirst || changes is not null)
+        {
+            _wake();
+        }
+
+        return save.Done.Task;
+    }
+
+    private void Acknowledge(DeliveryTicket? ticket)
+    {
+        if (ticket is not null && !(ReferenceEquals(ticket.Owner, this) && ticket.TryAcknowledge()))
+        {
+            throw new InvalidOperationException(
+                $"The delivery {ticket.Id} was acknowledged before, or another instance has received it.");
+        }
+    }
+
     private OperationCanceledException LostException() =>
         new($"AO-JOB-0310  This instance of {Id} has lost its job, and cannot save any more.", Lost);
 
-    /// <summary>A checkpoint, and all who wait for it or for an earlier one.</summary>
-    public sealed record PendingSave(ByteString Checkpoint, TaskCompletionSource Done);
+    /// <summary>A checkpoint, changes of inboxes or both, and all who wait for it or for one that it has replaced.
+    /// </summary>
+    public sealed record PendingSave(ByteString? Checkpoint, InboxChanges? Changes, TaskCompletionSource Done);
 }

@@ -26,6 +26,8 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     // Counts the losses of the job, so that a message accepted before one is not delivered after it.
     private int _losses;
     private bool _isLost;
+    private Exception? _abortedBy;
+    private JobDeliveries? _deliveries;
 
     private enum Phase
     {
@@ -46,6 +48,8 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     public JobMailbox Mailbox { get; } = new();
 
     public JobFailures Failures { get; } = new(host, kind, address, onChanged);
+
+    public JobDeliveries Deliveries => _deliveries ??= new JobDeliveries(host, this);
 
     /// <summary>The one that runs, or that ran last: its save may still wait.</summary>
     public JobInstance? Instance { get; private set; }
@@ -72,6 +76,8 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         Instance = instance = new JobInstance(host.Setting, gate, value, () => host.Later(() => Wake(instance!)))
         {
             Id = IsLeaderActor ? address : JobKeys.IdOf(address),
+            Address = address,
+            IsActor = kind.IsActor,
             Token = token,
             Checkpoint = checkpoint,
         };
@@ -127,12 +133,41 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         (_isLost, Mailbox.IsSuspended) = (true, true);
         _losses++;
         Instance?.Lose();
-        Instance?.Settle(Instance.TakeSave(), isWritten: false);
+        Instance?.DropSaves();
         DiscardAsLost(Mailbox.TakeAll());
         if (_phase is not (Phase.Idle or Phase.Disposing))
         {
             CutOff();
         }
+    }
+
+    /// <summary>Ends an instance whose state in memory may have what is not stored, without letting it save. It counts
+    /// as a failure. The job stays here, and keeps its messages.</summary>
+    public void Abort(Exception cause)
+    {
+        Instance!.Lose();
+        Instance.DropSaves();
+        if (_phase is Phase.Running or Phase.Closing or Phase.Asked)
+        {
+            (_phase, _abortedBy, Mailbox.IsSuspended) = (Phase.Lost, cause, true);
+            _actor?.StopAfterHandler();
+            Remind(kind.Options.StopTimeout + Grace, OnStuck);
+        }
+    }
+
+    /// <summary>A save will never be committed, and later ones of its instance may build on it.</summary>
+    public void RefuseSave(JobInstance.PendingSave save, JobException refusal)
+    {
+        save.Changes?.Acknowledged?.RevokeAcknowledgement();
+        Abort(refusal);
+        if (_phase is Phase.Idle or Phase.Disposing)
+        {
+            // The instance has ended without awaiting its saves.
+            _deliveries?.OnInstanceEnded(refusal);
+            host.Telemetry.Failed(refusal.Code, address, refusal);
+        }
+
+        save.Done.TrySetException(refusal);
     }
 
     /// <summary>The host has ended. Its carrier stops the instance's actor.</summary>
@@ -143,7 +178,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         host.Telemetry.Ended(kind.Name, address, "lost");
         DiscardAsLost(Mailbox.TakeAll());
         Instance!.Lose();
-        Instance.Settle(Instance.TakeSave(), isWritten: false);
+        Instance.DropSaves();
         if (_actor is null)
         {
             DisposeServices();
@@ -296,7 +331,18 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         // Whoever is asked to end may do so by the exception of a token.
         fault = fault is OperationCanceledException && !isUnasked ? null : fault;
         bool isFinished = instance.IsFinished || hasReturned;
-        (_phase, _actor) = (Phase.Disposing, null);
+        if (_abortedBy is not null)
+        {
+            (fault, isUnasked, isFinished, response) = (_abortedBy, true, false, FailureResponse.RestartWithBackoff);
+        }
+
+        // A delivery has its own backoff, and the job's other work need not wait for it.
+        if (_deliveries?.OnInstanceEnded(fault) is true && (!kind.IsActor || _abortedBy is not null))
+        {
+            response = FailureResponse.RestartAtOnce;
+        }
+
+        (_phase, _actor, _abortedBy) = (Phase.Disposing, null, null);
         instance.ForgetUnseenValue();
         Remind(kind.Options.StopTimeout + Grace, OnStuck);
         _ = instance.EndAsync(thrown => host.Later(

@@ -38,8 +38,8 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
                 }
 
                 return true;
-            case ListCompleted:
-                OnListed();
+            case ListCompleted completed:
+                OnListed(completed.Revision);
                 return true;
             case Changed changed:
                 OnChanged(changed.Changes);
@@ -87,6 +87,7 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
             new WatcherSpec(tree, setting.Etcd, setting.Options.RequestTimeout, carrier.Self)
             {
                 AuditsAfterInterruption = true,
+                ShowsOnlyPuts = spec.ShowsOnlyPuts,
             });
         carrier.Send(watcher, new Start());
     }
@@ -99,7 +100,7 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
         carrier.Remind<RestartDue>(cause is StoreChangedException ? TimeSpan.Zero : Limits.RebuildFirst);
     }
 
-    private void OnListed()
+    private void OnListed(long revision)
     {
         IEnumerable<KeyChange> gone =
             from old in _keys.Values
@@ -110,7 +111,7 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
             let old = _keys.GetValueOrDefault(now.Key)
             where old is null || !old.IsSameAs(now)
             select new KeyChange(now.Key, old, now, IsInitial: false);
-        spec.Reader(new Mirrored([.. gone, .. others], IsListed: true));
+        spec.Reader(new Mirrored([.. gone, .. others], IsListed: true) { Revision = revision });
         (_keys, _listed) = (_listed, []);
     }
 
@@ -121,7 +122,7 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
         {
             KeyState? now = change.State is { IsHold: false } state ? state : null;
             _keys.Remove(change.Key, out KeyState? old);
-            if (now is not null)
+            if (now is not null && !spec.ShowsOnlyPuts)
             {
                 _keys[change.Key] = now;
             }
@@ -147,5 +148,8 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
 internal sealed record MirrorSpec(
     OrchestratorSetting Setting, string Name, KeyPrefix Prefix, Action<IInnerMessage> Reader) : LoopSpec
 {
+    /// <inheritdoc cref="WatcherSpec.ShowsOnlyPuts"/>
+    public bool ShowsOnlyPuts { get; init; }
+
     public override Loop Make(ICarrier carrier) => new MirrorLoop(carrier, this);
 }

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
+using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Kv;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Running.Context;
@@ -47,12 +48,17 @@ internal sealed partial class WatchLoop : Loop
         _state = spec.State;
         _tree = tree;
         _auditsAfterInterruption = spec.AuditsAfterInterruption;
-        _client = new FeedClient(spec.Etcd, tree.Keys.Prefix.Range, spec.Timeout, carrier.Self);
+        _client = new FeedClient(spec.Etcd, tree.Keys.Prefix.Range, spec.Timeout, carrier.Self)
+        {
+            SkipsDeletes = spec.ShowsOnlyPuts,
+        };
         _restore = tree.Options.RestoreGuard is { } guard && tree.Keys.Prefix.Contains(guard.Key)
             ? new RestoreClient(spec.Etcd, guard, tree.Time)
             : null;
-        _pages = new PagePlan(
-            tree.Keys.Prefix.Range, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes);
+
+        // No key begins with a percent sign that escapes nothing.
+        KeyRange listed = spec.ShowsOnlyPuts ? KeyRange.Prefix($"{tree.Keys.Prefix.Text}%/") : tree.Keys.Prefix.Range;
+        _pages = new PagePlan(listed, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes);
         _cursor = new WatchCursor(tree.Keys.Prefix);
     }
 

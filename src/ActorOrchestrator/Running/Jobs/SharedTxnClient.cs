@@ -1,9 +1,8 @@
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Running.Jobs;
 using Google.Protobuf;
 
-namespace ActorOrchestrator.Hosting;
+namespace ActorOrchestrator.Running.Jobs;
 
 /// <summary>Lets small transactions of concurrent callers share a request. One is under way at a time, and the next has
 /// all that came meanwhile, so a single caller does not wait. Thread-safe.</summary>

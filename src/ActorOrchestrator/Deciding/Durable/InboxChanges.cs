@@ -1,0 +1,80 @@
+using System.Diagnostics;
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Deciding.Jobs;
+
+namespace ActorOrchestrator.Deciding.Durable;
+
+/// <summary>The <see cref="JobChanges"/> of one save, checked and encoded.</summary>
+/// <param name="Acknowledged">Null if the save acknowledges nothing.</param>
+/// <param name="Messages">The commands in their order, and the reminders that are set.</param>
+/// <param name="Cancelled">The names of the reminders that are cancelled.</param>
+internal sealed record InboxChanges(
+    DeliveryTicket? Acknowledged, ImmutableArray<OutgoingMessage> Messages, ImmutableArray<string> Cancelled)
+{
+    // Each takes up to four of the 128 operations that etcd allows in a transaction.
+    private const int MaxMessages = 20;
+    private const int MaxBytes = 256 * 1024;
+
+    public static InboxChanges None { get; } = new(Acknowledged: null, [], []);
+
+    /// <param name="changes">As the job has made them.</param>
+    /// <param name="path">Of the job.</param>
+    /// <param name="kinds">Those that the process has added.</param>
+    /// <param name="envelopes">Runs the application's codecs.</param>
+    /// <param name="encoder">Of the process.</param>
+    /// <param name="now">The time of the process.</param>
+    /// <exception cref="JobException">A message cannot be stored.</exception>
+    public static InboxChanges Of(
+        JobChanges changes, string path, List<JobKind> kinds, Envelopes envelopes, MessageEncoder encoder,
+        DateTimeOffset now)
+    {
+        DeliveryTicket? ticket = changes.Acknowledged is { } delivery ? DeliveryTicket.Of(delivery) : null;
+        int count = changes.Commands.Count + changes.Reminders.Count;
+        if (count == 0)
+        {
+            return new InboxChanges(ticket, [], []);
+        }
+
+        if (count > MaxMessages)
+        {
+            throw new JobException(
+                "AO-JOB-0302",
+                $"A save of {path} has {count} commands and reminders. Allowed: up to {MaxMessages}. Commit them in "
+                + "several saves, and record the progress in the checkpoint.");
+        }
+
+        List<OutgoingMessage> messages = [];
+        List<string> cancelled = [];
+        foreach ((string kind, string jobId, object command) in changes.Commands)
+        {
+            if (!kinds.Exists(added => added.Name.Equals(kind, StringComparison.Ordinal)))
+            {
+                throw new JobException(
+                    "AO-JOB-0301",
+                    $"This process has no kind of jobs \"{kind}\". Add it with AddJobs or AddJobClient.");
+            }
+
+            Envelope packed = envelopes.Pack(JobKeys.PathOf(kind, jobId), command);
+            messages.Add(encoder.Command(packed, id: null, now, Activity.Current));
+        }
+
+        foreach ((string name, object? message, DateTimeOffset dueAt) in changes.Reminders)
+        {
+            if (message is null)
+            {
+                MessageEncoder.RequireName(name, "name of a reminder");
+                cancelled.Add(name);
+            }
+            else
+            {
+                messages.Add(encoder.Reminder(envelopes.Pack(path, message), name, dueAt, now));
+            }
+        }
+
+        int bytes = messages.Sum(message => message.Value.Length);
+        return bytes <= MaxBytes
+            ? new InboxChanges(ticket, [.. messages], [.. cancelled])
+            : throw new JobException(
+                "AO-JOB-0302", $"The messages of a save of {path} have {bytes} bytes. Allowed: up to {MaxBytes}.");
+    }
+}

@@ -1,0 +1,104 @@
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Deciding.Jobs;
+
+namespace ActorOrchestrator.Running.Jobs;
+
+/// <summary>Hands durable messages to the instances of one job, one at a time, and notices when an attempt has failed.
+/// </summary>
+/// <remarks>The job's code may have applied a message in memory before it failed. So every failure ends the instance,
+/// and the next attempt meets one that has started from the checkpoint.</remarks>
+internal sealed class JobDeliveries(JobHost host, JobRunner runner)
+{
+    private DeliveryTicket? _ticket;
+    private JobMessage? _queued;
+    private bool _hasTimer;
+
+    public bool CanOffer => runner.TakesMessages && (runner.Kind.IsActor || runner.Instance!.IsReceiving);
+
+    private string Timer => $"#delivery {runner.Address}";
+
+    /// <param name="delivery">Made by the library.</param>
+    /// <param name="envelope">Has its type and its trace.</param>
+    public void Offer(IDelivery delivery, Envelope envelope)
+    {
+        StopTimer();
+        DeliveryTicket ticket = _ticket = DeliveryTicket.Of(delivery);
+        ticket.Owner = runner.Instance;
+        ticket.OnLeftOpen = () =>
+        {
+            int handlers = ticket.Handlers;
+            host.Later(() => StartTimer(ticket, handlers, envelope.Type));
+        };
+        ticket.OnUnhandled = () => host.Later(() => Abort(
+            ticket,
+            $"The actor has no handler for Delivery<{envelope.Type}>. Add ReceiveAsync<Delivery<{envelope.Type}>>."));
+        if (runner.Kind.IsActor)
+        {
+            runner.Accept(_queued = new JobMessage(delivery, envelope, from: 0) { Ticket = ticket });
+        }
+        else
+        {
+            runner.Instance!.Offer(delivery);
+        }
+    }
+
+    /// <param name="fault">What has ended the instance; null if it has ended well.</param>
+    /// <returns>Whether the fault counts against the delivery.</returns>
+    public bool OnInstanceEnded(Exception? fault)
+    {
+        DeliveryTicket? ticket = _ticket;
+        StopTimer();
+        if (_queued is not null)
+        {
+            runner.Mailbox.Remove(_queued);
+            _queued = null;
+        }
+
+        if (ticket?.Withdraw() is not true || fault is null)
+        {
+            return false;
+        }
+
+        ticket.Failure = JobFailures.TextOf(fault);
+        return true;
+    }
+
+    private void StartTimer(DeliveryTicket ticket, int handlers, string type)
+    {
+        if (!ReferenceEquals(ticket, _ticket) || !ticket.IsOpen)
+        {
+            return;
+        }
+
+        TimeSpan timeout = runner.Kind.Options.AcknowledgeTimeout;
+        _hasTimer = true;
+        host.After(Timer, timeout, () =>
+        {
+            // A stashed delivery may be in a handler again, and a handler may take as long as it needs.
+            if (ticket.Handlers == handlers)
+            {
+                Abort(
+                    ticket,
+                    $"{type} was not acknowledged within {timeout} after its handler had returned. Pass the delivery "
+                    + "to job.SaveAsync or job.AcknowledgeAsync, or raise JobOptions.AcknowledgeTimeout.");
+            }
+        });
+    }
+
+    private void StopTimer()
+    {
+        if (_hasTimer)
+        {
+            _hasTimer = false;
+            host.Forget(Timer);
+        }
+    }
+
+    private void Abort(DeliveryTicket ticket, string why)
+    {
+        if (ReferenceEquals(ticket, _ticket) && ticket.IsOpen)
+        {
+            runner.Abort(new JobException("AO-JOB-0331", why));
+        }
+    }
+}

@@ -1,0 +1,263 @@
+using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Deciding.Durable;
+using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Etcd.Protocol;
+
+namespace ActorOrchestrator.Running.Jobs;
+
+/// <summary>The durable commands and reminders of one job under one claim: it delivers what <see cref="InboxView"/>
+/// chooses, and commits what comes of it. A job that has never had one has none of this.</summary>
+/// <param name="host">Of the process.</param>
+/// <param name="runner">Of the job.</param>
+/// <param name="onChanged">Called when a timer or an answer may have changed one of the properties.</param>
+internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged) : IDisposable
+{
+    private readonly Dictionary<string, string?> _reminders = new(StringComparer.Ordinal);
+    private InboxView _view = new(host.Keys.Inbox, runner.Address);
+    private (StoredMessage Entry, DeliveryTicket Ticket)? _open;
+    private InboxAlarms.Alarm? _alarm;
+    private JobInstance? _saver;
+    private bool _isReading;
+
+    /// <summary>The transaction that waits or is in flight; null if there is none.</summary>
+    public InboxCommit? Commit { get; private set; }
+
+    public bool NeedsRead { get; private set; }
+
+    private DateTimeOffset Now => host.Setting.Time.GetUtcNow();
+
+    private string Kind => runner.Kind.Name;
+
+    public void TakeCursors(IList<KeyValue> cursors, long specCreated, long revision) =>
+        _view.TakeCursors(cursors, specCreated, revision);
+
+    public void OnCreated(StoredMessage entry, long revision) => _view.OnCreated(entry, revision);
+
+    /// <summary>The watch may have missed entries.</summary>
+    public void Reload() => _view = new InboxView(host.Keys.Inbox, runner.Address);
+
+    /// <summary>Does what needs no etcd. Called only while the job is held.</summary>
+    public void Advance()
+    {
+        BeginCommit();
+        DateTimeOffset? wakeAt = null;
+        NeedsRead = false;
+        if (_open is null && !_isReading && runner.Deliveries.CanOffer)
+        {
+            DateTimeOffset now = Now;
+            if (_view.Next(now) is { } entry)
+            {
+                Deliver(entry, now);
+            }
+            else
+            {
+                NeedsRead = _view.NeedsRead(now);
+                wakeAt = NeedsRead ? null : _view.WakeAt;
+            }
+        }
+
+        _view.ForgetReminder();
+        SetAlarm(wakeAt);
+    }
+
+    /// <summary>Adds the reads of <see cref="NeedsRead"/> to a transaction that the claim guards.</summary>
+    public TxnBatch.Answered AddReads(TxnRequest request, long specCreated)
+    {
+        InboxView.ReadAnswered take = _view.AddReads(request, specCreated, Now);
+        (_isReading, NeedsRead) = (true, false);
+        return (response, revision) =>
+        {
+            _isReading = false;
+            if (response is { Succeeded: true })
+            {
+                take(response.Responses, revision, Now);
+            }
+        };
+    }
+
+    /// <inheritdoc cref="InboxCommit.Build"/>
+    public TxnRequest BuildCommit(TxnBatch batch, long token, long answeredAt) =>
+        Commit!.Build(batch, token, answeredAt, Commit.Delivered is { } entry ? _view.HeadAfter(entry) : null);
+
+    /// <returns>False if the claim is gone.</returns>
+    public bool OnCommitAnswered(TxnResponse? response, long token, long answeredBefore)
+    {
+        if (Commit is not { } commit || response is null)
+        {
+            return true; // The end of the claim or of the session has settled it.
+        }
+
+        InboxCommit.Outcome outcome = commit.OnAnswered(response, token, answeredBefore);
+        if (outcome is InboxCommit.Outcome.Retry)
+        {
+            commit.Prepare(onChanged);
+        }
+        else if (outcome is InboxCommit.Outcome.Committed)
+        {
+            OnCommitted(commit);
+        }
+
+        return outcome is not InboxCommit.Outcome.ClaimLost;
+    }
+
+    /// <summary>The claim has ended.</summary>
+    public void Dispose()
+    {
+        SetAlarm(null);
+        if (Commit is { } commit)
+        {
+            (commit.IsAbandoned, Commit) = (true, null);
+            _saver?.Settle(commit.Save, isWritten: false);
+        }
+    }
+
+    private void BeginCommit()
+    {
+        if (Commit is null && _open is var (failed, ticket) && ticket.IsWithdrawn)
+        {
+            if (ticket.Failure is { } error)
+            {
+                RecordFailure(failed, error);
+            }
+            else
+            {
+                _open = null;
+            }
+        }
+
+        if (Commit is null && runner.Instance is { HasChanges: true } instance)
+        {
+            JobInstance.PendingSave save = instance.TakeSave()!;
+            InboxChanges changes = save.Changes!;
+            bool endsDelivery = changes.Acknowledged is not null && changes.Acknowledged == _open?.Ticket;
+            _saver = instance;
+            Commit = new InboxCommit(host, runner.Address, changes, _reminders)
+            {
+                Save = save,
+                Delivered = endsDelivery ? _open!.Value.Entry : null,
+            };
+            Commit.Prepare(onChanged);
+        }
+
+        if (Commit is { Refusal: { } refusal, Save: { } refused })
+        {
+            Commit = null;
+            host.Telemetry.CountCommand(Kind, "refused");
+            runner.RefuseSave(refused, refusal);
+            BeginCommit();
+        }
+    }
+
+    private void Deliver(StoredMessage entry, DateTimeOffset now)
+    {
+        MessageHeader? header = entry.Header;
+        var ticket = new DeliveryTicket
+        {
+            Id = header?.Id ?? entry.Stamp,
+            ReminderName = header?.Reminder,
+            StoredAt = header?.StoredAt ?? now,
+            DueAt = header?.DueAt,
+            Attempt = (header?.Attempts ?? 0) + 1,
+            LastError = header?.Error,
+        };
+        _open = (entry, ticket);
+        if (header is null)
+        {
+            RecordFailure(entry, MessageHeader.Unreadable);
+            return;
+        }
+
+        if (entry.IsReminder && header.Reminder is { } name)
+        {
+            _reminders[name] = entry.Name;
+        }
+
+        var envelope = new Envelope(runner.Address, header.Type, entry.Body.ToArray(), Ask: 0)
+        {
+            Trace = header.Trace,
+            TraceState = header.TraceState,
+        };
+        object delivery = host.Setting.Envelopes.UnpackDelivery(envelope, ticket);
+        if (delivery is JobException unreadable)
+        {
+            RecordFailure(entry, unreadable.Message);
+            return;
+        }
+
+        if (header.Attempts == 0)
+        {
+            DateTimeOffset readyAt = header.DueAt > header.StoredAt ? header.DueAt.Value : header.StoredAt;
+            host.Telemetry.RecordDelay(Kind, now - readyAt);
+        }
+
+        runner.Deliveries.Offer((IDelivery)delivery, envelope);
+    }
+
+    private void RecordFailure(StoredMessage entry, string error) =>
+        Commit = new InboxCommit(host, runner.Address, InboxChanges.None, _reminders)
+        {
+            Delivered = entry,
+            Replacement = Redelivery.After(entry, error, runner.Kind.Options, Now),
+        };
+
+    private void OnCommitted(InboxCommit commit)
+    {
+        Commit = null;
+        foreach (OutgoingMessage message in commit.Messages)
+        {
+            host.Telemetry.CountCommand(JobKeys.KindOf(message.Path), "stored");
+        }
+
+        if (commit.Delivered is { } entry)
+        {
+            Report(_open!.Value.Ticket, commit.Replacement);
+            _view.OnSettled(entry, commit.Replacement);
+            _open = null;
+        }
+
+        _saver?.Settle(commit.Save, isWritten: true);
+    }
+
+    private void Report(DeliveryTicket ticket, StoredMessage? replacement)
+    {
+        if (replacement is null)
+        {
+            host.Telemetry.CountCommand(Kind, "acknowledged");
+            return;
+        }
+
+        string what = $"{replacement.Header?.Type ?? "The entry"} {ticket.Id}";
+        string error = replacement.Header?.Error ?? MessageHeader.Unreadable;
+        if (Redelivery.IsDeadLetter(replacement))
+        {
+            host.Telemetry.CountCommand(Kind, "dead_letter");
+            host.Telemetry.DeadLettered("AO-JOB-0332", what, runner.Address, ticket.Attempt, error);
+        }
+        else
+        {
+            host.Telemetry.CountCommand(Kind, "retried");
+            host.Telemetry.DeliveryFailed("AO-JOB-0331", what, runner.Address, ticket.Attempt, error);
+        }
+    }
+
+    private void SetAlarm(DateTimeOffset? at)
+    {
+        if (at == _alarm?.At)
+        {
+            return;
+        }
+
+        if (_alarm is not null)
+        {
+            host.Alarms.Remove(_alarm);
+        }
+
+        _alarm = at is null ? null : host.Alarms.Add(at.Value, OnAlarm);
+    }
+
+    private void OnAlarm()
+    {
+        _alarm = null;
+        onChanged();
+    }
+}
