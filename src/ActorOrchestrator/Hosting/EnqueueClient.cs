@@ -180,13 +180,13 @@ internal sealed class EnqueueClient(
         {
             Compare = { Guard.CreateRevision(seen).EqualTo(0) },
             Success = { Op.Put(seen.Key, ByteString.CopyFromUtf8(message.Stamp), part.Lease) },
-            Failure = { Op.Get(seen) },
+            Failure = { Op.Get(seen), Op.Get(new RangeRequest { Key = part.Tail!.SpecKey, KeysOnly = true }) },
         };
         var txn = new InboxTxn(keys, request);
-        txn.RequireTail(part.Tail!, part.ClosesSegment);
+        txn.RequireTail(part.Tail, part.ClosesSegment);
         if (message.Reminder is null)
         {
-            txn.AddCommand(message, part.Tail!.Segment);
+            txn.AddCommand(message, part.Tail.Segment);
         }
         else
         {
@@ -218,7 +218,11 @@ internal sealed class EnqueueClient(
         }
 
         Dictionary<string, KeyValue> found = InboxTxn.Found(response);
-        if (found.TryGetValue(part.SeenKey, out KeyValue? seen))
+
+        // Release 0.3.0 deletes a job without its ids, and those do not count for a later job.
+        bool isSameJob = part.OnlyLooks
+            || found.GetValueOrDefault(part.Tail!.SpecKey.ToStringUtf8())?.CreateRevision == part.Tail.SpecCreated;
+        if (isSameJob && found.TryGetValue(part.SeenKey, out KeyValue? seen))
         {
             part.Done.TrySetResult(seen.Value.ToStringUtf8().Equals(part.Message.Stamp, StringComparison.Ordinal));
             return;

@@ -1,0 +1,24 @@
+namespace ActorOrchestrator.Simulation.Tests.Durable;
+
+/// <summary>
+/// Goal: no fault makes a durable command or a reminder change a stored state twice, not at all, or out of order.
+/// Method: each seed is a cluster, a plan of faults and an order of events, in virtual time.
+/// </summary>
+public sealed class DurableChaosTests
+{
+    [Fact]
+    public void No_fault_breaks_an_invariant_of_durable_messages()
+    {
+        (int transfers, int repetitions) = (0, 0);
+        Seeds.ForEach(10, test: seed =>
+        {
+            var run = new DurableChaosRun(seed);
+            run.RunAsync(TimeSpan.FromMinutes(1)).GetAwaiter().GetResult();
+            (transfers, repetitions) = (transfers + run.Transfers, repetitions + run.Repetitions);
+        });
+
+        Assert.True(
+            Seeds.AreChosen || (transfers > 3_000 && repetitions > 300),
+            $"Too little has happened to show anything: {transfers}, {repetitions}.");
+    }
+}

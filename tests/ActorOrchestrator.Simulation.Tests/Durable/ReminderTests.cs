@@ -1,0 +1,180 @@
+using ActorOrchestrator.Testing.Model;
+using ActorOrchestrator.Testing.Model.Faults;
+
+namespace ActorOrchestrator.Simulation.Tests.Durable;
+
+/// <summary>
+/// Goal: a reminder fires once, never early, unless it is replaced or cancelled; and waiting for it costs nothing.
+/// Method: jobs that are methods, in virtual time.
+/// </summary>
+public sealed class ReminderTests
+{
+    [Fact]
+    public async Task Reminders_fire_in_the_order_of_their_times_and_the_last_setting_of_a_name_counts()
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        DateTimeOffset start = room.Now;
+        (string Name, int Seconds)[] set = [("x", 10), ("y", 500), ("z", 20), ("x", 300), ("y", 30), ("past", -9)];
+        foreach ((string name, int seconds) in set)
+        {
+            await room.Jobs.ScheduleAsync("a", name, new Note($"{name} {seconds}"), start.AddSeconds(seconds));
+        }
+
+        Assert.Equal((true, false), (await Cancel("z"), await Cancel("z")));
+        Assert.Equal(start.AddSeconds(30), (await room.Jobs.GetInboxAsync("a"))!.NextReminderAt);
+        await room.WaitAsync(600);
+
+        Assert.Equal(["past -9", "y 30", "x 300"], room.Texts);
+        Assert.All(
+            room.Attempts[1..], one => Assert.InRange((one.At - one.Delivery.DueAt!.Value).TotalSeconds, 0, 0.1));
+        Assert.Empty(room.Keys("inbox/").Concat(room.Keys("reminder/")));
+
+        Task<bool> Cancel(string name) => room.Jobs.CancelReminderAsync("a", name);
+    }
+
+    [Fact]
+    public async Task Waiting_for_a_reminder_neither_writes_nor_reads_the_inbox()
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        await room.Jobs.ScheduleAsync("a", "x", new Note("x"), room.Now.AddHours(1));
+        await room.Jobs.ScheduleAsync("b", "never", new Note("never"), DateTimeOffset.MaxValue);
+        await room.WaitAsync(130);
+        (long revision, int transactions) = (room.Cluster.Etcd.Revision, Transactions());
+
+        await room.WaitAsync(3_400);
+
+        Assert.Equal((revision, transactions), (room.Cluster.Etcd.Revision, Transactions()));
+        await room.WaitAsync(100);
+        Assert.Equal(["x"], room.Texts);
+
+        int Transactions() => room.Cluster.Etcd.History.Calls.Count(call => call.Request is TxnRequest);
+    }
+
+    [Fact]
+    public async Task A_reminder_follows_the_clock_of_its_owner_when_that_is_set()
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        await room.Jobs.ScheduleAsync("a", "x", new Note("x"), room.Now.AddSeconds(30));
+        room.Cluster.Etcd.ClockOf("node-1").Jump(TimeSpan.FromHours(-1));
+        await room.WaitAsync(300);
+        Assert.Empty(room.Attempts);
+
+        room.Cluster.Etcd.ClockOf("node-1").Jump(TimeSpan.FromHours(1));
+        await room.WaitAsync(11);
+
+        Assert.Equal(["x"], room.Texts);
+    }
+
+    [Fact]
+    public async Task Overdue_reminders_fire_after_an_outage_and_take_turns_with_commands()
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        await room.PauseAsync("a");
+        for (int i = 0; i < 3; i++)
+        {
+            await room.Jobs.ScheduleAsync("a", $"r{i}", new Note($"r{i}"), room.Now.AddMinutes(1 + i));
+            await room.Jobs.EnqueueAsync("a", new Note($"c{i}"));
+        }
+
+        await room.Cluster.KillAsync(room.Cluster.Members[0]);
+        await room.WaitAsync(3_600);
+        await room.Cluster.RestartAsync(room.Cluster.Members[0]);
+        await room.Jobs.ResumeAsync("a");
+        await room.WaitAsync(10);
+
+        Assert.Equal(["r0", "c0", "r1", "c1", "r2", "c2"], room.Texts);
+    }
+
+    [Fact]
+    public async Task A_save_sets_replaces_and_cancels_reminders_whoever_has_set_them()
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        await room.Jobs.ScheduleAsync("a", "replaced", new Note("old"), room.Now.AddSeconds(20));
+        await room.Jobs.ScheduleAsync("a", "cancelled", new Note(new string('x', 9_000)), room.Now.AddSeconds(20));
+        room.Handle = (job, delivery) =>
+        {
+            JobChanges changes = new JobChanges().Acknowledge(delivery);
+            if (delivery.Message is Note("go"))
+            {
+                changes.Schedule("replaced", new Note("new"), room.Now.AddSeconds(30)).CancelReminder("cancelled")
+                    .CancelReminder("absent").Schedule("tick", new Note("tick"), room.Now.AddSeconds(1));
+            }
+            else if (delivery.ReminderName is "tick" && job.LastCheckpoint < 3)
+            {
+                changes.Schedule("tick", delivery.Message, delivery.DueAt!.Value);
+            }
+
+            return job.SaveAsync(job.LastCheckpoint + 1, changes);
+        };
+
+        await room.Jobs.EnqueueAsync("a", new Note("go"));
+        await room.WaitAsync(60);
+
+        Assert.Equal(["go", "tick", "tick", "tick", "new"], room.Texts);
+        Assert.Empty(room.Keys("inbox/").Concat(room.Keys("reminder/")).Concat(room.Keys("weight/")));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_reminder_that_is_replaced_during_its_delivery_keeps_its_replacement(bool fails)
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        room.Handle = async (job, delivery) =>
+        {
+            await Task.Delay(Mailroom.Second, job.Time);
+            bool throws = fails && delivery.Message is Note("old");
+            await (throws ? throw new FormatException() : Mailroom.Count(job, delivery));
+        };
+        await room.Jobs.ScheduleAsync("a", "x", new Note("old"), room.Now);
+        await room.Cluster.RunUntilAsync(() => room.Attempts.Count == 1);
+
+        await room.Jobs.ScheduleAsync("a", "x", new Note("new"), room.Now.AddSeconds(30));
+        await room.WaitAsync(10);
+
+        Assert.Equal(["inbox", "reminder"], room.Keys("").Select(key => key.Split('/')[0]).Where(IsOfReminder));
+        await room.WaitAsync(30);
+        Assert.Equal(["old", "new"], room.Texts);
+
+        static bool IsOfReminder(string family) => family is "inbox" or "reminder";
+    }
+
+    [Fact]
+    public async Task A_failing_reminder_holds_nothing_up_can_be_cancelled_and_ends_as_a_dead_letter()
+    {
+        await using Mailroom room = await Mailroom.StartAsync(
+            jobs => (jobs.MaxDeliveries, jobs.RedeliveryDelay) = (2, Mailroom.Second * 10));
+        room.Handle = (job, delivery) =>
+            delivery.Message is Note("good") ? Mailroom.Count(job, delivery) : throw new FormatException();
+        foreach (string name in new[] { "dies", "cancelled", "good" })
+        {
+            await room.Jobs.ScheduleAsync("a", name, new Note(name), room.Now);
+        }
+
+        await room.WaitAsync(5);
+        Assert.True(await room.Jobs.CancelReminderAsync("a", "cancelled"));
+        await room.WaitAsync(60);
+
+        Assert.Equal(["dies", "cancelled", "good", "dies"], room.Texts);
+        InboxEntry dead = Assert.Single((await room.Jobs.GetInboxAsync("a"))!.Entries);
+        Assert.Equal((InboxEntryState.DeadLetter, "dies"), (dead.State, dead.Name));
+        Assert.Empty(room.Keys("reminder/"));
+    }
+
+    [Fact]
+    public async Task A_cancelled_reminder_does_not_fire_although_the_watch_lags()
+    {
+        FaultPlan faults = new FaultPlan(1, []).With(
+            new FaultTrigger.Chance(1), new Fault.WatchDelay(Mailroom.Second * 8),
+            new FaultMatch(KeyPrefix: $"{Mailroom.Root}inbox/"));
+        await using Mailroom room = await Mailroom.StartAsync(etcd: new ModelEtcdOptions { Faults = faults });
+        await room.Jobs.ScheduleAsync("a", "x", new Note("x"), room.Now.AddSeconds(20));
+        await room.Jobs.ScheduleAsync("a", "y", new Note("y"), room.Now.AddSeconds(21));
+        await room.WaitAsync(19.5);
+
+        await room.Jobs.CancelReminderAsync("a", "x");
+        await room.WaitAsync(30);
+
+        Assert.Equal(["y"], room.Texts);
+    }
+}
