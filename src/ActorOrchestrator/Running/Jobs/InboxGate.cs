@@ -63,7 +63,7 @@ internal sealed class InboxGate(
             target.Probe = running = ProbeAsync(path, target, needsCount);
         }
 
-        await running.ConfigureAwait(false);
+        await Join(running).ConfigureAwait(false);
         return target.Probed;
     }
 
@@ -79,7 +79,7 @@ internal sealed class InboxGate(
             }
         }
 
-        return _totalCount.IsCompleted ? _totalCount = CountTotalAsync() : _totalCount;
+        return Join(_totalCount.IsCompleted ? _totalCount = CountTotalAsync() : _totalCount);
     }
 
     /// <summary>Asks how full etcd is, if that is due. From then on <see cref="TryReserve"/> refuses what would take
@@ -174,6 +174,11 @@ internal sealed class InboxGate(
     public static JobException NoSuchJob(string path) => new(
         "AO-JOB-0301",
         $"There is no job {JobKeys.KindOf(path)}/{JobKeys.IdOf(path)}. Add it with PutAsync or TryAddAsync first.");
+
+    // Of several that await one task, all but the first continue on the thread pool, and so would leave a simulation.
+    private static Task Join(Task shared) => shared.ContinueWith(
+        static done => done, CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously,
+        TaskScheduler.Default).Unwrap();
 
     private static RequestOp CountOf(KeyRange range) =>
         Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, CountOnly = true });
