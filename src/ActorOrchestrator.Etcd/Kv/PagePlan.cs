@@ -25,6 +25,9 @@ internal sealed class PagePlan(KeyRange range, int keys, int keysMax, long bytes
     /// <summary>The revision of all pages. While it is 0, the next page fixes it.</summary>
     public long Revision { get; set; }
 
+    /// <summary>A prefix that is not wanted. A page that ends in it is followed by the keys behind it.</summary>
+    public KeyRange? Skipped { get; init; }
+
     /// <summary>Begins anew, at the store's revision by then. The size is kept.</summary>
     public RangeRequest First()
     {
@@ -71,7 +74,9 @@ internal sealed class PagePlan(KeyRange range, int keys, int keysMax, long bytes
 
         // The lowest key above the last one is that one with a zero byte behind it.
         ByteString last = page.Kvs[^1].Key;
-        _next = UnsafeByteOperations.UnsafeWrap((byte[])[.. last.Span, 0]);
+        _next = Skipped is { } skipped && last.Span.StartsWith(skipped.Key.Span)
+            ? skipped.End
+            : UnsafeByteOperations.UnsafeWrap((byte[])[.. last.Span, 0]);
         long bytes = page.Kvs.Sum(kv => (long)kv.Key.Length + kv.Value.Length);
         double wanted = Math.Max(Math.Min(bytesWanted, PageBytesMin), bytesWanted / Math.Pow(2, _lost));
         _keys = bytes > wanted ? Math.Max(1, _keys / 2)

@@ -190,6 +190,31 @@ public sealed class InboxLimitTests
     }
 
     [Fact]
+    public async Task A_reactor_at_the_root_neither_lists_nor_keeps_the_inboxes()
+    {
+        List<Snapshot> seen = [];
+        await using Mailroom room = await Mailroom.StartAsync(options: o => o.AddReactor(
+            "root", KeyPrefix.Of("/simulated/"), () => new Observer(seen), ReactorScope.Owner,
+            reactor => reactor.Advanced.PageKeys = 100));
+        await room.PauseAsync("a");
+        room.Together(3_000, _ => room.Concurrent.EnqueueAsync("a", new Note("x")));
+        room.Write(Op.Put("/simulated/last", "x"));
+        await room.WaitAsync(1);
+        int keptFromWatch = seen[^1].Reserved.Count;
+        int before = room.Cluster.Etcd.History.Calls.Length;
+
+        await room.Cluster.StopAsync(room.Cluster.Members[0]);
+        await room.Cluster.RestartAsync(room.Cluster.Members[0]);
+        await room.WaitAsync(5);
+
+        int listed = room.Cluster.Etcd.History.Calls[before..]
+            .Sum(call => (call.Response as RangeResponse)?.Kvs.Count ?? 0);
+        Assert.InRange(listed, 1, 500);
+        Assert.InRange(Math.Max(keptFromWatch, seen[^1].Reserved.Count), 1, 20);
+        Assert.Single(seen[^1].Keys);
+    }
+
+    [Fact]
     public async Task Deleting_a_job_deletes_its_inbox_also_while_other_jobs_send_to_it()
     {
         await using Mailroom room = await Mailroom.StartAsync();
@@ -237,5 +262,14 @@ public sealed class InboxLimitTests
         await room.WaitAsync(5);
         Assert.Equal(isPutAgain ? ["new"] : [], room.Texts);
         Assert.Empty(room.Keys("inbox/").Concat(room.Keys("reminder/")));
+    }
+
+    private sealed class Observer(List<Snapshot> seen) : IReactor
+    {
+        public TickResult Tick(Snapshot snapshot, TickContext context)
+        {
+            seen.Add(snapshot);
+            return TickResult.Nothing;
+        }
     }
 }

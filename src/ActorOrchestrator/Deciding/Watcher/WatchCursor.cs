@@ -18,6 +18,11 @@ internal sealed class WatchCursor(KeyPrefix prefix)
     /// <summary>Events of keys that nobody asked for.</summary>
     public long Outside { get; private set; }
 
+    /// <summary>A prefix whose keys are left out, and only move the watermark.</summary>
+    public KeyRange? Skipped { get; init; }
+
+    public bool Skips(KeyValue kv) => Skipped is { } skipped && kv.Key.Span.StartsWith(skipped.Key.Span);
+
     /// <summary>A list has shown everything at this revision.</summary>
     public void Reset(long revision) => Watermark = revision;
 
@@ -39,7 +44,7 @@ internal sealed class WatchCursor(KeyPrefix prefix)
             {
                 Outside++;
             }
-            else
+            else if (!Skips(one.Kv))
             {
                 changes.Add(new FeedChange(
                     key, one.Type is Event.Types.EventType.Delete ? null : KeyState.Of(one.Kv), one.Kv.ModRevision));

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd;
@@ -58,8 +59,11 @@ internal sealed partial class WatchLoop : Loop
 
         // No key begins with a percent sign that escapes nothing.
         KeyRange listed = spec.ShowsOnlyPuts ? KeyRange.Prefix($"{tree.Keys.Prefix.Text}%/") : tree.Keys.Prefix.Range;
-        _pages = new PagePlan(listed, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes);
-        _cursor = new WatchCursor(tree.Keys.Prefix);
+        _pages = new PagePlan(listed, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes)
+        {
+            Skipped = JobKeysBelow(tree.Keys),
+        };
+        _cursor = new WatchCursor(tree.Keys.Prefix) { Skipped = _pages.Skipped };
     }
 
     private enum Phase
@@ -104,6 +108,12 @@ internal sealed partial class WatchLoop : Loop
     }
 
     public override void End() => _client.Dispose();
+
+    // No snapshot shows them, and their checkpoints and inboxes can be far larger than all the rest.
+    private static KeyRange? JobKeysBelow(TreeKeys keys) =>
+        keys.Reserved.Root.StartsWith(keys.Prefix.Text, StringComparison.Ordinal)
+            ? KeyRange.Prefix($"{keys.Reserved.Root}jobs/")
+            : null;
 
     private void OnStart()
     {
@@ -153,7 +163,8 @@ internal sealed partial class WatchLoop : Loop
         }
 
         _listed += page.Kvs.Count;
-        _state.Tell(new ListPage([.. page.Kvs.Select(KeyState.Of)]), _carrier.Self);
+        IEnumerable<KeyValue> wanted = page.Kvs.Where(kv => !_cursor.Skips(kv));
+        _state.Tell(new ListPage([.. wanted.Select(KeyState.Of)]), _carrier.Self);
         if (!more)
         {
             _lists = 0;
