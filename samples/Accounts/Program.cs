@@ -1,10 +1,12 @@
 using Accounts;
 using ActorOrchestrator;
+using ActorOrchestrator.EtcdServer;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
 WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
+builder.Services.AddConfiguredEtcd("data");
 builder.Services.AddActorOrchestrator("bank", o => o.UseConfiguredEtcd()
     .AddJobs<AccountActor, Account, long>("accounts")
     .AddMessage<Deposit>().AddMessage<Transfer>().AddMessage<Fee>());

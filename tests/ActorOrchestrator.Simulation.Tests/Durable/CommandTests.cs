@@ -304,6 +304,35 @@ public sealed class CommandTests
     }
 
     [Fact]
+    public async Task A_command_is_not_missed_when_its_receiver_reads_its_inbox_in_the_same_commit()
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        string[] ids = [.. Enumerable.Range(0, 20).Select(i => $"j{i}")];
+        room.Together(ids.Length, i => room.Concurrent.TryAddAsync(ids[i], 0));
+        await room.WaitAsync(5);
+        var random = new Random(1);
+        room.Handle = (job, delivery) =>
+        {
+            JobChanges changes = new JobChanges().Acknowledge(delivery);
+            string rest = ((Note)delivery.Message).Text[1..];
+            return job.CommitAsync(
+                rest is "" ? changes : changes.Enqueue(Mailroom.Kind, ids[random.Next(ids.Length)], new Note(rest)));
+        };
+        room.Together(ids.Length, i => room.Concurrent.EnqueueAsync(ids[i], new Note(new string('x', 100))));
+
+        // A job reads its inbox when it starts, while the others keep sending to it.
+        foreach (string id in ids)
+        {
+            await room.Jobs.PauseAsync(id);
+            await room.WaitAsync(0.02);
+            await room.Jobs.ResumeAsync(id);
+        }
+
+        await room.WaitAsync(30);
+        Assert.Equal(2_000, room.Attempts.Count);
+    }
+
+    [Fact]
     public async Task A_delivery_cannot_be_acknowledged_twice_or_by_another_job()
     {
         await using Mailroom room = await Mailroom.StartAsync();

@@ -32,6 +32,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
     private bool _isOfferDue;
     private ByteString? _offered;
     private bool _isCordoned;
+    private bool _isCordonGone;
 
     public bool IsEmpty => _jobs.Count == 0;
 
@@ -66,6 +67,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         {
             _unfollow?.Invoke();
             _assigned.Clear();
+            _isCordonGone = false;
             _offered = null;
             _unfollow = null;
             if (host.Session is not null && _kinds.Count > 0)
@@ -82,6 +84,12 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         {
             _isOfferDue = false;
             WriteOffer(batch);
+        }
+
+        if (_isCordoned && _isCordonGone)
+        {
+            // The cordon also goes with the session. It was lifted only if the session gets an answer afterwards.
+            batch.Add(new TxnRequest(), (response, _) => _isCordoned &= response is null || !_isCordonGone);
         }
 
         foreach (KindFitness fitness in _fitness.Values)
@@ -124,7 +132,8 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
             string path = Encoding.UTF8.GetString(change.Key.Span[start..]);
             if (path is JobKeys.CordonName)
             {
-                _isCordoned = change.After is not null;
+                _isCordonGone = change.After is null;
+                _isCordoned |= !_isCordonGone;
                 continue;
             }
 
