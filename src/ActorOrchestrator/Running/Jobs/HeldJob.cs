@@ -368,6 +368,7 @@ internal sealed class HeldJob : IDisposable
         {
             onRead = _inbox.AddReads(request, _stored!.SpecKey?.CreateRevision ?? long.MaxValue);
             batch.ExpectAnswer(InboxReadBytes);
+            batch.Read(Path);
         }
 
         return (request, OnSaved);

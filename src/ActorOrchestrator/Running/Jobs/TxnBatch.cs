@@ -19,6 +19,9 @@ internal sealed class TxnBatch
     // etcd refuses a request that puts a key twice, or puts one in a range that it deletes.
     private Dictionary<string, InboxUse>? _inboxes;
 
+    // A read stands for the batch's revision, so no later part may add to what it has read.
+    private HashSet<string>? _readInboxes;
+
     private enum InboxUse
     {
         None,
@@ -40,7 +43,10 @@ internal sealed class TxnBatch
     /// </summary>
     public bool Fits(int operations) => Parts.Count + 2 + Math.Max(operations, _longestPart) <= MaxOperations;
 
-    public bool MayAddTo(string inbox) => UseOf(inbox) is not InboxUse.Purged;
+    public bool MayAddTo(string inbox) =>
+        UseOf(inbox) is not InboxUse.Purged && _readInboxes?.Contains(inbox) is not true;
+
+    public void Read(string inbox) => (_readInboxes ??= new(StringComparer.Ordinal)).Add(inbox);
 
     public bool MayPurge(string inbox) => UseOf(inbox) is InboxUse.None;
 
