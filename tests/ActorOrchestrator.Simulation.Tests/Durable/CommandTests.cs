@@ -307,29 +307,26 @@ public sealed class CommandTests
     public async Task A_command_is_not_missed_when_its_receiver_reads_its_inbox_in_the_same_commit()
     {
         await using Mailroom room = await Mailroom.StartAsync();
-        string[] ids = [.. Enumerable.Range(0, 20).Select(i => $"j{i}")];
-        room.Together(ids.Length, i => room.Concurrent.TryAddAsync(ids[i], 0));
-        await room.WaitAsync(5);
-        var random = new Random(1);
-        room.Handle = (job, delivery) =>
+        room.Together(5, i => room.Concurrent.TryAddAsync($"sender {i}", 0));
+        room.Handle = async (job, delivery) =>
         {
-            JobChanges changes = new JobChanges().Acknowledge(delivery);
-            string rest = ((Note)delivery.Message).Text[1..];
-            return job.CommitAsync(
-                rest is "" ? changes : changes.Enqueue(Mailroom.Kind, ids[random.Next(ids.Length)], new Note(rest)));
+            for (int i = 0; i < 10 && job.Id is not "a"; i++)
+            {
+                await job.CommitAsync(new JobChanges().Enqueue(Mailroom.Kind, "a", delivery.Message));
+            }
+
+            await Mailroom.Count(job, delivery);
         };
-        room.Together(ids.Length, i => room.Concurrent.EnqueueAsync(ids[i], new Note(new string('x', 100))));
 
-        // A job reads its inbox when it starts, while the others keep sending to it.
-        foreach (string id in ids)
+        for (int round = 1; round <= 10; round++)
         {
-            await room.Jobs.PauseAsync(id);
-            await room.WaitAsync(0.02);
-            await room.Jobs.ResumeAsync(id);
-        }
+            await room.PauseAsync("a");
+            room.Together(5, i => room.Concurrent.EnqueueAsync($"sender {i}", new Note("x")));
+            await room.Jobs.ResumeAsync("a");
+            await room.WaitAsync(1);
 
-        await room.WaitAsync(30);
-        Assert.Equal(2_000, room.Attempts.Count);
+            Assert.Equal(round * 50, await room.CountedAsync());
+        }
     }
 
     [Fact]
