@@ -19,6 +19,11 @@ internal static class JobRules
             }
         }
 
+        foreach (OptionFault fault in ScheduleRules.FaultsOf(options.Schedules))
+        {
+            yield return fault;
+        }
+
         foreach (InputCodec message in options.Messages)
         {
             if (message.FindFault() is { } why)
@@ -56,12 +61,18 @@ internal static class JobRules
         }
     }
 
+    /// <returns>Null if it is usable as the name of a kind or a schedule.</returns>
+    public static string? FaultOfName(string name) =>
+        name.Length is > 0 and <= MaxNameLength
+        && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-')
+            ? null
+            : $"the name is not usable. Allowed: 1 to {MaxNameLength} letters, digits and hyphens.";
+
     private static IEnumerable<string> FaultsOf(JobKind kind)
     {
-        if (kind.Name.Length is 0 or > MaxNameLength
-            || !kind.Name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-'))
+        if (kind.Options is not JobOptions<ScheduleValue> && FaultOfName(kind.Name) is { } badName)
         {
-            yield return $"the name is not usable. Allowed: 1 to {MaxNameLength} letters, digits and hyphens.";
+            yield return badName;
         }
 
         if (kind.Options.Capacity < 0)

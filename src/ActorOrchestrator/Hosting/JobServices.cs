@@ -3,14 +3,27 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace ActorOrchestrator.Hosting;
 
-/// <summary>Puts <see cref="IJobs{TValue}"/> into the container. The kinds are known only once the options are made,
-/// so it is there for every type and key, and says at its first use if no kind fits.</summary>
+/// <summary>Puts <see cref="IJobs{TValue}"/> and <see cref="ScheduleClient"/> into the container. The kinds are known
+/// only once the options are made, so they are there for every type and key, and say at their first use if nothing
+/// fits.</summary>
 internal static class JobServices
 {
     public static void AddTo(IServiceCollection services)
     {
         services.TryAddSingleton(typeof(IJobs<>), typeof(OnlyKind<>));
         services.TryAddKeyedSingleton(typeof(IJobs<>), KeyedService.AnyKey, typeof(NamedKind<>));
+        services.TryAddSingleton(provider => SchedulesOf(provider, orchestrator: null));
+        services.TryAddKeyedSingleton(KeyedService.AnyKey, (provider, name) => SchedulesOf(provider, $"{name}"));
+    }
+
+    private static ScheduleClient SchedulesOf(IServiceProvider services, string? orchestrator)
+    {
+        OrchestratorDirectory directory = services.GetRequiredService<OrchestratorDirectory>();
+        return new ScheduleClient(() => directory.Names is [var first, _, ..] && orchestrator is null
+            ? throw new InvalidOperationException(
+                $"There are several orchestrators: {ListText.Of(directory.Names)}. Name one: "
+                + $"[FromKeyedServices(\"{first}\")] ScheduleClient schedules.")
+            : directory.Require(orchestrator).Setting);
     }
 
     internal sealed class OnlyKind<TValue>(OrchestratorDirectory directory)

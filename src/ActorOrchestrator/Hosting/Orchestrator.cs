@@ -255,7 +255,9 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         OrchestratorOptionsValidator.Require(Name, options, _services);
         _services?.GetService<TestHook>()?.Invoke(this, options, _instruments);
         options.Build ??= Assembly.GetEntryAssembly()?.ManifestModule.ModuleVersionId.ToString("N");
-        JobDefaults.Apply(options, Name, () => Setting);
+        options.Program ??= Assembly.GetEntryAssembly()?.GetName().Name;
+        ScheduleKind.AddTo(options, () => Setting);
+        JobDefaults.Apply(options, Name, () => Setting, schedule => _ = ScheduleKind.DeleteAsync(Setting, schedule));
         TimeProvider time = _services?.GetService<TimeProvider>() ?? TimeProvider.System;
         int seed = _services?.GetService<Random>()?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue);
         string member = options.MemberId.Length > 0

@@ -21,12 +21,13 @@ internal static partial class FolderArrows
     private static readonly ImmutableArray<string> Order =
     [
         "Api/Catalogue", "", "Api/Keys", "Api/Snapshots", "Api/Patches", "Api/Leading", "Api/Reactors", "Api/Jobs",
-        "Api/Workloads", "Api/Options", "Api/Commands", "Operations",
+        "Api/Schedules", "Api/Workloads", "Api/Options", "Api/Commands", "Operations",
         "Deciding/Pacing", "Deciding/Campaign", "Deciding/Orders", "Deciding/Watcher", "Deciding/State",
         "Deciding/Reactor", "Deciding/Txn", "Deciding/Forwarding", "Deciding/Jobs", "Deciding/Durable",
+        "Deciding/Schedules",
         "Running/Mailbox", "Running/Loops", Protocols, "Running/Diagnostics", "Running/Context", "Running/Campaign",
         "Running/Watcher", "Running/Mirror", "Running/State", "Running/Reactor", "Running/Txn", "Running/Tree",
-        "Running/Jobs", "Running/Root", "Running/Monitoring",
+        "Running/Jobs", "Running/Schedules", "Running/Root", "Running/Monitoring",
         Actors,
         "Hosting",
     ];

@@ -125,5 +125,22 @@ internal static class JobCatalogue
             "A durable command or a reminder has become a dead letter.",
             "Its delivery has failed JobOptions.MaxDeliveries times. It is kept, and later commands are delivered.",
             "Read its error with ao job inbox. Fix the cause and retry it, or discard it."),
+        new(
+            "AO-JOB-0340",
+            "A run of a schedule has failed.",
+            "Its code threw or timed out, or a job to which it enqueues a command is absent or has a full inbox.",
+            "Fix the error that the log and the schedule's history show. The schedule continues with its next "
+                + "occurrence; to repeat the work before that, request a manual run."),
+        new(
+            "AO-JOB-0341",
+            "A schedule cannot run now.",
+            "It is paused or failed, or a deploy has removed it from its program.",
+            "Resume it, or deploy a program that has it. Then request the run again."),
+        new(
+            "AO-JOB-0342",
+            "A schedule is ahead of the clock.",
+            "The clock of this process is behind, or that of an earlier owner was ahead. No occurrence runs twice, so "
+                + "the schedule waits.",
+            "Correct the clock. If it is correct, run ao job reset ao.schedules NAME, which also clears the history."),
     ];
 }

@@ -61,6 +61,9 @@ public sealed record JobStatus(string Kind, string Id, JobState State)
 
     /// <summary>Whether a restart was requested, and no instance has started since.</summary>
     internal bool IsRestartPending { get; init; }
+
+    /// <summary>Whether it is a schedule that a deploy has removed. That needs nobody's attention.</summary>
+    internal bool IsRemoved { get; init; }
 }
 
 /// <summary>What a job does.</summary>

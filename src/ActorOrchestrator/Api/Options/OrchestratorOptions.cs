@@ -2,6 +2,7 @@ using System.ComponentModel;
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Api.Schedules;
 using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.Operations;
 
@@ -186,6 +187,9 @@ public sealed partial class OrchestratorOptions
     /// <summary>See <c>AddJobs</c>.</summary>
     internal List<JobKind> Jobs { get; } = [];
 
+    /// <summary>See <c>AddSchedule</c>. They join <see cref="Jobs"/> when the options have been checked.</summary>
+    internal List<ScheduleDefinition> Schedules { get; } = [];
+
     /// <summary>See <c>AddLeaderActor</c>.</summary>
     internal List<JobKind> LeaderActors { get; } = [];
 
@@ -193,10 +197,10 @@ public sealed partial class OrchestratorOptions
     internal List<InputCodec> Messages { get; } = [];
 
     /// <summary>Whether it needs a host of jobs. A leader's actor is run by that, too.</summary>
-    internal bool HasJobs => Jobs.Count + LeaderActors.Count > 0;
+    internal bool HasJobs => Jobs.Count + Schedules.Count + LeaderActors.Count > 0;
 
     /// <summary>Whether it is more than a client of jobs.</summary>
-    internal bool RunsJobs => LeaderActors.Count > 0 || Jobs.Exists(kind => !kind.IsClient);
+    internal bool RunsJobs => Schedules.Count + LeaderActors.Count > 0 || Jobs.Exists(kind => !kind.IsClient);
 
     /// <summary>Whether repeated crashes start the search for a job that causes them. The test kit turns that off,
     /// because it would delay the jobs of the processes that a test kills on purpose.</summary>
@@ -204,6 +208,9 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>Tells the members of two builds apart; null if the build is unknown.</summary>
     internal string? Build { get; set; }
+
+    /// <summary>The name of the entry assembly, which all builds of a program share; null if it is unknown.</summary>
+    internal string? Program { get; set; }
 
     /// <summary>See <c>AddActor</c>.</summary>
     internal List<ActorRegistration> Shells { get; } = [];

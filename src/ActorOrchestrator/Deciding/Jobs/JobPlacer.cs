@@ -1,4 +1,5 @@
 using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Schedules;
 
 namespace ActorOrchestrator.Deciding.Jobs;
 
@@ -7,7 +8,9 @@ namespace ActorOrchestrator.Deciding.Jobs;
 /// once, also while it still runs: its next member waits for the claim.</remarks>
 /// <param name="keys">Of the orchestrator.</param>
 /// <param name="onCounted">Told how many jobs fit nowhere, and how many are quarantined.</param>
-internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IReactor, IDisposable
+/// <param name="deleteSchedule">Begins to delete a schedule that has been removed for a long time.</param>
+internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action<string> deleteSchedule)
+    : IReactor, IDisposable
 {
     // Each move for balance pauses a job that was well, so only so many are under way.
     private const int MaxMoving = 64;
@@ -20,6 +23,9 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IRea
 
     // Two builds that run side by side for longer than this, without a change, are not a deploy.
     private static readonly TimeSpan DeployPause = TimeSpan.FromMinutes(5);
+
+    // A process that starts declares its schedules before it offers them, so nothing is deleted in that time.
+    private static readonly TimeSpan SweepInterval = TimeSpan.FromMinutes(5);
 
     private readonly JobExpiry _expiry = new(keys);
     private readonly HashSet<string> _cordoned = new(StringComparer.Ordinal);
@@ -34,8 +40,10 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IRea
     private TimeSpan _deployEndsAt;
     private bool _wasDeploying;
     private TimeSpan _settledAt;
+    private TimeSpan _sweepAt;
     private bool _isLoaded;
     private int _unplaced;
+    private int _removed;
 
     public TickResult Tick(Snapshot snapshot, TickContext context)
     {
@@ -73,15 +81,33 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IRea
             groups.Count > 0 || (_uneven.Count > 0 && !isSettled) ? Settling / 4 : null,
             isDeploying ? _deployEndsAt - context.Elapsed : null,
             _expiry.TimeUntilNext(context.Now),
+            _removed > 0 ? SweepInterval : null,
         ];
         return new TickResult.Continue([.. groups.Take(Limits.GroupsPerTick)])
         {
             RequeueAfter = timers.Min(),
-            Effects = [new Effect(() => onCounted(_unplaced, _quarantined.Count))],
+            Effects = [new Effect(() => onCounted(_unplaced - _removed, _quarantined.Count)), .. Sweep(context)],
         };
     }
 
     public void Dispose() => onCounted(0, 0);
+
+    /// <summary>Deletes the schedules that were removed long ago, unless their program is down.</summary>
+    private List<Effect> Sweep(TickContext context)
+    {
+        if (_removed == 0 || context.Elapsed < _sweepAt)
+        {
+            return [];
+        }
+
+        _sweepAt = context.Elapsed + SweepInterval;
+        RemovedSchedules removed = FindRemovedSchedules();
+        IEnumerable<Entry> expired = _kinds.GetValueOrDefault(ScheduleDefinition.Kind, []).Values.Where(job =>
+            job is { Spec: { } spec, Removal: { } removal } && removed.IsExpired(spec, removal, context.Now));
+        return [.. expired.Select(job => new Effect(() => deleteSchedule(JobKeys.IdOf(job.Path))))];
+    }
+
+    private RemovedSchedules FindRemovedSchedules() => new([.. _offers.Values.Select(one => one.Offer)]);
 
     private void Take(EtcdKey key, KeyState? state, TimeSpan now)
     {
@@ -124,7 +150,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IRea
 
     private void OnMembersChanged(TimeSpan now)
     {
-        (_settledAt, _deployEndsAt) = (now + Settling, now + DeployPause);
+        (_settledAt, _deployEndsAt, _sweepAt) = (now + Settling, now + DeployPause, now + SweepInterval);
         _due.UnionWith(_kinds.Keys);
         _uneven.UnionWith(_kinds.Keys);
     }
@@ -194,6 +220,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IRea
     // A move puts one key and deletes another, and changes come in the order of keys: so a job has a list of places.
     private void Assign(Entry job, string? member, KeyState? state, KeyFamily<string, Assignment> family)
     {
+        _removed -= job.Removal is null ? 0 : 1;
         int added = -job.Places.RemoveAll(place => string.Equals(place.Member, member, StringComparison.Ordinal));
         if (state is not null)
         {
@@ -201,6 +228,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IRea
             added++;
         }
 
+        _removed += job.Removal is null ? 0 : 1;
         if (member is null)
         {
             _unplaced += added;
@@ -215,6 +243,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IRea
     {
         List<Entry> wanted = [];
         int moving = 0;
+        RemovedSchedules? removed = kind is ScheduleDefinition.Kind ? FindRemovedSchedules() : null;
         foreach (Entry job in _kinds[kind].Values)
         {
             (job.Member, Assignment? place) = job.Places is [var first, ..] ? first : default;
@@ -223,7 +252,14 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IRea
             (job.Hops, job.FailedOn) = (recent?.Hops ?? 0, recent?.FailedOn ?? []);
             job.IsFailing = isInPlace && job.Claim is { IsFailing: true } && job.Spec is { ShouldRun: true };
             job.IsImmovable = job.Claim is { IsImmovable: true };
-            if (job.NeedsMember)
+            if (job.Spec is { } spec && removed?.WaitOf(spec, job.Removal, now) is { } removal)
+            {
+                if (job.Places is not [(null, { IsRemoved: true })])
+                {
+                    groups.Add(Write(job, null, removal));
+                }
+            }
+            else if (job.NeedsMember)
             {
                 wanted.Add(job);
                 moving += job.Member is null || isInPlace ? 0 : 1;
@@ -305,6 +341,9 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted) : IRea
         public Claim? Claim { get; set; }
 
         public List<(string? Member, Assignment Value)> Places { get; } = [];
+
+        /// <summary>Its wait, if it is a removed schedule; else null.</summary>
+        public Assignment? Removal => Places.Find(place => place is (null, { IsRemoved: true })).Value;
 
         /// <summary>A deleted job needs a member that removes its keys, in case its holder dies first.</summary>
         public bool NeedsMember => Spec is { ShouldRun: true } or { Deleted: true };

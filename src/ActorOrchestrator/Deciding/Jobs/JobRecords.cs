@@ -83,7 +83,15 @@ internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining 
 
     /// <summary>Differs between two builds of a program.</summary>
     public string? Build { get; init; }
+
+    /// <summary>The same in all builds of a program.</summary>
+    public string? Program { get; init; }
 }
+
+/// <summary>The value of a schedule's job.</summary>
+/// <param name="Name">Of the schedule.</param>
+/// <param name="Program">The <see cref="Offer.Program"/> that has declared it last.</param>
+internal sealed record ScheduleValue(string Name, string? Program);
 
 /// <summary>What a member offers to the jobs of one kind.</summary>
 internal sealed record KindOffer(int Capacity, string[] Labels)
@@ -118,6 +126,10 @@ internal sealed record Assignment(long Revision, string Why, int Hops, DateTimeO
     /// <summary>The members on which it has failed, by the create revisions of their offers. So a process that is
     /// restarted under the same name gets a new chance.</summary>
     public long[]? FailedOn { get; init; }
+
+    /// <summary>Of a wait: the job is a schedule that a deploy removed at <see cref="At"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRemoved { get; init; }
 }
 
 /// <summary>Who holds a job, under its session. The key's create revision is the fencing token.</summary>
@@ -205,6 +217,7 @@ internal sealed record Envelope(string To, string Type, byte[] Body, long Ask)
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(JobSpec))]
 [JsonSerializable(typeof(Offer))]
+[JsonSerializable(typeof(ScheduleValue))]
 [JsonSerializable(typeof(Assignment))]
 [JsonSerializable(typeof(Claim))]
 [JsonSerializable(typeof(JobReport))]

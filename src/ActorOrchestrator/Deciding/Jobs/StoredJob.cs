@@ -51,14 +51,16 @@ internal sealed record StoredJob(
         (JobSpec spec, JobReport report) = (Spec ?? new JobSpec(), Report);
         Claim? claim = Claim;
         bool isCurrent = report.Token == ClaimKey?.CreateRevision;
-        string waits = ValueOf(wait, Keys.Waits)?.Why ?? "no process has taken it yet";
+        Assignment? waiting = ValueOf(wait, Keys.Waits);
+        bool isRemoved = waiting is { IsRemoved: true };
+        string waits = waiting?.Why ?? "no process has taken it yet";
         (JobState state, string reason) = (spec, ClaimKey) switch
         {
             _ when isCurrent && report.Stuck => (JobState.Stuck, "it was asked to stop, and does not end"),
             ({ Deleted: true }, _) => (JobState.Stopping, "it is being deleted"),
             ({ Finished: true }, _) => (JobState.Finished, ""),
             ({ Failed: { } why }, _) => (JobState.Failed, why),
-            ({ Paused: true }, null) => (JobState.Paused, ""),
+            ({ Paused: true }, null) => (JobState.Paused, isRemoved ? waits : ""),
             ({ Paused: true }, _) => (JobState.Stopping, "it is being paused"),
             (_, null) => (JobState.Waiting, waits),
             _ when isCurrent && report.Crash is { IsWaiting: true } crash => (JobState.Waiting,
@@ -79,6 +81,7 @@ internal sealed record StoredJob(
             FailingSince = isCurrent ? report.FailingSince : null,
             IsBeingPlaced = state is JobState.Waiting && ClaimKey is null && wait is null,
             IsRestartPending = report.Generation < spec.Generation,
+            IsRemoved = isRemoved,
             SavedAt = report.SavedAt,
             Crashes = report.Crash?.Crashes ?? 0,
             IsQuarantined = spec.Quarantined,

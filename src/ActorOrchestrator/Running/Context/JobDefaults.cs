@@ -11,7 +11,12 @@ internal static class JobDefaults
     private const string Placer = "job-placer";
 
     /// <summary>Completes options that were checked.</summary>
-    public static void Apply(OrchestratorOptions options, string name, Func<OrchestratorSetting> setting)
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="name">Of the orchestrator.</param>
+    /// <param name="setting">Asked when the orchestrator runs.</param>
+    /// <param name="deleteSchedule">Begins to delete a schedule that has been removed for a long time.</param>
+    public static void Apply(
+        OrchestratorOptions options, string name, Func<OrchestratorSetting> setting, Action<string> deleteSchedule)
     {
         if (!options.HasJobs || options.Reactors.Exists(reactor => reactor.IsBuiltIn))
         {
@@ -35,7 +40,8 @@ internal static class JobDefaults
         };
         options.Reactors.Add(new ReactorRegistration(
             Placer, keys.Plan, ReactorScope.Owner, reactor,
-            _ => new JobPlacer(keys, (unplaced, quarantined) => Tell(setting().Jobs, unplaced, quarantined)))
+            _ => new JobPlacer(
+                keys, (unplaced, quarantined) => Tell(setting().Jobs, unplaced, quarantined), deleteSchedule))
         {
             IsBuiltIn = true,
         });

@@ -56,6 +56,8 @@ internal sealed class Instruments : IDisposable
         JobCommandDelay = _meter.CreateHistogram<double>(
             "actororchestrator.jobs.commands.delay", "s",
             "Time from storing a durable command, or from the due time of a reminder, to its first delivery.");
+        ScheduleRuns = _meter.CreateCounter<long>(
+            "actororchestrator.schedules.runs", "{run}", "Runs of schedules, by outcome.");
         Observe();
     }
 
@@ -100,6 +102,8 @@ internal sealed class Instruments : IDisposable
     public Counter<long> JobCommands { get; }
 
     public Histogram<double> JobCommandDelay { get; }
+
+    public Counter<long> ScheduleRuns { get; }
 
     /// <summary>Traces of ticks and transactions.</summary>
     public ActivitySource Activities { get; } = new(Name);

@@ -11,6 +11,9 @@ internal sealed partial class OrchestratorTelemetry(
 
     public JobTelemetry Jobs => field ??= new(instruments, logs.CreateLogger($"ActorOrchestrator.{name}.jobs"));
 
+    public ScheduleTelemetry Schedules =>
+        field ??= new(instruments, logs.CreateLogger($"ActorOrchestrator.{name}.schedules"));
+
     public AlertTelemetry Alerts => field ??= new(instruments, logs.CreateLogger($"ActorOrchestrator.{name}.alerts"));
 
     public TreeTelemetry Of(string reactor) => new(

@@ -282,6 +282,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
             ],
             IsCandidate = host.IsCandidate,
             Build = options.Build,
+            Program = options.Program,
         };
     }
 }

@@ -1,0 +1,66 @@
+using ActorOrchestrator.Api.Schedules;
+using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Deciding.Schedules;
+using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Running.Schedules;
+
+namespace ActorOrchestrator.Hosting;
+
+/// <summary>Turns the schedules of a process into declared jobs of one built-in kind.</summary>
+/// <remarks>A job needs its own name as a label, so it runs only where its code is. The expression is not in the job's
+/// value: any process writes that when it starts, including an old one during a deploy.</remarks>
+internal static class ScheduleKind
+{
+    /// <summary>Completes options that were checked.</summary>
+    public static void AddTo(OrchestratorOptions options, Func<OrchestratorSetting> setting)
+    {
+        if (options.Schedules.Count == 0 || options.Jobs.Exists(kind => kind.Name is ScheduleDefinition.Kind))
+        {
+            return;
+        }
+
+        var schedules = options.Schedules.ToDictionary(schedule => schedule.Name, StringComparer.Ordinal);
+        options.AddMessage(ScheduleDue.TypeName, Codec.Json(ScheduleJson.Default.ScheduleDue));
+        options.AddMessage(ScheduleRunNow.TypeName, Codec.Json(ScheduleJson.Default.ScheduleRunNow));
+        options.AddJobs<ScheduleValue, ScheduleState>(
+            ScheduleDefinition.Kind, FollowAsync, Configure, ScheduleState.Codec);
+
+        void Configure(JobOptions<ScheduleValue> jobs)
+        {
+            jobs.Codec = Codec.Json(JobJson.Default.ScheduleValue);
+            jobs.Needs = static value => [value.Name];
+            jobs.Labels.UnionWith(schedules.Keys);
+            jobs.StopTimeout = schedules.Values.Max(schedule => schedule.Options.StopTimeout);
+
+            // Either would interrupt a run for nothing.
+            (jobs.Balance, jobs.RestartOnChange) = (false, false);
+            foreach (string name in schedules.Keys)
+            {
+                jobs.Declare(name, new ScheduleValue(name, options.Program));
+            }
+        }
+
+        // A process also gets the assignments of an earlier program with its member id, until the leader moves them.
+        Task FollowAsync(IJob<ScheduleValue, ScheduleState> job) =>
+            schedules.TryGetValue(job.Id, out ScheduleDefinition? schedule)
+                ? new ScheduleRunner(job, schedule, setting().Telemetry.Schedules).FollowAsync()
+                : Task.Delay(Timeout.InfiniteTimeSpan, job.Time, job.Stopping);
+    }
+
+    /// <summary>Deletes a removed schedule. If that fails, the leader asks again later.</summary>
+    public static async Task DeleteAsync(OrchestratorSetting setting, string name)
+    {
+        try
+        {
+            if (await new ScheduleClient(() => setting).DeleteAsync(name, setting.Time, setting.ForwardTimeout)
+                .ConfigureAwait(false))
+            {
+                setting.Telemetry.Schedules.Deleted(name);
+            }
+        }
+        catch (JobException failure)
+        {
+            setting.Telemetry.Schedules.NotDeleted(failure.Code, name, failure);
+        }
+    }
+}
