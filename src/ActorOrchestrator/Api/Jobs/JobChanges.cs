@@ -15,6 +15,10 @@ public sealed class JobChanges
 
     internal IDelivery? Acknowledged { get; private set; }
 
+    /// <summary>Whether the instance continues if the save is refused. Its code must await the save before it makes
+    /// another, and must not keep anything that it has assumed for it.</summary>
+    internal bool SurvivesRefusal { get; init; }
+
     internal IReadOnlyList<(string Kind, string JobId, object Command)> Commands => _commands ?? [];
 
     /// <summary>Each name once. A null message cancels the reminder.</summary>

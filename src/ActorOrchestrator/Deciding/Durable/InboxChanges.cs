@@ -17,6 +17,22 @@ internal sealed record InboxChanges(
 
     public static InboxChanges None { get; } = new(Acknowledged: null, [], []);
 
+    /// <inheritdoc cref="JobChanges.SurvivesRefusal"/>
+    public bool SurvivesRefusal { get; init; }
+
+    /// <exception cref="JobException">The save has too many messages.</exception>
+    public static void RequireCount(JobChanges changes, string path)
+    {
+        int count = changes.Commands.Count + changes.Reminders.Count;
+        if (count > MaxMessages)
+        {
+            throw new JobException(
+                "AO-JOB-0302",
+                $"A save of {path} has {count} commands and reminders. Allowed: up to {MaxMessages}. Commit them in "
+                + "several saves, and record the progress in the checkpoint.");
+        }
+    }
+
     /// <param name="changes">As the job has made them.</param>
     /// <param name="path">Of the job.</param>
     /// <param name="kinds">Those that the process has added.</param>
@@ -29,20 +45,12 @@ internal sealed record InboxChanges(
         DateTimeOffset now)
     {
         DeliveryTicket? ticket = changes.Acknowledged is { } delivery ? DeliveryTicket.Of(delivery) : null;
-        int count = changes.Commands.Count + changes.Reminders.Count;
-        if (count == 0)
+        if (changes.Commands.Count + changes.Reminders.Count == 0)
         {
             return new InboxChanges(ticket, [], []);
         }
 
-        if (count > MaxMessages)
-        {
-            throw new JobException(
-                "AO-JOB-0302",
-                $"A save of {path} has {count} commands and reminders. Allowed: up to {MaxMessages}. Commit them in "
-                + "several saves, and record the progress in the checkpoint.");
-        }
-
+        RequireCount(changes, path);
         List<OutgoingMessage> messages = [];
         List<string> cancelled = [];
         foreach ((string kind, string jobId, object command) in changes.Commands)
@@ -73,7 +81,7 @@ internal sealed record InboxChanges(
 
         int bytes = messages.Sum(message => message.Value.Length);
         return bytes <= MaxBytes
-            ? new InboxChanges(ticket, [.. messages], [.. cancelled])
+            ? new InboxChanges(ticket, [.. messages], [.. cancelled]) { SurvivesRefusal = changes.SurvivesRefusal }
             : throw new JobException(
                 "AO-JOB-0302", $"The messages of a save of {path} have {bytes} bytes. Allowed: up to {MaxBytes}.");
     }

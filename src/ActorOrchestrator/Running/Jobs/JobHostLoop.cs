@@ -72,6 +72,9 @@ internal sealed class JobHostLoop : Loop
             case Standing standing:
                 OnStanding(standing);
                 break;
+            case ClockChanged:
+                _host.Alarms.Check();
+                break;
             case IResignReply:
                 // The next Standing says what has come of it.
                 return true;

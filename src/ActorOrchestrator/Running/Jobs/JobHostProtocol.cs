@@ -23,6 +23,9 @@ internal static class JobHostProtocol
     /// </summary>
     public sealed record Deputize(bool IsDeputy) : IInnerMessage;
 
+    /// <summary>The test kit has moved the wall clock, so reminders may be due before their timer fires.</summary>
+    public sealed record ClockChanged : IInnerMessage;
+
     /// <summary>No instance runs any more, and no claim is held.</summary>
     /// <param name="IsOrderly">Whether each instance could end by itself, and save.</param>
     public sealed record HandedOver(bool IsOrderly) : IInnerMessage;

@@ -159,6 +159,12 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     public void RefuseSave(JobInstance.PendingSave save, JobException refusal)
     {
         save.Changes?.Acknowledged?.RevokeAcknowledgement();
+        if (save.Changes is { SurvivesRefusal: true })
+        {
+            save.Done.TrySetException(refusal);
+            return;
+        }
+
         Abort(refusal);
         if (_phase is Phase.Idle or Phase.Disposing)
         {

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorOrchestrator.Api.Schedules;
 using ActorOrchestrator.Deciding.Schedules;
 using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorOrchestrator.Running.Schedules;
@@ -46,8 +47,6 @@ internal sealed class ScheduleRunner(
         }
     }
 
-    private static string Describe(Exception fault) => $"{fault.GetType().Name}: {fault.Message}";
-
     private ScheduleState Adopt()
     {
         ScheduleState state = _planner.Adopt(job.Checkpoint, Now);
@@ -84,7 +83,8 @@ internal sealed class ScheduleRunner(
         {
             span?.SetStatus(ActivityStatusCode.Error, fault.Message);
             telemetry.AttemptFailed("AO-JOB-0340", run.Attempts, schedule.Name, fault);
-            return await SaveAsync(_planner.End(state, Describe(fault), Now), new JobChanges()).ConfigureAwait(true);
+            ScheduleState failed = _planner.End(state, JobFailures.TextOf(fault), Now);
+            return await SaveAsync(failed, new JobChanges()).ConfigureAwait(true);
         }
     }
 
@@ -95,7 +95,7 @@ internal sealed class ScheduleRunner(
         using var timeout = new CancellationTokenSource(limit, job.Time);
         using var cancel = CancellationTokenSource.CreateLinkedTokenSource(job.Lost, timeout.Token);
         AsyncServiceScope? scope = job.Services.GetService<IServiceScopeFactory>()?.CreateAsyncScope();
-        var commands = new JobChanges();
+        var commands = new JobChanges { SurvivesRefusal = true };
         var run = new ScheduledRun(
             job, scope?.ServiceProvider ?? job.Services, (kind, id, command) => commands.Enqueue(kind, id, command))
         {
