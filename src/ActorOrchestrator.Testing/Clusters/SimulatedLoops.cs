@@ -44,6 +44,10 @@ internal sealed class SimulatedLoops(VirtualTime time, ProcessGate gate, Random 
 
     public ITimer Timer(TimeSpan after, Action action) => time.After(after, () => gate.Run(action));
 
+    /// <summary>Tells each living loop of a type.</summary>
+    public void TellAll<TLoop>(ILocalMessage message, IPeer from) =>
+        _all.FindAll(loop => loop.Loop is TLoop).ForEach(loop => loop.Tell(message, from));
+
     public void Forget(SimulatedLoop loop) => _all.Remove(loop);
 
     /// <summary>Ends all, from the root on.</summary>

@@ -3,6 +3,7 @@ using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Hosting;
 using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Running.Jobs;
 using ActorOrchestrator.Running.Loops;
 using ActorOrchestrator.Running.Root;
 using ActorOrchestrator.Testing.Model;
@@ -21,7 +22,7 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
 
     public SimulatedProcess(
         ModelEtcd etcd, string name, int seed, OrchestratorOptions options, ILogger? log = null,
-        Action<OrchestratorEvent>? onEvent = null)
+        Action<OrchestratorEvent>? onEvent = null, IServiceProvider? services = null)
     {
         _etcd = etcd;
         Name = name;
@@ -56,6 +57,8 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
                 Instruments, logs, "simulated", name, _ => TimeSpan.FromSeconds(1)),
             Board = Board,
             IsSimulated = true,
+            Services = services,
+            Reactors = new ReactorService(services),
             Events = new EventHub { Tap = onEvent },
             Fail = (code, reason, exit) => Failure = new MemberFailure(code, reason, exit),
         };
@@ -95,6 +98,8 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
     /// <summary>Its calls complete when the time moves.</summary>
     public IJobs<TValue> Jobs<TValue>(string? kind = null) =>
         new JobsOfKind<TValue>(() => [(Setting, _sender)], kind);
+
+    public void OnClockChanged() => Loops.TellAll<JobHostLoop>(new JobHostProtocol.ClockChanged(), this);
 
     public void Pause() => _gate.Pause();
 

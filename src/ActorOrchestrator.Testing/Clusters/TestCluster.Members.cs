@@ -1,4 +1,6 @@
+using ActorOrchestrator.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace ActorOrchestrator.Testing.Clusters;
 
@@ -79,13 +81,19 @@ public sealed partial class TestCluster
         var options = new OrchestratorOptions { FindsCrashingJobs = false };
         _configure?.Invoke(options);
         member.Configure?.Invoke(options);
+        string[] faults = [.. ScheduleRules.FaultsOf(options.Schedules).Select(fault => $"{fault.Code}  {fault.Text}")];
+        if (faults.Length > 0)
+        {
+            throw new OptionsValidationException(member.Name, typeof(OrchestratorOptions), faults);
+        }
+
         if (options.Reactors.Count == 0 && !options.HasJobs)
         {
             options.AddReactor("idle", KeyPrefix.Of("/test/"), static () => new IdleReactor());
         }
 
         return new SimulatedProcess(
-            Etcd, member.Name, _random.Next(), options, new MemberLog(this, member.Name), member.Note);
+            Etcd, member.Name, _random.Next(), options, new MemberLog(this, member.Name), member.Note, _services);
     }
 
     private TestMember Add(Action<OrchestratorOptions>? configure)

@@ -37,10 +37,13 @@ public sealed partial class TestCluster : IAsyncDisposable
     private readonly Recent<TestLogLine> _log = new(LogMax);
     private readonly List<TestMember> _members = [];
     private readonly Action<OrchestratorOptions>? _configure;
+    private readonly IServiceProvider? _services;
     private readonly Random _random;
 
-    private TestCluster(int seed, Action<OrchestratorOptions>? configure, ModelEtcdOptions? etcd)
+    private TestCluster(
+        IServiceProvider? services, int seed, Action<OrchestratorOptions>? configure, ModelEtcdOptions? etcd)
     {
+        _services = services;
         Seed = seed;
         _random = new Random(seed);
         _configure = configure;
@@ -71,10 +74,22 @@ public sealed partial class TestCluster : IAsyncDisposable
     /// </param>
     /// <param name="etcd">The store's options and faults; null means one healthy server.</param>
     public static Task<TestCluster> StartAsync(
-        int members = 3, int seed = 1, Action<OrchestratorOptions>? configure = null, ModelEtcdOptions? etcd = null)
+        int members = 3, int seed = 1, Action<OrchestratorOptions>? configure = null, ModelEtcdOptions? etcd = null) =>
+        StartAsync(services: null, members, seed, configure, etcd);
+
+    /// <summary>Creates a store and starts members that have a container. No time has passed yet.</summary>
+    /// <param name="services">What scheduled tasks, jobs and reactors get. All members share it, and the test disposes
+    /// of it.</param>
+    /// <param name="members">How many: <c>node-1</c>, <c>node-2</c> and so on.</param>
+    /// <param name="seed">Decides the order of what happens.</param>
+    /// <param name="configure">Adds schedules, jobs and reactors, as in the application.</param>
+    /// <param name="etcd">The store's options and faults; null means one healthy server.</param>
+    public static Task<TestCluster> StartAsync(
+        IServiceProvider? services, int members = 3, int seed = 1, Action<OrchestratorOptions>? configure = null,
+        ModelEtcdOptions? etcd = null)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(members);
-        var cluster = new TestCluster(seed, configure, etcd);
+        var cluster = new TestCluster(services, seed, configure, etcd);
         for (int i = 0; i < members; i++)
         {
             cluster.Add(null);

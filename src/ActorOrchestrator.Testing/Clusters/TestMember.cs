@@ -63,6 +63,14 @@ public sealed class TestMember
     /// </summary>
     public MemberFailure? Failure => Process.Failure;
 
+    /// <summary>The schedules, as its application sees them. Each call advances time until it is done.</summary>
+    /// <remarks>Their runs happen on the cluster's thread: they wait by <see cref="ScheduledRun.Time"/>, and without
+    /// <c>ConfigureAwait(false)</c>.</remarks>
+    /// <exception cref="InvalidOperationException">The process is not running.</exception>
+    public ScheduleClient Schedules => IsRunning
+        ? new ScheduleClient(() => Process.Setting) { Simulate = call => _cluster.Time.Run(call) }
+        : throw new InvalidOperationException($"{Name} is not running. Call await cluster.RestartAsync({Name}).");
+
     internal SimulatedProcess Process { get; private set; }
 
     internal Action<OrchestratorOptions>? Configure { get; private set; }

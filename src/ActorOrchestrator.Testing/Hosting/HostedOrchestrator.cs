@@ -45,6 +45,9 @@ internal sealed class HostedOrchestrator : IDisposable
         return Task.WhenAny(flushed.Task, flushed.Task.WaitAsync(_orchestrator.Ended));
     }
 
+    public void OnClockChanged() =>
+        new ActorSelection(_orchestrator.Ref, "jobs-*").Tell(new JobHostProtocol.ClockChanged());
+
     /// <summary>Whether it is a member, and can be given jobs.</summary>
     public async Task<bool> HasJoinedAsync(IEtcdClient etcd)
     {

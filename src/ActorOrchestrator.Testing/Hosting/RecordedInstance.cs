@@ -43,7 +43,8 @@ internal sealed class RecordedInstance(IUntypedJob instance, RecordedJob recorde
     public Task SaveAsync(ByteString checkpoint) =>
         IsHeld ? recorded.SaveAsync(checkpoint) : instance.SaveAsync(checkpoint);
 
-    public Task SaveAsync(ByteString? checkpoint, JobChanges changes) => recorded.SaveAsync(checkpoint, changes);
+    public Task SaveAsync(ByteString? checkpoint, JobChanges changes) =>
+        IsHeld ? recorded.SaveAsync(checkpoint, changes) : instance.SaveAsync(ByteString.Empty);
 
     public Task<IDelivery?> ReceiveAsync() => instance.ReceiveAsync();
 }

@@ -6,7 +6,8 @@ namespace ActorOrchestrator.Testing.Hosting;
 
 /// <summary>What a <see cref="TestJob{TValue, TCheckpoint}"/> has in place of etcd and a session.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "The sources have no timers, and their tokens outlive the job.")]
-internal sealed class RecordedJob(IJob owner, ByteString value, ByteString? checkpoint) : IUntypedJob
+internal sealed class RecordedJob(IJob owner, JobOptions options, ByteString value, ByteString? checkpoint)
+    : IUntypedJob
 {
     private const int MaxSaves = 10_000;
 
@@ -17,6 +18,19 @@ internal sealed class RecordedJob(IJob owner, ByteString value, ByteString? chec
     private volatile ByteString _value = value;
     private volatile ByteString? _checkpoint = checkpoint;
     private volatile bool _isFinished;
+
+    public RecordedInbox Inbox { get; } = new(owner);
+
+    public MethodReceiver Receiver
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return field ??= new MethodReceiver(Inbox, this);
+            }
+        }
+    }
 
     public string Id => owner.Id;
 
@@ -59,29 +73,21 @@ internal sealed class RecordedJob(IJob owner, ByteString value, ByteString? chec
 
     public void Finish() => _isFinished |= IsHeld;
 
-    public Task SaveAsync(ByteString checkpoint)
+    public Task SaveAsync(ByteString checkpoint) => SaveAsync(checkpoint, new JobChanges());
+
+    public Task SaveAsync(ByteString? checkpoint, JobChanges changes)
     {
-        lock (_lock)
+        if (!IsHeld)
         {
-            if (!IsHeld)
-            {
-                return Task.FromException(new OperationCanceledException(
-                    $"AO-JOB-0310  This instance of {Id} has lost its job, and cannot save any more.", Lost));
-            }
-
-            if (_saves.Count == MaxSaves)
-            {
-                _saves.Dequeue();
-            }
-
-            _saves.Enqueue(_checkpoint = checkpoint);
-            return Task.CompletedTask;
+            return Task.FromException(new OperationCanceledException(
+                $"AO-JOB-0310  This instance of {Id} has lost its job, and cannot save any more.", Lost));
         }
+
+        Inbox.Commit(changes, () => Store(checkpoint));
+        return Task.CompletedTask;
     }
 
-    public Task SaveAsync(ByteString? checkpoint, JobChanges changes) => throw new NotSupportedException();
-
-    public Task<IDelivery?> ReceiveAsync() => throw new NotSupportedException();
+    public Task<IDelivery?> ReceiveAsync() => Receiver.ReceiveAsync(options.AcknowledgeTimeout);
 
     public void AskToStop() => _stopping.Cancel();
 
@@ -89,5 +95,24 @@ internal sealed class RecordedJob(IJob owner, ByteString value, ByteString? chec
     {
         _lost.Cancel();
         _stopping.Cancel();
+        Inbox.Close();
+    }
+
+    private void Store(ByteString? saved)
+    {
+        if (saved is null)
+        {
+            return;
+        }
+
+        lock (_lock)
+        {
+            if (_saves.Count == MaxSaves)
+            {
+                _saves.Dequeue();
+            }
+
+            _saves.Enqueue(_checkpoint = saved);
+        }
     }
 }

@@ -18,15 +18,16 @@ public sealed class TestHost
     private const string EmbeddedEtcdService = "ActorOrchestrator.EtcdServer.Hosting.EmbeddedEtcdHost";
 
     private readonly EtcdClient _client;
+    private readonly TimeProvider _time;
     private readonly HostLog _log = new();
     private ImmutableList<HostedOrchestrator> _orchestrators = [];
     private IHost? _host;
     private volatile bool _hasStarted;
     private volatile bool _isOver;
 
-    internal TestHost(string name, IEtcdTransport etcd)
+    internal TestHost(string name, IEtcdTransport etcd, TimeProvider time)
     {
-        Name = name;
+        (Name, _time) = (name, time);
         Link = new HostLink(etcd);
         _client = MemoryEtcd.ClientOf(Link);
     }
@@ -126,6 +127,14 @@ public sealed class TestHost
         if (services.Any(service => service.ServiceType == typeof(IEtcdClient)))
         {
             services.AddSingleton<IEtcdClient>(_client);
+        }
+
+        // A clock that the test has registered stays.
+        ServiceDescriptor? clock =
+            services.LastOrDefault(service => service.ServiceType == typeof(TimeProvider) && !service.IsKeyedService);
+        if (clock is null || ReferenceEquals(clock.ImplementationInstance, MemoryEtcd.Clock))
+        {
+            services.AddSingleton(_time);
         }
 
         services.AddSingleton<IHostLifetime, TestLifetime>()

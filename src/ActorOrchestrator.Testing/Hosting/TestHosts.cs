@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Leasing;
+using ActorOrchestrator.Testing.Calendar;
 using ActorOrchestrator.Testing.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -31,6 +32,7 @@ public sealed class TestHosts : IAsyncDisposable
 
     private readonly Func<Action<IServiceCollection>, IServiceProvider> _build;
     private readonly MemoryEtcd _etcd = new();
+    private readonly CalendarClock _clock = new();
     private ImmutableList<TestHost> _hosts = [];
 
     /// <summary>Prepares generic hosts, without configuration files or a console. None runs yet.</summary>
@@ -52,6 +54,10 @@ public sealed class TestHosts : IAsyncDisposable
 
     /// <summary>A client for the test itself, which no fault affects.</summary>
     public IEtcdClient Etcd { get; }
+
+    /// <summary>The <see cref="TimeProvider"/> of each host that registers none of its own: the machine's, plus what
+    /// <see cref="AdvanceCalendarAsync"/> has skipped.</summary>
+    public TimeProvider Time => _clock;
 
     /// <summary>The hosts that run, also those that are cut off, in the order of their starts.</summary>
     public IReadOnlyList<TestHost> Running => [.. _hosts.Where(host => host.IsRunning)];
@@ -100,7 +106,7 @@ public sealed class TestHosts : IAsyncDisposable
                     nameof(names));
             }
 
-            var host = new TestHost(name, _etcd.OpenTransport());
+            var host = new TestHost(name, _etcd.OpenTransport(), _clock);
             _hosts = _hosts.Add(host);
             await WaitAsync(host.StartAsync(_build), $"{name} starts").ConfigureAwait(false);
             await UntilJoinedAsync(host).ConfigureAwait(false);
@@ -209,6 +215,33 @@ public sealed class TestHosts : IAsyncDisposable
         return PollAsync(() => Task.FromResult(holds()), () => what);
     }
 
+    /// <summary>Moves the wall clock of all hosts forward from one due reminder, retry or run of a schedule to the
+    /// next, and waits until each is handled, including the commands that it causes.</summary>
+    /// <remarks>Handlers, runs and timers take real time. Jobs that are paused, or that no connected host can run, miss
+    /// their times as in an outage. A reminder that a job has not stored yet is not waited for.</remarks>
+    /// <param name="by">How far <see cref="Time"/> moves.</param>
+    /// <exception cref="InvalidOperationException">A host has a <see cref="TimeProvider"/> of its own.</exception>
+    public async Task AdvanceCalendarAsync(TimeSpan by)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(by, TimeSpan.Zero);
+        List<HostedOrchestrator> all = [.. Running.SelectMany(host => host.Orchestrators)];
+        if (all.Find(one => !ReferenceEquals(one.Setting.Time, _clock)) is { } other)
+        {
+            throw new InvalidOperationException(
+                $"The host {other.Setting.MemberId} has its own TimeProvider, which AdvanceCalendarAsync cannot move. "
+                + "Remove that registration in this test.");
+        }
+
+        CalendarGroup[] groups =
+            CalendarGroup.Of(Connected.SelectMany(host => host.Orchestrators).Select(one => one.Setting));
+        DateTimeOffset end = _clock.GetUtcNow() + by;
+        while (await UntilQuietAsync(groups, end).ConfigureAwait(false) is { IsAtEnd: false } view)
+        {
+            _clock.JumpTo(view.Next);
+            all.ForEach(one => one.OnClockChanged());
+        }
+    }
+
     /// <summary>Stops all hosts in order, and then etcd.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -260,6 +293,26 @@ public sealed class TestHosts : IAsyncDisposable
         {
             await UntilAsync(() => orchestrator.HasJoinedAsync(Etcd), $"{host} is a member of {orchestrator.Name}")
                 .ConfigureAwait(false);
+        }
+    }
+
+    private async Task<CalendarView> UntilQuietAsync(CalendarGroup[] groups, DateTimeOffset end)
+    {
+        CalendarView? view = null;
+        await PollAsync(IsQuietAsync, () => view?.Awaited ?? "etcd answers").ConfigureAwait(false);
+        return view!;
+
+        async Task<bool> IsQuietAsync()
+        {
+            var seen = new CalendarView(_clock.GetUtcNow(), end);
+            foreach (CalendarGroup group in groups)
+            {
+                seen.AddStarting(group);
+                seen.Add(group, (await Etcd.Kv.GetAsync(group.Range).ConfigureAwait(false)).Kvs);
+            }
+
+            view = seen;
+            return seen.Awaited is null;
         }
     }
 

@@ -56,7 +56,7 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
             values ?? SingletonCodec<TValue>.TryCreate() ?? (ICodec<TValue>)new CheckedJson<TValue>(),
             checkpoints ?? new CheckedJson<TCheckpoint>());
         _recorded = new RecordedJob(
-            this, _values.Encode(value), checkpoint is null ? null : _checkpoints.Encode(checkpoint));
+            this, Options, _values.Encode(value), checkpoint is null ? null : _checkpoints.Encode(checkpoint));
         _typed = new TypedJob<TValue, TCheckpoint>(_recorded, _values, _checkpoints);
     }
 
@@ -108,11 +108,27 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     /// <summary>The last 10,000 saves that were accepted, oldest first, as a next instance would read them.</summary>
     public IReadOnlyList<TCheckpoint> Saves => [.. _recorded.Saves.Select(bytes => _checkpoints.Read(bytes.Span))];
 
+    /// <summary>The last 10,000 commands that its saves have enqueued, oldest first. They are not delivered.</summary>
+    public IReadOnlyList<(string Kind, string JobId, object Command)> Commands => _recorded.Inbox.Commands;
+
+    /// <summary>The reminders that its saves have set, and that are neither cancelled nor acknowledged, by name. Only
+    /// <see cref="RemindAsync(string)"/> delivers them.</summary>
+    public IReadOnlyDictionary<string, (object Message, DateTimeOffset DueAt)> Reminders => _recorded.Inbox.Reminders;
+
     /// <summary>Whether <see cref="Finish"/> was called while the job was held.</summary>
     public bool IsFinished => _recorded.IsFinished;
 
     /// <inheritdoc/>
     public Task SaveAsync(TCheckpoint checkpoint) => _typed.SaveAsync(checkpoint);
+
+    /// <inheritdoc/>
+    public Task SaveAsync(TCheckpoint checkpoint, JobChanges changes) => _typed.SaveAsync(checkpoint, changes);
+
+    /// <inheritdoc/>
+    public Task CommitAsync(JobChanges changes) => _typed.CommitAsync(changes);
+
+    /// <inheritdoc/>
+    public Task<IDelivery?> ReceiveAsync() => _typed.ReceiveAsync();
 
     /// <inheritdoc/>
     public void Finish()
@@ -140,6 +156,59 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     {
         ArgumentNullException.ThrowIfNull(props);
         return Run(system, new JobKind("test", Options, Bind) { Props = job => props((IJob<TValue, TCheckpoint>)job) });
+    }
+
+    /// <summary>Runs a job that is a method, from the last save. If it throws, its open delivery fails, and so does the
+    /// returned task; call this again for the next instance.</summary>
+    public async Task RunAsync(Func<IJob<TValue, TCheckpoint>, Task> method)
+    {
+        ArgumentNullException.ThrowIfNull(method);
+        _typed = new TypedJob<TValue, TCheckpoint>(_recorded, _values, _checkpoints);
+        try
+        {
+            await method(this).ConfigureAwait(false);
+        }
+        catch (Exception fault)
+        {
+            _recorded.Receiver.OnMethodEnded(fault);
+            throw;
+        }
+
+        _recorded.Receiver.OnMethodEnded(fault: null);
+        _recorded.Inbox.Close();
+    }
+
+    /// <summary>Delivers a durable command after those before it, and completes when a save has acknowledged it.
+    /// </summary>
+    /// <param name="command">The actor gets it as a <see cref="Delivery{T}"/> of its type.</param>
+    /// <param name="id">Null for a generated one.</param>
+    /// <exception cref="JobException">AO-JOB-0331: the handler has thrown, is missing, or has not acknowledged it in
+    /// time. The actor is restarted as in production, but the command is not retried. AO-JOB-0321: the job has ended.
+    /// </exception>
+    public Task DeliverAsync(object command, string? id = null)
+    {
+        ArgumentNullException.ThrowIfNull(command);
+        return _recorded.Inbox.AddAsync(command, id, reminder: null, dueAt: null);
+    }
+
+    /// <summary>Delivers one of the <see cref="Reminders"/> now, whenever it is due, and completes when a save has
+    /// acknowledged it.</summary>
+    /// <exception cref="KeyNotFoundException">The job has no such reminder.</exception>
+    /// <inheritdoc cref="DeliverAsync" path="/exception"/>
+    public Task RemindAsync(string name) => Reminders.TryGetValue(name, out (object Message, DateTimeOffset DueAt) set)
+        ? _recorded.Inbox.AddAsync(set.Message, id: null, name, set.DueAt)
+        : throw new KeyNotFoundException(
+            $"The job has no reminder {name}. "
+            + $"It has: [{string.Join(", ", Reminders.Keys.Order(StringComparer.Ordinal))}].");
+
+    /// <summary>Delivers a reminder that was set from outside for the current time, and completes when a save has
+    /// acknowledged it.</summary>
+    /// <inheritdoc cref="DeliverAsync" path="/exception"/>
+    public Task RemindAsync(string name, object message)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        ArgumentNullException.ThrowIfNull(message);
+        return _recorded.Inbox.AddAsync(message, id: null, name, Time.GetUtcNow());
     }
 
     /// <summary>Asks the job to end, as before a hand-over: <see cref="Stopping"/> fires, and the actor gets

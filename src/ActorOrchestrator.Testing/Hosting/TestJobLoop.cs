@@ -6,6 +6,7 @@ using ActorOrchestrator.Running.Context;
 using ActorOrchestrator.Running.Jobs;
 using ActorOrchestrator.Running.Loops;
 using Akka.Actor;
+using Envelope = ActorOrchestrator.Deciding.Jobs.Envelope;
 
 namespace ActorOrchestrator.Testing.Hosting;
 
@@ -17,6 +18,7 @@ internal sealed class TestJobLoop : Loop
     private readonly TestJobSpec _spec;
     private readonly JobHost _host;
     private readonly JobRunner _runner;
+    private Exception? _lastCause;
     private bool _isEnding;
 
     public TestJobLoop(ICarrier carrier, TestJobSpec spec)
@@ -26,7 +28,11 @@ internal sealed class TestJobLoop : Loop
         _runner = new JobRunner(_host, spec.Kind, JobKeys.PathOf(spec.Kind.Name, spec.Job.Id), Advance);
     }
 
-    public override void Begin() => Advance();
+    public override void Begin()
+    {
+        _spec.Job.Inbox.OnChanged = () => _host.Later(Deliver);
+        Advance();
+    }
 
     public override bool Handle(object message, IPeer sender)
     {
@@ -36,10 +42,13 @@ internal sealed class TestJobLoop : Loop
                 continuation.Action();
                 return true;
             case ChildEnded { Child: ActorGuest { Queue.HasBegun: false }, Cause: { } cause } ended:
+                _spec.Job.Inbox.FailAll(cause);
+
                 // As Akka logs it, so that an EventFilter for a failing constructor works.
                 _host.OnChildEnded(ended with { Cause = new ActorInitializationException(cause.Message, cause) });
                 return true;
             case ChildEnded ended:
+                _lastCause = ended.Cause;
                 _host.OnChildEnded(ended);
                 return true;
             case Send { Message: var sent } when _isEnding || _runner is { IsIdle: false, Instance.IsFinished: true }:
@@ -82,6 +91,7 @@ internal sealed class TestJobLoop : Loop
             return;
         }
 
+        _spec.Job.Inbox.SettleWithdrawn(_lastCause);
         _isEnding |= !_spec.Gate.IsOpen || _runner.HasFinished || _runner.Failures.FinalFailure is not null;
         if (_isEnding)
         {
@@ -90,6 +100,16 @@ internal sealed class TestJobLoop : Loop
         else if (!_runner.Failures.IsBackingOff)
         {
             _runner.Start(_spec.Gate, _spec.Job.Token, _spec.Job.Value, _spec.Job.LastCheckpoint);
+            Deliver();
+        }
+    }
+
+    private void Deliver()
+    {
+        if (_runner.Deliveries.CanOffer && _spec.Job.Inbox.TryOpen() is { } delivery)
+        {
+            var envelope = new Envelope(_runner.Address, delivery.Message.GetType().Name, [], Ask: 0);
+            _runner.Deliveries.Offer(delivery, envelope);
         }
     }
 

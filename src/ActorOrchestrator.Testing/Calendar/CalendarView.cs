@@ -1,0 +1,124 @@
+using ActorOrchestrator.Api.Schedules;
+using ActorOrchestrator.Deciding.Durable;
+using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Deciding.Schedules;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Testing.Calendar;
+
+/// <summary>Tells from one revision of etcd whether the wall clock may jump, and how far. Pure.</summary>
+/// <remarks>Whatever a job does at a later time is an entry of its inbox. So nothing is passed over if the clock jumps
+/// only while no entry is due, and only up to the next one. Jobs that no member can run are left out.</remarks>
+/// <param name="now">By the wall clock.</param>
+/// <param name="end">What is due after this time is not waited for.</param>
+internal sealed class CalendarView(DateTimeOffset now, DateTimeOffset end)
+{
+    private DateTimeOffset _earliest = DateTimeOffset.MaxValue;
+
+    /// <summary>What must happen before the clock may jump, for a message; null if nothing must.</summary>
+    public string? Awaited { get; private set; }
+
+    /// <summary>The next time at which something is due, or the end.</summary>
+    public DateTimeOffset Next => _earliest < end ? _earliest : end;
+
+    public bool IsAtEnd => Awaited is null && now >= end;
+
+    /// <summary>Called before the keys of a group are read, which would lack a job that is declared meanwhile.
+    /// </summary>
+    public void AddStarting(CalendarGroup group)
+    {
+        if (Array.Find(group.Members, member => member.IsDeclaringJobs) is { } starting)
+        {
+            Awaited ??= $"{starting.Id} stores its declared jobs and schedules";
+        }
+    }
+
+    /// <param name="group">The members of one orchestrator.</param>
+    /// <param name="stored">All keys of the group's range.</param>
+    public void Add(CalendarGroup group, IEnumerable<KeyValue> stored)
+    {
+        (JobKeys keys, CalendarMember[] members) = (group.Keys, group.Members);
+        var states = stored.Select(KeyState.Of).ToDictionary(state => state.Key);
+        ILookup<string, StoredMessage> inboxes = EntriesOf(keys.Inbox, states.Values);
+        foreach (KeyState state in states.Values)
+        {
+            if (!keys.Specs.TryParse(state.Key, out string? path))
+            {
+                continue;
+            }
+
+            var job = new StoredJob(
+                keys, path, state, states.GetValueOrDefault(keys.Claims.At(path).Key), ReportKey: null,
+                states.GetValueOrDefault(keys.Checkpoint(path))?.Value);
+            if (job.Spec is { ShouldRun: true } spec && members.Any(member => member.CanRun(path, spec)))
+            {
+                AddJob(job, members, inboxes[path]);
+            }
+        }
+    }
+
+    private static ILookup<string, StoredMessage> EntriesOf(InboxKeys keys, IEnumerable<KeyState> stored)
+    {
+        var entries =
+            from state in stored
+            where keys.All.Contains(state.Key)
+            orderby state.CreateRevision, state.Key
+            let entry = keys.Parse(state.Key.ToString())
+            where entry is not null
+            select (entry.Value.Path, Message: new StoredMessage(entry.Value.Name, state.Value));
+        return entries.ToLookup(entry => entry.Path, entry => entry.Message, StringComparer.Ordinal);
+    }
+
+    private void AddJob(StoredJob job, CalendarMember[] members, IEnumerable<StoredMessage> inbox)
+    {
+        string? holder = job.Claim?.Member;
+        if (Array.Find(members, member => member.Id.Equals(holder, StringComparison.Ordinal)) is not { } owner)
+        {
+            Awaited ??= $"a running member takes {job.Path}";
+            return;
+        }
+
+        if (JobKeys.KindOf(job.Path) is ScheduleDefinition.Kind)
+        {
+            AddSchedule(JobKeys.IdOf(job.Path), owner, job.Checkpoint);
+        }
+
+        // Later commands wait behind the first one, also while that waits for its retry.
+        if (inbox.FirstOrDefault(entry => entry.Name.StartsWith(InboxKeys.Commands, StringComparison.Ordinal))
+            is { } command)
+        {
+            AddEntry(job.Path, command, command.Header?.RetryAt ?? DateTimeOffset.MinValue);
+        }
+
+        foreach (StoredMessage reminder in inbox.Where(entry => entry.IsReminder))
+        {
+            AddEntry(job.Path, reminder, InboxKeys.TimeOf(reminder.Name));
+        }
+    }
+
+    private void AddSchedule(string name, CalendarMember owner, ByteString? checkpoint)
+    {
+        ScheduleState? state = checkpoint is null ? null : ScheduleState.Codec.Read(checkpoint.Span);
+        ScheduleDefinition? own = owner.FindSchedule(name);
+        if (state is null || (state.Expression, state.TimeZone) != (own?.Expression, own?.TimeZone))
+        {
+            Awaited ??= $"{owner.Id} plans the schedule {name}";
+        }
+        else if (state.IsRunning && (state.Run!.IsManual || state.Run.DueAt <= end))
+        {
+            Awaited ??= $"the run of the schedule {name} ends";
+        }
+    }
+
+    private void AddEntry(string path, StoredMessage entry, DateTimeOffset dueAt)
+    {
+        if (dueAt <= now && dueAt <= end)
+        {
+            Awaited ??= $"{path} acknowledges its {entry.Header?.Type}";
+        }
+        else if (dueAt < _earliest)
+        {
+            _earliest = dueAt;
+        }
+    }
+}
