@@ -8,7 +8,7 @@ using Microsoft.Extensions.Hosting;
 namespace Cron.Tests;
 
 /// <summary>
-/// Goal: a host begins the work of a schedule that is put.
+/// Goal: a host runs its schedule.
 /// Method: the actor system is that of Akka's TestKit, and etcd is in memory; the work tells the test.
 /// </summary>
 public sealed class ProgramTests : TestKit
@@ -16,25 +16,25 @@ public sealed class ProgramTests : TestKit
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
     [Fact]
-    public async Task A_schedule_that_is_put_is_followed()
+    public async Task A_schedule_runs_in_real_time()
     {
         HostApplicationBuilder builder = Host.CreateApplicationBuilder();
         builder.Services.AddSingleton(Sys);
         builder.Services.AddEmbeddedEtcd();
         builder.Services.AddActorOrchestrator("cron", o => o
             .UseEmbeddedEtcd()
-            .AddJobs<Schedule, Run>("schedules", new Scheduler(TellAsync).FollowAsync));
+            .AddSchedule("tick", "* * * * * *", TellAsync));
         using IHost host = builder.Build();
         await host.StartAsync();
 
-        await host.Services.GetRequiredService<IJobs<Schedule>>()
-            .PutAsync("backup", new Schedule(TimeSpan.FromMinutes(1)));
+        ScheduledRun first = await ExpectMsgAsync<ScheduledRun>(Patience);
+        ScheduledRun second = await ExpectMsgAsync<ScheduledRun>(Patience);
 
-        Assert.Equal(1, (await ExpectMsgAsync<Run>(Patience)).Number);
+        Assert.True(second.DueAt > first.DueAt);
         await host.StopAsync();
     }
 
-    private Task TellAsync(string job, Run run, CancellationToken cancel)
+    private Task TellAsync(ScheduledRun run, CancellationToken cancel)
     {
         TestActor.Tell(run);
         return Task.CompletedTask;
