@@ -14,8 +14,8 @@ internal sealed class Subscription : ReceiveActor
     public Subscription(IJob<string, long> job)
     {
         long billed = job.Checkpoint;
-        ReceiveAsync<Delivery<Subscribe>>(d => BillAsync(d, d.Message.Cents));
-        ReceiveAsync<Delivery<Renew>>(d => BillAsync(d, d.Message.Cents));
+        Receive<Delivery<Subscribe>>(d => RunTask(() => BillAsync(d, d.Message.Cents)));
+        Receive<Delivery<Renew>>(d => RunTask(() => BillAsync(d, d.Message.Cents)));
         Receive<Delivery<string>>(_ => { });
 
         Task BillAsync(IDelivery delivery, long cents)
