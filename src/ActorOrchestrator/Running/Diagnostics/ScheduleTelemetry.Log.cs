@@ -12,6 +12,9 @@ internal sealed partial class ScheduleTelemetry(Instruments instruments, ILogger
     public Activity? Started(string schedule, DateTimeOffset dueAt, int attempt)
     {
         LogStarted(schedule, dueAt, attempt);
+
+        // The job's method outlives whatever was traced when it started.
+        Activity.Current = null;
         return instruments.Activities.StartActivity("schedule")
             ?.SetTag("schedule", schedule).SetTag("due", $"{dueAt:O}").SetTag("attempt", attempt);
     }
@@ -78,7 +81,8 @@ internal sealed partial class ScheduleTelemetry(Instruments instruments, ILogger
     private partial void LogFailed(string code, string schedule, DateTimeOffset dueAt, int attempt, string? reason);
 
     [LoggerMessage(
-        324, LogLevel.Information, "The schedule {Schedule} skips {Count} runs from {DueAt:u}: {Reason}.",
+        324, LogLevel.Information,
+        "The schedule {Schedule} skips {Count} of its runs, from {DueAt:u}: {Reason}.",
         EventName = "ScheduleRunsSkipped")]
     private partial void LogSkipped(string schedule, long count, DateTimeOffset dueAt, string? reason);
 }
