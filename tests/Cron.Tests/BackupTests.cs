@@ -26,4 +26,35 @@ public sealed class BackupTests
 
         Assert.Equal(30, output.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
     }
+
+    [Fact]
+    public async Task A_backup_that_an_outage_has_missed_is_skipped_and_can_be_requested()
+    {
+        await using ServiceProvider services =
+            new ServiceCollection().AddSingleton(TextWriter.Null).BuildServiceProvider();
+        await using TestCluster cluster = await TestCluster.StartAsync(services, members: 1, configure: AddBackup);
+        TestMember member = cluster.Members[0];
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromHours(1));
+        await cluster.StopAsync(member);
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromHours(11));
+        await cluster.RestartAsync(member);
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromMinutes(1));
+        ScheduleClient schedules = member.Schedules;
+
+        await schedules.RunNowAsync("backup");
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromMinutes(1));
+
+        ScheduleStatus? backup = await schedules.GetStatusAsync("backup");
+        Assert.Equal(
+            [ScheduleRunOutcome.Succeeded, ScheduleRunOutcome.Skipped], backup!.History.Select(run => run.Outcome));
+    }
+
+    private static void AddBackup(OrchestratorOptions o)
+    {
+        o.AddSchedule<Backup>("backup", "0 3 * * *", "Europe/Berlin", s =>
+        {
+            s.Missed = MissedRuns.Skip; // Never in the middle of the day.
+            s.Timeout = TimeSpan.FromHours(2);
+        });
+    }
 }

@@ -54,7 +54,7 @@ public sealed class SchedulePlannerTests
     [InlineData(MissedRuns.RunOnce, 1)]
     [InlineData(MissedRuns.Skip, 1)]
     [InlineData(MissedRuns.RunAll, 1_000)]
-    public void A_schedule_for_every_second_continues_after_ten_years_with_a_bounded_backlog(MissedRuns policy, int runs)
+    public void A_schedule_for_every_second_has_a_bounded_backlog_after_ten_years(MissedRuns policy, int runs)
     {
         Deploy("* * * * * *", configure: o => o.Missed = policy);
         _now = _now.AddYears(10);
@@ -249,8 +249,8 @@ public sealed class SchedulePlannerTests
 
         Assert.Equal(Stored.ReplaceLineEndings(""), written);
         Assert.True(ScheduleState.Codec.Read(Encoding.UTF8.GetBytes(Stored)).IsRunning);
-        byte[] newer = Encoding.UTF8.GetBytes(Stored.Replace("\"version\":1", "\"version\":2", StringComparison.Ordinal));
-        Assert.Throws<FormatException>(() => ScheduleState.Codec.Read(newer));
+        string newer = Stored.Replace("\"version\":1", "\"version\":2", StringComparison.Ordinal);
+        Assert.Throws<FormatException>(() => ScheduleState.Codec.Read(Encoding.UTF8.GetBytes(newer)));
     }
 
     /// <remarks>The planner also searches backwards. The expected occurrences are found forwards only.</remarks>

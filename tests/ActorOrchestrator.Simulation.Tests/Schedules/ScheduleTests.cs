@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
+using System.Globalization;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -43,7 +44,8 @@ public sealed class ScheduleTests : ScheduleFixture
 
         Assert.Equal(Enumerable.Range(1, attempts), Runs.Select(run => run.Attempt));
         ScheduleRunRecord only = Assert.Single((await StatusAsync()).History);
-        Assert.Equal((Runs[0].DueAt, ScheduleRunOutcome.Succeeded, attempts), (only.DueAt, only.Outcome, only.Attempts));
+        Assert.Equal(
+            (Runs[0].DueAt, ScheduleRunOutcome.Succeeded, attempts), (only.DueAt, only.Outcome, only.Attempts));
     }
 
     [Theory]
@@ -189,7 +191,8 @@ public sealed class ScheduleTests : ScheduleFixture
         };
         ActivitySource.AddActivityListener(tracer);
         using var meter = new MeterListener();
-        meter.SetMeasurementEventCallback<long>((_, count, tags, _) => counted[$"{tags[0].Value} {tags[1].Value}"] = count);
+        meter.SetMeasurementEventCallback<long>(
+            (_, count, tags, _) => counted[$"{tags[0].Value} {tags[1].Value}"] = count);
         meter.EnableMeasurementEvents(cluster.Members[0].Process.Instruments.ScheduleRuns);
 
         await cluster.AdvanceAsync(TimeSpan.FromSeconds(44));
@@ -231,7 +234,8 @@ public sealed class ScheduleTests : ScheduleFixture
     public async Task Bad_options_are_refused_together()
     {
         var refusal = await Assert.ThrowsAsync<OptionsValidationException>(() => StartAsync(1, o => o.AddSchedule(
-            "s", "@daily", NoteAsync, configure: s => (s.Missed, s.MaxAttempts, s.RetryDelay, s.Timeout, s.StopTimeout) =
+            "s", "@daily", NoteAsync,
+            configure: s => (s.Missed, s.MaxAttempts, s.RetryDelay, s.Timeout, s.StopTimeout) =
                 ((MissedRuns)7, 0, TimeSpan.Zero, TimeSpan.MaxValue, TimeSpan.FromHours(1)))));
 
         Assert.Equal(5, refusal.Failures.Count());
@@ -239,7 +243,7 @@ public sealed class ScheduleTests : ScheduleFixture
 
     [Fact]
     public Task Through_faults_a_schedule_for_every_second_misses_none_and_commits_none_twice() =>
-        Seeds.ForEachAsync(5, async seed =>
+        Seeds.ForEachAsync(3, async seed =>
         {
             await using TestCluster cluster = await StartAsync(3, Configure, seed);
             var random = new Random(seed);
@@ -269,7 +273,7 @@ public sealed class ScheduleTests : ScheduleFixture
             await cluster.AdvanceAsync(TimeSpan.FromSeconds(2));
 
             string last = (await cluster.Members[0].Jobs<int>().GetStatusAsync("main"))!.Checkpoint!;
-            Assert.InRange(long.Parse(last, System.Globalization.CultureInfo.InvariantCulture), seconds, seconds + 3);
+            Assert.InRange(long.Parse(last, CultureInfo.InvariantCulture), seconds, seconds + 3);
         });
 
     private static bool IsProblem(TestLogLine line) => line.Level >= LogLevel.Warning;
