@@ -20,9 +20,20 @@ internal sealed class AccountActor : ReceiveActor
 
         ReceiveAsync<Delivery<Deposit>>(d => job.SaveAsync(balance += d.Message.Cents, acknowledge: d));
 
-        ReceiveAsync<Delivery<Transfer>>(d => job.SaveAsync(balance -= d.Message.Cents, new JobChanges()
-            .Acknowledge(d)
-            .Enqueue("accounts", d.Message.To, new Deposit(d.Message.Cents))));
+        ReceiveAsync<Delivery<Transfer>>(async d =>
+        {
+            try
+            {
+                await job.SaveAsync(balance - d.Message.Cents, new JobChanges { ContinueOnRefusal = true }
+                    .Acknowledge(d)
+                    .Enqueue("accounts", d.Message.To, new Deposit(d.Message.Cents)));
+                balance -= d.Message.Cents;
+            }
+            catch (JobException refusal) when (refusal.Code is "AO-JOB-0301")
+            {
+                await job.AcknowledgeAsync(d); // There is no such account, so nothing is transferred.
+            }
+        });
 
         ReceiveAsync<Delivery<Fee>>(d => job.SaveAsync(balance -= d.Message.Cents, new JobChanges()
             .Acknowledge(d)

@@ -243,6 +243,40 @@ public sealed class CommandTests
         Assert.Contains("There is no job boxes/c", room.Attempts[1].Delivery.LastError, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("handles", 7, 1)]
+    [InlineData("ignores", 9, 2)]
+    [InlineData("saves again", 9, 2)]
+    public async Task A_job_can_continue_after_a_refused_save_that_it_has_awaited(string way, int saved, int attempts)
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        room.Handle = async (job, delivery) =>
+        {
+            if (delivery.Attempt > 1)
+            {
+                await job.SaveAsync(job.Checkpoint + 9, delivery);
+                return;
+            }
+
+            Task refused = job.SaveAsync(1, new JobChanges { ContinueOnRefusal = true }
+                .Acknowledge(delivery).Enqueue(Mailroom.Kind, "absent", delivery.Message));
+            if (way is "handles")
+            {
+                await Assert.ThrowsAsync<JobException>(() => refused);
+                await job.SaveAsync(7, delivery);
+            }
+            else if (way is "saves again")
+            {
+                await job.SaveAsync(2, new JobChanges());
+            }
+        };
+
+        await room.Jobs.EnqueueAsync("a", new Note("x"));
+        await room.WaitAsync(70);
+
+        Assert.Equal((saved, attempts), (await room.CountedAsync(), room.Attempts.Count));
+    }
+
     [Fact]
     public async Task Saves_that_are_not_awaited_are_committed_in_their_order_also_at_a_graceful_stop()
     {
@@ -318,11 +352,13 @@ public sealed class CommandTests
             await Mailroom.Count(job, delivery);
         };
 
-        for (int round = 1; round <= 10; round++)
+        // The job reads its inbox some milliseconds after it was resumed.
+        for (int round = 1; round <= 20; round++)
         {
             await room.PauseAsync("a");
-            room.Together(5, i => room.Concurrent.EnqueueAsync($"sender {i}", new Note("x")));
             await room.Jobs.ResumeAsync("a");
+            await room.WaitAsync(round * round * 0.0003);
+            room.Together(5, i => room.Concurrent.EnqueueAsync($"sender {i}", new Note("x")));
             await room.WaitAsync(1);
 
             Assert.Equal(round * 50, await room.CountedAsync());

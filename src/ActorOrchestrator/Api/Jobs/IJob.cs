@@ -59,8 +59,8 @@ public interface IJob<out TValue> : IJob
     /// <exception cref="OperationCanceledException">AO-JOB-0310: this instance has lost the job. The changes may or may
     /// not be committed.</exception>
     /// <exception cref="JobException">Nothing is committed. AO-JOB-0301 or AO-JOB-0330: a receiver does not exist, or
-    /// its inbox is full; this instance then ends, and the next one starts from the checkpoint. AO-JOB-0302 or
-    /// AO-JOB-0320: a message is too large, or is not registered.</exception>
+    /// its inbox is full; this instance then ends, unless <see cref="JobChanges.ContinueOnRefusal"/> is set.
+    /// AO-JOB-0302 or AO-JOB-0320: a message is too large, or is not registered.</exception>
     /// <exception cref="InvalidOperationException">The delivery was acknowledged before, or another instance has
     /// received it.</exception>
     Task CommitAsync(JobChanges changes) => throw new NotSupportedException($"{GetType().Name} has no inbox.");

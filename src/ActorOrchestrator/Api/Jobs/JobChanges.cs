@@ -13,11 +13,14 @@ public sealed class JobChanges
     private List<(string Kind, string JobId, object Command)>? _commands;
     private List<(string Name, object? Message, DateTimeOffset DueAt)>? _reminders;
 
-    internal IDelivery? Acknowledged { get; private set; }
+    /// <summary>Whether the instance continues if the save is refused because a receiver does not exist or has no room.
+    /// The delivery then stays open. Await the save, and change the state in memory only after it has succeeded.
+    /// </summary>
+    /// <value>The default is false: the instance is restarted from its checkpoint, because its memory may have what was
+    /// not committed.</value>
+    public bool ContinueOnRefusal { get; init; }
 
-    /// <summary>Whether the instance continues if the save is refused. Its code must await the save before it makes
-    /// another, and must not keep anything that it has assumed for it.</summary>
-    internal bool SurvivesRefusal { get; init; }
+    internal IDelivery? Acknowledged { get; private set; }
 
     internal IReadOnlyList<(string Kind, string JobId, object Command)> Commands => _commands ?? [];
 

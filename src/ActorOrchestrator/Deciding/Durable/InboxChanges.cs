@@ -17,8 +17,8 @@ internal sealed record InboxChanges(
 
     public static InboxChanges None { get; } = new(Acknowledged: null, [], []);
 
-    /// <inheritdoc cref="JobChanges.SurvivesRefusal"/>
-    public bool SurvivesRefusal { get; init; }
+    /// <inheritdoc cref="JobChanges.ContinueOnRefusal"/>
+    public bool ContinueOnRefusal { get; init; }
 
     /// <exception cref="JobException">The save has too many messages.</exception>
     public static void RequireCount(JobChanges changes, string path)
@@ -81,7 +81,7 @@ internal sealed record InboxChanges(
 
         int bytes = messages.Sum(message => message.Value.Length);
         return bytes <= MaxBytes
-            ? new InboxChanges(ticket, [.. messages], [.. cancelled]) { SurvivesRefusal = changes.SurvivesRefusal }
+            ? new InboxChanges(ticket, [.. messages], [.. cancelled]) { ContinueOnRefusal = changes.ContinueOnRefusal }
             : throw new JobException(
                 "AO-JOB-0302", $"The messages of a save of {path} have {bytes} bytes. Allowed: up to {MaxBytes}.");
     }

@@ -159,8 +159,11 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     public void RefuseSave(JobInstance.PendingSave save, JobException refusal)
     {
         save.Changes?.Acknowledged?.RevokeAcknowledgement();
-        if (save.Changes is { SurvivesRefusal: true })
+        if (save.Changes is { ContinueOnRefusal: true } && _phase is not (Phase.Idle or Phase.Disposing)
+            && !Instance!.HasSave)
         {
+            // Its handler may have returned without awaiting the save.
+            save.Changes.Acknowledged?.OnLeftOpen?.Invoke();
             save.Done.TrySetException(refusal);
             return;
         }

@@ -95,7 +95,7 @@ internal sealed class ScheduleRunner(
         using var timeout = new CancellationTokenSource(limit, job.Time);
         using var cancel = CancellationTokenSource.CreateLinkedTokenSource(job.Lost, timeout.Token);
         AsyncServiceScope? scope = job.Services.GetService<IServiceScopeFactory>()?.CreateAsyncScope();
-        var commands = new JobChanges { SurvivesRefusal = true };
+        var commands = new JobChanges { ContinueOnRefusal = true };
         var run = new ScheduledRun(
             job, scope?.ServiceProvider ?? job.Services, (kind, id, command) => commands.Enqueue(kind, id, command))
         {
