@@ -342,23 +342,24 @@ public sealed class CommandTests
     {
         await using Mailroom room = await Mailroom.StartAsync();
         room.Together(5, i => room.Concurrent.TryAddAsync($"sender {i}", 0));
+        var random = new Random(1);
         room.Handle = async (job, delivery) =>
         {
             for (int i = 0; i < 10 && job.Id is not "a"; i++)
             {
+                await Task.Delay(TimeSpan.FromMilliseconds(random.Next(1, 5)), job.Time);
                 await job.CommitAsync(new JobChanges().Enqueue(Mailroom.Kind, "a", delivery.Message));
             }
 
             await Mailroom.Count(job, delivery);
         };
 
-        // The job reads its inbox some milliseconds after it was resumed.
+        // The job reads its inbox when it is resumed, while the others are sending.
         for (int round = 1; round <= 20; round++)
         {
             await room.PauseAsync("a");
-            await room.Jobs.ResumeAsync("a");
-            await room.WaitAsync(round * round * 0.0003);
             room.Together(5, i => room.Concurrent.EnqueueAsync($"sender {i}", new Note("x")));
+            await room.Jobs.ResumeAsync("a");
             await room.WaitAsync(1);
 
             Assert.Equal(round * 50, await room.CountedAsync());
