@@ -36,7 +36,7 @@ internal static class ScheduleKind
             (jobs.Balance, jobs.RestartOnChange) = (false, false);
             foreach (string name in schedules.Keys)
             {
-                jobs.Declare(name, new ScheduleValue(name, options.Program));
+                jobs.Declare(name, new ScheduleValue(name, options.Program, options.Build));
             }
         }
 

@@ -87,12 +87,21 @@ public sealed class ScheduleDeployTests : ScheduleFixture
         Assert.Equal([11, 2, 1], back.History.Select(run => (run.DueAt - Start).Days));
     }
 
-    [Fact]
-    public async Task A_schedule_whose_program_is_down_waits_with_an_alert_and_is_never_deleted()
+    [Theory]
+    [InlineData("reports", "2")]
+    [InlineData("simulated", "1")]
+    public async Task A_schedule_whose_program_or_role_is_down_waits_with_an_alert(string program, string webBuild)
     {
         await using TestCluster cluster = await StartAsync(0, null);
-        TestMember reports = await AddAsync(cluster, o => o.AddSchedule("s", "@hourly", NoteAsync).Program = "reports");
-        TestMember web = await AddAsync(cluster, AddOther);
+        TestMember reports = await AddAsync(cluster, o =>
+        {
+            (o.AddSchedule("s", "@hourly", NoteAsync).Program, o.Build) = (program, "1");
+        });
+        TestMember web = await AddAsync(cluster, o =>
+        {
+            AddOther(o);
+            o.Build = webBuild;
+        });
 
         await cluster.StopAsync(reports);
         await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(8));

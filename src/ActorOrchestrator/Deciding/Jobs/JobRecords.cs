@@ -91,7 +91,8 @@ internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining 
 /// <summary>The value of a schedule's job.</summary>
 /// <param name="Name">Of the schedule.</param>
 /// <param name="Program">The <see cref="Offer.Program"/> that has declared it last.</param>
-internal sealed record ScheduleValue(string Name, string? Program);
+/// <param name="Build">The <see cref="Offer.Build"/> that has declared it last.</param>
+internal sealed record ScheduleValue(string Name, string? Program, string? Build);
 
 /// <summary>What a member offers to the jobs of one kind.</summary>
 internal sealed record KindOffer(int Capacity, string[] Labels)

@@ -4,8 +4,9 @@ using ActorOrchestrator.Api.Schedules;
 namespace ActorOrchestrator.Deciding.Jobs;
 
 /// <summary>Tells a schedule that a deploy has removed from one whose program is down. Pure.</summary>
-/// <remarks>A schedule is removed when no member has it, although a member of its program runs. It stays removed until
-/// a member has it again, so a restart of that program neither raises an alert nor postpones the deletion.</remarks>
+/// <remarks>A schedule is removed when no member has it, although another build of its program runs. If the build
+/// that has declared it runs without it, that is another role of the program, and the schedule's role is down. It stays
+/// removed until a member has it again, so a restart neither raises an alert nor postpones the deletion.</remarks>
 /// <param name="offers">Of all members, including those that are draining.</param>
 internal sealed class RemovedSchedules(IReadOnlyCollection<Offer> offers)
 {
@@ -47,13 +48,13 @@ internal sealed class RemovedSchedules(IReadOnlyCollection<Offer> offers)
 
     private bool IsOffered(JobSpec spec) => (spec.Needs ?? []).All(_offered.Contains);
 
-    /// <summary>The program that has added a schedule, if one of its processes is a member; else null.</summary>
+    /// <summary>The program that has added a schedule, if only other builds of it are members; else null.</summary>
     private string? RunningProgramOf(JobSpec spec)
     {
-        string? program;
+        ScheduleValue? value;
         try
         {
-            program = JsonSerializer.Deserialize(spec.Value.Span, JobJson.Default.ScheduleValue)?.Program;
+            value = JsonSerializer.Deserialize(spec.Value.Span, JobJson.Default.ScheduleValue);
         }
         catch (JsonException)
         {
@@ -61,6 +62,9 @@ internal sealed class RemovedSchedules(IReadOnlyCollection<Offer> offers)
             return null;
         }
 
-        return offers.Any(offer => string.Equals(offer.Program, program, StringComparison.Ordinal)) ? program : null;
+        Offer[] same =
+            [.. offers.Where(offer => string.Equals(offer.Program, value?.Program, StringComparison.Ordinal))];
+        bool isRoleDown = same.Any(offer => offer.Build?.Equals(value?.Build, StringComparison.Ordinal) is true);
+        return same.Length > 0 && !isRoleDown ? value?.Program : null;
     }
 }

@@ -278,8 +278,7 @@ internal sealed class InboxCommit(
         InboxGate gate = host.Inboxes;
         (string Path, int Weight, long Limit)[] demands =
         [
-            .. from message in changes.Messages
-               group message by message.Path into same
+            .. from same in changes.Messages.GroupBy(message => message.Path, StringComparer.Ordinal)
                select (same.Key, _isReserved ? 0 : same.Sum(message => message.Weight), LimitOf(same.Key)),
         ];
         await gate.PrepareTotalAsync(demands.Sum(demand => demand.Weight)).ConfigureAwait(false);
