@@ -53,10 +53,12 @@ public sealed class LayoutTests
     [Fact]
     public void The_solution_holds_every_project()
     {
+        // Only a benchmark builds this one, so that nobody else has to download its packages.
+        const string Peers = "tests/Benchmarks/Peers/Peers.csproj";
         string solution = Repository.Read("ActorOrchestrator.sln").Replace('\\', '/');
 
         Assert.NotEmpty(Repository.Projects);
-        Verdict.Holds(Repository.Projects.Select(project => project.Path)
+        Verdict.Holds(Repository.Projects.Select(project => project.Path).Where(path => path is not Peers)
             .Where(path => !solution.Contains($"\"{path}\"", StringComparison.Ordinal))
             .Select(path => $"{path}: type dotnet sln add {path}."));
     }

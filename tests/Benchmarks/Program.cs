@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using Benchmarks.Core;
 using Benchmarks.Etcd;
 using Benchmarks.Jobs;
+using Benchmarks.Jobs.Durable;
 using Benchmarks.Migration;
 using Benchmarks.MySql;
 using Benchmarks.Server;
@@ -24,6 +25,12 @@ if (args is [SoakProgram.Verb, .. var settings])
     return 0;
 }
 
+if (args is [SavesProgram.Verb, .. var store])
+{
+    await SavesProgram.RunAsync(store);
+    return 0;
+}
+
 // Without this a run that is stopped leaves its servers behind.
 using var interrupted = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminated = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
@@ -40,6 +47,8 @@ switch (args)
         return await ServerBenchmarks.RunAsync(rows);
     case ["core", .. var rows]:
         return await CoreBenchmarks.RunAsync(rows);
+    case ["jobs", "durable", .. var rows]:
+        return await DurableBenchmarks.RunAsync(rows);
     case ["jobs", .. var rows]:
         return await JobBenchmarks.RunAsync(rows);
     case ["migration", .. var rows]:
@@ -56,8 +65,8 @@ switch (args)
     default:
         Console.Error.WriteLine(
             $"Unknown benchmark '{string.Join(' ', args)}': "
-                + "type etcd-client, transports, store, or etcd-server, core, jobs, migration, mysql, capture "
-                + "or soak with their rows.");
+                + "type etcd-client, transports, store, or etcd-server, core, jobs, jobs durable, migration, "
+                + "mysql, capture or soak with their rows.");
         return 2;
 }
 
