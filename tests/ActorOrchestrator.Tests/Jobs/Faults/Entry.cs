@@ -37,6 +37,18 @@ internal enum Act
 
     /// <summary>The sender was told that it may have been delivered.</summary>
     Unknown,
+
+    /// <summary>A caller is about to send this transfer for the first time.</summary>
+    Submitted,
+
+    /// <summary>A caller was told that this transfer is now stored.</summary>
+    Stored,
+
+    /// <summary>A caller was told that this transfer had been stored before.</summary>
+    Repeated,
+
+    /// <summary>The process submits no further transfers.</summary>
+    Closed,
 }
 
 /// <summary>One line of the witness.</summary>

@@ -2,9 +2,11 @@ namespace ActorOrchestrator.Tests.Jobs.Faults;
 
 /// <summary>Processes of <see cref="WitnessedService"/>, each behind its own proxy, and what can be done to them.
 /// </summary>
-internal sealed class Fleet(ServerProcess etcd, string folder) : IAsyncDisposable
+/// <param name="program">Runs that service, and may run more beside it.</param>
+internal sealed class Fleet(ServerProcess etcd, string folder, string program = nameof(WitnessedService))
+    : IAsyncDisposable
 {
-    private const int Size = 3;
+    public const int Size = 3;
 
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
 
@@ -15,7 +17,7 @@ internal sealed class Fleet(ServerProcess etcd, string folder) : IAsyncDisposabl
     /// <summary>Of the processes that got SIGTERM.</summary>
     public List<int> ExitCodes { get; } = [];
 
-    private string Logs => string.Concat(_nodes.Select(node =>
+    public string Logs => string.Concat(_nodes.Select(node =>
         $"\n{node.Name} logged:\n{string.Join('\n', node.Process.Output.Split('\n').TakeLast(30))}"));
 
     public async Task StartAsync()
@@ -100,8 +102,7 @@ internal sealed class Fleet(ServerProcess etcd, string folder) : IAsyncDisposabl
         string name = $"p{++_started}";
         var proxy = new TcpProxy(etcd.ClientPort);
         member ??= name;
-        _nodes.Add(new Node(
-            name, member, proxy, Program.Start(nameof(WitnessedService), $"{proxy.Endpoint}", folder, name, member)));
+        _nodes.Add(new Node(name, member, proxy, Program.Start(program, $"{proxy.Endpoint}", folder, name, member)));
         return _nodes[^1];
     }
 

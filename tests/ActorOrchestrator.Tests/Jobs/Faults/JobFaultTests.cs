@@ -13,7 +13,7 @@ namespace ActorOrchestrator.Tests.Jobs.Faults;
 [Trait(Tier.Name, Tier.Slow)]
 public sealed class JobFaultTests(ITestOutputHelper output)
 {
-    private static int FaultCount => Environment.GetEnvironmentVariable("AO_FAULTS") is { Length: > 0 } count
+    internal static int FaultCount => Environment.GetEnvironmentVariable("AO_FAULTS") is { Length: > 0 } count
         ? int.Parse(count, NumberStyles.None, CultureInfo.InvariantCulture)
         : Enum.GetValues<FaultKind>().Length;
 
@@ -36,12 +36,12 @@ public sealed class JobFaultTests(ITestOutputHelper output)
         Directory.Delete(folder, recursive: true);
     });
 
-    private static string Counts<T>(IEnumerable<T> items)
+    internal static string Counts<T>(IEnumerable<T> items)
         where T : notnull =>
         string.Join(", ", items.Order().CountBy(item => item).Select(count => $"{count.Value} x {count.Key}"));
 
     // From here, so that the processes need no retries of their own.
-    private static async Task PutJobsAsync(ServerProcess etcd)
+    internal static async Task PutJobsAsync(ServerProcess etcd)
     {
         await using var client = EtcdClient.Connect($"{etcd.Endpoint}");
         var jobs = new JobClient(client, KeyPrefix.Of("/app/"));

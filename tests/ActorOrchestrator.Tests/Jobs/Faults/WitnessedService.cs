@@ -8,7 +8,8 @@ namespace ActorOrchestrator.Tests.Jobs.Faults;
 
 /// <summary>The program that <see cref="JobFaultTests"/> starts: it runs jobs and a leader's actor, and sends numbered
 /// messages to all of them.</summary>
-internal sealed class WitnessedService(Witness witness, IJobs<string> jobs, IRequiredActor<WitnessedActor> leader)
+internal sealed class WitnessedService(
+    Witness witness, IJobs<string> jobs, IRequiredActor<WitnessedActor> leader, IHostApplicationLifetime lifetime)
     : BackgroundService
 {
     public const string Leader = "leader";
@@ -21,7 +22,9 @@ internal sealed class WitnessedService(Witness witness, IJobs<string> jobs, IReq
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan SendInterval = TimeSpan.FromMilliseconds(250);
 
-    public static async Task RunAsync(string etcd, string folder, string process, string member)
+    public static async Task RunAsync(
+        string etcd, string folder, string process, string member,
+        Action<IServiceCollection>? addServices = null, Action<OrchestratorOptions>? addJobs = null)
     {
         using var witness = new Witness(folder, process);
         await using ITimer heartbeat = RealTime.Clock.CreateTimer(
@@ -30,18 +33,22 @@ internal sealed class WitnessedService(Witness witness, IJobs<string> jobs, IReq
         builder.Logging.AddSimpleConsole(console => (console.SingleLine, console.TimestampFormat) = (true, "mm:ss.f "));
 
         // Added first and so stopped last: messages are also sent during the drain.
+        addServices?.Invoke(builder.Services);
         builder.Services.AddSingleton(witness).AddHostedService<WitnessedService>().AddActorOrchestrator("app", o =>
         {
             o.UseEtcd(etcd).AddJobs<WitnessedJob, string, long>("steps").AddLeaderActor<WitnessedActor>(Leader)
                 .AddMessage<Numbered>();
             (o.MemberId, o.SessionTtl, o.LeaseMargin, o.AskTimeout) = (member, Ttl, Ttl / 3, AskTimeout);
             o.RestartInterval = TimeSpan.FromSeconds(1);
+            addJobs?.Invoke(o);
         });
         await builder.Build().RunAsync();
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        // The proxy is there before the jobs can be used.
+        await RealTime.UntilAsync(() => lifetime.ApplicationStarted.IsCancellationRequested);
         IActorRef proxy = await leader.GetAsync(stoppingToken);
         using var timer = new PeriodicTimer(SendInterval, RealTime.Clock);
         List<Task> sends = [];
