@@ -49,17 +49,37 @@ groups:
   - name: ao-jobs
     rules:
       - alert: AoJobFailed
-        expr: max by (job, subject, code) (actororchestrator_alerts{area="job", severity="error"})
+        expr: max by (job, subject, code) (actororchestrator_alerts{area="job", severity="error", code!="AO-JOB-0332"})
         for: 1m
         labels: {severity: error}
         annotations:
           summary: "Job {{ $labels.subject }} has failed, is stuck, or has been retrying for an hour. Run `ao job list`."
       - alert: AoJobNotRunning
-        expr: max by (job, subject) (actororchestrator_alerts{area="job", severity="warning"})
+        expr: max by (job, subject) (actororchestrator_alerts{area="job", severity="warning", code!~"AO-JOB-0333|AO-JOB-0340"})
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "Job {{ $labels.subject }} is still retrying or waiting to be scheduled. Run `ao job list`."
+      - alert: AoDeadLetters
+        expr: max by (job, subject) (actororchestrator_alerts{code="AO-JOB-0332"})
+        for: 1m
+        labels: {severity: error}
+        annotations:
+          summary: "Job {{ $labels.subject }} has dead letters. Run `ao inbox list`."
+      - alert: AoCommandsWait
+        expr: >-
+          max by (job, subject) (actororchestrator_alerts{code="AO-JOB-0333"})
+          unless on (job, subject) actororchestrator_alerts{area="job", code!~"AO-JOB-033[23]|AO-JOB-0340"}
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Commands or reminders of job {{ $labels.subject }} have waited for five minutes. Run `ao inbox list`."
+      - alert: AoScheduleFailed
+        expr: max by (job, subject) (actororchestrator_alerts{code="AO-JOB-0340"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last run of {{ $labels.subject }} has failed. Run `ao schedule show {{ $labels.subject }}`."
   - name: ao-tasks
     rules:
       - alert: AoTaskStands

@@ -19,6 +19,8 @@ public sealed class TranscriptTests
     [InlineData("feed.txt")]
     [InlineData("feed-wait.txt")]
     [InlineData("job.txt")]
+    [InlineData("inbox.txt")]
+    [InlineData("schedule.txt")]
     [InlineData("election.txt")]
     [InlineData("endpoint.txt")]
     [InlineData("grammar.txt")]
@@ -28,7 +30,8 @@ public sealed class TranscriptTests
     public void What_is_typed_is_answered_as_written(string transcript)
     {
         var ao = new AoOnModel();
-        Transcript.Run(transcript, words => Handle(ao, Words.Split(string.Join(' ', words))));
+        Transcript.Run(transcript, words => Handle(ao, Words.Split(string.Join(' ', words)))
+            .Replace("\n\n", "\n(empty line)\n", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -6,6 +6,7 @@ using ActorOrchestrator.Cli.Commands.Election;
 using ActorOrchestrator.Cli.Commands.Endpoint;
 using ActorOrchestrator.Cli.Commands.Feed;
 using ActorOrchestrator.Cli.Commands.General;
+using ActorOrchestrator.Cli.Commands.Inbox;
 using ActorOrchestrator.Cli.Commands.Job;
 using ActorOrchestrator.Cli.Commands.Kv;
 using ActorOrchestrator.Cli.Commands.Leader;
@@ -13,6 +14,7 @@ using ActorOrchestrator.Cli.Commands.Lease;
 using ActorOrchestrator.Cli.Commands.Member;
 using ActorOrchestrator.Cli.Commands.Migration;
 using ActorOrchestrator.Cli.Commands.Quarantine;
+using ActorOrchestrator.Cli.Commands.Schedule;
 using ActorOrchestrator.Cli.Commands.Store;
 using ActorOrchestrator.Cli.Commands.Tree;
 
@@ -36,6 +38,11 @@ internal static class CommandTree
             new ExplainVerb(),
             new EventsVerb(),
             JobVerb.Tree(),
+            new Command("inbox", "The durable commands, reminders and dead letters of jobs.")
+            {
+                new InboxList(), new InboxShow(), DeadLetterVerb.Retry(), DeadLetterVerb.Discard(),
+            },
+            ScheduleVerb.Tree(),
             MigrationTree.Create(),
             FeedVerb.Tree(),
             new Command("leader", "Shows or changes the leader of the cluster.")

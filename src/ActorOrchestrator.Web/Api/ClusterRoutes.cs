@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Schedules;
 using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.Dashboard.Streaming;
 using ActorOrchestrator.Dashboard.Views;
@@ -45,7 +46,10 @@ internal static class ClusterRoutes
             subject.Root.Text, subject.Own?.Name, call.Host.Time.GetUtcNow(), look.Members.ReadAt,
             look.Members.Failure?.Text, look.Pause, look.Revision, await Access.MayChangeAsync(call.Http, options),
             call.Observer.Tenures.Current, look.Members.Value, Alerts.Of(look),
-            Migration: null, Changefeeds: null, look.Jobs.Value.Jobs.Length, look.Lost);
+            Migration: null, Changefeeds: null, look.Jobs.Value.Jobs.Length, look.Lost)
+        {
+            Schedules = look.Jobs.Value.Kinds.FirstOrDefault(kind => kind.Name is ScheduleDefinition.Kind)?.Jobs ?? 0,
+        };
         return subject.ShownModules.Aggregate(cluster, (counted, module) => module.AddCounts(counted, look));
     }
 

@@ -41,6 +41,8 @@ internal static class DashboardApi
             ClusterRoutes.Map(api.MapGroup("").WithTags("Cluster"), options);
             KeyRoutes.Map(api.MapGroup("/keys").WithTags("Keys"));
             JobRoutes.Map(api.MapGroup("/jobs").WithTags("Jobs"));
+            InboxRoutes.Map(api.MapGroup("/jobs/inbox").WithTags("Jobs"));
+            ScheduleRoutes.Map(api.MapGroup("/schedules").WithTags("Schedules"));
             foreach (IWebModule module in options.Modules)
             {
                 module.Map(api);

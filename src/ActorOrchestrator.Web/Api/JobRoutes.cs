@@ -19,16 +19,29 @@ internal static class JobRoutes
         jobs.MapPost("/{order}", CommandAsync).WithSummary("Pauses, resumes, restarts, resets, moves or unpins a job.");
     }
 
+    public static void RequireName(string kind, string id)
+    {
+        if (kind is "" || id is "")
+        {
+            throw ApiException.Invalid("The parameters kind and id may not be empty.");
+        }
+    }
+
     private static async Task<JobList> ListAsync(
-        [AsParameters] ClusterCall call, string? kind, Word<JobState>? state, string? member, string? search)
+        [AsParameters] ClusterCall call, string? kind, Word<JobState>? state, string? member, string? search,
+        Word<InboxEntryState>? inbox)
     {
         Look look = await call.LookAsync();
         JobsLook all = look.Jobs.Fresh;
         JobStatus[] found =
-            [.. all.Jobs.Matching(kind, state?.Value, member).Where(job => search is null || job.Mentions(search))];
+        [
+            .. all.Jobs.Matching(kind, state?.Value, member)
+                .Where(job => search is null || job.Mentions(search))
+                .Where(job => inbox is null || all.Holds(job, inbox.Value)),
+        ];
         return new JobList(
-            [.. found.Take(MaxListed).Select(job => JobInfo.Of(job, !look.Members.Value.IsEmpty))], found.Length,
-            all.States, all.Kinds, all.Members);
+            [.. found.Take(MaxListed).Select(job => JobInfo.Of(job, look))], found.Length,
+            all.States, all.Kinds, all.Members, all.Inboxes);
     }
 
     private static async Task<JobDetail> ShowAsync([AsParameters] ClusterCall call, string kind, string id)
@@ -36,7 +49,7 @@ internal static class JobRoutes
         JobClient client = (await call.SubjectAsync()).Jobs();
         JobStatus job = await FindAsync(client, kind, id, call.Aborted());
         return new JobDetail(
-            JobInfo.Of(job, !(await call.LookAsync()).Members.Value.IsEmpty), KeyValues.OfJob(job.Value),
+            JobInfo.Of(job, await call.LookAsync()), KeyValues.OfJob(job.Value),
             KeyValues.OfJob(job.Checkpoint), await client.ListMembersAsync(kind, id, call.Aborted()),
             await client.GetFailuresAsync(kind, id, call.Aborted()));
     }
@@ -70,11 +83,7 @@ internal static class JobRoutes
 
     private static async Task<JobStatus> FindAsync(JobClient client, string kind, string id, CancellationToken stop)
     {
-        if (kind is "" || id is "")
-        {
-            throw ApiException.Invalid("The parameters kind and id may not be empty.");
-        }
-
+        RequireName(kind, id);
         return await client.GetStatusAsync(kind, id, stop) ?? throw ApiException.Missing("job", $"{kind}/{id}");
     }
 }

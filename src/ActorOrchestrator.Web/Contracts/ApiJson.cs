@@ -14,6 +14,8 @@ namespace ActorOrchestrator.Dashboard.Contracts;
         typeof(WordConverter<ReactorScope>), typeof(WordConverter<WaitReason>), typeof(WordConverter<TenureEnding>),
         typeof(WordConverter<Severity>), typeof(WordConverter<Area>),
         typeof(WordConverter<HealthState>), typeof(WordConverter<StoreRole>), typeof(WordConverter<JobState>),
+        typeof(WordConverter<InboxEntryState>), typeof(WordConverter<SchedulePhase>),
+        typeof(WordConverter<ScheduleRunOutcome>),
     ])]
 [JsonSerializable(typeof(NodeStatus))]
 [JsonSerializable(typeof(NodeLeader))]
@@ -31,6 +33,8 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 [JsonSerializable(typeof(ImmutableArray<Alert>))]
 [JsonSerializable(typeof(JobList))]
 [JsonSerializable(typeof(JobDetail))]
+[JsonSerializable(typeof(InboxInfo))]
+[JsonSerializable(typeof(ImmutableArray<ScheduleInfo>))]
 [JsonSerializable(typeof(Deciding.Jobs.FailureHistory))]
 [JsonSerializable(typeof(StoreInfo))]
 [JsonSerializable(typeof(KeyList))]

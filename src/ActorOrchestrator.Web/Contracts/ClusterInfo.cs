@@ -19,7 +19,11 @@ internal sealed record ClusterInfo(
     [Description("Null if no migration cluster is shown.")] MigrationCounts? Migration,
     [Description("The number of changefeeds; null if none are shown.")] int? Changefeeds,
     [Description("The number of jobs.")] int Jobs,
-    [Description("Members whose session has ended without a drain.")] ImmutableArray<LostMember> Lost);
+    [Description("Members whose session has ended without a drain.")] ImmutableArray<LostMember> Lost)
+{
+    [Description("How many of the jobs are schedules.")]
+    public int Schedules { get; init; }
+}
 
 /// <summary>A member that went without a drain.</summary>
 internal sealed record LostMember(

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.Deciding.Jobs;
 
 namespace ActorOrchestrator.Dashboard.Contracts;
@@ -10,7 +11,9 @@ internal sealed record JobList(
     [Description("How many match.")] int Matches,
     [Description("All jobs, by state.")] ImmutableArray<JobCount> States,
     [Description("All jobs, by kind.")] ImmutableArray<JobCount> Kinds,
-    [Description("All jobs that a member holds, by member.")] ImmutableArray<JobCount> Members);
+    [Description("All jobs that a member holds, by member.")] ImmutableArray<JobCount> Members,
+    [Description("All jobs whose inbox holds a command, a reminder or a dead-letter.")]
+    ImmutableArray<JobCount> Inboxes);
 
 /// <summary>How many jobs have one state, kind or member.</summary>
 internal sealed record JobCount(string Name, int Jobs);
@@ -33,11 +36,15 @@ internal sealed record JobInfo(
 {
     public HealthState Health { get; init; }
 
-    public static JobInfo Of(JobStatus job, bool hasMembers) => new(
+    [Description("Counted every 30 seconds; null if it was empty then.")]
+    public InboxCounts? Inbox { get; init; }
+
+    public static JobInfo Of(JobStatus job, Look look) => new(
         job.Kind, job.Id, job.State, job.Member, job.Since, job.Token, job.Reason, job.Restarts, job.LastError,
         job.FailedAt, job.NextTry, job.PinnedTo, job.Weight)
     {
-        Health = JobAlerts.HealthOf(job, hasMembers),
+        Health = JobAlerts.HealthOf(job, hasMembers: !look.Members.Value.IsEmpty),
+        Inbox = look.Jobs.Value.InboxOf(job) is { } inbox ? InboxCounts.Of(inbox) : null,
     };
 }
 
@@ -49,10 +56,10 @@ internal sealed record JobDetail(
     [Description("The members that it can be moved to.")] ImmutableArray<string> Members,
     FailureHistory Failures);
 
-/// <summary>A value or a checkpoint, read as UTF-8.</summary>
+/// <summary>A value, a checkpoint or a message, read as UTF-8.</summary>
 internal sealed record JobText(
     string Text,
-    [Description("Whether only its first 65,536 characters are shown.")] bool IsCut,
+    [Description("Whether it is truncated: a value or a checkpoint after 65,536 characters.")] bool IsCut,
     [Description("Whether secrets in it were replaced.")] bool IsMasked);
 
 /// <summary>What a job can be told to do.</summary>

@@ -105,7 +105,10 @@ internal sealed class ClusterReader(
     private async Task<JobsLook> JobsAsync(JobsLook before, long revision, CancellationToken stop)
     {
         WorkloadReport report = await _jobs.ReadAsync(revision, stop);
-        return ReferenceEquals(report, before.Report) ? before : new JobsLook(_jobs.Jobs, report);
+        JobsLook sorted = before.IsOf(_jobs.Jobs, _jobs.Survey.Inboxes)
+            ? before
+            : new JobsLook(_jobs.Jobs, _jobs.Survey.Inboxes);
+        return sorted with { Report = report };
     }
 
     private async Task<FoundMembers> FindAsync(CancellationToken stop)

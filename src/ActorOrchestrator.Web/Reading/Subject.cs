@@ -44,6 +44,8 @@ internal sealed record Subject
 
     public JobClient Jobs() => new(Etcd, Root, ReservedPath);
 
+    public ScheduleClient Schedules() => new(Etcd, Root, ReservedPath);
+
     /// <summary>What a member's or a candidate's key says of its member.</summary>
     public MemberInfo MemberOf(KeyValue pair) => Running.Context.OrchestratorSetting.MemberOf(pair, Codec);
 }

@@ -5,7 +5,7 @@ internal static class JobViews
 {
     /// <summary>Whether it does not do what is wanted of it.</summary>
     public static bool NeedsAttention(this JobStatus job) =>
-        job.State is JobState.Stuck or JobState.Failed or JobState.Retrying or JobState.Waiting;
+        !job.IsRemoved && job.State is JobState.Stuck or JobState.Failed or JobState.Retrying or JobState.Waiting;
 
     public static string Name(this JobStatus job) => $"{job.Kind}/{job.Id}";
 
@@ -15,9 +15,13 @@ internal static class JobViews
         {
             JobState.Stuck or JobState.Failed => 0,
             JobState.Retrying => 1,
-            JobState.Waiting => 2,
+            JobState.Waiting when !job.IsRemoved => 2,
             _ => 3,
         });
+
+    /// <summary>Keeps the order within each state.</summary>
+    public static IEnumerable<InboxEntry> DeadLettersFirst(this IEnumerable<InboxEntry> entries) =>
+        entries.OrderBy(entry => entry.State is not InboxEntryState.DeadLetter).ThenBy(entry => entry.State);
 
     /// <summary>Those with this kind, state and member; null stands for any.</summary>
     public static IEnumerable<JobStatus> Matching(
@@ -48,21 +52,4 @@ internal static class JobViews
         failure.Message.StartsWith(failure.Code, StringComparison.Ordinal)
             ? failure.Message[failure.Code.Length..].Trim()
             : failure.Message;
-}
-
-/// <summary>All jobs at one moment, with what every request would otherwise count anew.</summary>
-internal sealed class JobsLook(ImmutableArray<JobStatus> jobs, WorkloadReport report)
-{
-    public static JobsLook None { get; } = new([], WorkloadReport.Empty);
-
-    /// <summary>The worst first.</summary>
-    public ImmutableArray<JobStatus> Jobs { get; } = [.. jobs.WorstFirst()];
-
-    public WorkloadReport Report => report;
-
-    public ImmutableArray<JobCount> States { get; } = JobViews.CountByState(jobs);
-
-    public ImmutableArray<JobCount> Kinds { get; } = JobViews.CountBy(jobs, job => job.Kind);
-
-    public ImmutableArray<JobCount> Members { get; } = JobViews.CountBy(jobs, job => job.Member);
 }

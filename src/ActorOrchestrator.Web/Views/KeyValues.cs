@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
@@ -35,8 +36,9 @@ internal static class KeyValues
             isBinary, IsCut: length < value.Length, IsMasked: masked is not null);
     }
 
-    /// <summary>The value or the checkpoint of a job; null if there is none.</summary>
-    public static JobText? OfJob(string? text)
+    /// <summary>The value, the checkpoint or a message of a job; null if there is none.</summary>
+    [return: NotNullIfNotNull(nameof(text))]
+    public static JobText? OfJob(string? text, int maxLength = Limits.ValueShownBytes)
     {
         if (text is null)
         {
@@ -45,7 +47,7 @@ internal static class KeyValues
 
         byte[]? masked = Masked(Encoding.UTF8.GetBytes(text), SecretWords);
         string whole = masked is null ? text : Encoding.UTF8.GetString(masked);
-        int length = Math.Min(whole.Length, Limits.ValueShownBytes);
+        int length = Math.Min(whole.Length, maxLength);
         return new JobText(whole[..length], IsCut: length < whole.Length, IsMasked: masked is not null);
     }
 

@@ -147,7 +147,7 @@ internal sealed class AlertMonitor(
         WorkloadReport[] reports = [own, .. _workloads.Select(workload => workload.Report)];
         (Alert[] begun, Alert[] ended) = _book.Take(AlertList.Of(reports, now));
         _alerts = [.. _book.Raised];
-        _telemetry.Export(_book.Raised, [.. reports.SelectMany(report => report.Jobs)]);
+        _telemetry.Export(_book.Raised, reports);
         _telemetry.Log(begun, ended);
         if (stored is not null)
         {

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Schedules;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -7,7 +8,7 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Hosting;
 
-/// <summary>Lists the jobs when their status has changed.</summary>
+/// <summary>Lists the jobs when their status has changed, and adds what <see cref="JobSurvey"/> finds.</summary>
 /// <remarks>The store's revision says little, since every checkpoint raises it. So one transaction, which returns no
 /// key, asks whether a key of the status was written since the last list, and counts those keys to notice a delete.
 /// Checkpoints and mail lie outside these ranges.</remarks>
@@ -21,6 +22,7 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
 
     private readonly KeyRange[] _ranges = RangesOf(new JobKeys(new ReservedKeys(root, reservedPath).Root));
     private WorkloadReport _report = WorkloadReport.Empty;
+    private HashSet<(string Kind, string Id)> _stopped = [];
     private long[] _counts = [];
     private long _revision;
     private (long At, long Revision) _listed;
@@ -31,16 +33,54 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
     /// <summary>Whether <see cref="Jobs"/> is wanted. Ten thousand statuses take megabytes.</summary>
     public bool KeepsJobs { get; init; }
 
-    /// <summary>As they were last listed.</summary>
+    /// <summary>As they were last listed; the same array until they are listed again.</summary>
     public ImmutableArray<JobStatus> Jobs { get; private set; } = [];
 
-    /// <returns>The same instance as before if no status has changed.</returns>
+    public JobSurvey Survey { get; } = new(etcd, root, reservedPath, time);
+
     public async Task<WorkloadReport> ReadAsync(long revision, CancellationToken stop)
+    {
+        await UpdateStatesAsync(revision, stop).ConfigureAwait(false);
+        string[] kinds = [.. _report.Jobs.Select(tally => tally.Kind).Distinct(StringComparer.Ordinal)];
+        if (kinds is [])
+        {
+            return _report;
+        }
+
+        bool hasSchedules = kinds.Contains(ScheduleDefinition.Kind, StringComparer.Ordinal);
+        await Survey.UpdateAsync(revision, hasSchedules, stop).ConfigureAwait(false);
+        return _report with
+        {
+            Alerts = _report.Alerts.AddRange(SurveyAlerts()),
+            Inboxes = [.. InboxAlerts.TalliesOf(kinds, Survey.Inboxes, Survey.AsOf)],
+            Schedules = [.. Survey.Schedules.Where(schedule => !schedule.IsRemoved)],
+        };
+    }
+
+    private IEnumerable<Alert> SurveyAlerts()
+    {
+        // A schedule receives nothing during a run, which may take hours.
+        HashSet<(string Kind, string Id)> busy =
+            [.. Survey.Schedules.Where(schedule => schedule.RunningSince is not null).Select(JobOf)];
+        Alert?[] alerts =
+        [
+            .. InboxAlerts.Of(Survey.Inboxes, Survey.AsOf, inbox => ShouldReceive((inbox.Kind, inbox.Id))),
+            .. Survey.Schedules.Where(schedule => !_stopped.Contains(JobOf(schedule))).Select(ScheduleAlerts.Of),
+            Survey.Failure,
+        ];
+        return alerts.OfType<Alert>();
+
+        bool ShouldReceive((string Kind, string Id) job) => !_stopped.Contains(job) && !busy.Contains(job);
+
+        static (string Kind, string Id) JobOf(ScheduleStatus schedule) => (ScheduleDefinition.Kind, schedule.Name);
+    }
+
+    private async Task UpdateStatesAsync(long revision, CancellationToken stop)
     {
         bool isOld = revision != _listed.Revision && time.GetElapsedTime(_listed.At) > MaxAge;
         if (revision == _revision && !isOld)
         {
-            return _report;
+            return;
         }
 
         RequestOp[] count = [.. _ranges.Select(CountOf)];
@@ -51,17 +91,19 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
         if (counts[0] == 0)
         {
             (Jobs, _report, _placingSince) = ([], WorkloadReport.Empty, []);
+            Survey.KeepOnly([]);
         }
         else if (!probe.Succeeded || !counts.SequenceEqual(_counts) || isOld)
         {
             ImmutableArray<JobStatus> jobs =
                 await new JobClient(etcd, root, reservedPath).ListAsync(kind: null, stop).ConfigureAwait(false);
             (Jobs, _report) = (KeepsJobs ? jobs : [], ReportOf(jobs));
+            _stopped = [.. jobs.Where(job => !JobAlerts.ShouldRun(job)).Select(job => (job.Kind, job.Id))];
+            Survey.KeepOnly(jobs);
             _listed = (time.GetTimestamp(), probe.Header.Revision);
         }
 
         (_revision, _counts) = (probe.Header.Revision, counts);
-        return _report;
     }
 
     // etcd does not record when a wait began, and the short wait of a start or a move must not be an alert.

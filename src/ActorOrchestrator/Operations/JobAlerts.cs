@@ -9,6 +9,7 @@ internal static class JobAlerts
     /// <param name="hasMembers">Whether any member of its cluster runs.</param>
     public static HealthState HealthOf(JobStatus job, bool hasMembers) => job.State switch
     {
+        _ when job.IsRemoved => HealthState.Finished,
         JobState.Stuck or JobState.Failed => HealthState.Failed,
         JobState.Waiting when !hasMembers => HealthState.NoWorker,
         JobState.Waiting or JobState.Stopping => HealthState.Waiting,
@@ -24,6 +25,8 @@ internal static class JobAlerts
     public static WorkloadReport ReportOf(
         ImmutableArray<JobStatus> jobs, Func<JobStatus, DateTimeOffset?>? waitingSince = null)
     {
+        // A schedule that a deploy has removed waits only for its deletion.
+        jobs = jobs.RemoveAll(job => job.IsRemoved);
         IEnumerable<Alert> alerts = jobs.GroupBy(job => (job.Kind, State: AlertedStateOf(job), job.IsQuarantined))
             .Where(same => same.Key.State is JobState.Stuck or JobState.Failed or JobState.Retrying or JobState.Waiting)
             .Select(same => AlertOf([.. same], same.Key.State, waitingSince ?? (_ => null)));
@@ -33,6 +36,10 @@ internal static class JobAlerts
             select new JobTally(kind.Key, state, kind.Count(job => job.State == state));
         return new WorkloadReport([.. alerts]) { Jobs = [.. tallies] };
     }
+
+    /// <summary>Whether it is expected to receive its commands and reminders.</summary>
+    public static bool ShouldRun(JobStatus job) => !job.IsRemoved
+        && job.State is not (JobState.Paused or JobState.Stopping or JobState.Finished or JobState.Failed);
 
     public static string Word(JobState state) => JsonNamingPolicy.CamelCase.ConvertName(state.ToString());
 

@@ -1,6 +1,7 @@
 using ActorOrchestrator.Cli.Commands.Cluster;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Contracts;
+using ActorOrchestrator.Dashboard.Views;
 
 namespace ActorOrchestrator.Cli.Tests.Commands;
 
@@ -36,7 +37,7 @@ public sealed class StatusOverviewTests
             new("kind24", "bad", JobState.Failed),
         ];
 
-        Report table = StatusOverview.Jobs(jobs);
+        Report table = StatusOverview.Jobs(new JobsLook(jobs, inboxes: []));
 
         Assert.Equal(["jobs", "running", "failed"], table.Columns.Select(column => column.Name));
         Assert.Equal("kind24 400 1", string.Join(' ', table.Rows[0].Values));

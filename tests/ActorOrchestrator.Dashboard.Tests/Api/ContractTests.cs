@@ -37,7 +37,7 @@ public sealed class ContractTests(SeededCluster cluster) : IClassFixture<SeededC
             [.. document["paths"]!.AsObject().Where(path => path.Value!["get"] is not null)
                 .Select(path => (path.Key, path.Value!["get"]!))];
 
-        Assert.Equal(31, reads.Length);
+        Assert.Equal(33, reads.Length);
         foreach ((string path, JsonNode get) in reads)
         {
             string filled = path.Replace("{source}", "east").Replace("{task}", "orders").Replace("{feed}", "audit")

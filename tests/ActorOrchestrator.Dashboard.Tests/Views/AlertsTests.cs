@@ -77,7 +77,7 @@ public sealed class AlertsTests
     public void Jobs_without_any_member_need_a_person()
     {
         ImmutableArray<JobStatus> jobs = [new JobStatus("k", "1", JobState.Waiting)];
-        var look = new Look(default) { Jobs = new(new JobsLook(jobs, JobAlerts.ReportOf(jobs))) };
+        var look = new Look(default) { Jobs = new(new JobsLook(jobs, []) { Report = JobAlerts.ReportOf(jobs) }) };
 
         Assert.Equal(Severity.Error, Assert.Single(Alerts.Of(look), alert => alert.Area is Area.Job).Severity);
     }

@@ -22,6 +22,10 @@ public sealed class RuleTests : IDisposable
 
     private static readonly (string Series, string Rule)[] Table =
     [
+        (Alert("error", "job", "AO-JOB-0332"), "AoDeadLetters"),
+        (Alert("warning", "job", "AO-JOB-0333"), "AoCommandsWait"),
+        (Alert("warning", "job", "AO-JOB-0333") + Alert("warning", "job", "AO-JOB-0311"), "AoJobNotRunning"),
+        (Alert("warning", "job", "AO-JOB-0340"), "AoScheduleFailed"),
         (Alert("error", "task", "AO-MST-4320"), "AoTaskDiffers"),
         (Retrying, "AoTaskRetries"),
         (Retrying + Alert("error", "task", "AO-SRC-4601"), "AoTaskStands"),
@@ -58,6 +62,7 @@ public sealed class RuleTests : IDisposable
         builder.Services.AddOpenTelemetry()
             .WithMetrics(metrics => metrics.AddMeter("ActorOrchestrator").AddPrometheusExporter());
         builder.Services.AddEmbeddedEtcd().AddActorOrchestrator("shop", o => o.UseEmbeddedEtcd()
+            .AddSchedule("report", "0 0 1 1 *", (_, _) => Task.CompletedTask)
             .AddJobs<int>("endless", _ => throw new InvalidOperationException("boom"))
             .AddJobs<string, long>("limited", SaveAndFailAsync, jobs => jobs.MaxAttempts = 1));
         await using WebApplication app = builder.Build();
@@ -108,7 +113,8 @@ public sealed class RuleTests : IDisposable
         await prometheus.AssertPanelsHaveDataAsync(IsOfVerify);
     }
 
-    private static bool IsOfJobs(string query) => query.Contains("actororchestrator_jobs", StringComparison.Ordinal);
+    private static bool IsOfJobs(string query) => query.Contains("actororchestrator_jobs", StringComparison.Ordinal)
+        || query.Contains("actororchestrator_schedules", StringComparison.Ordinal);
 
     private static bool IsOfVerify(string query) => query.Contains("AO-MST-4320", StringComparison.Ordinal);
 

@@ -26,11 +26,13 @@ public sealed class JobsWorkloadTests
             await etcd.Kv.PutAsync($"{Jobs}plan/claim/k/a", """{"member":"n1"}""");
             long token = _etcd.Revision;
             await etcd.Kv.PutAsync($"{Jobs}report/k/a", "{}");
-            WorkloadReport first = await ReadAsync();
+            await ReadAsync();
+            ImmutableArray<JobStatus> first = reader.Jobs;
 
             await etcd.Kv.PutAsync($"{Jobs}checkpoint/k/a", "7");
             await etcd.Kv.PutAsync($"{Jobs}mail/1/1", "{}");
-            Assert.Same(first, await ReadAsync());
+            await ReadAsync();
+            Assert.True(first == reader.Jobs, "The jobs were listed again.");
 
             await etcd.Kv.PutAsync($"{Jobs}report/k/a", $$"""{"token":{{token}},"stuck":true}""");
             Alert stuck = Assert.Single((await ReadAsync()).Alerts);

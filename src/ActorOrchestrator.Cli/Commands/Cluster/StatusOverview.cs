@@ -1,4 +1,5 @@
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.Dashboard.Views;
 
 namespace ActorOrchestrator.Cli.Commands.Cluster;
 
@@ -41,15 +42,29 @@ internal static class StatusOverview
         }
     }
 
-    /// <summary>One row for each kind, with a column for each state that a job is in.</summary>
-    public static Report Jobs(ImmutableArray<JobStatus> jobs)
+    /// <summary>One row for each kind, with a column for each state that a job is in, and for the inboxes if
+    /// commands or dead letters wait in them.</summary>
+    public static Report Jobs(JobsLook look)
     {
+        (ImmutableArray<JobStatus> jobs, ImmutableArray<InboxTally> inboxes) =
+            (look.Jobs.RemoveAll(job => job.IsRemoved), look.Report.Inboxes);
         JobState[] states = [.. jobs.Select(job => job.State).Distinct().Order()];
+        bool showsInboxes = inboxes.Any(tally => tally.Commands + tally.DeadLetters > 0);
+        Column[] inboxColumns = showsInboxes ? ["commands", new("oldest", "s"), "deadLetters"] : [];
         IEnumerable<Row> rows =
             from kind in jobs.GroupBy(job => job.Kind, StringComparer.Ordinal)
             orderby kind.Min(job => JobAlerts.HealthOf(job, hasMembers: true))
-            select new Row([kind.Key, .. states.Select(state => (object)kind.Count(job => job.State == state))]);
-        return Limited(["jobs", .. states.Select(state => new Column(Values.Word(state)))], [.. rows], "ao job list");
+            let counts = states.Select(state => (object)kind.Count(job => job.State == state))
+            select new Row([kind.Key, .. counts, .. showsInboxes ? InboxCellsOf(kind.Key) : []]);
+        return Limited(
+            ["jobs", .. states.Select(state => new Column(Values.Word(state))), .. inboxColumns], [.. rows],
+            "ao job list");
+
+        object?[] InboxCellsOf(string kind)
+        {
+            InboxTally tally = inboxes.First(one => one.Kind.Equals(kind, StringComparison.Ordinal));
+            return [tally.Commands, tally.Commands > 0 ? (long)tally.OldestAge.TotalSeconds : null, tally.DeadLetters];
+        }
     }
 
     public static Report Tasks(IEnumerable<TaskInfo> tasks) => Limited(

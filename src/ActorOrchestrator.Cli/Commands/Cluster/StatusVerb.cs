@@ -110,7 +110,7 @@ internal sealed class StatusVerb : Verb
         Report[] tables =
         [
             StatusOverview.Members(members, MemberRows.Leads),
-            StatusOverview.Jobs(look.Jobs.Value.Jobs),
+            StatusOverview.Jobs(look.Jobs.Value),
             StatusOverview.Tasks(look.Migration.Value?.Tasks ?? []),
             StatusOverview.Feeds(look.Feeds.Value),
         ];

@@ -28,7 +28,7 @@ internal abstract class FeedCommand : FeedVerb
         var client = new FeedClient(etcd, keys.Cluster, call.Shell.Time);
         string? loss = LossOf(call.Arguments);
         FeedView feed = await client.GetAsync(call.Arguments.GetRequiredValue(_feed), stop);
-        var preview = Report.One(("feed", feed.Name), ("state", StateOf(call, feed)), ("position", feed.Position));
+        var preview = Report.One(("feed", feed.Name), ("state", StateOf(feed)), ("position", feed.Position));
         if ((loss is not null || call.Settings.DryRun) && !await call.ConfirmAsync(preview with { Note = loss }, stop))
         {
             return ExitCodes.Done;

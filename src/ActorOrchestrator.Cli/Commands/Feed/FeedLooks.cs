@@ -21,7 +21,7 @@ internal sealed class FeedList()
             ["feed", "state", new("delay", "s"), "perSecond", "capture", "snapshot", new("reason", IsLong: true)],
             [
                 .. feeds.Select(feed => new Row(
-                    feed.Name, StateOf(call, feed), feed.Delay, feed.ChangesPerSecond, feed.Capture,
+                    feed.Name, StateOf(feed), feed.Delay, feed.ChangesPerSecond, feed.Capture,
                     feed.Snapshot is null ? null : feed.Snapshot.Table ?? "waits", feed.Reason)),
             ])
         {
@@ -63,7 +63,7 @@ internal sealed class FeedShow : FeedVerb
         string? healthText = isForPeople && health is HealthState.Normal ? null : Values.Word(health);
         (Column Column, object? Value)[] facts =
         [
-            ("feed", feed.Name), ("state", StateOf(call, feed)), ("since", feed.Since), ("code", feed.Code),
+            ("feed", feed.Name), ("state", StateOf(feed)), ("since", feed.Since), ("code", feed.Code),
             ("reason", feed.Reason), ("nextTry", feed.NextTry), (new("delay", "s"), feed.Delay),
             (new("logIsKept", "h"), feed.KeepsLog?.TotalHours), ("changes", feed.Changes),
             ("perSecond", feed.ChangesPerSecond), ("position", feed.Position), ("checkpointTs", $"{feed.CheckpointTs}"),

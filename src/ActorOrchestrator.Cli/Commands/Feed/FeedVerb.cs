@@ -5,6 +5,7 @@ using ActorOrchestrator.ChangeCapture.Files;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.Cli.Connecting;
+using ActorOrchestrator.Cli.Output;
 
 namespace ActorOrchestrator.Cli.Commands.Feed;
 
@@ -36,9 +37,7 @@ internal abstract class FeedVerb(string name, string what, string example) : Ver
 
     /// <summary>Tables use the same words as for jobs and tasks; output for programs keeps the released values.
     /// </summary>
-    protected static string StateOf(Call call, FeedView feed) => call.Settings.Output is Output.OutputFormat.Table
-        ? FeedStateText.Of(feed.State)
-        : Output.Values.Word(feed.State);
+    protected static StateWord StateOf(FeedView feed) => new(FeedStateText.Of(feed.State), Values.Word(feed.State));
 
     /// <summary>Lends a probe for a feed, with its secrets from this shell.</summary>
     protected static async Task<T> ProbeAsync<T>(
@@ -56,7 +55,7 @@ internal abstract class FeedVerb(string name, string what, string example) : Ver
     {
         foreach (Finding warning in byPassing[true])
         {
-            call.Shell.Error.WriteLine(Output.Escapes.Controls($"Warning: {warning}"));
+            call.Shell.Error.WriteLine(Escapes.Controls($"Warning: {warning}"));
         }
 
         if (byPassing[false].ToArray() is [var first, ..] errors)

@@ -75,7 +75,7 @@ internal sealed class JobMove : JobCommand
 
     /// <inheritdoc/>
     protected override (JobOrder Order, string? Member) OrderOf(ParseResult arguments) =>
-        (arguments.GetValue(_member), arguments.GetValue(_anywhere)) switch
+        (ValueAfterJob(arguments, _member), arguments.GetValue(_anywhere)) switch
         {
             ({ } member, false) => (JobOrder.Move, member),
             (null, true) => (JobOrder.Unpin, null),

@@ -7,7 +7,8 @@ namespace ActorOrchestrator.Cli.Commands.Job;
 internal sealed class JobDelete : OneJobVerb
 {
     public JobDelete()
-        : base("delete", "Stops a job, and removes it with its checkpoint.", "ao job delete counters c01 --root /demo/")
+        : base("delete", "Stops a job, and removes it with its checkpoint and its inbox.",
+            "ao job delete counters c01 --root /demo/")
     {
         Aliases.Add("remove");
         Add(Flag("--wait", "Changes nothing: this command always waits until the job is gone, up to --timeout."));
@@ -17,7 +18,7 @@ internal sealed class JobDelete : OneJobVerb
     protected override async Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
     {
         JobStatus job = await FindAsync(call, etcd, jobs, stop);
-        string effect = $"{job.Name()} is stopped, and its value and checkpoint are removed permanently.";
+        string effect = $"{job.Name()} is stopped, and its value, checkpoint and inbox are removed permanently.";
         if (!await call.ConfirmAsync(ReportOf(job, "preview", effect), stop))
         {
             return ExitCodes.Done;

@@ -9,14 +9,10 @@ namespace ActorOrchestrator.Cli.Commands.Job;
 /// <summary><c>ao job list</c>.</summary>
 internal sealed class JobListVerb : JobVerb
 {
-    // A terminal shows the end of a long table, and the jobs that need attention are at its start.
-    private const int RowsOnTerminal = 50;
-
     private readonly Option<string?> _kind = Value<string?>("--kind", "Only jobs of this kind.", "KIND");
     private readonly Option<string?> _state = Value<string?>("--state", $"Only jobs in this state: {States}.", "STATE");
     private readonly Option<string?> _member = Value<string?>("--member", "Only jobs that this member holds.", "NAME");
-    private readonly Option<long> _limit =
-        Number("--limit", "The maximum number of rows, or 0 for all. Default: 50 on a terminal, otherwise all.");
+    private readonly Option<long> _limit = LimitOption();
 
     public JobListVerb()
         : base("list", "Lists the jobs and their members; exits with 5 if one is waiting, retrying, stuck or failed.",
@@ -34,9 +30,9 @@ internal sealed class JobListVerb : JobVerb
     protected override async Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
     {
         JobState? state = StateOf(call.Arguments.GetValue(_state));
-        ImmutableArray<JobStatus> all = await ReadAsync(call, etcd, jobs, stop);
+        ImmutableArray<JobStatus> all = await ListJobsAsync(call, etcd, jobs, call.Arguments.GetValue(_kind), stop);
         JobStatus[] found = [.. all.Matching(kind: null, state, call.Arguments.GetValue(_member)).WorstFirst()];
-        int shown = (int)Math.Min(found.Length, LimitOf(call));
+        int shown = (int)Math.Min(found.Length, LimitOf(call, _limit));
         var report = new Report(
             ["kind", "id", "state", "member", "since", "restarts", new("reason", IsLong: true)],
             [
@@ -79,38 +75,5 @@ internal sealed class JobListVerb : JobVerb
                 + "Filter with --kind, --state or --member, or add --limit 0.";
 
         static string Text(int number) => Values.ForPeople(number, default);
-    }
-
-    private long LimitOf(Call call)
-    {
-        if (call.Arguments.GetResult(_limit) is not null)
-        {
-            return call.Arguments.GetValue(_limit) is > 0 and var limit ? limit : long.MaxValue;
-        }
-
-        bool isOnTerminal = call.Settings.Output is OutputFormat.Table && call.Shell.Screen.Width is not null;
-        return isOnTerminal ? RowsOnTerminal : long.MaxValue;
-    }
-
-    /// <summary>An empty list must not come of a misspelt root or kind.</summary>
-    private async Task<ImmutableArray<JobStatus>> ReadAsync(
-        Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
-    {
-        string? kind = call.Arguments.GetValue(_kind);
-        ImmutableArray<JobStatus> found = await jobs.ListAsync(kind, stop);
-        if (!found.IsEmpty)
-        {
-            return found;
-        }
-
-        await RequireRootAsync(call, etcd, stop);
-        if (kind is not null && await jobs.ListAsync(kind: null, stop) is [_, ..] others)
-        {
-            string kinds = string.Join(", ", others.Select(job => job.Kind).Distinct(StringComparer.Ordinal));
-            throw new CliException(
-                Unknown, $"There is no job of the kind {kind} under {call.Settings.Root}.", $"Use one of {kinds}.");
-        }
-
-        return found;
     }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorOrchestrator.Cli.Commands.Inbox;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.Deciding.Jobs;
@@ -15,6 +16,8 @@ internal sealed class JobShow() : OneJobVerb(
     protected override async Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
     {
         JobStatus job = await FindAsync(call, etcd, jobs, stop);
+        InboxStatus inbox = await FindInboxAsync(call, etcd, jobs, stop);
+        bool isForPeople = call.Settings.Output is OutputFormat.Table;
         (Column Column, object? Value)[] facts =
         [
             ("kind", job.Kind), ("id", job.Id), ("state", Values.Word(job.State)), ("member", job.Member),
@@ -22,8 +25,8 @@ internal sealed class JobShow() : OneJobVerb(
             ("token", job.Member is null ? null : job.Token), ("weight", job.Weight), ("restarts", job.Restarts),
             ("lastError", job.LastError), ("failedAt", job.FailedAt), ("nextTry", job.NextTry), ("value", job.Value),
             ("checkpoint", job.Checkpoint), ("savedAt", job.SavedAt), ("crashes", job.Crashes > 0 ? job.Crashes : null),
+            .. InboxShow.FactsOf(inbox).Where(fact => fact.Value is not 0L || !isForPeople),
         ];
-        bool isForPeople = call.Settings.Output is OutputFormat.Table;
         var report = Report.One([.. facts.Where(fact => fact.Value is not null || !isForPeople)]);
         FailureHistory failures = await jobs.GetFailuresAsync(job.Kind, job.Id, stop);
         JsonNode document = JsonText.Document(report);

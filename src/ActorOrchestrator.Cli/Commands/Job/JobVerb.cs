@@ -4,11 +4,15 @@ using ActorOrchestrator.Cli.Output;
 
 namespace ActorOrchestrator.Cli.Commands.Job;
 
-/// <summary>What the verbs of <c>ao job</c> share. They need etcd, and no member.</summary>
+/// <summary>What the verbs of <c>ao job</c>, <c>ao inbox</c> and <c>ao schedule</c> share. They need etcd, and no
+/// member.</summary>
 internal abstract class JobVerb(string name, string what, string example) : Verb(name, what, example)
 {
     /// <summary>The code for a job, kind or member that is not there.</summary>
     protected const string Unknown = "AO-JOB-0301";
+
+    // A terminal shows the end of a long table, and the jobs that need attention are at its start.
+    private const int RowsOnTerminal = 50;
 
     /// <summary>The noun with its verbs.</summary>
     public static Command Tree() => new("job", "Lists, inspects and controls the jobs of an application.")
@@ -41,14 +45,51 @@ internal abstract class JobVerb(string name, string what, string example) : Verb
         }
     }
 
+    protected static Option<long> LimitOption() =>
+        Number("--limit", "The maximum number of rows, or 0 for all. Default: 50 on a terminal, otherwise all.");
+
+    protected static long LimitOf(Call call, Option<long> option)
+    {
+        if (call.Arguments.GetResult(option) is not null)
+        {
+            return call.Arguments.GetValue(option) is > 0 and var limit ? limit : long.MaxValue;
+        }
+
+        bool isOnTerminal = call.Settings.Output is OutputFormat.Table && call.Shell.Screen.Width is not null;
+        return isOnTerminal ? RowsOnTerminal : long.MaxValue;
+    }
+
+    /// <summary>An empty list must not come of a misspelt root or kind.</summary>
+    protected static async Task<ImmutableArray<JobStatus>> ListJobsAsync(
+        Call call, IEtcdClient etcd, JobClient jobs, string? kind, CancellationToken stop)
+    {
+        ImmutableArray<JobStatus> found = await jobs.ListAsync(kind, stop);
+        if (!found.IsEmpty)
+        {
+            return found;
+        }
+
+        await RequireRootAsync(call, etcd, stop);
+        if (kind is not null && await jobs.ListAsync(kind: null, stop) is [_, ..] others)
+        {
+            string kinds = string.Join(", ", others.Select(job => job.Kind).Distinct(StringComparer.Ordinal));
+            throw new CliException(
+                Unknown, $"There is no job of the kind {kind} under {call.Settings.Root}.", $"Use one of {kinds}.");
+        }
+
+        return found;
+    }
+
     protected abstract Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop);
 }
 
 /// <summary>A verb about one job.</summary>
 internal abstract class OneJobVerb : JobVerb
 {
-    private readonly Argument<string> _kind = Required<string>("KIND", "The kind, as it was named in AddJobs.");
-    private readonly Argument<string> _id = Required<string>("ID", "The id of the job.");
+    private readonly Argument<string> _kind =
+        Required<string>("KIND", "The kind, as it was named in AddJobs; or KIND/ID, as alerts name a job.");
+
+    private readonly Argument<string?> _id = Optional<string?>("ID", "The id of the job, unless it follows the kind.");
 
     protected OneJobVerb(string name, string what, string example)
         : base(name, what, example)
@@ -67,18 +108,65 @@ internal abstract class OneJobVerb : JobVerb
     /// <exception cref="CliException">AO-JOB-0301: there is no such job.</exception>
     protected async Task<JobStatus> FindAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
     {
-        (string kind, string id) = (call.Arguments.GetRequiredValue(_kind), call.Arguments.GetRequiredValue(_id));
-        if (kind is "" || id is "")
-        {
-            throw CliException.Usage("AO-CLI-9003", "KIND and ID may not be empty.", $"For example `{Example}`.");
-        }
-
-        if (await jobs.GetStatusAsync(kind, id, stop) is { } job)
-        {
-            return job;
-        }
-
-        await RequireRootAsync(call, etcd, stop);
-        throw new CliException(Unknown, $"There is no job {kind}/{id} under {call.Settings.Root}.");
+        (string kind, string id) = NameOf(call.Arguments);
+        return await jobs.GetStatusAsync(kind, id, stop) ?? throw await NoSuchJobAsync(call, etcd, kind, id, stop);
     }
+
+    /// <exception cref="CliException">AO-JOB-0301: there is no such job.</exception>
+    protected async Task<InboxStatus> FindInboxAsync(
+        Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
+    {
+        (string kind, string id) = NameOf(call.Arguments);
+        return await jobs.GetInboxAsync(kind, id, stop) ?? throw await NoSuchJobAsync(call, etcd, kind, id, stop);
+    }
+
+    /// <summary>The value of an argument that follows the job. After KIND/ID, the parser takes it for the ID.</summary>
+    protected string? ValueAfterJob(ParseResult arguments, Argument<string?> next)
+    {
+        if (!IsOneWord(arguments))
+        {
+            return arguments.GetValue(next);
+        }
+
+        return arguments.GetValue(next) is { } extra ? throw Unexpected(extra) : arguments.GetValue(_id);
+    }
+
+    private static async Task<CliException> NoSuchJobAsync(
+        Call call, IEtcdClient etcd, string kind, string id, CancellationToken stop)
+    {
+        await RequireRootAsync(call, etcd, stop);
+        return new CliException(Unknown, $"There is no job {kind}/{id} under {call.Settings.Root}.");
+    }
+
+    // A kind has no slash; an id may have several.
+    private bool IsOneWord(ParseResult arguments) =>
+        arguments.GetRequiredValue(_kind).Contains('/', StringComparison.Ordinal);
+
+    private (string Kind, string Id) NameOf(ParseResult arguments)
+    {
+        (string kind, string? id) = (arguments.GetRequiredValue(_kind), arguments.GetValue(_id));
+        if (IsOneWord(arguments))
+        {
+            bool takesMoreArguments = Arguments[^1] != _id;
+            if (id is not null && !takesMoreArguments)
+            {
+                throw Unexpected(id);
+            }
+
+            string[] parts = kind.Split('/', 2);
+            (kind, id) = (parts[0], parts[1]);
+        }
+
+        return (kind, id) switch
+        {
+            (_, null) => throw Usage("ID is missing."),
+            ("", _) or (_, "") => throw Usage("KIND and ID may not be empty."),
+            _ => (kind, id),
+        };
+    }
+
+    private CliException Unexpected(string word) => Usage($"Unexpected argument '{word}'.");
+
+    private CliException Usage(string message) =>
+        CliException.Usage("AO-CLI-9003", message, $"For example `{Example}`.");
 }

@@ -111,7 +111,7 @@ internal static class JobCatalogue
             "There is no room for a durable command or a reminder.",
             "The job's inbox, all inboxes together or etcd are full, because commands come faster than they are "
                 + "handled, or a job does not run.",
-            "Find the backlog with ao job inbox. Let its job run, discard dead letters, or raise the limit that the "
+            "Find the backlog with ao inbox list. Let its job run, discard dead letters, or raise the limit that the "
                 + "message names. It is safe to send the command again."),
         new(
             "AO-JOB-0331",
@@ -124,7 +124,13 @@ internal static class JobCatalogue
             "AO-JOB-0332",
             "A durable command or a reminder has become a dead letter.",
             "Its delivery has failed JobOptions.MaxDeliveries times. It is kept, and later commands are delivered.",
-            "Read its error with ao job inbox. Fix the cause and retry it, or discard it."),
+            "Read its error with ao inbox show. Fix the cause and run ao inbox retry, or run ao inbox discard."),
+        new(
+            "AO-JOB-0333",
+            "A durable command has waited, or a reminder has been due, for over five minutes.",
+            "Its job does not run, is too slow, or retries an earlier command. Or the job never receives: it is a "
+                + "method that does not call ReceiveAsync, or its process runs release 0.3.0.",
+            "Look for failed attempts with ao inbox show, and for the job's state and process with ao job show."),
         new(
             "AO-JOB-0340",
             "A run of a schedule has failed.",

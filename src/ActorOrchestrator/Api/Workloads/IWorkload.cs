@@ -23,10 +23,17 @@ internal sealed record WorkloadReport(ImmutableArray<Alert> Alerts)
     public ImmutableArray<string> Held { get; init; } = [];
 
     public ImmutableArray<JobTally> Jobs { get; init; } = [];
+
+    public ImmutableArray<InboxTally> Inboxes { get; init; } = [];
+
+    public ImmutableArray<ScheduleStatus> Schedules { get; init; } = [];
 }
 
 /// <summary>How many jobs of a kind are in a state.</summary>
 internal sealed record JobTally(string Kind, JobState State, int Count);
+
+/// <summary>What the inboxes of a kind hold, and how long their oldest command has waited.</summary>
+internal sealed record InboxTally(string Kind, long Commands, long Reminders, long DeadLetters, TimeSpan OldestAge);
 
 /// <summary>How an orchestrator monitors its cluster.</summary>
 internal sealed class MonitorOptions

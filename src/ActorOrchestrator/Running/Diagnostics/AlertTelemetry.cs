@@ -10,8 +10,15 @@ internal sealed partial class AlertTelemetry(Instruments instruments, ILogger lo
 
     private readonly ILogger _log = log;
 
-    public void Export(ImmutableArray<Alert> alerts, ImmutableArray<JobTally> jobs) =>
-        instruments.Cluster = new WorkloadReport(alerts) { Jobs = jobs };
+    /// <param name="alerts">Those that are raised.</param>
+    /// <param name="reports">Their tallies are exported.</param>
+    public void Export(ImmutableArray<Alert> alerts, WorkloadReport[] reports) =>
+        instruments.Cluster = new WorkloadReport(alerts)
+        {
+            Jobs = [.. reports.SelectMany(report => report.Jobs)],
+            Inboxes = [.. reports.SelectMany(report => report.Inboxes)],
+            Schedules = [.. reports.SelectMany(report => report.Schedules)],
+        };
 
     public void Log(Alert[] begun, Alert[] ended)
     {

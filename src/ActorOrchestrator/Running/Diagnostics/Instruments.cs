@@ -150,6 +150,16 @@ internal sealed class Instruments : IDisposable
         _meter.CreateObservableGauge(
             "actororchestrator.jobs", () => Cluster.Jobs.Select(MeasurementOf), "{job}",
             "The jobs of the cluster, by kind and state.");
+        _meter.CreateObservableGauge(
+            "actororchestrator.jobs.inbox", () => Cluster.Inboxes.SelectMany(SizesOf), "{message}",
+            "What the inboxes of the cluster hold, by kind and state.");
+        _meter.CreateObservableGauge(
+            "actororchestrator.jobs.inbox.age", () => Cluster.Inboxes.Select(AgeOf), "s",
+            "How long the oldest command of a kind has waited.");
+        _meter.CreateObservableGauge(
+            "actororchestrator.schedules.next.time", NextRuns, "s", "When a schedule runs next, in Unix time.");
+        _meter.CreateObservableGauge(
+            "actororchestrator.schedules.last.outcome", LastRuns, "{run}", "1 for the outcome of the last run.");
     }
 
     private static Measurement<int> MeasurementOf(Alert alert) => new(
@@ -159,6 +169,30 @@ internal sealed class Instruments : IDisposable
 
     private static Measurement<int> MeasurementOf(JobTally jobs) =>
         new(jobs.Count, new("kind", jobs.Kind), new("state", JobAlerts.Word(jobs.State)));
+
+    private static Measurement<long>[] SizesOf(InboxTally inboxes) =>
+    [
+        new(inboxes.Commands, new("kind", inboxes.Kind), new("state", "command")),
+        new(inboxes.Reminders, new("kind", inboxes.Kind), new("state", "reminder")),
+        new(inboxes.DeadLetters, new("kind", inboxes.Kind), new("state", "deadLetter")),
+    ];
+
+    private static Measurement<double> AgeOf(InboxTally inboxes) =>
+        new(inboxes.OldestAge.TotalSeconds, new KeyValuePair<string, object?>("kind", inboxes.Kind));
+
+    private IEnumerable<Measurement<long>> NextRuns() =>
+        from schedule in Cluster.Schedules
+        where schedule.NextRunAt is not null
+        select new Measurement<long>(
+            schedule.NextRunAt!.Value.ToUnixTimeSeconds(),
+            new KeyValuePair<string, object?>("schedule", schedule.Name));
+
+    private IEnumerable<Measurement<int>> LastRuns() =>
+        from schedule in Cluster.Schedules
+        let run = ScheduleAlerts.LastRunOf(schedule)
+        where run is not null
+        select new Measurement<int>(
+            1, new("schedule", schedule.Name), new("outcome", run.Outcome.ToString().ToLowerInvariant()));
 
     private IEnumerable<Measurement<long>> Each(Func<TreeNumbers, long> read, string? kind = null) =>
         Trees.Select(tree => new Measurement<long>(read(tree.Value), kind is null

@@ -27,7 +27,10 @@ public sealed class LogReferenceTests
 
     private static readonly LoggerMessageAttribute[] Events =
     [
-        .. from type in new[] { typeof(OrchestratorTelemetry), typeof(TreeTelemetry), typeof(JobTelemetry) }
+        .. from type in new[]
+           {
+               typeof(OrchestratorTelemetry), typeof(TreeTelemetry), typeof(JobTelemetry), typeof(ScheduleTelemetry),
+           }
            from method in type.GetMethods(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
            let attribute = method.GetCustomAttribute<LoggerMessageAttribute>()
            where attribute is not null

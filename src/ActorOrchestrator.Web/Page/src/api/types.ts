@@ -177,6 +177,7 @@ export interface ClusterInfo {
   changefeeds: number | null
   jobs: number
   lost: LostMember[]
+  schedules: number
 }
 
 export interface Sample {
@@ -241,6 +242,14 @@ export interface KeyHistory {
 
 export type JobState = 'waiting' | 'running' | 'retrying' | 'stopping' | 'stuck' | 'paused' | 'finished' | 'failed'
 
+export interface InboxCounts {
+  commands: number
+  oldestCommandAt: string | null
+  reminders: number
+  nextReminderAt: string | null
+  deadLetters: number
+}
+
 export interface JobInfo {
   kind: string
   id: string
@@ -256,6 +265,7 @@ export interface JobInfo {
   pinnedTo: string | null
   weight: number
   health: HealthState
+  inbox: InboxCounts | null
 }
 
 export interface JobCount {
@@ -269,6 +279,7 @@ export interface JobList {
   states: JobCount[]
   kinds: JobCount[]
   members: JobCount[]
+  inboxes: JobCount[]
 }
 
 export interface JobText {
@@ -300,6 +311,55 @@ export interface JobDetail {
   checkpoint: JobText | null
   members: string[]
   failures: FailureHistory
+}
+
+export type InboxEntryState = 'command' | 'reminder' | 'deadLetter'
+
+export interface InboxEntryInfo {
+  key: string
+  state: InboxEntryState
+  type: string
+  id: string | null
+  name: string | null
+  storedAt: string | null
+  dueAt: string | null
+  attempts: number
+  retryAt: string | null
+  lastError: string | null
+  body: JobText
+}
+
+export interface InboxInfo {
+  counts: InboxCounts
+  entries: InboxEntryInfo[]
+}
+
+export type SchedulePhase = 'scheduled' | 'running' | 'removed' | 'waiting' | 'retrying' | 'stopping' | 'stuck' | 'paused' | 'failed'
+
+export type ScheduleRunOutcome = 'succeeded' | 'failed' | 'skipped'
+
+export interface ScheduleRunInfo {
+  dueAt: string
+  outcome: ScheduleRunOutcome
+  startedAt: string | null
+  endedAt: string | null
+  member: string | null
+  attempts: number
+  skipped: number
+  isManual: boolean
+  error: string | null
+}
+
+export interface ScheduleInfo {
+  name: string
+  state: SchedulePhase
+  expression: string | null
+  timeZone: string | null
+  member: string | null
+  reason: string
+  nextRunAt: string | null
+  runningSince: string | null
+  history: ScheduleRunInfo[]
 }
 
 export type SourceState = 'disabled' | 'unbound' | 'bound' | 'served'

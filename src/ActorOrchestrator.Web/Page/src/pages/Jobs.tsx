@@ -1,13 +1,15 @@
 import { withQuery } from '../api/http'
 import { useLive } from '../api/live'
-import type { FailureHistory, JobCount, JobDetail, JobInfo, JobList, JobState, JobText } from '../api/types'
+import type { FailureHistory, InboxCounts, JobCount, JobDetail, JobInfo, JobList, JobState } from '../api/types'
 import { Card, Facts, Loaded } from '../parts/Card'
 import { Command } from '../parts/Command'
-import { indented, number } from '../parts/format'
+import { count, number, shortened } from '../parts/format'
 import { Mark, type Tone } from '../parts/Mark'
-import { Table } from '../parts/Table'
+import { Stored } from '../parts/Stored'
+import { type Column, Table } from '../parts/Table'
 import { Age, Ago } from '../parts/Time'
 import { linkWith, parameter } from '../shell/route'
+import { Inbox } from './Inbox'
 
 const tones: Record<JobState, Tone> = {
   waiting: 'warn',
@@ -25,33 +27,38 @@ const nameOf = (job: JobInfo) => `${job.kind}/${job.id}`
 // Why a job fails matters more than why it is on its member.
 const detailsOf = (job: JobInfo) => (job.state === 'retrying' && job.lastError) || job.reason
 
-// The job's own card has the whole text.
-const shortened = (text: string) => (text.length > 200 ? `${Array.from(text).slice(0, 200).join('')}…` : text)
-
 const State = ({ job }: { job: JobInfo }) => <Mark tone={tones[job.state]}>{job.state}</Mark>
 
 // The server filters and cuts the list, so that a page costs the same with any number of jobs.
 export function Jobs() {
-  const filter = { kind: parameter('kind'), state: parameter('state'), member: parameter('member') }
+  const filter = {
+    kind: parameter('kind'),
+    state: parameter('state'),
+    member: parameter('member'),
+    inbox: parameter('inbox'),
+  }
   const list = useLive<JobList>(withQuery('jobs', { ...filter, search: parameter('q') }))
   const chosen = parameter('job')
   return (
     <>
       {chosen && <Detail key={chosen} name={chosen} />}
       <Loaded live={list}>
-        {({ jobs, matches, states, kinds, members }) => (
+        {({ jobs, matches, states, kinds, members, inboxes }) => (
           <>
             <Card
               title="All jobs"
               actions={
                 Object.values(filter).some(Boolean) && (
-                  <a href={linkWith({ kind: undefined, state: undefined, member: undefined })}>Show all</a>
+                  <a href={linkWith({ kind: undefined, state: undefined, member: undefined, inbox: undefined })}>
+                    Show all
+                  </a>
                 )
               }
             >
               <Counts title="State" by="state" counts={states} />
               <Counts title="Kind" by="kind" counts={kinds} />
               <Counts title="Member" by="member" counts={members} />
+              <Counts title="Jobs with a" by="inbox" counts={inboxes} />
             </Card>
             <Card
               title={['Jobs', ...Object.values(filter).filter(Boolean)].join(' · ')}
@@ -78,11 +85,31 @@ const Counts = ({ title, by, counts }: { title: string; by: string; counts: JobC
       <span class="muted">{title}</span>
       {counts.map(({ name, jobs }) => (
         <a key={name} href={linkWith({ [by]: name })} aria-current={parameter(by) === name || undefined}>
-          {name}: {number(jobs)}
+          {by === 'inbox' ? name.replace('-', ' ') : name}: {number(jobs)}
         </a>
       ))}
     </p>
   ) : null
+
+// One column, so that the buttons of a row still fit a laptop's screen.
+const inboxColumn: Column<JobInfo> = {
+  name: 'Inbox',
+  value: ({ inbox }) => inbox && `${count(inbox.deadLetters, 'dead letter')}, ${count(inbox.commands, 'command')}`,
+  cell: ({ inbox }) => inbox && <InboxSummary inbox={inbox} />,
+}
+
+const InboxSummary = ({ inbox: { deadLetters, commands, oldestCommandAt, reminders } }: { inbox: InboxCounts }) => (
+  <div class="nowrap">
+    {deadLetters > 0 && <Mark tone="bad">{count(deadLetters, 'dead letter')}</Mark>}
+    {commands > 0 && <div>{count(commands, 'command')}</div>}
+    {oldestCommandAt && (
+      <div class="muted">
+        oldest <Ago at={oldestCommandAt} />
+      </div>
+    )}
+    {reminders > 0 && <div class="muted">{count(reminders, 'reminder')}</div>}
+  </div>
+)
 
 const JobTable = ({ jobs }: { jobs: JobInfo[] }) => (
   <Table
@@ -100,7 +127,8 @@ const JobTable = ({ jobs }: { jobs: JobInfo[] }) => (
       },
       { name: 'Since', value: (job) => job.since, cell: (job) => job.since && <Ago at={job.since} /> },
       { name: 'Restarts', kind: 'figure', value: (job) => job.restarts },
-      { name: 'Details', kind: 'prose', value: detailsOf, cell: (job) => shortened(detailsOf(job)) },
+      ...(jobs.some((job) => job.inbox) ? [inboxColumn] : []),
+      { name: 'Details', kind: 'prose', value: detailsOf, cell: (job) => shortened(detailsOf(job), 200) },
     ]}
     commands={(job) => (
       <>
@@ -166,6 +194,7 @@ function Detail({ name }: { name: string }) {
               'Next attempt in': job.nextTry && <Age of={job.nextTry} />,
             }}
           />
+          <Inbox job={job} />
           <Failures history={failures} />
           <Stored title="Value" of={value} absent="The value cannot be read." />
           <Stored title="Checkpoint" of={checkpoint} absent="Nothing was saved." />
@@ -215,13 +244,4 @@ const StackTrace = ({ text }: { text: string }) => (
       )
     })}
   </pre>
-)
-
-const Stored = ({ title, of, absent }: { title: string; of: JobText | null; absent: string }) => (
-  <>
-    <h3>{title}</h3>
-    {of ? <pre class="value">{indented(of.text)}</pre> : <p class="muted">{absent}</p>}
-    {of?.isCut && <p class="muted">The text is truncated.</p>}
-    {of?.isMasked && <p class="muted">Secrets are masked.</p>}
-  </>
 )

@@ -81,10 +81,17 @@ function Summary({ info }: { info: ClusterInfo }) {
   )
 }
 
-const linkOf = ({ area, subject }: Concern) =>
-  area === 'store' || area === 'election'
-    ? linkTo(area)
-    : linkTo(area === 'member' ? 'trees' : `${area}s`, { q: subject })
+const codes = { deadLetter: 'AO-JOB-0332', lateCommand: 'AO-JOB-0333', failedRun: 'AO-JOB-0340' }
+
+function linkOf({ area, subject, code }: Concern) {
+  if (area === 'store' || area === 'election') return linkTo(area)
+  if (code === codes.failedRun) return linkTo('schedules', { schedule: subject.split('/')[1] })
+  if (code === codes.deadLetter || code === codes.lateCommand) {
+    const inbox = code === codes.deadLetter ? 'dead-letter' : undefined
+    return linkTo('jobs', subject.includes('/') ? { job: subject } : { kind: subject, inbox })
+  }
+  return linkTo(area === 'member' ? 'trees' : `${area}s`, { q: subject })
+}
 
 const Concerns = ({ concerns }: { concerns: Concern[] }) => (
   <Card title="Needs attention">

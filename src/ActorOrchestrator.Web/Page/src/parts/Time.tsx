@@ -22,6 +22,17 @@ export const Ago = ({ at }: { at: Moment | null }) =>
     </span>
   )
 
+/** A time that may be in the past or in the future; nothing if there is none. */
+export function When({ at }: { at: Moment | null }) {
+  if (at === null) return null
+  if (new Date(at).getTime() <= now.value) return <Ago at={at} />
+  return (
+    <span class="nowrap">
+      in <Age of={at} />
+    </span>
+  )
+}
+
 /** The local time of day; date and UTC on hover. */
 export const Clock = ({ at }: { at: Moment }) => (
   <time dateTime={new Date(at).toISOString()} title={utc(at)}>

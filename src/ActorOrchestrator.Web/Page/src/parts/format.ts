@@ -29,6 +29,9 @@ export const utc = (time: string | number) => `${new Date(time).toISOString().re
 /** sessionLost becomes "session lost". */
 export const words = (name: string) => name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
+export const shortened = (text: string, length: number) =>
+  text.length > length ? `${Array.from(text).slice(0, length).join('')}…` : text
+
 export const sentence = (text: string) => `${text.replace(/\.$/, '')}.`
 
 /** JSON on several lines; other text stays as it is. Numbers keep all their digits, which parsing would lose. */

@@ -8,6 +8,7 @@ import { Journal } from '../pages/Journal'
 import { Keys } from '../pages/Keys'
 import { Locks } from '../pages/Locks'
 import { Overview } from '../pages/Overview'
+import { Schedules } from '../pages/Schedules'
 import { Sources } from '../pages/Sources'
 import { Store } from '../pages/Store'
 import { Tasks } from '../pages/Tasks'
@@ -32,6 +33,7 @@ export const pages: Page[] = [
   { name: 'election', title: 'Election', key: 'e', view: Election, area: 'election' },
   { name: 'trees', title: 'Actor trees', key: 'r', view: Trees, area: 'member' },
   { name: 'jobs', title: 'Jobs', key: 'b', view: Jobs, area: 'job', applies: (info) => info.jobs > 0 },
+  { name: 'schedules', title: 'Schedules', key: 'h', view: Schedules, applies: (info) => info.schedules > 0 },
   { name: 'keys', title: 'Keys', key: 'k', view: Keys },
   { name: 'sources', title: 'Sources', key: 's', view: Sources, area: 'source', applies: migrates },
   { name: 'tasks', title: 'Tasks', key: 't', view: Tasks, area: 'task', applies: migrates },

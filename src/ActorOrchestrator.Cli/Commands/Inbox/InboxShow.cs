@@ -1,0 +1,66 @@
+using System.Text.Json.Nodes;
+using ActorOrchestrator.Cli.Commands.Job;
+using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.Dashboard.Views;
+
+namespace ActorOrchestrator.Cli.Commands.Inbox;
+
+/// <summary><c>ao inbox show</c>.</summary>
+internal sealed class InboxShow() : OneJobVerb(
+    "show", "Shows a job's dead letters, commands and reminders; exits with 5 if there is a dead letter.",
+    "ao inbox show counters/c01 --root /demo/")
+{
+    private static readonly ImmutableArray<Column> Columns =
+        ["key", "state", "type", "id", "name", "storedAt", "dueAt", "attempts", "retryAt", "lastError", "body"];
+
+    /// <inheritdoc/>
+    protected override async Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
+    {
+        InboxStatus inbox = await FindInboxAsync(call, etcd, jobs, stop);
+        ImmutableArray<Row> rows = [.. inbox.Entries.DeadLettersFirst().Select(RowOf)];
+        if (call.Settings.Output is OutputFormat.Table)
+        {
+            // A block for each entry: a table would wrap the key, which is there to be copied.
+            foreach (Row row in rows)
+            {
+                var entry = Report.One([.. Columns.Zip(row.Values).Where(fact => fact.Second is not (null or 0))]);
+                call.Print(entry with { Lines = [""] });
+            }
+
+            call.Progress(Line(SummaryOf(inbox)));
+        }
+        else
+        {
+            var entries = new Report(Columns, rows);
+            JsonNode document =
+                JsonText.Document(Report.One([("kind", inbox.Kind), ("id", inbox.Id), .. FactsOf(inbox)]));
+            document["entries"] = JsonText.Document(entries);
+            call.Print(entries with { Document = document });
+        }
+
+        return inbox.DeadLetters > 0 ? ExitCodes.Unhealthy : ExitCodes.Done;
+    }
+
+    /// <summary>How much an inbox holds.</summary>
+    public static (Column Column, object? Value)[] FactsOf(InboxStatus inbox) =>
+    [
+        ("deadLetters", inbox.DeadLetters), ("commands", inbox.Commands), ("oldestCommand", inbox.OldestCommandAt),
+        ("reminders", inbox.Reminders), ("nextReminder", inbox.NextReminderAt),
+    ];
+
+    private static Row RowOf(InboxEntry entry) => new(
+        entry.Key, new StateWord(WordOf(entry.State), Values.Word(entry.State)), entry.Type, entry.Id, entry.Name,
+        entry.StoredAt, entry.DueAt, entry.Attempts, entry.RetryAt, entry.LastError, entry.Body);
+
+    private static string WordOf(InboxEntryState state) =>
+        state is InboxEntryState.DeadLetter ? "dead letter" : Values.Word(state);
+
+    private static string SummaryOf(InboxStatus inbox)
+    {
+        string summary = $"{inbox.Kind}/{inbox.Id} has {InboxAlerts.CountOf(inbox.DeadLetters, "dead letter")}, "
+            + $"{InboxAlerts.CountOf(inbox.Commands, "command")} and "
+            + $"{InboxAlerts.CountOf(inbox.Reminders, "reminder")}.";
+        bool isComplete = inbox.Entries.Length >= inbox.DeadLetters + inbox.Commands + inbox.Reminders;
+        return isComplete ? summary : $"{summary} Shown: the first 50 of each.";
+    }
+}

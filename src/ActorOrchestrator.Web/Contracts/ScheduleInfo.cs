@@ -1,0 +1,67 @@
+using System.ComponentModel;
+using ActorOrchestrator.Dashboard.Views;
+
+namespace ActorOrchestrator.Dashboard.Contracts;
+
+/// <summary>A cron schedule.</summary>
+internal sealed record ScheduleInfo(
+    string Name,
+    SchedulePhase State,
+    [Description("The cron expression; null until a member has held the schedule.")] string? Expression,
+    string? TimeZone,
+    [Description("The member that holds it.")] string? Member,
+    [Description("What it waits for, or why it is on that member.")] string Reason,
+    [Description("When its next run or retry is due; null if it is paused or removed.")] DateTimeOffset? NextRunAt,
+    [Description("When the attempt that is running began.")] DateTimeOffset? RunningSince,
+    [Description("Up to 20 runs that have ended or were skipped, newest first.")]
+    ImmutableArray<ScheduleRunInfo> History)
+{
+    public static ScheduleInfo Of(ScheduleStatus schedule) => new(
+        schedule.Name, schedule.Phase(), schedule.Expression, schedule.TimeZone, schedule.Member, schedule.Reason,
+        schedule.NextRunAt, schedule.RunningSince, [.. schedule.History.Select(ScheduleRunInfo.Of)]);
+}
+
+/// <summary>A run, or consecutive occurrences that were skipped.</summary>
+internal sealed record ScheduleRunInfo(
+    DateTimeOffset DueAt,
+    ScheduleRunOutcome Outcome,
+    [Description("When its last attempt began; null if it was skipped.")] DateTimeOffset? StartedAt,
+    DateTimeOffset? EndedAt,
+    string? Member,
+    int Attempts,
+    [Description("How many occurrences were skipped.")] long Skipped,
+    [Description("Whether it was requested by hand.")] bool IsManual,
+    [Description("Why it failed or was skipped.")] string? Error)
+{
+    public static ScheduleRunInfo Of(ScheduleRunRecord run) => new(
+        run.DueAt, run.Outcome, run.StartedAt, run.EndedAt, run.Member, run.Attempts, run.Skipped, run.IsManual,
+        run.Error);
+}
+
+/// <summary>What a schedule does. Apart from the first three, these are the states of its job.</summary>
+internal enum SchedulePhase
+{
+    /// <summary>A member holds it, and waits for its next run.</summary>
+    Scheduled,
+
+    /// <summary>A run is in progress.</summary>
+    Running,
+
+    /// <summary>A deploy has removed it from its program.</summary>
+    Removed,
+
+    Waiting,
+    Retrying,
+    Stopping,
+    Stuck,
+    Paused,
+    Failed,
+}
+
+/// <summary>What a schedule can be told to do.</summary>
+internal enum ScheduleOrder
+{
+    Run,
+    Pause,
+    Resume,
+}

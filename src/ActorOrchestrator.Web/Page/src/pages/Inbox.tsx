@@ -1,0 +1,105 @@
+import { withQuery } from '../api/http'
+import { useLive } from '../api/live'
+import type { InboxEntryInfo, InboxEntryState, InboxInfo, JobInfo } from '../api/types'
+import { Loaded } from '../parts/Card'
+import { Command } from '../parts/Command'
+import { openDialog } from '../parts/Dialog'
+import { number, shortened } from '../parts/format'
+import { Stored } from '../parts/Stored'
+import { type Column, Table } from '../parts/Table'
+import { When } from '../parts/Time'
+
+type EntryColumn = Column<InboxEntryInfo>
+
+const time = (name: string, of: (entry: InboxEntryInfo) => string | null): EntryColumn => ({
+  name,
+  value: of,
+  cell: (entry) => <When at={of(entry)} />,
+})
+
+const nameOf = (entry: InboxEntryInfo) => entry.name ?? entry.id ?? entry.key
+
+const message: EntryColumn = {
+  name: 'Message',
+  value: (entry) => `${entry.type} ${entry.body.text}`,
+  cell: (entry) => (
+    <button
+      type="button"
+      aria-label={`${entry.type} ${nameOf(entry)}`}
+      onClick={() => openDialog(nameOf(entry), <Stored title={entry.type} of={entry.body} />)}
+    >
+      {entry.type.split(/[.+](?=\w+$)/).at(-1)}
+    </button>
+  ),
+}
+
+const id: EntryColumn = { name: 'Id', value: nameOf }
+const stored = time('Stored', (entry) => entry.storedAt)
+const nextAttempt = time('Next attempt', (entry) => entry.retryAt)
+const attempts: EntryColumn = { name: 'Failures', kind: 'figure', value: (entry) => entry.attempts }
+const error: EntryColumn = {
+  name: 'Last error',
+  kind: 'prose',
+  value: (entry) => entry.lastError,
+  cell: (entry) => entry.lastError && shortened(entry.lastError, 500),
+}
+
+const columns: Record<InboxEntryState, EntryColumn[]> = {
+  deadLetter: [id, message, stored, attempts, error],
+  command: [id, message, stored, attempts, nextAttempt, error],
+  reminder: [{ ...id, name: 'Name' }, message, time('Due', (entry) => entry.dueAt), attempts, nextAttempt, error],
+}
+
+/** The dead letters, commands and reminders of a job; nothing if it has none. */
+export function Inbox({ job }: { job: JobInfo }) {
+  const name = { kind: job.kind, id: job.id }
+  const orders = (entry?: InboxEntryInfo) =>
+    ['Retry', 'Discard'].map((label) => (
+      <Command
+        key={label}
+        label={entry ? label : `${label} all`}
+        of={entry ? nameOf(entry) : `${job.kind}/${job.id}`}
+        isFinal={label === 'Discard'}
+        route={withQuery(`jobs/inbox/${label.toLowerCase()}`, { ...name, entry: entry?.key })}
+      />
+    ))
+
+  return (
+    <Loaded live={useLive<InboxInfo>(withQuery('jobs/inbox', name), 2000)}>
+      {({ counts, entries }) => {
+        const section = (title: string, state: InboxEntryState, total: number) => {
+          const rows = entries.filter((entry) => entry.state === state)
+          const isDead = state === 'deadLetter'
+          return (
+            rows.length > 0 && (
+              <section class="inbox">
+                <div class="head">
+                  <h3>
+                    {title}: {number(total)}
+                  </h3>
+                  {total > rows.length && <span class="muted">The first {rows.length} are shown.</span>}
+                  {isDead && <div class="actions">{orders()}</div>}
+                </div>
+                <Table
+                  label={title}
+                  rows={rows}
+                  id={(entry) => entry.key}
+                  empty={null}
+                  columns={columns[state]}
+                  commands={isDead ? orders : undefined}
+                />
+              </section>
+            )
+          )
+        }
+        return (
+          <>
+            {section('Dead letters', 'deadLetter', counts.deadLetters)}
+            {section('Waiting commands', 'command', counts.commands)}
+            {section('Reminders', 'reminder', counts.reminders)}
+          </>
+        )
+      }}
+    </Loaded>
+  )
+}

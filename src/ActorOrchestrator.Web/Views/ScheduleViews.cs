@@ -1,0 +1,47 @@
+using ActorOrchestrator.Api.Schedules;
+
+namespace ActorOrchestrator.Dashboard.Views;
+
+/// <summary>Schedules as the dashboard and <c>ao schedule</c> show them. Pure.</summary>
+internal static class ScheduleViews
+{
+    private const string KindPrefix = ScheduleDefinition.Kind + "/";
+
+    /// <summary>Alerts name a schedule as its job.</summary>
+    public static string WithoutKind(string name) =>
+        name.StartsWith(KindPrefix, StringComparison.Ordinal) ? name[KindPrefix.Length..] : name;
+
+    public static SchedulePhase Phase(this ScheduleStatus schedule) => schedule switch
+    {
+        { IsRemoved: true } => SchedulePhase.Removed,
+        { State: JobState.Running, RunningSince: null } => SchedulePhase.Scheduled,
+        { State: JobState.Running } => SchedulePhase.Running,
+        { State: JobState.Waiting } => SchedulePhase.Waiting,
+        { State: JobState.Retrying } => SchedulePhase.Retrying,
+        { State: JobState.Stopping } => SchedulePhase.Stopping,
+        { State: JobState.Stuck } => SchedulePhase.Stuck,
+        { State: JobState.Failed } => SchedulePhase.Failed,
+        _ => SchedulePhase.Paused,
+    };
+
+    /// <summary>Whether it should run and cannot, or its last run has failed.</summary>
+    public static bool NeedsAttention(this ScheduleStatus schedule) => schedule.Phase() switch
+    {
+        SchedulePhase.Scheduled or SchedulePhase.Running => ScheduleAlerts.Of(schedule) is not null,
+        SchedulePhase.Paused or SchedulePhase.Stopping or SchedulePhase.Removed => false,
+        _ => true,
+    };
+
+    /// <summary>What is unusual about a run; empty if nothing is.</summary>
+    public static string Details(this ScheduleRunRecord run)
+    {
+        string?[] parts =
+        [
+            run.IsManual ? "manual" : null,
+            run.Attempts > 1 ? InboxAlerts.CountOf(run.Attempts, "attempt") : null,
+            run.Skipped > 1 ? InboxAlerts.CountOf(run.Skipped, "run") : null,
+            run.Error,
+        ];
+        return string.Join("; ", parts.OfType<string>());
+    }
+}
