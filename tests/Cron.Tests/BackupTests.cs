@@ -21,7 +21,8 @@ public sealed class BackupTests
 
         await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(15));
         ScheduleStatus? backup = await cluster.Members[0].Schedules.GetStatusAsync("backup");
-        await cluster.KillAsync(cluster.Members.Single(member => member.Name == backup!.Member));
+        await cluster.KillAsync(
+            cluster.Members.Single(member => member.Name.Equals(backup!.Member, StringComparison.Ordinal)));
         await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(15));
 
         Assert.Equal(30, output.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);

@@ -52,7 +52,7 @@ internal sealed class InboxClient(
 
     public async Task<InboxStatus?> GetAsync(string path, CancellationToken cancel)
     {
-        var request = new TxnRequest { Success = { ReadsOf(path, EntriesShown) } };
+        var request = new TxnRequest { Success = { ReadsOf(path, isSummary: false) } };
         TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
         return StatusOf(path, [.. read.Responses]);
     }
@@ -71,7 +71,7 @@ internal sealed class InboxClient(
             foreach (string[] some in paths.Chunk(InboxesAtOnce))
             {
                 // Not nested, because etcd passes a nested transaction through its log even if it only reads.
-                var request = new TxnRequest { Success = { some.SelectMany(path => ReadsOf(path, limit: 1)) } };
+                var request = new TxnRequest { Success = { some.SelectMany(path => ReadsOf(path, isSummary: true)) } };
                 TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
                 inboxes.AddRange(some.Zip(read.Responses.Chunk(read.Responses.Count / some.Length), StatusOf)
                     .OfType<InboxStatus>().Where(inbox => !inbox.Entries.IsEmpty)
@@ -104,14 +104,20 @@ internal sealed class InboxClient(
         }
     }
 
-    private static RequestOp First(KeyRange range, int limit) =>
-        Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, Limit = limit });
+    private static RequestOp First(KeyRange range, int limit, bool isKeysOnly = false) =>
+        Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, Limit = limit, KeysOnly = isKeysOnly });
 
     private RequestOp[] OwnerReads(string path) =>
         [TxnParts.Read(keys.Specs.At(path).Key), TxnParts.Read(EtcdKey.Of(keys.Inbox.Tail(path)))];
 
-    private IEnumerable<RequestOp> ReadsOf(string path, int limit) =>
-        [.. OwnerReads(path), .. Groups.Select(group => First(keys.Inbox.Entries(path, group.Group), limit))];
+    // A summary needs only one value: that of the oldest command, for its time.
+    private IEnumerable<RequestOp> ReadsOf(string path, bool isSummary) =>
+    [
+        .. OwnerReads(path),
+        .. Groups.Select(group => First(
+            keys.Inbox.Entries(path, group.Group), isSummary ? 1 : EntriesShown,
+            isKeysOnly: isSummary && group.State is not InboxEntryState.Command)),
+    ];
 
     private StoredMessage EntryOf(KeyValue kv) => new(keys.Inbox.Parse(kv.Key.ToStringUtf8())!.Value.Name, kv.Value);
 

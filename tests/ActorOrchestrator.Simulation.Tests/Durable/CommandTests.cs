@@ -23,7 +23,8 @@ public sealed class CommandTests
         await room.Jobs.ResumeAsync("a");
         await room.Cluster.RunUntilAsync(() => room.Attempts.Count >= 150);
         string owner = (await room.Jobs.GetStatusAsync("a"))!.Member!;
-        await room.Cluster.KillAsync(room.Cluster.Members.Single(member => member.Name == owner));
+        await room.Cluster.KillAsync(
+            room.Cluster.Members.Single(member => member.Name.Equals(owner, StringComparison.Ordinal)));
         await room.WaitAsync(40);
 
         Assert.Equal(sent, room.Texts.Distinct());

@@ -71,6 +71,8 @@ internal sealed class DurableChaosRun
 
     private static string[] Ids() => [.. Enumerable.Range(0, Accounts).Select(number => $"{number}")];
 
+    private static bool IsSame(string one, string other) => one.Equals(other, StringComparison.Ordinal);
+
     private string AnyAccount() => $"{_random.Next(Accounts)}";
 
     private SimulatedProcess AnyProcess() => Live[_random.Next(Live.Length)];
@@ -220,7 +222,7 @@ internal sealed class DurableChaosRun
                 ? new Ledger(0, "")
                 : JsonSerializer.Deserialize<Ledger>(stored, JsonSerializerOptions.Web)!;
             InboxStatus inbox = (await Jobs.GetInboxAsync(id))!;
-            int poisoned = _transfers.Count(sent => sent.Account == id && sent.Transfer.Failures == Poison);
+            int poisoned = _transfers.Count(sent => IsSame(sent.Account, id) && sent.Transfer.Failures == Poison);
             Assert.True(
                 inbox is { Commands: 0, Reminders: 0 },
                 $"D1 {job with { Checkpoint = null }} has not worked off {inbox}: {inbox.Entries.FirstOrDefault()}");
@@ -246,8 +248,8 @@ internal sealed class DurableChaosRun
         Sent[] good = [.. _transfers.Where(sent => sent.Transfer.Failures != Poison)];
         string[] missing =
         [
-            .. good.Where(sent => sent.Account == id).Select(sent => $"t{sent.Transfer.Number}")
-                .Concat(good.Where(sent => sent.Transfer.To == id).Select(sent => $"c{sent.Transfer.Number}"))
+            .. good.Where(sent => IsSame(sent.Account, id)).Select(sent => $"t{sent.Transfer.Number}")
+                .Concat(good.Where(sent => IsSame(sent.Transfer.To, id)).Select(sent => $"c{sent.Transfer.Number}"))
                 .Except(ledger.Applied),
         ];
         Assert.True(missing.Length == 0, $"D1 {id} lacks {string.Join(' ', missing)}");
@@ -273,7 +275,7 @@ internal sealed class DurableChaosRun
 
     private void CheckReminders(string id, Ledger ledger)
     {
-        foreach (Reminder reminder in _reminders.Where(reminder => reminder.Account == id))
+        foreach (Reminder reminder in _reminders.Where(reminder => IsSame(reminder.Account, id)))
         {
             string name = $"w{reminder.Wake.Number}.";
             int fired = ledger.Applied.Count(what => what.StartsWith(name, StringComparison.Ordinal));
