@@ -6,6 +6,7 @@ namespace ActorOrchestrator.Tests.Jobs.Faults.Durable;
 internal sealed class BankAudit
 {
     private const string Checkpoints = $"/app/__ao__/jobs/checkpoint/{BankService.Kind}/";
+    private const string EndKey = $"{Checkpoints}~audit";
 
     private readonly ILookup<string, Posting> _postings;
 
@@ -14,12 +15,10 @@ internal sealed class BankAudit
     /// <summary>The seconds whose runs have reached the ledger, in that order.</summary>
     public long[] Ticks => [.. _postings[BankService.Ledger].Select(posting => posting.Number)];
 
-    /// <summary>Reads etcd's history, which nobody compacts.</summary>
-    public static async Task<BankAudit> ReadAsync(IEtcdClient etcd)
+    /// <summary>Collects all checkpoints until <see cref="EndAsync"/> is called.</summary>
+    /// <remarks>Call it before the run: etcd 3.4 takes minutes to replay a long history.</remarks>
+    public static async Task<BankAudit> FollowAsync(IEtcdClient etcd)
     {
-        // A key of its own marks the end of the history.
-        const string EndKey = $"{Checkpoints}~audit";
-        await etcd.Kv.PutAsync(EndKey, "");
         List<(string Job, Posting Posting)> commits = [];
         await using IEtcdWatcher watcher =
             etcd.Watch.Open(new WatchSpec(KeyRange.Prefix(Checkpoints)) { StartRevision = 1 });
@@ -37,6 +36,8 @@ internal sealed class BankAudit
 
         return new BankAudit(commits.ToLookup(one => one.Job, one => one.Posting, StringComparer.Ordinal));
     }
+
+    public static async Task EndAsync(IEtcdClient etcd) => await etcd.Kv.PutAsync(EndKey, "");
 
     /// <param name="journal">The lines of all callers.</param>
     /// <param name="firstSecond">The schedule existed at this second.</param>

@@ -76,6 +76,7 @@ public sealed class DurableFaultTests(ITestOutputHelper output)
         await using ServerProcess etcd = await ServerProcess.StartAsync();
         await using var client = EtcdClient.Connect($"{etcd.Endpoint}");
         var jobs = new JobClient(client, KeyPrefix.Of("/app/"));
+        Task<BankAudit> history = BankAudit.FollowAsync(client);
         await Task.WhenAll(JobFaultTests.PutJobsAsync(etcd), PutAccountsAsync(jobs));
         await using (var fleet = new Fleet(etcd, folder, nameof(BankService)))
         {
@@ -87,7 +88,8 @@ public sealed class DurableFaultTests(ITestOutputHelper output)
             await SettleAsync(jobs, fleet, journal);
             await UntilTickAsync(jobs, fleet, lastSecond);
 
-            BankAudit audit = await RealTime.Expect(BankAudit.ReadAsync(client), "the history of the checkpoints");
+            await BankAudit.EndAsync(client);
+            BankAudit audit = await RealTime.Expect(history, "the history of the checkpoints");
             output.WriteLine($"Transfers: {JobFaultTests.Counts(journal.Read().Select(entry => entry.Act))}");
             output.WriteLine($"Scheduled runs: {audit.Ticks.Length}");
             string[] broken =
