@@ -180,13 +180,17 @@ internal sealed class EnqueueClient(
         {
             Compare = { Guard.CreateRevision(seen).EqualTo(0) },
             Success = { Op.Put(seen.Key, ByteString.CopyFromUtf8(message.Stamp), part.Lease) },
-            Failure = { Op.Get(seen), Op.Get(new RangeRequest { Key = part.Tail!.SpecKey, KeysOnly = true }) },
         };
+        if (part.ReadsGuards)
+        {
+            request.Failure.Add([Op.Get(seen), Op.Get(new RangeRequest { Key = part.Tail!.SpecKey, KeysOnly = true })]);
+        }
+
         var txn = new InboxTxn(keys, request);
-        txn.RequireTail(part.Tail, part.ClosesSegment);
+        txn.RequireTail(part.Tail!, part.ClosesSegment);
         if (message.Reminder is null)
         {
-            txn.AddCommand(message, part.Tail.Segment);
+            txn.AddCommand(message, part.Tail!.Segment);
         }
         else
         {
@@ -218,6 +222,12 @@ internal sealed class EnqueueClient(
         }
 
         Dictionary<string, KeyValue> found = InboxTxn.Found(response);
+        if (!part.ReadsGuards && !part.OnlyLooks)
+        {
+            part.ReadsGuards = true;
+            _gate.OnGuardsFailed([(path, part.Tail!)], found, isExplained: true);
+            return;
+        }
 
         // Release 0.3.0 deletes a job without its ids, and those do not count for a later job.
         bool isSameJob = part.OnlyLooks
@@ -318,6 +328,10 @@ internal sealed class EnqueueClient(
         public long Lease { get; set; }
 
         public bool ClosesSegment { get; set; }
+
+        /// <summary>Whether a failure shows which guard has failed. etcd's work grows with the branch that is not taken
+        /// too, so the first attempt of a command shows only the usual cause: a closed segment.</summary>
+        public bool ReadsGuards { get; set; } = Revived is not null || Message.Reminder is not null;
 
         /// <summary>The entry of the reminder with its name, as far as it is known.</summary>
         public string? Replaced { get; set; }

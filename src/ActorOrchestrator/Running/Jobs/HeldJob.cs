@@ -335,7 +335,7 @@ internal sealed class HeldJob : IDisposable
 
         void OnCommitted(TxnResponse? response, long revision)
         {
-            if (!inbox.OnCommitAnswered(response, token, _answeredAt))
+            if (!inbox.OnCommitAnswered(response, token))
             {
                 Lose();
             }

@@ -11,8 +11,8 @@ namespace ActorOrchestrator.Running.Jobs;
 /// <summary>One transaction of a job that changes inboxes: a save with its changes, or the record of a failed delivery.
 /// It is attempted until its guards hold.</summary>
 /// <remarks>A batch may be applied twice in a row, and the receiver of a command may acknowledge it in between. So the
-/// transaction requires that its <i>witness</i>, a key that it writes, is no newer than the job's previous answer.
-/// </remarks>
+/// transaction requires that its <i>witness</i>, a key that it writes, is no newer than the job's last answer before
+/// the first attempt.</remarks>
 /// <param name="host">Of the process.</param>
 /// <param name="path">The job.</param>
 /// <param name="changes">What it adds and cancels.</param>
@@ -31,6 +31,10 @@ internal sealed class InboxCommit(
     private readonly List<(string Name, string? Entry)> _written = [];
     private List<string>? _closed;
     private bool _isReserved;
+    private long? _since;
+
+    // etcd's work grows with the branch that is not taken too, and the guards of a bare acknowledgement rarely fail.
+    private bool _readsGuards = !changes.Messages.IsEmpty || !changes.Cancelled.IsEmpty;
 
     public enum Outcome
     {
@@ -107,9 +111,13 @@ internal sealed class InboxCommit(
     {
         TxnRequest request = host.Txns.Save(path, token, Save?.Checkpoint, report: null);
         EtcdKey witness = Witness;
-        request.Compare.Add(Guard.ModRevision(KeyRange.Single(witness.Bytes)).LessThan(answeredAt + 1));
-        request.Failure.Add(TxnParts.Read(new EtcdKey(request.Compare[0].Key)));
-        request.Failure.Add(TxnParts.Read(witness));
+        _since ??= answeredAt;
+        request.Compare.Add(Guard.ModRevision(KeyRange.Single(witness.Bytes)).LessThan(_since.Value + 1));
+        if (_readsGuards)
+        {
+            request.Failure.Add([TxnParts.Read(new EtcdKey(request.Compare[0].Key)), TxnParts.Read(witness)]);
+        }
+
         if (Save?.Checkpoint is null)
         {
             request.Success.Add(TxnParts.Put(witness, ByteString.Empty, lease: 0));
@@ -131,8 +139,14 @@ internal sealed class InboxCommit(
         return request;
     }
 
-    public Outcome OnAnswered(TxnResponse response, long token, long answeredBefore)
+    public Outcome OnAnswered(TxnResponse response, long token)
     {
+        if (!response.Succeeded && !_readsGuards)
+        {
+            _readsGuards = true;
+            return Outcome.Retry;
+        }
+
         if (!response.Succeeded)
         {
             if (StoredJob.StateOf(response.Responses[0])?.CreateRevision != token)
@@ -140,7 +154,7 @@ internal sealed class InboxCommit(
                 return Outcome.ClaimLost;
             }
 
-            if (!(StoredJob.StateOf(response.Responses[1])?.ModRevision > answeredBefore))
+            if (!(StoredJob.StateOf(response.Responses[1])?.ModRevision > _since))
             {
                 Learn(InboxTxn.Found(response));
                 return Outcome.Retry;

@@ -80,14 +80,14 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         Commit!.Build(batch, token, answeredAt, Commit.Delivered is { } entry ? _view.HeadAfter(entry) : null);
 
     /// <returns>False if the claim is gone.</returns>
-    public bool OnCommitAnswered(TxnResponse? response, long token, long answeredBefore)
+    public bool OnCommitAnswered(TxnResponse? response, long token)
     {
         if (Commit is not { } commit || response is null)
         {
             return true; // The end of the claim or of the session has settled it.
         }
 
-        InboxCommit.Outcome outcome = commit.OnAnswered(response, token, answeredBefore);
+        InboxCommit.Outcome outcome = commit.OnAnswered(response, token);
         if (outcome is InboxCommit.Outcome.Retry)
         {
             commit.Prepare(onChanged);

@@ -14,7 +14,8 @@ internal sealed class CommandLoad(Func<int, int, Task> send, SemaphoreSlim appli
     public const int Accounts = 100;
     public const int Callers = 64;
 
-    private const int WarmUpRounds = 3;
+    // On two cores, the JIT needs this long to optimize a host, and takes a third of the CPU until then.
+    private const int WarmUpRounds = 12;
     private const int MeasuredRounds = 5;
     private const int LoneCommands = 200;
 
