@@ -21,7 +21,7 @@ const string Help = """
         --filter EXPRESSION runs the tests that this filter of dotnet test selects, slow or not
         --repeat N          runs the selected tests N times, two runs at once; any failure fails the run
       bench NAME [row...]   runs a benchmark: etcd-client, transports, store, or etcd-server, core, jobs,
-                            migration, mysql or capture with the rows wanted
+                            jobs durable, migration, mysql or capture with the rows wanted
       pack                  packs all packages into artifacts/packages
       publish [RUNTIME]     makes a self-contained ao in artifacts/publish, for this machine or a runtime like win-x64
       format                checks the formatting; --fix repairs it

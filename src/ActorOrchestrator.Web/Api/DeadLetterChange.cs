@@ -14,7 +14,8 @@ internal sealed record DeadLetterChange(InboxStatus Inbox, DeadLetterOrder Order
         {
             string[] keys =
                 [.. Inbox.Entries.Where(entry => entry.State is InboxEntryState.DeadLetter).Select(entry => entry.Key)];
-            return Key is not null && keys.Length >= Inbox.DeadLetters && !keys.Contains(Key, StringComparer.Ordinal);
+            return Key is not null && !IsOfCommand && keys.Length >= Inbox.DeadLetters
+                && !keys.Contains(Key, StringComparer.Ordinal);
         }
     }
 
@@ -25,6 +26,11 @@ internal sealed record DeadLetterChange(InboxStatus Inbox, DeadLetterOrder Order
     public string Effect => Describe(Count, Order is DeadLetterOrder.Retry
         ? "will be delivered again, after the commands that are waiting"
         : "will be deleted permanently");
+
+    private bool IsOfCommand => Order is DeadLetterOrder.Discard && Inbox.Entries.Any(
+        entry => entry.State is InboxEntryState.Command && entry.Key.Equals(Key, StringComparison.Ordinal));
+
+    private string Noun => IsOfCommand ? "waiting command" : "dead letter";
 
     /// <summary>What it has done.</summary>
     public string OutcomeOf(long count)
@@ -40,5 +46,5 @@ internal sealed record DeadLetterChange(InboxStatus Inbox, DeadLetterOrder Order
 
     private string Describe(long count, string predicate) => count == 0
         ? $"{Inbox.Kind}/{Inbox.Id} has no dead letters, so nothing changes."
-        : $"{InboxAlerts.CountOf(count, "dead letter")} of {Inbox.Kind}/{Inbox.Id} {predicate}.";
+        : $"{InboxAlerts.CountOf(count, Noun)} of {Inbox.Kind}/{Inbox.Id} {predicate}.";
 }

@@ -13,7 +13,7 @@ namespace ActorOrchestrator.Hosting;
 /// <remarks>Each message puts a key for its id, with its stamp as the value. That key refuses a repeated id, and tells
 /// a request that is sent again after a lost answer that it was applied.</remarks>
 internal sealed class EnqueueClient(
-    IEtcdClient etcd, JobKeys keys, TimeProvider time, long totalLimit, TaskCreationOptions continuations)
+    IEtcdClient etcd, JobKeys keys, TimeProvider time, OrchestratorOptions limits, TaskCreationOptions continuations)
 {
     private const long MaxWaitingBytes = 64 * 1024 * 1024;
 
@@ -22,7 +22,7 @@ internal sealed class EnqueueClient(
 
     private readonly Lock _lock = new();
     private readonly LinkedList<Part> _waiting = [];
-    private readonly InboxGate _gate = new(etcd, keys, time, totalLimit, continuations);
+    private readonly InboxGate _gate = new(etcd, keys, time, limits.TotalInboxLimit, continuations);
     private readonly DuplicateLeases _leases = new(etcd, time);
     private long _waitingBytes;
     private bool _isSending;
@@ -92,7 +92,8 @@ internal sealed class EnqueueClient(
 
     private static void Fail(List<Part> parts, Exception failure, bool isSent)
     {
-        string code = failure is EtcdException refused && refused.Is(EtcdErrorTexts.NoSpace)
+        // etcd may apply the request that fills it, and still answer that it is full.
+        string code = !isSent && failure is EtcdException refused && refused.Is(EtcdErrorTexts.NoSpace)
             ? "AO-JOB-0330"
             : "AO-JOB-0305";
         parts.ForEach(part => part.Done.TrySetException(new JobException(code, failure.Message, isSent, failure)));
@@ -109,7 +110,8 @@ internal sealed class EnqueueClient(
         }
 
         Task total = _gate.PrepareTotalAsync(parts.Sum(part => part.Unreserved));
-        await Task.WhenAll([.. tails.Values, total, _gate.CheckSpaceAsync().AsTask()]).ConfigureAwait(false);
+        Task space = _gate.CheckSpaceAsync(limits.AssumedQuotaBytes).AsTask();
+        await Task.WhenAll([.. tails.Values, total, space]).ConfigureAwait(false);
         foreach (Part part in parts)
         {
             string path = part.Message.Path;

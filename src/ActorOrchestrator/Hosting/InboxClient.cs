@@ -90,8 +90,13 @@ internal sealed class InboxClient(
     public Task<int> RetryAsync(string path, string? key, CancellationToken cancel) =>
         ForDeadLettersAsync(path, key, RetrySomeAsync, cancel);
 
-    public Task<int> DiscardAsync(string path, string? key, CancellationToken cancel) =>
-        ForDeadLettersAsync(path, key, DiscardSomeAsync, cancel);
+    public async Task<int> DiscardAsync(string path, string? key, CancellationToken cancel)
+    {
+        int discarded = await ForDeadLettersAsync(path, key, DiscardSomeAsync, cancel).ConfigureAwait(false);
+        return discarded == 0 && key is not null
+            ? await DiscardCommandAsync(path, key, cancel).ConfigureAwait(false)
+            : discarded;
+    }
 
     /// <summary>Removes the inbox that a process of release 0.3.0 has left when it deleted the job.</summary>
     public async Task RemoveOrphanAsync(string path, CancellationToken cancel)
@@ -191,6 +196,27 @@ internal sealed class InboxClient(
         Array.ForEach(dead, kv => new InboxTxn(keys, request).Remove(path, EntryOf(kv).Name));
         await SendAsync(request, cancel).ConfigureAwait(false);
         return dead.Length;
+    }
+
+    // A command that crashes its process never becomes a dead letter.
+    private async Task<int> DiscardCommandAsync(string path, string key, CancellationToken cancel)
+    {
+        RequestOp first = First(keys.Inbox.Entries(path, InboxKeys.Commands), EntriesShown, isKeysOnly: true);
+        TxnResponse read = await SendAsync(new() { Success = { first } }, cancel).ConfigureAwait(false);
+        if (read.Responses[0].ResponseRange.Kvs.Select(EntryOf)
+            .FirstOrDefault(entry => entry.Stamp.Equals(key, StringComparison.Ordinal)) is not { } command)
+        {
+            return 0;
+        }
+
+        // A holder may have the command in memory already.
+        var request = new TxnRequest { Compare = { TxnParts.IsAt(keys.Claims.At(path).Key, modRevision: 0) } };
+        new InboxTxn(keys, request).Remove(path, command.Name);
+        return (await SendAsync(request, cancel).ConfigureAwait(false)).Succeeded
+            ? 1
+            : throw new JobException(
+                "AO-JOB-0304",
+                $"A waiting command can be discarded only while its job is stopped. Pause {path} first.");
     }
 
     private async Task<TxnResponse> SendAsync(TxnRequest request, CancellationToken cancel) =>

@@ -388,7 +388,7 @@ public sealed class JobClient
     private InboxClient MakeInboxClient()
     {
         TimeProvider time = (_etcd as EtcdClient)?.Time ?? new EtcdClientOptions().Time;
-        var sender = new EnqueueClient(_etcd, _keys, time, new OrchestratorOptions().TotalInboxLimit, _continuations);
+        var sender = new EnqueueClient(_etcd, _keys, time, new OrchestratorOptions(), _continuations);
         var encoder = new MessageEncoder(RandomNumberGenerator.GetInt32(int.MaxValue));
         return new InboxClient(_etcd, _keys, time, encoder, sender);
     }

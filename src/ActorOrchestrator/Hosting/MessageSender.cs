@@ -31,8 +31,7 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
     public InboxClient Inboxes => LazyInitializer.EnsureInitialized(ref field!, () =>
     {
         var keys = new JobKeys(setting.Reserved.Root);
-        var sender = new EnqueueClient(
-            setting.Etcd, keys, setting.Time, setting.Options.TotalInboxLimit, setting.Continuations);
+        var sender = new EnqueueClient(setting.Etcd, keys, setting.Time, setting.Options, setting.Continuations);
         return new InboxClient(setting.Etcd, keys, setting.Time, setting.Encoder, sender);
     });
 

@@ -87,11 +87,14 @@ public sealed class InboxLimitTests
         Assert.Equal(stored, room.Attempts.Count);
     }
 
-    [Fact]
-    public async Task A_backlog_leaves_a_fifth_of_a_small_store_to_checkpoints()
+    [Theory]
+    [InlineData("3.6.0", 1 << 30)]
+    [InlineData("3.4.23", 8 << 20)]
+    public async Task A_backlog_leaves_a_fifth_of_a_small_store_to_checkpoints(string version, long assumedQuota)
     {
         await using Mailroom room = await Mailroom.StartAsync(
-            etcd: new ModelEtcdOptions { QuotaBytes = 8 << 20, Version = "3.6.0", HistoryMax = 0 });
+            options: o => o.Advanced.AssumedQuotaBytes = assumedQuota,
+            etcd: new ModelEtcdOptions { QuotaBytes = 8 << 20, Version = version, HistoryMax = 0 });
         await room.Jobs.EnqueueAsync("b", new Note("x"));
         await room.PauseAsync("a");
         var note = new Note(new string('x', 60_000));
@@ -117,7 +120,7 @@ public sealed class InboxLimitTests
         room.Cluster.Etcd.RaiseAlarm(AlarmType.Nospace);
 
         JobException refused = await Assert.ThrowsAsync<JobException>(() => room.Jobs.EnqueueAsync("a", new Note("y")));
-        Assert.Equal("AO-JOB-0330", refused.Code);
+        Assert.Equal(("AO-JOB-0305", true), (refused.Code, refused.IsOutcomeUnknown));
         Assert.True(await room.Jobs.CancelReminderAsync("a", "x"));
         Assert.Equal(1, await room.Jobs.DiscardDeadLettersAsync("a"));
         Assert.Equal((0, 0, 0), await room.SizeAsync());

@@ -27,7 +27,7 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0304",
             "The job has not stopped yet.",
-            "It is being deleted or reset, which happens only after its instance has ended.",
+            "Deleting or resetting it, or discarding one of its commands, happens only after its instance has ended.",
             "Wait until it has ended. If its process has died, that takes until the session expires."),
         new(
             "AO-JOB-0305",
@@ -66,7 +66,8 @@ internal static class JobCatalogue
             "A job is quarantined because it crashes its process.",
             "Several processes in a row have died just after they started this job, for example because they ran out "
                 + "of memory or stack.",
-            "Find the job with ao job list --state failed. Fix the cause, then run ao job resume or put a new value."),
+            "Find the job with ao job list --state failed. Fix the cause, then run ao job resume or put a new value. "
+                + "If a durable command is the cause, ao inbox discard --key deletes it."),
         new(
             "AO-JOB-0316",
             "This process fails jobs that other processes can run.",
@@ -123,7 +124,8 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0332",
             "A durable command or a reminder has become a dead letter.",
-            "Its delivery has failed JobOptions.MaxDeliveries times. It is kept, and later commands are delivered.",
+            "Its delivery has failed JobOptions.MaxDeliveries times, or the job has saved without acknowledging it. "
+                + "It is kept, and later commands are delivered.",
             "Read its error with ao inbox show. Fix the cause and run ao inbox retry, or run ao inbox discard."),
         new(
             "AO-JOB-0333",

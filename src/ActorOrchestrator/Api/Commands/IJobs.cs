@@ -177,7 +177,10 @@ public interface IJobs<in TValue>
     Task<int> RetryDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
         throw Unsupported();
 
-    /// <summary>Deletes dead letters for good.</summary>
+    /// <summary>Deletes dead letters for good. The key may also be that of one of the first 50 waiting commands, if the
+    /// job is paused or has failed.</summary>
+    /// <exception cref="JobException">AO-JOB-0304: the key is that of a command, and the job has not stopped.
+    /// </exception>
     /// <inheritdoc cref="RetryDeadLettersAsync" path="/param|/returns"/>
     Task<int> DiscardDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
         throw Unsupported();

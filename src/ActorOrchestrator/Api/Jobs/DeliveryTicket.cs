@@ -47,6 +47,10 @@ internal sealed class DeliveryTicket
     /// <summary>Why the attempt has failed; null if it was only interrupted. Set when it is withdrawn.</summary>
     public string? Failure { get; set; }
 
+    /// <summary>Whether the checkpoint may have its effect although it has failed, so that it must not be retried.
+    /// </summary>
+    public bool MayBeApplied { get; set; }
+
     private State Current => Interlocked.CompareExchange(ref _state, State.Offered, State.Offered);
 
     /// <exception cref="ArgumentException">The library has not made it.</exception>

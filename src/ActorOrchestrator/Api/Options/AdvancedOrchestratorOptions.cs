@@ -47,6 +47,9 @@ public sealed class AdvancedOrchestratorOptions
     /// <inheritdoc cref="OrchestratorOptions.TotalInboxLimit"/>
     public int TotalInboxLimit { get => _all.TotalInboxLimit; set => _all.TotalInboxLimit = value; }
 
+    /// <inheritdoc cref="OrchestratorOptions.AssumedQuotaBytes"/>
+    public long AssumedQuotaBytes { get => _all.AssumedQuotaBytes; set => _all.AssumedQuotaBytes = value; }
+
     /// <inheritdoc cref="OrchestratorOptions.ResignDrain"/>
     public TimeSpan ResignDrain { get => _all.ResignDrain; set => _all.ResignDrain = value; }
 

@@ -101,6 +101,13 @@ public sealed partial class OrchestratorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int TotalInboxLimit { get; set => field = Sources.ByCode(value); } = 250_000;
 
+    /// <summary>The quota of an etcd that does not report it, as before 3.6. Durable commands and reminders are refused
+    /// while etcd uses four fifths of it.</summary>
+    /// <value>The default is 2 GiB, as in etcd; 1 MiB to 1024 GiB.</value>
+    [Allowed("1MiB", "1024GiB")]
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public long AssumedQuotaBytes { get; set => field = Sources.ByCode(value); } = 2L << 30;
+
     /// <summary>How long a leader that resigns may take to commit its last groups.</summary>
     /// <value>The default is 5 seconds; 0 to 10 minutes.</value>
     [Allowed("0s", "10m")]

@@ -14,7 +14,8 @@ internal static class Redelivery
 
     /// <summary>A command keeps its place, so that later ones cannot overtake it. A reminder moves to the time of its
     /// retry, so that it does not hold up others.</summary>
-    public static StoredMessage After(StoredMessage entry, string error, JobOptions options, DateTimeOffset now)
+    public static StoredMessage After(
+        StoredMessage entry, string error, bool mayBeApplied, JobOptions options, DateTimeOffset now)
     {
         string deadName = InboxKeys.DeadLetterName(entry.Stamp);
         if (entry.Header is not { } before)
@@ -28,7 +29,7 @@ internal static class Redelivery
             Error = ExceptionChain.Truncate(error, MaxErrorLength),
             RetryAt = null,
         };
-        if (header.Attempts >= options.MaxDeliveries)
+        if (mayBeApplied || header.Attempts >= options.MaxDeliveries)
         {
             return new StoredMessage(deadName, StoredMessage.Encode(header, entry.Body));
         }

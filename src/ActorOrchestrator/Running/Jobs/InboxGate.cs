@@ -18,6 +18,7 @@ namespace ActorOrchestrator.Running.Jobs;
 internal sealed class InboxGate(
     IEtcdClient etcd, JobKeys keys, TimeProvider time, long totalLimit, TaskCreationOptions continuations)
 {
+    private const string Weights = "A message above 1 KiB counts as 4, 16 or 64.";
     private const int MaxTargets = 100_000;
     private const int SegmentWeight = 32;
     private const int WeightBetweenSpaceChecks = 1_024;
@@ -84,7 +85,8 @@ internal sealed class InboxGate(
 
     /// <summary>Asks how full etcd is, if that is due. From then on <see cref="TryReserve"/> refuses what would take
     /// the last fifth of its quota.</summary>
-    public async ValueTask CheckSpaceAsync()
+    /// <param name="assumedQuotaBytes">For an etcd that does not report its quota.</param>
+    public async ValueTask CheckSpaceAsync(long assumedQuotaBytes)
     {
         lock (_lock)
         {
@@ -100,8 +102,10 @@ internal sealed class InboxGate(
             StatusResponse status = await etcd.Maintenance.StatusAsync(new CallOptions { Repeat = RepeatRule.Never })
                 .ConfigureAwait(false);
 
-            // A quota that is only assumed must not stop a service.
-            isFull = StoreUsage.Of(status) is { IsNearlyFull: true, IsAssumed: false };
+            // A file that has outgrown the assumed quota shows that the real one is larger.
+            var usage = StoreUsage.Of(status);
+            bool isAsAssumed = usage.IsAssumed && status.DbSize <= assumedQuotaBytes;
+            isFull = (isAsAssumed ? usage with { QuotaBytes = assumedQuotaBytes } : usage).IsNearlyFull;
         }
         catch (EtcdException)
         {
@@ -197,17 +201,20 @@ internal sealed class InboxGate(
     {
         if (!target.Allowance.HasRoom(weight, limit))
         {
-            return $"The inbox of {path} is full: it has reached its limit of {limit} (JobOptions.InboxLimit).";
+            return $"The inbox of {path} has reached its limit of {limit} (JobOptions.InboxLimit). {Weights}";
         }
 
         if (!_total.HasRoom(weight, totalLimit))
         {
-            return $"The inboxes of all jobs together have reached their limit of {totalLimit} (TotalInboxLimit).";
+            return $"The inboxes of all jobs together have reached their limit of {totalLimit} (TotalInboxLimit). "
+                + Weights;
         }
 
         return _foundFullAt is null
             ? null
-            : "etcd has used four fifths of its quota, and the rest is kept for sessions and checkpoints.";
+            : "etcd has used four fifths of its quota, and the rest is kept for sessions and checkpoints. Handled "
+                + "commands stay in its history: set CompactionInterval, or run ao store reclaim. If it is older than "
+                + "3.6 and its quota is not 2 GiB, set AssumedQuotaBytes.";
     }
 
     private Target TargetOf(string path)

@@ -1,5 +1,6 @@
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Deciding.Jobs;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Running.Jobs;
 
@@ -11,6 +12,7 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
 {
     private DeliveryTicket? _ticket;
     private JobMessage? _queued;
+    private ByteString? _checkpointAtOffer;
     private bool _hasTimer;
 
     public bool CanOffer => runner.TakesMessages && (runner.Kind.IsActor || runner.Instance!.IsReceiving);
@@ -23,7 +25,7 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
     {
         StopTimer();
         DeliveryTicket ticket = _ticket = DeliveryTicket.Of(delivery);
-        ticket.Owner = runner.Instance;
+        (ticket.Owner, _checkpointAtOffer) = (runner.Instance, runner.Instance!.LastCheckpoint);
         ticket.OnLeftOpen = () =>
         {
             int handlers = ticket.Handlers;
@@ -38,7 +40,7 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
         }
         else
         {
-            runner.Instance!.Offer(delivery);
+            runner.Instance.Offer(delivery);
         }
     }
 
@@ -77,10 +79,13 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
             // A stashed delivery may be in a handler again, and a handler may take as long as it needs.
             if (ticket.Handlers == handlers)
             {
+                ticket.MayBeApplied = !ReferenceEquals(runner.Instance!.LastCheckpoint, _checkpointAtOffer);
+                string saved =
+                    ticket.MayBeApplied ? " The job has saved meanwhile, so a retry may apply it twice." : "";
                 Abort(
                     ticket,
                     $"{type} was not acknowledged within {timeout} after its handler had returned. Pass the delivery "
-                    + "to job.SaveAsync or job.AcknowledgeAsync, or raise JobOptions.AcknowledgeTimeout.");
+                    + $"to job.SaveAsync or job.AcknowledgeAsync, or raise JobOptions.AcknowledgeTimeout.{saved}");
             }
         });
     }

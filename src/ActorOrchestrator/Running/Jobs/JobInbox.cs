@@ -197,7 +197,7 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         Commit = new InboxCommit(host, runner.Address, InboxChanges.None, _reminders)
         {
             Delivered = entry,
-            Replacement = Redelivery.After(entry, error, runner.Kind.Options, Now),
+            Replacement = Redelivery.After(entry, error, _open!.Value.Ticket.MayBeApplied, runner.Kind.Options, Now),
         };
 
     private void OnCommitted(InboxCommit commit)
