@@ -105,14 +105,18 @@ public sealed class ReactingTests
 
         LiveMember member = await cluster.AddMemberAsync();
         await cluster.UntilAsync(() => Volatile.Read(ref sum) == 1, "the good one counts");
-        QuarantineIs aside = Assert.IsType<QuarantineIs>(await member.AskAsync(new GetQuarantine()));
-        Assert.Equal((bad, "AO-STA-2401"), aside.Keys.Select(key => (key.Key, key.Code)).Single());
+
+        // The key is quarantined when the tick has ended, which is after it has written the sum.
+        await RealTime.Eventually(async () => Assert.Equal(
+            [(bad, "AO-STA-2401")],
+            Assert.IsType<QuarantineIs>(await member.AskAsync(new GetQuarantine())).Keys
+                .Select(key => (key.Key, key.Code))));
 
         await cluster.PutAsync(App.Numbers.At("good").Key, "2");
         await cluster.UntilAsync(() => Volatile.Read(ref sum) == 2, "the good one changes");
         await cluster.PutAsync(bad, "40");
         await cluster.UntilAsync(() => Volatile.Read(ref sum) == 42, "both count");
-        aside = Assert.IsType<QuarantineIs>(await member.AskAsync(new GetQuarantine()));
+        QuarantineIs aside = Assert.IsType<QuarantineIs>(await member.AskAsync(new GetQuarantine()));
         Assert.Empty(aside.Keys);
     }
 

@@ -24,6 +24,10 @@ public sealed record InboxStatus(string Kind, string Id)
 
     /// <summary>The first 50 commands, reminders and dead letters each. Empty in lists of inboxes.</summary>
     public ImmutableArray<InboxEntry> Entries { get; init; } = [];
+
+    /// <summary>The job and the three counts, without the messages.</summary>
+    public override string ToString() => FormattableString.Invariant(
+        $"{Kind}/{Id}: {Commands} commands, {Reminders} reminders, {DeadLetters} dead letters");
 }
 
 /// <summary>A stored command, reminder or dead letter.</summary>

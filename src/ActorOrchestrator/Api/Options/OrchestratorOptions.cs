@@ -96,7 +96,7 @@ public sealed partial class OrchestratorOptions
 
     /// <summary>How many durable commands, reminders and dead letters all jobs together may have. One above 1 KiB
     /// counts as 4, 16 or 64.</summary>
-    /// <value>The default is 250000; 1 to 100000000.</value>
+    /// <value>The default is 250,000; 1 to 100,000,000.</value>
     [Allowed("1", "100000000")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int TotalInboxLimit { get; set => field = Sources.ByCode(value); } = 250_000;

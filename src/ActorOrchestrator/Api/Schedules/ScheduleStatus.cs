@@ -32,6 +32,10 @@ public sealed record ScheduleStatus(string Name, JobState State)
 
     /// <summary>Up to 20 runs that have ended or were skipped, newest first.</summary>
     public ImmutableArray<ScheduleRunRecord> History { get; init; } = [];
+
+    /// <summary>Its state, its expression and its next run.</summary>
+    public override string ToString() =>
+        $"{Name}: {State}, \"{Expression}\" in {TimeZone}" + (NextRunAt is { } next ? $", next run at {next:u}" : "");
 }
 
 /// <summary>A run that has ended, or consecutive occurrences that were skipped.</summary>
