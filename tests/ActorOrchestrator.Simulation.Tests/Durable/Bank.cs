@@ -1,6 +1,6 @@
 namespace ActorOrchestrator.Simulation.Tests.Durable;
 
-/// <summary>Accounts that transfer money to each other by durable commands, and record what they have applied.</summary>
+/// <summary>Accounts that transfer money to each other by durable commands, and record what they apply.</summary>
 internal sealed class Bank
 {
     public const string Kind = "accounts";
