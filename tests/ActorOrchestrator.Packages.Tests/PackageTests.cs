@@ -60,8 +60,7 @@ public sealed class PackageTests(PackedFeed feed)
         [
             "Akka 1.5.75", "Akka.Cluster.Hosting 1.5.75", "Akka.Hosting 1.5.75", "Aspire.Hosting 13.6.5",
             "BCrypt.Net-Next 4.2.0",
-            "Confluent.Kafka 2.16.0", "Confluent.SchemaRegistry 2.16.0", "Google.Protobuf 3.36.2",
-            "Cronos 0.13.0",
+            "Confluent.Kafka 2.16.0", "Confluent.SchemaRegistry 2.16.0", "Cronos 0.13.0", "Google.Protobuf 3.36.2",
             "Microsoft.Extensions.Diagnostics.HealthChecks 10.0.15",
             "Microsoft.Extensions.Hosting 10.0.0", "Microsoft.Extensions.Hosting.Abstractions 10.0.15",
             "Microsoft.Extensions.Logging.Abstractions 10.0.15", "MySqlConnector 3.0.0", "System.IO.Hashing 10.0.15",

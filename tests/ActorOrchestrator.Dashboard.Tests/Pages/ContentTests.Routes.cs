@@ -21,6 +21,7 @@ public sealed partial class ContentTests
             ["member"] = "n2",
             ["operation"] = "none",
             ["reactor"] = "dm-worker",
+            ["schedule"] = "none",
             ["source"] = "east",
             ["task"] = "orders",
             ["to"] = (await cluster.App.GetAsync("store"))["members"].Rows("id"),
@@ -28,7 +29,7 @@ public sealed partial class ContentTests
         };
         await using Tab tab = await browser.OpenAsync(cluster.App, "api");
         ILocator routes = tab.Page.Locator("details.route");
-        await Assertions.Expect(routes).ToHaveCountAsync(60);
+        await Assertions.Expect(routes).ToHaveCountAsync(64);
 
         List<string> refused = [];
         foreach (ILocator route in await routes.AllAsync())
@@ -47,12 +48,12 @@ public sealed partial class ContentTests
                 : [string.Join(' ', answer.Split("/api/v1/")[1].Split('\n').Take(2))]);
         }
 
-        // There is no operation to cancel, an empty body is no file, and tasks use the source.
+        // There is no operation to cancel and no schedule, an empty body is no file, and tasks use the source.
         Assert.Equal(
             [
                 "changefeeds/audit?dryRun=true 400", "changefeeds?dryRun=true 400",
-                "operations/none/cancel?dryRun=true 409", "sources/east?dryRun=true 400",
-                "sources/east?dryRun=true 409", "sources?dryRun=true 400",
+                "operations/none/cancel?dryRun=true 409", "schedules/none/run?dryRun=true 404",
+                "sources/east?dryRun=true 400", "sources/east?dryRun=true 409", "sources?dryRun=true 400",
                 "tasks/orders?dryRun=true 400", "tasks?dryRun=true 400",
             ],
             refused.Order(StringComparer.Ordinal));
