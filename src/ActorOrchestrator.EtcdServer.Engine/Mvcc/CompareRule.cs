@@ -9,7 +9,7 @@ internal static class CompareRule
     /// <summary>Whether each of them holds.</summary>
     public static bool AllHold(RepeatedField<Compare> compares, KeyTree keys)
     {
-        foreach (Compare compare in compares)
+        foreach (Compare compare in compares.AsSpan())
         {
             if (!Holds(compare, keys))
             {

@@ -9,6 +9,7 @@ internal sealed class KeyUnion
         Comparer<(ByteString From, ByteString End)>.Create((one, other) => Compare(one.From, other.From));
 
     private readonly SortedSet<(ByteString From, ByteString End)> _ranges = new(ByStart);
+    private readonly HashSet<ByteString> _keys = new(KeyEquality.Instance);
 
     /// <summary>Adds the range of a delete.</summary>
     /// <param name="from">The first key.</param>
@@ -16,7 +17,13 @@ internal sealed class KeyUnion
     /// has etcd it when it looks for keys that are given twice.</param>
     public void Add(ByteString from, ByteString rangeEnd)
     {
-        ByteString end = rangeEnd.IsEmpty ? ByteString.CopyFrom([.. from.Span, 0]) : rangeEnd;
+        if (rangeEnd.IsEmpty)
+        {
+            _keys.Add(from);
+            return;
+        }
+
+        ByteString end = rangeEnd;
         if (Compare(end, from) <= 0)
         {
             return;
@@ -35,6 +42,7 @@ internal sealed class KeyUnion
     /// <summary>Adds all of another union.</summary>
     public void Add(KeyUnion other)
     {
+        _keys.UnionWith(other._keys);
         foreach ((ByteString from, ByteString end) in other._ranges)
         {
             Add(from, end);
@@ -42,7 +50,8 @@ internal sealed class KeyUnion
     }
 
     /// <summary>Whether a key is in one of the ranges.</summary>
-    public bool Contains(ByteString key) => Before(key) is { } range && Compare(key, range.End) < 0;
+    public bool Contains(ByteString key) =>
+        (_keys.Count > 0 && _keys.Contains(key)) || (Before(key) is { } range && Compare(key, range.End) < 0);
 
     private static int Compare(ByteString one, ByteString other) => one.Span.SequenceCompareTo(other.Span);
 

@@ -20,7 +20,7 @@ internal static class QuotaCost
     private static long Of(RepeatedField<RequestOp> operations)
     {
         long cost = 0;
-        foreach (RequestOp operation in operations)
+        foreach (RequestOp operation in operations.AsSpan())
         {
             cost += operation switch
             {

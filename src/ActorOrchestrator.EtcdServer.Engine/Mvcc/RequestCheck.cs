@@ -78,9 +78,10 @@ internal static class RequestCheck
     public static bool IsSerializable(TxnRequest request) =>
         HasOnlyRanges(request.Success, isSerializable: true) && HasOnlyRanges(request.Failure, isSerializable: true);
 
-    private static bool HasOnlyRanges(RepeatedField<RequestOp> operations, bool isSerializable)
+    /// <summary>Whether a branch only reads.</summary>
+    public static bool HasOnlyRanges(RepeatedField<RequestOp> operations, bool isSerializable)
     {
-        foreach (RequestOp operation in operations)
+        foreach (RequestOp operation in operations.AsSpan())
         {
             if (operation.RequestRange is not { } range || (isSerializable && !range.Serializable))
             {
@@ -99,7 +100,7 @@ internal static class RequestCheck
             throw new RefusedException(EtcdErrorTexts.TooManyOperations);
         }
 
-        foreach (Compare compare in request.Compare)
+        foreach (Compare compare in request.Compare.AsSpan())
         {
             CheckKey(compare.Key);
         }
@@ -110,7 +111,7 @@ internal static class RequestCheck
 
     private static void CheckEach(RepeatedField<RequestOp> operations, int mostNested, int levels)
     {
-        foreach (RequestOp operation in operations)
+        foreach (RequestOp operation in operations.AsSpan())
         {
             switch (operation.RequestCase)
             {

@@ -34,7 +34,7 @@ internal sealed class TxnEvaluator(StoreWriter store, ILeaseBook leases)
     {
         bool succeeded = CompareRule.AllHold(request.Compare, store.Keys.Tree);
         _verdicts.Add(succeeded);
-        foreach (RequestOp operation in BranchOf(request, succeeded))
+        foreach (RequestOp operation in BranchOf(request, succeeded).AsSpan())
         {
             if (operation.RequestTxn is { } nested)
             {
@@ -111,7 +111,7 @@ internal sealed class TxnEvaluator(StoreWriter store, ILeaseBook leases)
     {
         bool succeeded = _verdicts[next++];
         var response = new TxnResponse { Succeeded = succeeded };
-        foreach (RequestOp operation in BranchOf(request, succeeded))
+        foreach (RequestOp operation in BranchOf(request, succeeded).AsSpan())
         {
             response.Responses.Add(Do(operation, horizon, ref next));
         }

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.EtcdServer.Mvcc;
 /// </remarks>
 internal sealed class WrittenKeys
 {
-    private readonly HashSet<ByteString> _put = [];
+    private readonly HashSet<ByteString> _put = new(KeyEquality.Instance);
     private readonly KeyUnion _deleted = new();
 
     /// <summary>Checks a branch.</summary>
@@ -27,35 +27,46 @@ internal sealed class WrittenKeys
     private static WrittenKeys Of(RepeatedField<RequestOp> operations)
     {
         var written = new WrittenKeys();
-        foreach (RequestOp operation in operations)
+        written.Add(operations.AsSpan());
+        return written;
+    }
+
+    private void Add(ReadOnlySpan<RequestOp> branch)
+    {
+        foreach (RequestOp operation in branch)
         {
             if (operation.RequestDeleteRange is { } delete)
             {
-                written._deleted.Add(delete.Key, delete.RangeEnd);
+                _deleted.Add(delete.Key, delete.RangeEnd);
             }
         }
 
-        foreach (RequestOp operation in operations)
+        foreach (RequestOp operation in branch)
         {
             if (operation.RequestTxn is { } nested)
             {
-                written.Add(nested);
+                Add(nested);
             }
         }
 
-        foreach (RequestOp operation in operations)
+        foreach (RequestOp operation in branch)
         {
             if (operation.RequestPut is { } put)
             {
-                written.AddPut(put.Key);
+                AddPut(put.Key);
             }
         }
-
-        return written;
     }
 
     private void Add(TxnRequest nested)
     {
+        // Usually only one branch writes, and then it needs no sets of its own.
+        if (RequestCheck.HasOnlyRanges(nested.Failure, isSerializable: false))
+        {
+            Add(nested.Success.AsSpan());
+            return;
+        }
+
         WrittenKeys success = Of(nested.Success);
         WrittenKeys failure = Of(nested.Failure);
 
