@@ -19,14 +19,17 @@ namespace ActorOrchestrator.Running.Campaign;
 /// </remarks>
 internal sealed class SessionLoop : Loop
 {
+    // After a restart, etcd gives each lease its full time to live again, plus an election timeout.
+    private static readonly TimeSpan LeaseExtension = TimeSpan.FromSeconds(3);
+
     private readonly ICarrier _carrier;
     private readonly OrchestratorSetting _setting;
     private readonly SessionSpec _spec;
     private readonly SessionClient _client;
-    private readonly TimeSpan _since;
     private EtcdSession? _session;
     private FenceGate? _gate;
     private bool _isOver;
+    private TimeSpan? _takenSince;
     private bool _isTakenTold;
     private int _failures;
 
@@ -35,7 +38,6 @@ internal sealed class SessionLoop : Loop
         _carrier = carrier;
         _spec = spec;
         _setting = spec.Setting;
-        _since = _setting.Now;
         SessionOptions options = new()
         {
             Ttl = spec.Ttl,
@@ -109,7 +111,8 @@ internal sealed class SessionLoop : Loop
             return;
         }
 
-        if (opened.IsTaken && !_isTakenTold && _setting.Now - _since > _spec.Ttl)
+        _takenSince = opened.IsTaken ? _takenSince ?? _setting.Now : null;
+        if (!_isTakenTold && _setting.Now - _takenSince > _spec.Ttl + LeaseExtension)
         {
             // The last process of this name may have died a moment ago; after a time to live it is another one.
             _isTakenTold = true;

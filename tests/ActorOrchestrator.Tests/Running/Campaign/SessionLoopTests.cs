@@ -53,6 +53,22 @@ public sealed class SessionLoopTests
     }
 
     [Fact]
+    public void E1_A_member_key_that_an_outage_of_etcd_has_kept_is_not_reported_as_another_process()
+    {
+        Do(async () => await _operator.Kv.PutAsync(
+            "/app/__ao__/member/m", "{}", (await _operator.Lease.GrantAsync(new LeaseGrantRequest { TTL = 10 })).ID));
+        _etcd.Stop(_etcd.Members[0].Name);
+        _process.BeginSession();
+        _etcd.Time.Advance(TimeSpan.FromSeconds(30));
+
+        _etcd.Start(_etcd.Members[0].Name);
+        _etcd.Time.Advance(TimeSpan.FromSeconds(30));
+
+        Assert.True(_process.Session.Parent.Expect<SessionStarted>().Gate.IsOpen);
+        Assert.Empty(_process.Log.Of(1505));
+    }
+
+    [Fact]
     public void E4_Without_its_member_key_the_session_is_over_and_its_lease_is_revoked()
     {
         SessionStarted started = _process.Register();
