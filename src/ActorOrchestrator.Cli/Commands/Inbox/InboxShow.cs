@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Commands.Job;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Views;
+using ActorOrchestrator.Deciding.Jobs;
 
 namespace ActorOrchestrator.Cli.Commands.Inbox;
 
@@ -10,6 +11,9 @@ internal sealed class InboxShow() : OneJobVerb(
     "show", "Shows a job's dead letters, commands and reminders; exits with 5 if there is a dead letter.",
     "ao inbox show counters/c01 --root /demo/")
 {
+    // Up to 150 messages of 64 KiB each would fill a terminal.
+    private const int MaxBodyLength = 500;
+
     private static readonly ImmutableArray<Column> Columns =
         ["key", "state", "type", "id", "name", "storedAt", "dueAt", "attempts", "retryAt", "lastError", "body"];
 
@@ -17,8 +21,10 @@ internal sealed class InboxShow() : OneJobVerb(
     protected override async Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
     {
         InboxStatus inbox = await FindInboxAsync(call, etcd, jobs, stop);
-        ImmutableArray<Row> rows = [.. inbox.Entries.DeadLettersFirst().Select(RowOf)];
-        if (call.Settings.Output is OutputFormat.Table)
+        bool isTable = call.Settings.Output is OutputFormat.Table;
+        ImmutableArray<Row> rows =
+            [.. inbox.Entries.DeadLettersFirst().Select(entry => RowOf(isTable ? Shortened(entry) : entry))];
+        if (isTable)
         {
             // A block for each entry: a table would wrap the key, which is there to be copied.
             foreach (Row row in rows)
@@ -47,6 +53,10 @@ internal sealed class InboxShow() : OneJobVerb(
         ("deadLetters", inbox.DeadLetters), ("commands", inbox.Commands), ("oldestCommand", inbox.OldestCommandAt),
         ("reminders", inbox.Reminders), ("nextReminder", inbox.NextReminderAt),
     ];
+
+    private static InboxEntry Shortened(InboxEntry entry) => entry.Body.Length > MaxBodyLength
+        ? entry with { Body = $"{ExceptionChain.Truncate(entry.Body, MaxBodyLength)} (-o json prints all)" }
+        : entry;
 
     private static Row RowOf(InboxEntry entry) => new(
         entry.Key, new StateWord(WordOf(entry.State), Values.Word(entry.State)), entry.Type, entry.Id, entry.Name,
