@@ -46,7 +46,14 @@ static Func<int, int, Task> StartHangfire(string connection)
 
     // Enqueue blocks its thread, and the pool would take a minute to grow to one for each caller.
     ThreadPool.SetMinThreads(CommandLoad.Callers + Workers, CommandLoad.Callers + Workers);
-    var storage = new PostgreSqlStorageOptions { EnableLongPolling = true };
+
+    // Under this load, a job is occasionally marked as fetched and not run. By default it returns after 30 minutes.
+    var storage = new PostgreSqlStorageOptions
+    {
+        EnableLongPolling = true,
+        InvisibilityTimeout = TimeSpan.FromSeconds(5),
+        QueuePollInterval = TimeSpan.FromSeconds(1),
+    };
     GlobalConfiguration.Configuration.UsePostgreSqlStorage(options => options.UseNpgsqlConnection(connection), storage);
     _ = new BackgroundJobServer(new BackgroundJobServerOptions { WorkerCount = Workers });
     var client = new BackgroundJobClient();

@@ -36,7 +36,8 @@ internal sealed class CommandLoad(Func<int, int, Task> send, SemaphoreSlim appli
         return new CommandSpeed(Median(rates[WarmUpRounds..]), await LoneMillisecondsAsync(LoneCommands));
     }
 
-    /// <summary>All callers send for a time. The clock runs until the last of their commands is applied.</summary>
+    /// <summary>All callers send for a time. The clock runs until 99% of their commands are applied.</summary>
+    /// <remarks>Otherwise one job that Hangfire delays by seconds would decide its rate.</remarks>
     public async Task<double> RateAsync(TimeSpan time)
     {
         int before = _sent;
@@ -48,8 +49,11 @@ internal sealed class CommandLoad(Func<int, int, Task> send, SemaphoreSlim appli
                 await SendAsync();
             }
         })));
-        await WaitUntilAppliedAsync(_sent - before);
-        return (_sent - before) / Stopwatch.GetElapsedTime(start).TotalSeconds;
+        int untimed = (_sent - before) / 100, timed = _sent - before - untimed;
+        await WaitUntilAppliedAsync(timed);
+        double rate = timed / Stopwatch.GetElapsedTime(start).TotalSeconds;
+        await WaitUntilAppliedAsync(untimed);
+        return rate;
     }
 
     /// <summary>The median time of commands that are sent one by one, with pauses between them.</summary>
