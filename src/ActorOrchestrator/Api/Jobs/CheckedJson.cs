@@ -4,7 +4,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using ActorOrchestrator.Api.Keys;
-using Google.Protobuf;
 
 namespace ActorOrchestrator.Api.Jobs;
 
@@ -71,11 +70,11 @@ internal sealed class CheckedJson<T> : ICodec<T>
 
     public void Write(T value, IBufferWriter<byte> to)
     {
-        ByteString written, again;
+        byte[] written, again;
         try
         {
-            written = _json.Encode(value);
-            again = _json.Encode(_json.Read(written.Span));
+            written = JsonSerializer.SerializeToUtf8Bytes(value, Options);
+            again = JsonSerializer.SerializeToUtf8Bytes(_json.Read(written), Options);
         }
         catch (Exception fault) when (fault is JsonException or NotSupportedException or InvalidOperationException
             or FormatException or ArgumentException)
@@ -88,12 +87,13 @@ internal sealed class CheckedJson<T> : ICodec<T>
             throw Refusal("none of its members is public", null);
         }
 
-        if (written != again && !JsonElement.DeepEquals(JsonElement.Parse(written.Span), JsonElement.Parse(again.Span)))
+        if (!written.AsSpan().SequenceEqual(again)
+            && !JsonElement.DeepEquals(JsonElement.Parse(written), JsonElement.Parse(again)))
         {
             throw Refusal("it comes back with other values", null);
         }
 
-        to.Write(written.Span);
+        to.Write(written);
     }
 
     public T Read(ReadOnlySpan<byte> from)

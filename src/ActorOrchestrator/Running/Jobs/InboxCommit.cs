@@ -33,9 +33,6 @@ internal sealed class InboxCommit(
     private bool _isReserved;
     private long? _since;
 
-    // etcd's work grows with the branch that is not taken too, and the guards of a bare acknowledgement rarely fail.
-    private bool _readsGuards = !changes.Messages.IsEmpty || !changes.Cancelled.IsEmpty;
-
     public enum Outcome
     {
         Committed,
@@ -65,6 +62,10 @@ internal sealed class InboxCommit(
 
     private int Operations =>
         OwnOperations + (OperationsPerMessage * (changes.Messages.Length + changes.Cancelled.Length));
+
+    // The bare acknowledgement of a command may be applied twice, like a plain save, so it needs no witness.
+    private bool IsIdempotent =>
+        changes.Messages.IsEmpty && changes.Cancelled.IsEmpty && Replacement is null && Delivered?.IsReminder != true;
 
     private EtcdKey Witness => Save?.Checkpoint is null
         ? EtcdKey.Of(host.Keys.Inbox.Committed(path))
@@ -110,17 +111,9 @@ internal sealed class InboxCommit(
     public TxnRequest Build(TxnBatch batch, long token, long answeredAt, long? head)
     {
         TxnRequest request = host.Txns.Save(path, token, Save?.Checkpoint, report: null);
-        EtcdKey witness = Witness;
-        _since ??= answeredAt;
-        request.Compare.Add(Guard.ModRevision(KeyRange.Single(witness.Bytes)).LessThan(_since.Value + 1));
-        if (_readsGuards)
+        if (!IsIdempotent)
         {
-            request.Failure.Add([TxnParts.Read(new EtcdKey(request.Compare[0].Key)), TxnParts.Read(witness)]);
-        }
-
-        if (Save?.Checkpoint is null)
-        {
-            request.Success.Add(TxnParts.Put(witness, ByteString.Empty, lease: 0));
+            RequireWitness(request, _since ??= answeredAt);
         }
 
         if (head is { } segment)
@@ -141,15 +134,9 @@ internal sealed class InboxCommit(
 
     public Outcome OnAnswered(TxnResponse response, long token)
     {
-        if (!response.Succeeded && !_readsGuards)
-        {
-            _readsGuards = true;
-            return Outcome.Retry;
-        }
-
         if (!response.Succeeded)
         {
-            if (StoredJob.StateOf(response.Responses[0])?.CreateRevision != token)
+            if (IsIdempotent || StoredJob.StateOf(response.Responses[0])?.CreateRevision != token)
             {
                 return Outcome.ClaimLost;
             }
@@ -174,6 +161,17 @@ internal sealed class InboxCommit(
         }
 
         return Outcome.Committed;
+    }
+
+    private void RequireWitness(TxnRequest request, long since)
+    {
+        EtcdKey witness = Witness;
+        request.Compare.Add(Guard.ModRevision(KeyRange.Single(witness.Bytes)).LessThan(since + 1));
+        request.Failure.Add([TxnParts.Read(new EtcdKey(request.Compare[0].Key)), TxnParts.Read(witness)]);
+        if (Save?.Checkpoint is null)
+        {
+            request.Success.Add(TxnParts.Put(witness, ByteString.Empty, lease: 0));
+        }
     }
 
     private void AddMessages(InboxTxn txn, TxnBatch batch)
