@@ -55,7 +55,7 @@ groups:
         annotations:
           summary: "Job {{ $labels.subject }} has failed, is stuck, or has been retrying for an hour. Run `ao job list`."
       - alert: AoJobNotRunning
-        expr: max by (job, subject) (actororchestrator_alerts{area="job", severity="warning", code!~"AO-JOB-0333|AO-JOB-0340"})
+        expr: max by (job, subject) (actororchestrator_alerts{area="job", severity="warning", code!~"AO-JOB-0333|AO-JOB-034[03]"})
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -80,6 +80,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The last run of {{ $labels.subject }} has failed. Run `ao schedule show {{ $labels.subject }}`."
+      - alert: AoScheduleHangs
+        expr: max by (job, subject) (actororchestrator_alerts{code="AO-JOB-0343"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A run of {{ $labels.subject }} seems to hang. Run `ao schedule show {{ $labels.subject }}`."
   - name: ao-tasks
     rules:
       - alert: AoTaskStands

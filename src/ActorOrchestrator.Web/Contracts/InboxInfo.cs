@@ -39,7 +39,7 @@ internal sealed record InboxEntryInfo(
     string? LastError,
     [Description("The first 2,000 characters of the message.")] JobText Body)
 {
-    // An open page polls up to 150 entries, and each message may have 256 KiB.
+    // An open page polls up to 150 entries, and each message may have 64 KiB.
     private const int MaxBodyLength = 2_000;
 
     public static InboxEntryInfo Of(InboxEntry entry) => new(

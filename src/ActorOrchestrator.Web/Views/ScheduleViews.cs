@@ -27,7 +27,8 @@ internal static class ScheduleViews
     /// <summary>Whether it should run and cannot, or its last run has failed.</summary>
     public static bool NeedsAttention(this ScheduleStatus schedule) => schedule.Phase() switch
     {
-        SchedulePhase.Scheduled or SchedulePhase.Running => ScheduleAlerts.Of(schedule) is not null,
+        SchedulePhase.Scheduled or SchedulePhase.Running =>
+            ScheduleAlerts.LastRunOf(schedule) is { Outcome: ScheduleRunOutcome.Failed },
         SchedulePhase.Paused or SchedulePhase.Stopping or SchedulePhase.Removed => false,
         _ => true,
     };

@@ -35,7 +35,7 @@ internal sealed class InboxClient(
 
     public async Task<bool> CancelReminderAsync(string path, string name, CancellationToken cancel)
     {
-        MessageEncoder.RequireName(name, "name of a reminder");
+        JobKeys.RequireName(name, "name of a reminder");
         var read = new TxnRequest { Success = { Op.Get(keys.Inbox.ReminderPointer(path, name)) } };
         TxnResponse answer = await SendAsync(read, cancel).ConfigureAwait(false);
         bool hasExisted = false;
@@ -124,7 +124,7 @@ internal sealed class InboxClient(
             isKeysOnly: isSummary && group.State is not InboxEntryState.Command)),
     ];
 
-    private StoredMessage EntryOf(KeyValue kv) => new(keys.Inbox.Parse(kv.Key.ToStringUtf8())!.Value.Name, kv.Value);
+    private StoredMessage EntryOf(KeyValue kv) => StoredMessage.Of(keys.Inbox, kv);
 
     private InboxStatus? StatusOf(string path, ResponseOp[] read)
     {

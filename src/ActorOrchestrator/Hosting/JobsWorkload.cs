@@ -1,6 +1,7 @@
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Schedules;
 using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Operations;
@@ -65,7 +66,8 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
         Alert?[] alerts =
         [
             .. InboxAlerts.Of(Survey.Inboxes, Survey.AsOf, inbox => ShouldReceive((inbox.Kind, inbox.Id))),
-            .. Survey.Schedules.Where(schedule => !_stopped.Contains(JobOf(schedule))).Select(ScheduleAlerts.Of),
+            .. Survey.Schedules.Where(schedule => !_stopped.Contains(JobOf(schedule)))
+                .Select(schedule => ScheduleAlerts.Of(schedule, Survey.AsOf)),
             Survey.Failure,
         ];
         return alerts.OfType<Alert>();
@@ -83,7 +85,7 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
             return;
         }
 
-        RequestOp[] count = [.. _ranges.Select(CountOf)];
+        RequestOp[] count = [.. _ranges.Select(TxnParts.Count)];
         TxnResponse probe = await Etcd.Txn
             .When([.. _ranges.Select(one => Guard.ModRevision(one).LessThan(_revision + 1))])
             .Then(count).Else(count).CommitAsync(etcd.Kv, Call, stop).ConfigureAwait(false);
@@ -116,9 +118,6 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
             .ToDictionary(job => (job.Kind, job.Id), job => before?.GetValueOrDefault((job.Kind, job.Id), now));
         return JobAlerts.ReportOf(jobs, job => _placingSince.GetValueOrDefault((job.Kind, job.Id)));
     }
-
-    private static RequestOp CountOf(KeyRange range) =>
-        Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, CountOnly = true });
 
     private static KeyRange[] RangesOf(JobKeys keys) =>
         [RangeOf(keys.Specs), RangeOf(keys.Claims), RangeOf(keys.Waits), RangeOf(keys.Reports)];

@@ -15,9 +15,6 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
 {
     private const long MaxBytes = 64 * 1024 * 1024;
 
-    // W3C Trace Context asks for this much to be passed on.
-    private const int MaxTraceStateLength = 512;
-
     // The end of a call's own timeout is kept for learning that its message was not delivered.
     private static readonly TimeSpan TimeForRefusal = TimeSpan.FromSeconds(1);
 
@@ -43,19 +40,13 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
         Envelope envelope;
         try
         {
-            envelope = setting.Envelopes.Pack(to, message);
+            envelope = Envelopes.Traced(setting.Envelopes.Pack(to, message), Activity.Current);
         }
         catch (JobException refused)
         {
             setting.Telemetry.Jobs.Sent(refused);
             onOutcome(refused);
             return;
-        }
-
-        if (Activity.Current is { IdFormat: ActivityIdFormat.W3C } span)
-        {
-            string? state = span.TraceStateString is { Length: <= MaxTraceStateLength } fitting ? fitting : null;
-            envelope = envelope with { Trace = span.Id, TraceState = state };
         }
 
         int waiting = Interlocked.Increment(ref _waiting);

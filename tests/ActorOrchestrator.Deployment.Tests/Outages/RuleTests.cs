@@ -26,6 +26,7 @@ public sealed class RuleTests : IDisposable
         (Alert("warning", "job", "AO-JOB-0333"), "AoCommandsWait"),
         (Alert("warning", "job", "AO-JOB-0333") + Alert("warning", "job", "AO-JOB-0311"), "AoJobNotRunning"),
         (Alert("warning", "job", "AO-JOB-0340"), "AoScheduleFailed"),
+        (Alert("warning", "job", "AO-JOB-0343"), "AoScheduleHangs"),
         (Alert("error", "task", "AO-MST-4320"), "AoTaskDiffers"),
         (Retrying, "AoTaskRetries"),
         (Retrying + Alert("error", "task", "AO-SRC-4601"), "AoTaskStands"),

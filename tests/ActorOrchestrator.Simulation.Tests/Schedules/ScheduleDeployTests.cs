@@ -108,6 +108,7 @@ public sealed class ScheduleDeployTests : ScheduleFixture
         await cluster.AdvanceAsync(Sweep);
 
         Assert.True(await StatusAsync() is { State: JobState.Waiting, IsRemoved: false });
+        Assert.Equal("no running process has this schedule", (await StatusAsync()).Reason);
         Assert.Equal("AO-JOB-0313", Assert.Single(web.Process.Setting.Jobs.Troubles).Code);
     }
 

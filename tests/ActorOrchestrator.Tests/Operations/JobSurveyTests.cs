@@ -141,6 +141,29 @@ public sealed class JobSurveyTests
         Assert.Equal([$"Warning {Report} AO-JOB-0333"], AlertsOf(await ReadAsync(afterSeconds: 31)));
     });
 
+    [Theory]
+    [InlineData(61, 30, 1, true)]
+    [InlineData(59, 30, 1, false)]
+    [InlineData(61, 90, 1, false)]
+    [InlineData(179, 30, 90, false)]
+    [InlineData(181, 30, 90, true)]
+    public void A_run_that_holds_up_the_next_one_for_unusually_long_is_an_alert(
+        int minutes, int nextDueAfter, int usualMinutes, bool hasAlert) => Run(async () =>
+        {
+            await AddJobAsync(Report);
+            await _client.Kv.PutAsync($"{Jobs}checkpoint/{Report}", $$"""
+                {"version":1,"expression":"0 * * * *","timeZone":"UTC","handledUntil":"{{Now:O}}",
+                 "nextRunAt":"{{Now.AddMinutes(nextDueAfter):O}}",
+                 "run":{"dueAt":"{{Now:O}}","isManual":false,"member":"n1","startedAt":"{{Now:O}}"},
+                 "history":[{"dueAt":"{{Now:O}}","outcome":"Succeeded",
+                  "startedAt":"{{Now.AddMinutes(-usualMinutes):O}}","endedAt":"{{Now:O}}"}]}
+                """);
+
+            WorkloadReport report = await ReadAsync(afterSeconds: minutes * 60);
+
+            Assert.Equal(hasAlert ? [$"Warning {Report} AO-JOB-0343"] : [], AlertsOf(report));
+        });
+
     [Fact]
     public void The_gauges_have_the_inboxes_of_each_kind_and_the_runs_of_each_schedule() => Run(async () =>
     {
@@ -196,12 +219,14 @@ public sealed class JobSurveyTests
         }
     }
 
-    private void Run(Func<Task> test) => _etcd.Time.Run(async () =>
-    {
-        await using IEtcdClient client = _etcd.CreateClient("test");
-        (_client, _workload) = (client, new JobsWorkload(client, KeyPrefix.Of("/app/"), "__ao__", _etcd.Time));
-        await test();
-    });
+    private void Run(Func<Task> test) => _etcd.Time.Run(
+        async () =>
+        {
+            await using IEtcdClient client = _etcd.CreateClient("test");
+            (_client, _workload) = (client, new JobsWorkload(client, KeyPrefix.Of("/app/"), "__ao__", _etcd.Time));
+            await test();
+        },
+        limit: TimeSpan.FromHours(4));
 
     private async Task<WorkloadReport> ReadAsync(int afterSeconds = 0)
     {

@@ -150,5 +150,11 @@ internal static class JobCatalogue
             "The clock of this process is behind, or that of an earlier owner was ahead. No occurrence runs twice, so "
                 + "the schedule waits.",
             "Correct the clock. If it is correct, run ao job reset ao.schedules NAME, which also clears the history."),
+        new(
+            "AO-JOB-0343",
+            "A run of a schedule seems to hang.",
+            "It has lasted for an hour and twice as long as any recent successful run, and the next run is due.",
+            "Find out what it waits for. To interrupt and repeat it, pause and resume the schedule. Set the "
+                + "schedule's Timeout, so that such a run fails by itself."),
     ];
 }

@@ -70,7 +70,7 @@ internal sealed record InboxChanges(
         {
             if (message is null)
             {
-                MessageEncoder.RequireName(name, "name of a reminder");
+                JobKeys.RequireName(name, "name of a reminder");
                 cancelled.Add(name);
             }
             else

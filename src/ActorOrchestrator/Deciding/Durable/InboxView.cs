@@ -214,7 +214,7 @@ internal sealed class InboxView(InboxKeys keys, string path)
         // The sort is stable, so the commands of one commit stay in the order of their stamps.
         foreach (KeyValue kv in found.OrderBy(kv => kv.CreateRevision))
         {
-            Append(EntryOf(kv));
+            Append(StoredMessage.Of(keys, kv));
         }
 
         // A command that the watch has shown since the read is in neither, so it needs another read.
@@ -224,7 +224,7 @@ internal sealed class InboxView(InboxKeys keys, string path)
 
     private void TakeReminder(KeyValue? first, DateTimeOffset? horizon, DateTimeOffset now)
     {
-        StoredMessage? reminder = first is null ? null : EntryOf(first);
+        StoredMessage? reminder = first is null ? null : StoredMessage.Of(keys, first);
         _lookAt = reminder is null ? horizon : InboxKeys.TimeOf(reminder.Name);
         _looksBeyondHorizon = reminder is null && horizon is not null;
         if (reminder is not null && _lookAt <= now)
@@ -245,6 +245,4 @@ internal sealed class InboxView(InboxKeys keys, string path)
             (_lookAt, _looksBeyondHorizon) = (time, false);
         }
     }
-
-    private StoredMessage EntryOf(KeyValue kv) => new(keys.Parse(kv.Key.ToStringUtf8())!.Value.Name, kv.Value);
 }

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text;
 using ActorOrchestrator.Deciding.Jobs;
 using Google.Protobuf;
 
@@ -12,30 +11,8 @@ internal sealed class MessageEncoder(int sender)
 {
     public const int MaxBytes = 64 * 1024;
 
-    private const int MaxNameLength = 256;
-
-    // W3C Trace Context asks for this much to be passed on.
-    private const int MaxTraceStateLength = 512;
-
     private readonly Lock _lock = new();
     private long _lastTicks;
-
-    /// <exception cref="JobException">It cannot be part of a key.</exception>
-    public static void RequireName(string name, string what)
-    {
-        ArgumentNullException.ThrowIfNull(name);
-        if (name.Length is 0 or > MaxNameLength)
-        {
-            throw new JobException(
-                "AO-JOB-0302", $"The {what} has {name.Length} characters. Allowed: 1 to {MaxNameLength}.");
-        }
-
-        if (name.AsSpan().ContainsAnyInRange('\ud800', '\udfff')
-            && !Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(name)).Equals(name, StringComparison.Ordinal))
-        {
-            throw new JobException("AO-JOB-0302", $"The {what} has half of a surrogate pair.");
-        }
-    }
 
     /// <param name="message">Addressed to the path of a job.</param>
     /// <param name="id">Null if the sender gave none.</param>
@@ -46,15 +23,15 @@ internal sealed class MessageEncoder(int sender)
     {
         if (id is not null)
         {
-            RequireName(id, "id of a command");
+            JobKeys.RequireName(id, "id of a command");
         }
 
-        Activity? traced = span is { IdFormat: ActivityIdFormat.W3C } ? span : null;
+        message = Envelopes.Traced(message, span);
         return Encode(message, new MessageHeader(MessageHeader.Format, message.Type, now)
         {
             Id = id,
-            Trace = traced?.Id,
-            TraceState = traced?.TraceStateString is { Length: <= MaxTraceStateLength } state ? state : null,
+            Trace = message.Trace,
+            TraceState = message.TraceState,
         });
     }
 
@@ -62,7 +39,7 @@ internal sealed class MessageEncoder(int sender)
     /// <exception cref="JobException">It exceeds a limit.</exception>
     public OutgoingMessage Reminder(Envelope message, string name, DateTimeOffset dueAt, DateTimeOffset now)
     {
-        RequireName(name, "name of a reminder");
+        JobKeys.RequireName(name, "name of a reminder");
         return Encode(
             message, new MessageHeader(MessageHeader.Format, message.Type, now) { Reminder = name, DueAt = dueAt });
     }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Etcd.Protocol;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Deciding.Durable;
@@ -36,6 +37,11 @@ internal sealed class StoredMessage(string name, ByteString value)
     }
 
     public ReadOnlySpan<byte> Body => Header is null ? value.Span : value.Span[(_headerLength + 1)..];
+
+    /// <param name="keys">Of the orchestrator.</param>
+    /// <param name="entry">A key of one of its inboxes.</param>
+    public static StoredMessage Of(InboxKeys keys, KeyValue entry) =>
+        new(keys.Parse(entry.Key.ToStringUtf8())!.Value.Name, entry.Value);
 
     public static ByteString Encode(MessageHeader header, ReadOnlySpan<byte> body)
     {

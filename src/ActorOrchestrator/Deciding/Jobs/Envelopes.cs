@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
 using ActorOrchestrator.Api.Jobs;
@@ -26,6 +27,9 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
     /// <summary>The job is a method.</summary>
     public const char NoActor = 'M';
 
+    // W3C Trace Context asks for this much to be passed on.
+    private const int MaxTraceStateLength = 512;
+
     private readonly Dictionary<string, InputCodec> _byName =
         codecs.ToDictionary(codec => codec.Name, StringComparer.Ordinal);
 
@@ -52,14 +56,22 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
         }
     }
 
+    /// <summary>Adds the sender's trace, if it has one.</summary>
+    public static Envelope Traced(Envelope envelope, Activity? span) => span is { IdFormat: ActivityIdFormat.W3C }
+        ? envelope with
+        {
+            Trace = span.Id,
+            TraceState = span.TraceStateString is { Length: <= MaxTraceStateLength } state ? state : null,
+        }
+        : envelope;
+
     /// <exception cref="JobException">It cannot travel.</exception>
     public Envelope Pack(string to, object message)
     {
-        string type = TypeNames.Of(message.GetType());
         if (!_byType.TryGetValue(message.GetType(), out InputCodec? codec))
         {
             throw new JobException(
-                "AO-JOB-0320", $"{type} is not registered. Call o.AddMessage<{type}>() in every process.");
+                "AO-JOB-0320", $"{Name()} is not registered. Call o.AddMessage<{Name()}>() in every process.");
         }
 
         var body = new ArrayBufferWriter<byte>();
@@ -69,13 +81,15 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
         }
         catch (Exception fault)
         {
-            throw new JobException("AO-JOB-0320", $"{type} cannot be encoded: {fault.Message}", cause: fault);
+            throw new JobException("AO-JOB-0320", $"{Name()} cannot be encoded: {fault.Message}", cause: fault);
         }
 
         return body.WrittenCount <= Limits.InputBytes
             ? new Envelope(to, codec.Name, body.WrittenSpan.ToArray(), Ask: 0)
             : throw new JobException(
-                "AO-JOB-0302", $"{type} has {body.WrittenCount} bytes. Allowed: up to {Limits.InputBytes}.");
+                "AO-JOB-0302", $"{Name()} has {body.WrittenCount} bytes. Allowed: up to {Limits.InputBytes}.");
+
+        string Name() => TypeNames.Of(message.GetType());
     }
 
     /// <summary>Packs a reply. One that is a failure, or cannot travel, becomes its text.</summary>

@@ -60,19 +60,28 @@ internal sealed class JobKeys
     {
         ArgumentException.ThrowIfNullOrEmpty(kind);
         ArgumentNullException.ThrowIfNull(id);
-        if (id.Length is 0 or > MaxIdLength)
+        RequireName(id, "id of a job");
+        return $"{IdText.Escape(kind)}/{IdText.Escape(id)}";
+    }
+
+    /// <param name="name">Becomes a segment of a key.</param>
+    /// <param name="what">For the message, such as "id of a job".</param>
+    /// <exception cref="JobException">It cannot be part of a key.</exception>
+    public static void RequireName(string name, string what)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        if (name.Length is 0 or > MaxIdLength)
         {
             throw new JobException(
-                "AO-JOB-0302", $"The id of a job has {id.Length} characters. Allowed: 1 to {MaxIdLength}.");
+                "AO-JOB-0302", $"The {what} has {name.Length} characters. Allowed: 1 to {MaxIdLength}.");
         }
 
         // Half a character has no bytes in a key.
-        if (!Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(id)).Equals(id, StringComparison.Ordinal))
+        if (name.AsSpan().ContainsAnyInRange('\ud800', '\udfff')
+            && !Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(name)).Equals(name, StringComparison.Ordinal))
         {
-            throw new JobException("AO-JOB-0302", "The id of a job has half of a surrogate pair.");
+            throw new JobException("AO-JOB-0302", $"The {what} has half of a surrogate pair.");
         }
-
-        return $"{IdText.Escape(kind)}/{IdText.Escape(id)}";
     }
 
     /// <summary>The first segment of a path, and the rest.</summary>

@@ -280,6 +280,11 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
         foreach (Entry job in wanted)
         {
             Move? move = moves.GetValueOrDefault(job);
+            if (move is { To: null } && removed?.IsOffered(job.Spec!) is false)
+            {
+                move = move with { Why = "no running process has this schedule" };
+            }
+
             if (move is not null && (move.To is not null || !job.WaitsFor(move.Why)))
             {
                 groups.Add(Write(job, move.To, new Assignment(job.Revision, move.Why, move.Hops, now)

@@ -46,7 +46,7 @@ internal sealed class RemovedSchedules(IReadOnlyCollection<Offer> offers)
     public bool IsExpired(JobSpec spec, Assignment removal, DateTimeOffset now) =>
         now - removal.At >= Retention && !IsOffered(spec) && RunningProgramOf(spec) is not null;
 
-    private bool IsOffered(JobSpec spec) => (spec.Needs ?? []).All(_offered.Contains);
+    public bool IsOffered(JobSpec spec) => (spec.Needs ?? []).All(_offered.Contains);
 
     /// <summary>The program that has added a schedule, if only other builds of it are members; else null.</summary>
     private string? RunningProgramOf(JobSpec spec)

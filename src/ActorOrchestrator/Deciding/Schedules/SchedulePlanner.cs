@@ -1,4 +1,5 @@
 using ActorOrchestrator.Api.Schedules;
+using ActorOrchestrator.Deciding.Jobs;
 
 namespace ActorOrchestrator.Deciding.Schedules;
 
@@ -111,16 +112,8 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
 
     private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) => one > other ? one : other;
 
-    private static string? Shorten(string? error)
-    {
-        if (error is not { Length: > MaxErrorLength })
-        {
-            return error;
-        }
-
-        int length = MaxErrorLength - 1;
-        return error[..(char.IsHighSurrogate(error[length - 1]) ? length - 1 : length)] + "…";
-    }
+    private static string? Shorten(string? error) =>
+        error is null ? null : ExceptionChain.Truncate(error, MaxErrorLength);
 
     private ScheduleState BeginAttempt(ScheduleState state, OpenRun run, DateTimeOffset now) => state with
     {

@@ -15,6 +15,9 @@ internal static class TxnParts
     public static RequestOp Read(EtcdKey key, bool withValue = false) =>
         Op.Get(new RangeRequest { Key = key.Bytes, KeysOnly = !withValue });
 
+    public static RequestOp Count(KeyRange range) =>
+        Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, CountOnly = true });
+
     public static RequestOp Put(EtcdKey key, ByteString value, long lease) => Op.Put(key.Bytes, value, lease);
 
     public static RequestOp Delete(EtcdKey key) => Op.Delete(KeyRange.Single(key.Bytes));

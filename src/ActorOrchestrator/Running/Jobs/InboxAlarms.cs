@@ -14,9 +14,6 @@ internal sealed class InboxAlarms(JobHost host)
 
     private long _made;
 
-    /// <summary>When the next inbox has something to do; null if none waits for a time.</summary>
-    public DateTimeOffset? Next => _alarms.Min?.At;
-
     public Alarm Add(DateTimeOffset at, Action wake)
     {
         var alarm = new Alarm(at, ++_made, wake);
@@ -43,7 +40,7 @@ internal sealed class InboxAlarms(JobHost host)
 
     private void StartTimer()
     {
-        if (Next - host.Setting.Time.GetUtcNow() is { } left)
+        if (_alarms.Min?.At - host.Setting.Time.GetUtcNow() is { } left)
         {
             host.After(Timer, TimeSpan.FromTicks(Math.Clamp(left.Ticks, MinWait.Ticks, MaxWait.Ticks)), Check);
         }

@@ -184,17 +184,14 @@ internal sealed class InboxGate(
         static done => done, CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously,
         TaskScheduler.Default).Unwrap();
 
-    private static RequestOp CountOf(KeyRange range) =>
-        Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, CountOnly = true });
-
     private static long WeightOf(IEnumerable<ResponseOp> counts) =>
         counts.Zip([2, .. InboxKeys.LargeWeights], (count, weight) => count.ResponseRange.Count * (weight - 1)).Sum();
 
     // A large entry is counted once among all entries, and for the rest of its weight by its marker.
     private IEnumerable<RequestOp> Counts(string? path) =>
     [
-        CountOf(path is null ? keys.Inbox.All.Range : keys.Inbox.Entries(path)),
-        .. InboxKeys.LargeWeights.Select(weight => CountOf(keys.Inbox.WeightMarkers(weight, path))),
+        TxnParts.Count(path is null ? keys.Inbox.All.Range : keys.Inbox.Entries(path)),
+        .. InboxKeys.LargeWeights.Select(weight => TxnParts.Count(keys.Inbox.WeightMarkers(weight, path))),
     ];
 
     private string? WhyFull(string path, Target target, int weight, long limit)
