@@ -11,6 +11,9 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
     private static readonly ImmutableArray<string> Privileges =
         ["SELECT", "INSERT", "UPDATE", "DELETE", "CREATE", "ALTER", "DROP", "INDEX"];
 
+    private static readonly ImmutableArray<string> SessionPrivileges =
+        ["SESSION_VARIABLES_ADMIN", "SYSTEM_VARIABLES_ADMIN", "SUPER"];
+
     private ServerTraits Traits => new(server["version"], PacketBytes: 0);
 
     /// <summary>The sources whose subtasks have a checkpoint there.</summary>
@@ -44,6 +47,15 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
             report.Error(
                 "AO-CHK-4817", CheckItems.TargetPrivilege,
                 $"{server.Name} is read-only. Name its primary, or type: SET GLOBAL read_only = OFF;");
+        }
+
+        if (server["sql_generate_invisible_primary_key"] is "ON"
+            && !SessionPrivileges.Any(privilege => server.Grants.Has(privilege)))
+        {
+            report.Warn(
+                "AO-CHK-4817", CheckItems.TargetPrivilege,
+                $"{server.Name} has sql_generate_invisible_primary_key, so a table without a primary key gets a column "
+                + $"that its source lacks. To let the task turn that off, run: {server.Grant(SessionPrivileges[0])}");
         }
 
         if (!Traits.HasNamedLocks)

@@ -29,6 +29,9 @@ internal sealed record ServerTraits(string VersionText, long PacketBytes)
     /// <summary>Whether it knows <c>VALUES (…) AS n</c>. Such a server warns about VALUES(column).</summary>
     public bool HasRowAlias => !IsMariaDb && !IsTiDb && Profile.Version >= new Version(8, 0, 19);
 
+    /// <summary>Whether it has <c>sql_generate_invisible_primary_key</c>.</summary>
+    public bool CanGenerateKeys => !IsMariaDb && !IsTiDb && Profile.Version >= new Version(8, 0, 30);
+
     public bool LacksVectors => !IsTiDb && !Profile.IsAtLeast(new Version(9, 0), new Version(11, 7));
 
     /// <summary>Whether it has MariaDB's COM_STMT_BULK_EXECUTE.</summary>

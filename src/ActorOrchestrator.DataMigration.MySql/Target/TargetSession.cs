@@ -47,6 +47,11 @@ internal sealed class TargetSession(FlightChannel channel) : IAsyncDisposable
             bool isChosen = server.Session.Keys.Contains("foreign_key_checks", StringComparer.OrdinalIgnoreCase);
             session.WantsForeignKeyChecks = isChosen && facts[2] is "1";
             await session.ExecuteAsync(session.Server.SessionSql, stop).ConfigureAwait(false);
+            if (session.Server.CanGenerateKeys)
+            {
+                await session.GenerateNoKeysAsync(stop).ConfigureAwait(false);
+            }
+
             return session;
         }
         catch
@@ -115,4 +120,17 @@ internal sealed class TargetSession(FlightChannel channel) : IAsyncDisposable
         Encoding.UTF8.GetByteCount(sql) is var bytes && Server.Takes(bytes)
             ? channel.QueryAsync(sql, timeout, stop)
             : throw ServerErrors.TooLarge("A statement", bytes, Server);
+
+    // A generated key would be a column that the source lacks, and would be in the way of the source's own key.
+    private async Task GenerateNoKeysAsync(CancellationToken stop)
+    {
+        try
+        {
+            await ExecuteAsync("SET sql_generate_invisible_primary_key=0", stop).ConfigureAwait(false);
+        }
+        catch (BinlogException denied) when (ServerErrors.Classify(denied) is Trouble.Denied)
+        {
+            // The setting is off by default, and the check names the privilege where it is on.
+        }
+    }
 }
