@@ -52,6 +52,11 @@ internal sealed class Definitions(ComparedTable table, Collations collations)
         var text when column.Extra.Contains("DEFAULT_GENERATED", StringComparison.Ordinal)
             || text.Contains('(', StringComparison.Ordinal) || ColumnType.DefaultLength(column.Type.Name) >= 255
             || column.Type.Family is ColumnFamily.Bytes or ColumnFamily.PaddedBytes => "a default",
+
+        // MySQL 8 shows the default of a binary ENUM or SET in hexadecimal.
+        ['0', 'x', .. var hex] when column is { Type.Name: "ENUM" or "SET", Collation: "" }
+            && hex.Length % 2 == 0 && hex.All(char.IsAsciiHexDigit) =>
+            $"the default {Quoted.Text(ComparedServer.TextOf(Convert.FromHexString(hex)))}",
         var text => $"the default {Quoted.Text(text)}",
     };
 
