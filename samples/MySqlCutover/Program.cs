@@ -43,8 +43,7 @@ try
         return 1;
     }
 
-    await CutOverAsync();
-    return 0;
+    return await CutOverAsync() ? 0 : 1;
 }
 catch (MigrationException failure)
 {
@@ -87,7 +86,7 @@ async Task<bool> VerifyAsync()
     return report.IsEqual;
 }
 
-async Task CutOverAsync()
+async Task<bool> CutOverAsync()
 {
     var cutover = new TaskCutover(client, task.Name)
     {
@@ -98,11 +97,13 @@ async Task CutOverAsync()
     try
     {
         CutoverReport report = await cutover.RunAsync(stopping);
-        Console.WriteLine(string.Join('\n', report.ManualSteps.Add("Point the applications at the target.")));
+        string advice = report.HasLateWrites ? "Do not use the target yet." : "Point the applications at the target.";
+        Console.WriteLine(string.Join('\n', [.. report.ManualSteps, .. report.Warnings, advice]));
+        return !report.HasLateWrites;
     }
     catch when (cutover.HasClosedSources)
     {
-        await Console.Error.WriteLineAsync("The source is still read-only. Run the cutover again, or reopen it.");
+        await Console.Error.WriteLineAsync("The source is still read-only. Run the cutover again, or abandon it.");
         throw;
     }
 }

@@ -11,19 +11,29 @@ internal sealed record CutoverFacts(TaskView Task)
 
     public ImmutableArray<WritableSource> WritableSources { get; init; } = [];
 
+    /// <summary>Why there may be servers that take writes and cannot be checked, as sentences.</summary>
+    public ImmutableArray<string> UnknownWriters { get; init; } = [];
+
+    /// <summary>Who can write although the servers are read-only, as sentences.</summary>
+    public ImmutableArray<string> PrivilegedWriters { get; init; } = [];
+
+    /// <summary>Whether an interrupted cutover has marked the target.</summary>
+    public bool IsMarked { get; init; }
+
     public SchemaObjects Objects { get; init; } = SchemaObjects.None;
 
     /// <summary>What the target's account needs in order to create the objects, as sentences.</summary>
     public ImmutableArray<string> MissingPrivileges { get; init; } = [];
 }
 
-/// <summary>A source whose <c>read_only</c> is off.</summary>
-/// <param name="Id">The id of the source.</param>
+/// <summary>A server that has to be closed.</summary>
+/// <param name="Name">Such as <c>the source east</c>.</param>
 /// <param name="MissingPrivilege">What the account lacks to set <c>read_only</c>; null for nothing.</param>
-internal sealed record WritableSource(string Id, string? MissingPrivilege = null);
+internal sealed record WritableSource(string Name, string? MissingPrivilege = null);
 
 /// <summary>The options of <see cref="TaskCutover"/> that affect the plan.</summary>
-internal sealed record CutoverOptions(bool SetReadOnly = false, bool AllowIncomplete = false, bool SkipObjects = false);
+internal sealed record CutoverOptions(
+    bool SetReadOnly = false, bool AllowIncomplete = false, bool SkipObjects = false, bool SourcesClosed = false);
 
 /// <summary>What a step has observed.</summary>
 internal sealed record StepOutcome

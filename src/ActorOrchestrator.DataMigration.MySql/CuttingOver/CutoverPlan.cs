@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
 
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
@@ -21,6 +22,13 @@ internal sealed record CutoverPlan
     private static readonly ImmutableArray<CutoverStep> FinalRound =
         [CutoverStep.FinalCatchUp, CutoverStep.FinalCompare, CutoverStep.CheckForLateWrites];
 
+    // Events write, so they start only when the rollback has its position.
+    private static readonly ImmutableArray<CutoverStep> Ending =
+    [
+        CutoverStep.PrepareRollback, CutoverStep.MarkTarget, CutoverStep.EnableEvents, CutoverStep.StopTask,
+        CutoverStep.WatchSources,
+    ];
+
     private CutoverPlan(CutoverFacts facts, CutoverOptions options) => (Facts, Options) = (facts, options);
 
     /// <summary>Why the cutover cannot continue, and what to do about it; empty if it can.</summary>
@@ -37,6 +45,16 @@ internal sealed record CutoverPlan
 
     public static CutoverPlan Of(CutoverFacts facts, CutoverOptions options)
     {
+        if (facts.IsMarked)
+        {
+            // The task may have failed at the mark, and the target's events may have written. Neither is a refusal.
+            var rest = new CutoverPlan(facts, options)
+            {
+                Steps = [CutoverStep.CloseSources, CutoverStep.CheckForWritesAfterMark, .. Ending],
+            };
+            return rest.RefusedFor([.. WriterRefusals(facts, options)]);
+        }
+
         // Definitions are compared before objects are created: a missing cascade has left wrong rows behind.
         CutoverStep[] firstComparison = facts.HasRecentVerification
             ? [CutoverStep.CompareChangesAndOpenTables]
@@ -53,11 +71,8 @@ internal sealed record CutoverPlan
                 .. FinalRound,
                 CutoverStep.CreateRemainingObjects,
                 CutoverStep.CheckForWritesAfterTriggers,
-
-                // In this order, so that the rollback task does not replicate the mark.
-                CutoverStep.MarkTarget,
-                CutoverStep.PrepareRollback,
-                CutoverStep.StopTask,
+                CutoverStep.RecordPosition,
+                .. Ending,
             ],
         };
         return plan.RefusedFor([.. InitialRefusals(facts, options)]);
@@ -83,6 +98,13 @@ internal sealed record CutoverPlan
             CutoverStep.CheckForWritesAfterTriggers when outcome.HasNewWrites => RefusedFor(
                 "A source was written to while the triggers were created, which may have fired in the target too. End "
                 + "those writes, drop the target's triggers, and run `ao task verify --repair`."),
+            CutoverStep.CheckForWritesAfterMark when outcome.HasNewWrites => RefusedFor(
+            [
+                "A source was written to after the interrupted cutover had marked the target. If no application uses "
+                + "the target yet, run the statements below there. Then run `ao task cutover --abandon`, `ao task "
+                + "resume` and `ao task verify --repair`, and start again.",
+                .. Facts.Task.Subtasks.Select(subtask => $"{CutoverMarks.DeleteStatement(subtask.Config)};"),
+            ]),
             _ => rest.RefusedFor(ComparisonRefusals(outcome.Tables, isFinal: Steps[0] is CutoverStep.FinalCompare)),
         };
     }
@@ -102,13 +124,24 @@ internal sealed record CutoverPlan
     /// <param name="noRollbackReason">Why no rollback is possible; null if one is.</param>
     public IEnumerable<string> Describe(IReadOnlyList<TableName> keylessTables, string? noRollbackReason)
     {
+        if (Facts.IsMarked)
+        {
+            yield return "An interrupted cutover has compared all rows. Events are enabled; then the task stops.";
+            yield break;
+        }
+
         yield return Facts.HasRecentVerification
             ? "The rows that have changed since the last verify are compared."
             : "All rows are compared first, while the sources still take writes.";
         if (!Facts.WritableSources.IsEmpty)
         {
-            string sources = string.Join(", ", Facts.WritableSources.Select(source => source.Id));
+            string sources = string.Join(", ", Facts.WritableSources.Select(source => source.Name));
             yield return $"It {(Options.SetReadOnly ? "sets" : "waits for")} read_only on {sources}.";
+        }
+
+        foreach (string sentence in Options.SourcesClosed ? Facts.UnknownWriters : Facts.PrivilegedWriters)
+        {
+            yield return sentence;
         }
 
         if (keylessTables.Count > 0)
@@ -139,21 +172,35 @@ internal sealed record CutoverPlan
             refusals.Add(facts.Task.Difference!);
         }
 
-        if (options.SetReadOnly)
-        {
-            refusals.AddRange(
-                from source in facts.WritableSources
-                where source.MissingPrivilege is not null
-                select $"The account may not set read_only on the source {source.Id}. Grant it "
-                    + $"{source.MissingPrivilege}; or leave out --set-read-only, and set it yourself when the cutover "
-                    + "waits for it.");
-        }
-
+        refusals.AddRange(WriterRefusals(facts, options));
+        refusals.AddRange(
+            from difference in facts.Objects.Differences
+            from mismatch in difference.Mismatches
+            select $"{difference.Table}: {mismatch} If it is meant to be so, add --rows-only.");
         if (!options.SkipObjects)
         {
             refusals.AddRange(facts.Objects.Blind.Select(
                 blind => $"{blind} Or create the objects yourself, and add --skip-objects."));
             refusals.AddRange(facts.MissingPrivileges);
+        }
+
+        return refusals;
+    }
+
+    private static List<string> WriterRefusals(CutoverFacts facts, CutoverOptions options)
+    {
+        List<string> refusals =
+        [
+            .. from source in facts.WritableSources
+               where options.SetReadOnly && source.MissingPrivilege is not null
+               select $"The account may not set read_only on {source.Name}. Grant it {source.MissingPrivilege}; or "
+                   + "leave out --set-read-only, and set it yourself when the cutover waits for it.",
+        ];
+        if (!options.SourcesClosed && !facts.UnknownWriters.IsEmpty)
+        {
+            refusals.AddRange(facts.UnknownWriters);
+            refusals.Add("Otherwise stop the writes on every primary yourself, wait until the sources have received "
+                + "them, and add --sources-closed.");
         }
 
         return refusals;
@@ -173,7 +220,7 @@ internal sealed record CutoverPlan
         _ when tables.Any(table => table.HasWrongRows) =>
             "`ao task verify` shows all, and with --repair copies rows again.",
         _ when tables.Any(table => !table.Mismatches.IsEmpty) =>
-            "Alter the target's tables; if they are meant to be so, add --rows-only.",
+            "Alter the target's definitions; if they are meant to be so, add --rows-only.",
         _ when isFinal && tables.Any(table => table.Undecided > 0) =>
             "End all writes to the sources, let the task run, and run the command again.",
         _ => "To continue although some data cannot be compared, add --allow-incomplete.",

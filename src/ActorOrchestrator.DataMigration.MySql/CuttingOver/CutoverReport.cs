@@ -3,16 +3,23 @@ using ActorOrchestrator.MySql.Positions;
 
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 
-/// <summary>The result of a cutover that has succeeded: the task is removed, and the sources are read-only.</summary>
+/// <summary>The result of a cutover that has ended: the task is removed, and the sources are read-only.</summary>
 public sealed class CutoverReport
 {
     internal CutoverReport()
     {
     }
 
-    /// <summary>Whether everything was compared. It can only be false with <see cref="TaskCutover.AllowIncomplete"/>.
-    /// </summary>
+    /// <summary>Whether everything was compared, and is equal. It is false only with
+    /// <see cref="TaskCutover.AllowIncomplete"/> or <see cref="HasLateWrites"/>.</summary>
     public bool IsFullyVerified => Verdict is Verdict.Equal;
+
+    /// <summary>Whether a source took a write just after the final comparison. The target may lack it, so do not point
+    /// the applications there before you have looked at the source's binlog.</summary>
+    public bool HasLateWrites => Verdict is Verdict.Differs;
+
+    /// <summary>What the cutover could not rule out, such as accounts that can still write to a source.</summary>
+    public ImmutableArray<string> Warnings { get; internal init; } = [];
 
     /// <summary>The time from when the cutover made or found the sources read-only until it ended.</summary>
     public TimeSpan Outage { get; internal init; }
@@ -32,4 +39,8 @@ public sealed class CutoverReport
     public string? NoRollbackReason { get; internal init; }
 
     internal Verdict Verdict { get; init; }
+
+    /// <summary>A summary, such as <c>equal, after an outage of 0.4 s</c>.</summary>
+    public override string ToString() => FormattableString.Invariant(
+        $"{Verdict.ToString().ToLowerInvariant()}, after an outage of {Outage.TotalSeconds:F1} s");
 }

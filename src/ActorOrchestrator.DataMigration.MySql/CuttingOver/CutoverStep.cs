@@ -23,16 +23,27 @@ internal enum CutoverStep
     FinalCompare,
     CheckForLateWrites,
 
-    /// <summary>Raises the counters, and creates events and triggers.</summary>
+    /// <summary>Raises the counters, and creates triggers and disabled events.</summary>
     CreateRemainingObjects,
 
     CheckForWritesAfterTriggers,
 
-    /// <summary>Records in the target that this start of the task must never write to it again.</summary>
-    MarkTarget,
+    /// <summary>Stores the end of the target's binlog, and the definitions that its tables have there.</summary>
+    RecordPosition,
 
-    /// <summary>Reads the end of the target's binlog, and makes the files of the rollback task.</summary>
+    /// <summary>Makes the files of the rollback task.</summary>
     PrepareRollback,
 
+    /// <summary>Records in the target that this start of the task must never write to it again. From here on, the
+    /// cutover can only be completed.</summary>
+    MarkTarget,
+
+    /// <summary>Begins the continuation of a cutover that was interrupted after <see cref="MarkTarget"/>.</summary>
+    CheckForWritesAfterMark,
+
+    EnableEvents,
     StopTask,
+
+    /// <summary>Looks for a write that arrives just after the end.</summary>
+    WatchSources,
 }

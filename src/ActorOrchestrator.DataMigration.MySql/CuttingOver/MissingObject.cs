@@ -20,7 +20,7 @@ internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql
 
     /// <summary>Whether the task can go on writing when it is there.</summary>
     public bool IsHarmless => Kind is ObjectKind.Check or ObjectKind.ForeignKey or ObjectKind.Function
-        or ObjectKind.Procedure or ObjectKind.View;
+        or ObjectKind.Procedure or ObjectKind.View or ObjectKind.Counter;
 
     /// <summary>What comes before <see cref="Sql"/>.</summary>
     public IEnumerable<string> Preparation =>

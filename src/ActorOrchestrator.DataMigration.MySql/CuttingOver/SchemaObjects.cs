@@ -1,3 +1,4 @@
+using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
 
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
@@ -10,22 +11,37 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
 {
     public static SchemaObjects None { get; } = new([], []);
 
+    /// <summary>All views, routines, events and triggers of the sources, whether or not the target has them.</summary>
+    public ImmutableArray<MovedProgram> Programs { get; init; } = [];
+
+    /// <summary>The findings about those that the target has.</summary>
+    public ImmutableArray<TableResult> Differences { get; init; } = [];
+
+    /// <inheritdoc cref="ObjectDifferences.Digests"/>
+    public ImmutableDictionary<MissingObject, string> DifferingTexts { get; init; } = [];
+
+    public bool HasDifferences => Differences.Any(one => one.Verdict is Verdict.Differs);
+
     /// <param name="servers">Of the task.</param>
     /// <param name="keepsDefiners">False leaves all objects to the account that creates them.</param>
     /// <param name="stop">Gives up.</param>
-    public static async Task<SchemaObjects> FindAsync(TaskServers servers, bool keepsDefiners, CancellationToken stop)
+    /// <param name="record">Of the task's comparisons; null if there is none.</param>
+    public static async Task<SchemaObjects> FindAsync(
+        TaskServers servers, bool keepsDefiners, CancellationToken stop, VerifyRecord? record = null)
     {
         List<MissingObject> missing = [];
+        TableCounters counters = await TableCounters.ReadAsync(servers, stop).ConfigureAwait(false);
         foreach (TableName name in servers.Tables.Select(table => table.Key))
         {
             if (await servers.FindAsync(name, stop).ConfigureAwait(false) is { } table)
             {
                 missing.AddRange(TableObjects.Of(table));
+                missing.AddRange(counters.FindLow(table) is { } counter ? [counter] : []);
             }
         }
 
         List<string> blind = [];
-        List<MissingObject> programs = [];
+        List<MovedProgram> programs = [];
         foreach (ComparedSource source in servers.Sources)
         {
             string[] schemas = [.. source.Tables.Moved.Select(table => table.Schema).Distinct(StringComparer.Ordinal)];
@@ -36,14 +52,44 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
 
         IEnumerable<string> routed = servers.Tables.Select(table => table.Key.Schema).Distinct(StringComparer.Ordinal);
         List<StoredProgram> there = await StoredPrograms.ListAsync(servers.Target, routed, stop).ConfigureAwait(false);
-        missing.AddRange(programs.GroupBy(one => (one.Kind, one.Name))
-            .Where(same => !there.Exists(one => one.Kind == same.Key.Kind
-                && $"{one.Name}".Equals($"{same.Key.Name}", StringComparison.OrdinalIgnoreCase)))
-            .Select(same => same.DistinctBy(one => one.Sql, StringComparer.Ordinal).Count() is 1
-                ? same.First()
-                : same.First() with { Problem = "The shards define it differently." }));
-        return new SchemaObjects(InOrder(missing), [.. blind]);
+        ImmutableArray<MovedProgram> moved =
+            [.. programs.GroupBy(one => (one.Object.Kind, one.Object.Name)).Select(Merged)];
+        missing.AddRange(moved.Select(one => one.Object).Where(one => !there.Exists(own => own.IsCounterpartOf(one))));
+        var differences = new ObjectDifferences(servers, record?.EquivalentObjects ?? []);
+        foreach (StoredProgram own in there)
+        {
+            // What is left to the operator has another text by design.
+            MovedProgram? original = moved.FirstOrDefault(one => own.IsCounterpartOf(one.Object));
+            if (original is { Object.Problem: null })
+            {
+                await differences.CompareAsync(original, own, stop).ConfigureAwait(false);
+            }
+            else if (original is null && blind is [])
+            {
+                differences.AddExtra(own);
+            }
+        }
+
+        return new SchemaObjects(InOrder(missing), [.. blind])
+        {
+            Programs = moved,
+            Differences = differences.Results,
+            DifferingTexts = differences.Digests,
+        };
     }
+
+    public SchemaObjects WithDifferencesAsNotes() => this with
+    {
+        Differences =
+            [.. Differences.Select(one => one with { Mismatches = [], Remarks = [.. one.Mismatches, .. one.Remarks] })],
+    };
+
+    private static MovedProgram Merged(IEnumerable<MovedProgram> shards) =>
+        shards.DistinctBy(one => one.Object.Sql, StringComparer.Ordinal).ToArray() switch
+        {
+            [var only] => only,
+            var all => all[0] with { Object = all[0].Object with { Problem = "The shards define it differently." } },
+        };
 
     /// <summary>By kind, and a view behind those that it names.</summary>
     private static ImmutableArray<MissingObject> InOrder(List<MissingObject> objects)
@@ -64,40 +110,45 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
         }
     }
 
-    private static async Task<List<MissingObject>> ProgramsAsync(
+    private static async Task<List<MovedProgram>> ProgramsAsync(
         TaskServers servers, ComparedSource source, string[] schemas, bool keepsDefiners, CancellationToken stop)
     {
         List<StoredProgram> all = await StoredPrograms.ListAsync(source.Server, schemas, stop).ConfigureAwait(false);
         var routes = new ObjectRoutes(source.Tables, all.Select(one => one.Name));
-        List<MissingObject> found = [];
+        List<MovedProgram> found = [];
         foreach (StoredProgram one in all.Where(one => IsMoved(source, one)))
         {
+            ProgramText? text = await StoredPrograms.ShowAsync(source.Server, one, stop).ConfigureAwait(false);
+            found.Add(new MovedProgram(Routed(one, text), source, one.Name, text));
+        }
+
+        return found;
+
+        MissingObject Routed(StoredProgram one, ProgramText? text)
+        {
             var missing = new MissingObject(one.Kind, one.Name with { Schema = routes.SchemaOf(one.Name.Schema) }, "");
-            if (await StoredPrograms.ShowAsync(source.Server, one, stop).ConfigureAwait(false) is not { } text)
+            if (text is null)
             {
-                found.Add(missing with { Problem = $"The account may not read it on the {source.Server.Name}." });
-                continue;
+                return missing with { Problem = $"The account may not read it on the {source.Server.Name}." };
             }
 
             try
             {
                 (string sql, string? problem) = routes.Route(text.Sql, one.Name.Schema, text.Modes, keepsDefiners);
-                found.Add(missing with
+                return missing with
                 {
                     Sql = sql,
                     Settings = SettingsOf(text, servers),
                     Problem = one.Kind is ObjectKind.Sequence
                         ? "Create it with the next value of the source, and give its columns their default again."
                         : problem,
-                });
+                };
             }
             catch (DdlException wrong)
             {
-                found.Add(missing with { Sql = text.Sql, Problem = $"Its text cannot be read: {wrong.Reason}" });
+                return missing with { Sql = text.Sql, Problem = $"Its text cannot be read: {wrong.Reason}" };
             }
         }
-
-        return found;
     }
 
     /// <summary>A block-allow-list speaks of views as of tables, and a trigger goes with its table.</summary>

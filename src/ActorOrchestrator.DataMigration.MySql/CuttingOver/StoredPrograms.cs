@@ -74,7 +74,18 @@ internal static class StoredPrograms
 /// <param name="Kind">What it is.</param>
 /// <param name="Name">On its server.</param>
 /// <param name="Table">That of a trigger; empty for all others.</param>
-internal sealed record StoredProgram(ObjectKind Kind, TableName Name, string Table);
+internal sealed record StoredProgram(ObjectKind Kind, TableName Name, string Table)
+{
+    public bool IsCounterpartOf(MissingObject other) =>
+        Kind == other.Kind && $"{Name}".Equals($"{other.Name}", StringComparison.OrdinalIgnoreCase);
+}
+
+/// <summary>A view, routine, event, trigger or sequence of a source that belongs to a task.</summary>
+/// <param name="Object">As the target is to have it.</param>
+/// <param name="Source">The first that has it.</param>
+/// <param name="Original">Its name there.</param>
+/// <param name="Text">Null if the account may not read it.</param>
+internal sealed record MovedProgram(MissingObject Object, ComparedSource Source, TableName Original, ProgramText? Text);
 
 /// <summary>A CREATE statement, and the session that it was typed in; empty for what does not count.</summary>
 internal sealed record ProgramText(string Sql, string Mode, string Collation, string Zone)

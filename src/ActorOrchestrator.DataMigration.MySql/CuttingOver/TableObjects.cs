@@ -1,35 +1,12 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
 using ActorOrchestrator.DataMigration.Schemas;
 
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 
-/// <summary>What a table of the target lacks of its shards: checks, foreign keys, and the counter. Pure.</summary>
-internal static partial class TableObjects
+/// <summary>What a table of the target lacks of its shards: checks and foreign keys. Pure.</summary>
+internal static class TableObjects
 {
-    /// <summary>In SHOW CREATE TABLE, among the options behind the last parenthesis at the start of a line.</summary>
-    [GeneratedRegex(
-        @"^\).*? ENGINE=\w+ AUTO_INCREMENT=(?<next>[0-9]+)", RegexOptions.Multiline | RegexOptions.ExplicitCapture,
-        10_000)]
-    private static partial Regex Counter { get; }
-
-    public static IEnumerable<MissingObject> Of(ComparedTable table) =>
-        [.. Checks(table), .. ForeignKeys(table), .. Counters(table)];
-
-    /// <summary>The source may have given out numbers that no row has any more.</summary>
-    public static IEnumerable<MissingObject> Counters(ComparedTable table)
-    {
-        ulong next = table.Shards.Max(shard => CounterOf(shard.Table));
-        bool counts = table.Target.Columns.Any(one => one.Extra.Contains("AUTO_INCREMENT", StringComparison.Ordinal));
-        return counts && next > CounterOf(table.Target)
-            ? [new(ObjectKind.Counter, table.Target.Name, $"ALTER TABLE {table.Target.Name} AUTO_INCREMENT={next}")]
-            : [];
-    }
-
-    private static ulong CounterOf(ShownTable table) => Counter.Match(table.Create) is { Success: true } match
-        ? ulong.Parse(match.Groups["next"].ValueSpan, CultureInfo.InvariantCulture)
-        : 1;
+    public static IEnumerable<MissingObject> Of(ComparedTable table) => [.. Checks(table), .. ForeignKeys(table)];
 
     private static IEnumerable<MissingObject> Checks(ComparedTable table)
     {

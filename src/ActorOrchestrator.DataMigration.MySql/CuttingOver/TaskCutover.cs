@@ -6,13 +6,12 @@ namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 /// <summary>Completes a migration, as <c>ao task cutover</c> does: proves that the target equals its read-only sources,
 /// creates the objects that it lacks, and removes the task.</summary>
 /// <remarks>It runs in the calling process, which must reach etcd and all database servers of the task. After a failure
-/// it can be run again, but not twice at the same time. It never makes a source writable again.</remarks>
+/// it can be run again or abandoned, but it must not run twice at the same time.</remarks>
 public sealed class TaskCutover
 {
     /// <summary>What an operator must know after a failure with <see cref="HasClosedSources"/>.</summary>
     internal const string ClosedSourcesAdvice =
-        "The sources are still read-only. Run the command again. Or, to keep using them, drop the triggers and events "
-        + "that it has created in the target, and run on each: SET GLOBAL read_only = OFF;";
+        "The sources are still closed. Run the command again. Or, to keep using them, run it with --abandon.";
 
     private readonly MigrationClient _client;
     private readonly string _task;
@@ -26,9 +25,14 @@ public sealed class TaskCutover
         (_client, _task) = (client, task);
     }
 
-    /// <summary>Sets <c>read_only</c> on the source servers, for all of their databases. By default the cutover waits
-    /// for you to set it.</summary>
+    /// <summary>Sets <c>super_read_only</c>, or <c>read_only</c> on MariaDB, on the sources, their primaries and their
+    /// Galera nodes, for all of their databases. By default the cutover waits for you to set it.</summary>
     public bool SetReadOnly { get; init; }
+
+    /// <summary>States that you have stopped all writes in another way, such as by locking accounts, and that they have
+    /// reached the sources. The cutover then needs neither <c>read_only</c> nor access to the sources' primaries.
+    /// </summary>
+    public bool SourcesClosed { get; init; }
 
     /// <summary>Continues even if some data cannot be compared. A difference still refuses the cutover.</summary>
     public bool AllowIncomplete { get; init; }
@@ -47,7 +51,8 @@ public sealed class TaskCutover
     /// <value>The default is 50; 1 to 100.</value>
     public int MaxLoad { get; init => field = TaskVerifier.CheckedLoad(value); } = TaskVerifier.DefaultMaxLoad;
 
-    /// <summary>The limit of each wait: for the task to catch up, and for the sources to become read-only.</summary>
+    /// <summary>The limit of each wait: for the task, for <c>read_only</c>, for a replica and for a transaction.
+    /// </summary>
     /// <value>The default is 5 minutes. It can be infinite.</value>
     public TimeSpan Timeout { get; init => field = TaskWaiter.Checked(value); } = TaskWaiter.DefaultTimeout;
 
@@ -59,8 +64,8 @@ public sealed class TaskCutover
     public IProgress<MigrationProgress>? Progress { get; init; }
 
     /// <summary>Whether a run has made a source read-only, or found all of them so. Check it after any exception from
-    /// <see cref="RunAsync"/>: if it is true, the applications cannot write until you run the cutover again, or turn
-    /// <c>read_only</c> off.</summary>
+    /// <see cref="RunAsync"/>: if it is true, the applications cannot write until you run the cutover again, or call
+    /// <see cref="AbandonAsync"/>.</summary>
     public bool HasClosedSources { get; internal set; }
 
     /// <summary>How long to wait for the leader to remove the task; null for the client's default.</summary>
@@ -73,9 +78,7 @@ public sealed class TaskCutover
     /// AO-CHK-4840: a server does not answer. AO-SCH-4016: there is no such task.</exception>
     /// <exception cref="Etcd.EtcdException">etcd could not be reached.</exception>
     public Task<ImmutableArray<string>> PlanAsync(CancellationToken cancellationToken = default) =>
-        ConnectedTask.UseAsync(
-            _client, _task, task => new CutoverRunner(_client, task, this).DescribeAsync(cancellationToken),
-            cancellationToken);
+        UseAsync(runner => runner.DescribeAsync(cancellationToken), cancellationToken);
 
     /// <summary>Runs the checks of <see cref="PlanAsync"/>, and then the cutover.</summary>
     /// <param name="cancellationToken">Interrupts the cutover, without undoing its steps.</param>
@@ -84,7 +87,30 @@ public sealed class TaskCutover
     /// <exception cref="Etcd.EtcdException">etcd could not be reached.</exception>
     /// <exception cref="IOException"><see cref="RollbackFolder"/> cannot be written.</exception>
     public Task<CutoverReport> RunAsync(CancellationToken cancellationToken = default) =>
-        ConnectedTask.UseAsync(
-            _client, _task, task => new CutoverRunner(_client, task, this).RunAsync(cancellationToken),
-            cancellationToken);
+        UseAsync(runner => runner.RunAsync(cancellationToken), cancellationToken);
+
+    /// <summary>Undoes a cutover that was refused or interrupted: drops its triggers and events in the target, and
+    /// reopens the servers that it has made read-only. The task continues.</summary>
+    /// <param name="cancellationToken">Interrupts it. It can be called again.</param>
+    /// <returns>What was done, and what is left to do, for people.</returns>
+    /// <exception cref="MigrationException">AO-CHK-4841: the cutover has marked the target, and can only be completed.
+    /// AO-CHK-4840: a server does not answer. AO-SCH-4016: there is no such task.</exception>
+    /// <exception cref="Etcd.EtcdException">etcd could not be reached.</exception>
+    public Task<ImmutableArray<string>> AbandonAsync(CancellationToken cancellationToken = default) =>
+        UseAsync(runner => runner.AbandonAsync(cancellationToken), cancellationToken);
+
+    internal void Report(string message) => Progress?.Report(new MigrationProgress(message));
+
+    private Task<T> UseAsync<T>(Func<CutoverRunner, Task<T>> action, CancellationToken stop) => ConnectedTask.UseAsync(
+        _client,
+        _task,
+        async task =>
+        {
+            SourceTopology topology = await SourceTopology.OpenAsync(task.Servers, stop).ConfigureAwait(false);
+            await using (topology.ConfigureAwait(false))
+            {
+                return await action(new CutoverRunner(_client, task, topology, this)).ConfigureAwait(false);
+            }
+        },
+        stop);
 }

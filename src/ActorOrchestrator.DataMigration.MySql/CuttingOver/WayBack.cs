@@ -31,7 +31,9 @@ internal static class WayBack
     /// <summary>One source, and a task for each former source. Passwords are left to environment variables.</summary>
     /// <param name="servers">Of the task.</param>
     /// <param name="end">Of the target's log, before the first write of an application.</param>
-    public static IEnumerable<(string Name, string Text)> Files(TaskServers servers, BinlogPosition end)
+    /// <param name="primaryOf">The server that takes the writes of a source.</param>
+    public static IEnumerable<(string Name, string Text)> Files(
+        TaskServers servers, BinlogPosition end, Func<ComparedSource, DatabaseServer> primaryOf)
     {
         SubtaskConfig first = servers.Sources[0].Config;
         string id = $"{string.Concat(first.Task.EnumerateRunes().Take(12))}-target";
@@ -65,7 +67,7 @@ internal static class WayBack
                 task-mode: incremental
                 case-sensitive: true
                 meta-schema: {{JsonText.Of(first.MetaSchema)}}
-                target-database: {{Login(source.Config.From.Server!, variable)}}
+                target-database: {{Login(primaryOf(source), variable)}}
                 mysql-instances:
                   - source-id: {{JsonText.Of(id)}}
                     meta: { binlog-name: {{JsonText.Of(end.File)}}, binlog-pos: {{end.Offset}} }

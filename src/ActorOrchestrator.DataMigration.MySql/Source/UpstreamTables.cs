@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Servers;
@@ -56,8 +57,11 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
     }
 
     /// <summary>The present definitions of tables.</summary>
+    /// <param name="tables">Which ones.</param>
+    /// <param name="stop">Gives up.</param>
+    /// <param name="recorded">CREATE TABLE statements that take the place of the present ones.</param>
     public async Task<Dictionary<TableName, TableDefinition>> DescribeAsync(
-        ImmutableArray<UpstreamTable> tables, CancellationToken stop)
+        ImmutableArray<UpstreamTable> tables, CancellationToken stop, Dictionary<TableName, string>? recorded = null)
     {
         Dictionary<TableName, TableDefinition> definitions = [];
         ServerProfile server = await ServerProfile.ReadAsync(connection.RunAsync, stop).ConfigureAwait(false);
@@ -69,7 +73,12 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         {
             Utf8Collation = (await connection.RunAsync(Utf8, stop).ConfigureAwait(false))[0][0],
         };
-        foreach (UpstreamTable table in tables)
+        foreach ((TableName name, string create) in recorded ?? [])
+        {
+            definitions[name] = Parse(name, create, session, server);
+        }
+
+        foreach (UpstreamTable table in tables.Where(table => !definitions.ContainsKey(table.Name)))
         {
             List<string[]> shown = await connection.RunAsync($"SHOW CREATE TABLE {table.Name}", stop)
                 .ConfigureAwait(false);
@@ -84,17 +93,20 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
         return definitions;
     }
 
-    /// <summary>The definitions at an earlier place: the present ones that no statement has changed since.</summary>
+    /// <summary>The definitions at an earlier place: those that a cutover has recorded for it, and the present ones
+    /// that no statement has changed since.</summary>
     public async Task<Dictionary<TableName, TableDefinition>> AtAsync(BinlogCheckpoint place, CancellationToken stop)
     {
         ImmutableArray<UpstreamTable> tables = await ListAsync(stop).ConfigureAwait(false);
-        Dictionary<TableName, TableDefinition> definitions = await DescribeAsync(tables, stop).ConfigureAwait(false);
+        Dictionary<TableName, string> recorded = await RecordedAsync(place, stop).ConfigureAwait(false);
+        Dictionary<TableName, TableDefinition> definitions =
+            await DescribeAsync(tables, stop, recorded).ConfigureAwait(false);
         await foreach (BinlogEvent next in scope.ScanAsync(place, stop).ConfigureAwait(false))
         {
             if (next is QueryEvent query
                 && new LoggedStatement(query) is { ChangesTables: true, Kind: not DdlKind.TruncateTable } statement)
             {
-                Forget(definitions, statement);
+                Forget(definitions, statement, recorded);
             }
         }
 
@@ -106,9 +118,32 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
             ? null
             : keys.Select(key => scope.Keys.Loss(table, key)).FirstOrDefault(loss => loss is not null);
 
-    private void Forget(Dictionary<TableName, TableDefinition> definitions, LoggedStatement statement)
+    private async Task<Dictionary<TableName, string>> RecordedAsync(BinlogCheckpoint place, CancellationToken stop)
     {
-        foreach (TableName table in definitions.Keys.Where(statement.Touches).ToArray())
+        List<string[]>? rows = null;
+        try
+        {
+            if (place.Position is { } position)
+            {
+                string sql = CutoverDefinitions.ReadStatement(scope.Config.MetaSchema, position);
+                rows = await connection.RunIfAllowedAsync(sql, stop).ConfigureAwait(false);
+            }
+        }
+        catch (MySqlException none)
+            when (none.ErrorCode is MySqlErrorCode.NoSuchTable or MySqlErrorCode.UnknownDatabase)
+        {
+            // The server has never been the target of a cutover.
+        }
+
+        return (rows ?? []).Select(row => (Name: new TableName(row[0], row[1]), Create: row[2]))
+            .Where(table => scope.Moves(table.Name)).ToDictionary();
+    }
+
+    private void Forget(
+        Dictionary<TableName, TableDefinition> definitions, LoggedStatement statement,
+        Dictionary<TableName, string> recorded)
+    {
+        foreach (TableName table in definitions.Keys.Where(statement.Touches).Except(recorded.Keys).ToArray())
         {
             definitions.Remove(table);
             if (statement.Kind is DdlKind.AlterTable or DdlKind.RenameTable)

@@ -68,6 +68,12 @@ internal sealed class ChangedRows
             ? "a DDL has changed it"
             : _whole.GetValueOrDefault(table.Key));
 
+    /// <summary>Whether a DDL may have changed a table. One of its parent can rewrite its foreign key.</summary>
+    public bool MayHaveRedefined(ComparedTable table) => _unknown is not null || table.Shards.Any(
+        shard => _ddls.Exists(ddl => ddl.Source == shard.Source
+            && (ddl.Statement.Touches(shard.Table.Name)
+                || shard.Table.ForeignKeys.Any(key => ddl.Statement.Touches(key.Parent)))));
+
     /// <summary>The values that find the changed rows of a table, for each set of columns.</summary>
     public IEnumerable<(string[] Columns, IReadOnlySet<string> Values)> Of(TableName table) =>
         from lookup in _values.GetValueOrDefault(table) ?? []

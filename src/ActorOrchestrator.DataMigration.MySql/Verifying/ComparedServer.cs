@@ -6,6 +6,7 @@ using ActorOrchestrator.DataMigration.MySql.Connecting;
 using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Connecting;
+using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Servers;
 using ActorOrchestrator.MySql.Sources;
 using MySqlConnector;
@@ -79,12 +80,16 @@ internal sealed class ComparedServer(string name, MySqlConnection connection) : 
         : Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
 
     /// <summary>The rows of all results.</summary>
-    public async Task<List<object[]>> ReadAsync(string sql, CancellationToken stop)
+    /// <param name="sql">One or more statements.</param>
+    /// <param name="stop">Cancels them.</param>
+    /// <param name="columns">Gets the names of the first result's columns.</param>
+    public async Task<List<object[]>> ReadAsync(string sql, CancellationToken stop, List<string>? columns = null)
     {
         try
         {
             using var command = new MySqlCommand(sql, connection);
             using MySqlDataReader reader = await command.ExecuteReaderAsync(stop).ConfigureAwait(false);
+            columns?.AddRange(Enumerable.Range(0, reader.FieldCount).Select(reader.GetName));
             List<object[]> rows = [];
             do
             {
@@ -120,6 +125,36 @@ internal sealed class ComparedServer(string name, MySqlConnection connection) : 
         catch (RunnerException refused) when (IsRefusal(refused))
         {
             return null;
+        }
+    }
+
+    /// <summary>Each row by the names of its columns.</summary>
+    /// <returns>Null if the server refuses it.</returns>
+    public async Task<List<Dictionary<string, string>>?> TryRecordsAsync(string sql, CancellationToken stop)
+    {
+        List<string> columns = [];
+        try
+        {
+            return (await ReadAsync(sql, stop, columns).ConfigureAwait(false)).ConvertAll(
+                row => columns.Zip(row.Select(TextOf)).ToDictionary(StringComparer.OrdinalIgnoreCase));
+        }
+        catch (RunnerException refused) when (IsRefusal(refused))
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Where its binlog ends now.</summary>
+    public async Task<BinlogCheckpoint> LogEndAsync(CancellationToken stop)
+    {
+        try
+        {
+            return await Profile.EndAsync(QueryAsync, stop).ConfigureAwait(false);
+        }
+        catch (BinlogException failure)
+        {
+            throw new RunnerException(
+                FailureCode, $"The log of the {name} has no end to wait for: {failure.Detail}", cause: failure);
         }
     }
 

@@ -37,20 +37,8 @@ internal sealed class ComparedSource(SubtaskConfig config, ComparedServer server
     }
 
     /// <summary>Where its log ends now.</summary>
-    public async Task<LogPlace> EndAsync(CancellationToken stop)
-    {
-        try
-        {
-            return new LogPlace(
-                server.Profile.Id, await server.Profile.EndAsync(server.QueryAsync, stop).ConfigureAwait(false));
-        }
-        catch (BinlogException failure)
-        {
-            throw new RunnerException(
-                ComparedServer.FailureCode, $"The log of the {server.Name} has no end to wait for: {failure.Detail}",
-                cause: failure);
-        }
-    }
+    public async Task<LogPlace> EndAsync(CancellationToken stop) =>
+        new(server.Profile.Id, await server.LogEndAsync(stop).ConfigureAwait(false));
 
     /// <summary>Opens its log for reading to the end. On another server than that of the place, only GTIDs count.
     /// </summary>

@@ -123,11 +123,25 @@ internal sealed class ConnectedTask : IAsyncDisposable
     {
         foreach (SubtaskConfig subtask in View.Subtasks.Select(one => one.Config))
         {
-            long started = _picture.View.Keys.MadeAt(_picture.View.Snapshot, new(subtask.Source, subtask.Task));
-            foreach (string statement in CutoverMarks.WriteStatements(subtask, started))
+            foreach (string statement in CutoverMarks.WriteStatements(subtask, StartOf(subtask)))
             {
                 await Servers.Target.QueryAsync(statement, stop).ConfigureAwait(false);
             }
+        }
+    }
+
+    /// <summary>Whether <see cref="MarkCutoverAsync"/> has marked any of its subtasks.</summary>
+    public async Task<bool> IsMarkedAsync(CancellationToken stop)
+    {
+        IEnumerable<string> queries =
+            View.Subtasks.Select(one => CutoverMarks.ReadStatement(one.Config, StartOf(one.Config)));
+        try
+        {
+            return await Servers.Target.QueryAsync(string.Join(';', queries), stop).ConfigureAwait(false) is not [];
+        }
+        catch (RunnerException noTable) when (ComparedServer.IsOutdated(noTable))
+        {
+            return false;
         }
     }
 
@@ -146,6 +160,9 @@ internal sealed class ConnectedTask : IAsyncDisposable
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => Servers.DisposeAsync();
+
+    private long StartOf(SubtaskConfig subtask) =>
+        _picture.View.Keys.MadeAt(_picture.View.Snapshot, new(subtask.Source, subtask.Task));
 
     private async Task<TaskView> ReadAsync(CancellationToken stop) =>
         (await _client.ReadAsync(stop).ConfigureAwait(false)).RequireTask(View.Name);

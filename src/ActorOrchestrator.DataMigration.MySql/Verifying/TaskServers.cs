@@ -63,10 +63,17 @@ internal sealed class TaskServers : IAsyncDisposable
     }
 
     /// <summary>Lists the tables again, and forgets their definitions.</summary>
-    public async Task ListAsync(CancellationToken stop)
+    /// <param name="stop">Gives up.</param>
+    /// <param name="isOutdated">Which definitions to forget; null for all.</param>
+    public async Task ListAsync(CancellationToken stop, Func<ComparedTable, bool>? isOutdated = null)
     {
         await Task.WhenAll(_sources.Select(source => source.ListAsync(stop))).ConfigureAwait(false);
-        _described.Clear();
+        foreach (TableName name in _described.Where(one => isOutdated?.Invoke(one.Value) ?? true)
+            .Select(one => one.Key).ToArray())
+        {
+            _described.Remove(name);
+        }
+
         try
         {
             Tables = _sources

@@ -112,7 +112,14 @@ public sealed class TaskVerifier
 
         VerifyResult result = await job.AllAsync(interrupted, stop).ConfigureAwait(false);
         SchemaObjects objects =
-            await SchemaObjects.FindAsync(task.Servers, keepsDefiners: true, stop).ConfigureAwait(false);
-        return new VerifyReport(result, job.Tables, objects);
+            await SchemaObjects.FindAsync(task.Servers, keepsDefiners: true, stop, task.Record).ConfigureAwait(false);
+        objects = RowsOnly ? objects.WithDifferencesAsNotes() : objects;
+        if (objects.HasDifferences)
+        {
+            result = objects.Differences.Aggregate(result, (all, difference) => all.AddMismatches(difference));
+            await task.StoreAsync(task.Record with { Last = result }, stop).ConfigureAwait(false);
+        }
+
+        return new VerifyReport(result, [.. job.Tables, .. objects.Differences], objects);
     }
 }

@@ -125,7 +125,7 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, IProg
             last.Logs, result.Logs, task.Servers.Tables.Select(table => table.Key), stop).ConfigureAwait(false);
         if (changes.HasDdls)
         {
-            await task.Servers.ListAsync(stop).ConfigureAwait(false);
+            await task.Servers.ListAsync(stop, changes.MayHaveRedefined).ConfigureAwait(false);
         }
 
         Verifier verifier = VerifierOf((_, _) => Task.CompletedTask);

@@ -22,7 +22,7 @@ public sealed class VerifyReport
     /// <summary>Whether everything was compared, and is equal. Repaired rows count as equal.</summary>
     public bool IsEqual => Result.Verdict is Verdict.Equal;
 
-    /// <summary>Whether rows or table definitions differ.</summary>
+    /// <summary>Whether rows differ, or the definitions of tables, views, routines, events or triggers.</summary>
     public bool HasDifferences => Result.Verdict is Verdict.Differs;
 
     /// <summary>The number of source rows that were compared.</summary>
@@ -31,7 +31,7 @@ public sealed class VerifyReport
     /// <summary>The number of keys that were repaired.</summary>
     public long RepairedRows => Tables.Sum(table => table.Repaired);
 
-    /// <summary>The target tables that differ.</summary>
+    /// <summary>The target tables that differ, and its other objects that do.</summary>
     public ImmutableArray<TableName> DifferingTables { get; }
 
     /// <summary>The findings, for people: sample keys, mismatched definitions, and what could not be compared.

@@ -12,6 +12,13 @@ internal sealed record VerifyRecord(long Made) : Stored
 
     /// <summary>Of a run that is under way or was interrupted; null for none.</summary>
     public VerifyResult? Unfinished { get; init; }
+
+    /// <summary>Digests of pairs of texts that look different, although a cutover has created the target's object from
+    /// the source's.</summary>
+    public ImmutableArray<string> EquivalentObjects { get => field.IsDefault ? [] : field; init; }
+
+    /// <summary>Of a cutover that is under way or was interrupted; null for none.</summary>
+    public CutoverProgress? Cutover { get; init; }
 }
 
 /// <summary>What one run has found so far.</summary>
@@ -59,6 +66,12 @@ internal sealed record VerifyResult(long StartedAt, string Rules)
     /// <summary>With one more table that is done.</summary>
     public VerifyResult Add(TableResult table) =>
         Replace(table) with { Tables = Tables + 1, Rows = Rows + table.Rows };
+
+    /// <summary>With the differences of an object that is no table, although a table may have its name.</summary>
+    public VerifyResult AddMismatches(TableResult other) =>
+        Replace(Findings.FirstOrDefault(one => one.Table == other.Table) is { } table
+            ? table with { Mismatches = table.Mismatches.AddRange(other.Mismatches) }
+            : other);
 
     /// <summary>With a newer result of one of its tables.</summary>
     public VerifyResult Replace(TableResult table)

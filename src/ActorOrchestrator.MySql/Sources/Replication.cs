@@ -23,17 +23,18 @@ internal sealed record Replication(
 
     public bool IsRunning => IsReplica && Standstill is null;
 
+    public static string StatusSql(ServerProfile server) => server switch
+    {
+        { IsMariaDb: true } => "SHOW ALL SLAVES STATUS",
+        _ when server.Version >= new Version(8, 0, 22) => "SHOW REPLICA STATUS",
+        _ => "SHOW SLAVE STATUS",
+    };
+
     public static async Task<Replication> ReadAsync(SqlSession session, ServerProfile server, CancellationToken stop)
     {
-        string sql = server switch
-        {
-            { IsMariaDb: true } => "SHOW ALL SLAVES STATUS",
-            _ when server.Version >= new Version(8, 0, 22) => "SHOW REPLICA STATUS",
-            _ => "SHOW SLAVE STATUS",
-        };
         try
         {
-            return Of(await session.RecordsAsync(sql, stop).ConfigureAwait(false));
+            return Of(await session.RecordsAsync(StatusSql(server), stop).ConfigureAwait(false));
         }
         catch (BinlogException denied) when (SqlSession.IsDenied(denied))
         {

@@ -23,7 +23,7 @@ public sealed class CutoverPlanTests
     private static CutoverFacts Healthy => FactsOf(Syncing);
 
     [Fact]
-    public void All_rows_are_compared_before_the_outage_and_the_task_is_stopped_last()
+    public void All_rows_are_compared_before_the_outage_and_events_start_after_the_mark()
     {
         (List<CutoverStep> executed, string refusals) = Run(Healthy, new());
 
@@ -31,8 +31,8 @@ public sealed class CutoverPlanTests
         Assert.Equal(
             [
                 CatchUp, CompareAll, CompareChanges, CreateHarmlessObjects, CompareChanges, CloseSources, FinalCatchUp,
-                FinalCompare, CheckForLateWrites, CreateRemainingObjects, CheckForWritesAfterTriggers, MarkTarget,
-                PrepareRollback, StopTask,
+                FinalCompare, CheckForLateWrites, CreateRemainingObjects, CheckForWritesAfterTriggers, RecordPosition,
+                PrepareRollback, MarkTarget, EnableEvents, StopTask, WatchSources,
             ],
             executed);
     }
@@ -82,11 +82,37 @@ public sealed class CutoverPlanTests
     [Fact]
     public void The_privilege_to_set_read_only_is_needed_only_if_the_cutover_sets_it()
     {
-        CutoverFacts facts = Healthy with { WritableSources = [new("west"), new("east", "SUPER")] };
+        CutoverFacts facts = Healthy with { WritableSources = [new("west"), new("the source east", "SUPER")] };
 
         AssertRefused(Run(facts, Lenient), after: null, "read_only on the source east. Grant it SUPER");
         Assert.Equal("", Run(facts, new()).Refusals);
         Assert.Equal("", Run(Healthy with { WritableSources = [new("west")] }, Lenient).Refusals);
+    }
+
+    [Fact]
+    public void An_unknown_writer_is_refused_unless_the_operator_has_closed_the_sources() => Assert.All(
+        [Healthy, Healthy with { IsMarked = true }],
+        facts =>
+        {
+            facts = facts with { UnknownWriters = ["It is a replica."] };
+
+            AssertRefused(Run(facts, Lenient), after: null, "It is a replica.\nOtherwise stop the writes");
+            Assert.Equal("", Run(facts, new(SourcesClosed: true)).Refusals);
+        });
+
+    [Fact]
+    public void After_the_mark_a_cutover_is_completed_without_a_new_position_unless_a_source_was_written_to()
+    {
+        ReportRecord failed = Syncing with { Stage = Stage.Paused, Code = "AO-TGT-4709", Error = "It was cut over." };
+        CutoverFacts facts = FactsOf(failed) with { IsMarked = true };
+
+        Assert.Equal(
+            [CloseSources, CheckForWritesAfterMark, PrepareRollback, MarkTarget, EnableEvents, StopTask, WatchSources],
+            Run(facts, new()).Executed);
+        AssertRefused(
+            Run(facts, Lenient, CheckForWritesAfterMark, new() { HasNewWrites = true }),
+            CheckForWritesAfterMark,
+            "DELETE FROM");
     }
 
     [Fact]
@@ -141,7 +167,7 @@ public sealed class CutoverPlanTests
     public void A_definition_that_differs_is_refused_before_any_object_is_created() => AssertRefused(
         Run(Healthy, Lenient, CompareChanges, Found(Equal with { Mismatches = ["A cascade is missing."] })),
         CompareChanges,
-        "A cascade is missing.\nAlter the target's tables");
+        "A cascade is missing.\nAlter the target's definitions");
 
     [Fact]
     public void What_cannot_be_compared_is_refused_unless_that_is_allowed() => Assert.All(

@@ -38,6 +38,7 @@ public sealed class ObjectsContract(SourceServers servers)
         Assert.Equal("4", await subtask.Target.ScalarAsync($"SELECT * FROM {moved}.a"));
         found = await SchemaObjects.FindAsync(comparison.Servers, keepsDefiners: false, default);
         Assert.EndsWith("`new` in the target.", Assert.Single(found.Missing).Problem, StringComparison.Ordinal);
+        Assert.Empty(found.Differences);
     }
 
     [Fact]
@@ -78,7 +79,7 @@ public sealed class ObjectsContract(SourceServers servers)
         await using TaskServers both =
             await TaskServers.OpenAsync([routed, west.Config with { Source = "west" }], default);
 
-        var files = WayBack.Files(both, new BinlogPosition("log.000001", 4))
+        var files = WayBack.Files(both, new BinlogPosition("log.000001", 4), source => source.Config.From.Server!)
             .ToDictionary(file => file.Name, file => file.Text, StringComparer.Ordinal);
 
         Assert.Equal(["source-back.yaml", "task-back-1.yaml", "task-back-2.yaml"], files.Keys);

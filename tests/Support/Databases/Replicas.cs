@@ -1,3 +1,5 @@
+using ActorOrchestrator.Cli.LocalServers;
+
 namespace ActorOrchestrator.TestSupport;
 
 /// <summary>What operators do to whole servers, in the words of either flavor.</summary>

@@ -13,7 +13,13 @@ internal sealed class TaskCutoverVerb : MigrationVerb
 {
     private readonly Argument<string> _task = Required<string>("TASK", "The task.");
     private readonly Option<bool> _readOnly =
-        Flag("--set-read-only", "Sets read_only on the sources, instead of waiting for you to set it.");
+        Flag("--set-read-only", "Sets read_only on the sources and their primaries, instead of waiting for it.");
+
+    private readonly Option<bool> _sourcesClosed =
+        Flag("--sources-closed", "States that you have stopped all writes in another way than by read_only.");
+
+    private readonly Option<bool> _abandon =
+        Flag("--abandon", "Undoes a cutover that was refused or interrupted, so that the task continues.");
 
     private readonly Option<bool> _allowIncomplete =
         Flag("--allow-incomplete", "Continues even if some data cannot be compared.");
@@ -34,6 +40,8 @@ internal sealed class TaskCutoverVerb : MigrationVerb
     {
         Add(_task);
         Add(_readOnly);
+        Add(_sourcesClosed);
+        Add(_abandon);
         Add(_allowIncomplete);
         Add(_skipObjects);
         Add(_ownDefiner);
@@ -50,6 +58,7 @@ internal sealed class TaskCutoverVerb : MigrationVerb
         var cutover = new TaskCutover(store.Client, name)
         {
             SetReadOnly = arguments.GetValue(_readOnly),
+            SourcesClosed = arguments.GetValue(_sourcesClosed),
             AllowIncomplete = arguments.GetValue(_allowIncomplete),
             SkipObjects = arguments.GetValue(_skipObjects),
             OwnDefiner = arguments.GetValue(_ownDefiner),
@@ -62,19 +71,22 @@ internal sealed class TaskCutoverVerb : MigrationVerb
             CommandTimeout = call.Settings.Timeout,
             Progress = progress,
         };
-        ImmutableArray<string> plan = await cutover.PlanAsync(stop);
-        var preview = new Report(["step"], [.. plan.Select(step => new Row(step))])
+        if (arguments.GetValue(_abandon))
         {
-            Sentence = string.Join('\n', plan.Prepend($"To do for the cutover of task {name}:")),
-        };
-        if (!await call.ConfirmAsync(preview, stop))
+            return await AbandonAsync(call, name, cutover, stop);
+        }
+
+        ImmutableArray<string> plan = await cutover.PlanAsync(stop);
+        if (!await call.ConfirmAsync(StepsOf($"To do for the cutover of task {name}:", plan), stop))
         {
             return ExitCodes.Done;
         }
 
         try
         {
-            return call.Print(ReportOf(name, await cutover.RunAsync(stop)));
+            CutoverReport result = await cutover.RunAsync(stop);
+            call.Print(ReportOf(name, result));
+            return result.HasLateWrites ? ExitCodes.Differs : ExitCodes.Done;
         }
         catch when (cutover.HasClosedSources)
         {
@@ -82,6 +94,27 @@ internal sealed class TaskCutoverVerb : MigrationVerb
             throw;
         }
     }
+
+    private static async Task<int> AbandonAsync(Call call, string task, TaskCutover cutover, CancellationToken stop)
+    {
+        Report preview = StepsOf(
+            $"To do for abandoning the cutover of task {task}:",
+            ["The sources' triggers and events are dropped in the target.", "The servers that it has closed reopen."]);
+        if (!await call.ConfirmAsync(preview, stop))
+        {
+            return ExitCodes.Done;
+        }
+
+        ImmutableArray<string> done = await cutover.AbandonAsync(stop);
+        return call.Print(
+            StepsOf($"The cutover of task {task} is abandoned. Reopen what you have closed yourself.", done));
+    }
+
+    private static Report StepsOf(string heading, ImmutableArray<string> steps) =>
+        new(["step"], [.. steps.Select(step => new Row(step))])
+        {
+            Sentence = string.Join('\n', steps.Prepend(heading)),
+        };
 
     private static Report ReportOf(string task, CutoverReport result)
     {
@@ -92,6 +125,7 @@ internal sealed class TaskCutoverVerb : MigrationVerb
             ("gtid", end?.Gtids?.ToString()));
         JsonNode document = JsonText.Document(report);
         document["left"] = Values.Json(result.ManualSteps);
+        document["warnings"] = Values.Json(result.Warnings);
         document["wayBack"] = new JsonObject(
             result.RollbackFiles.Select(file => KeyValuePair.Create(file.Name, (JsonNode?)file.Text)));
         return report with
@@ -100,8 +134,11 @@ internal sealed class TaskCutoverVerb : MigrationVerb
             Lines =
             [
                 .. result.ManualSteps.IsEmpty ? [] : result.ManualSteps.Prepend(""),
+                .. result.Warnings.IsEmpty ? [] : result.Warnings.Prepend(""),
                 "",
-                "The task is stopped. Point the applications at the target.",
+                result.HasLateWrites
+                    ? "The task is stopped. Do not use the target before it has the late write."
+                    : "The task is stopped. Point the applications at the target.",
                 result.NoRollbackReason is null
                     ? "To roll back, lock the applications' accounts on the former sources, drop the triggers "
                         + "and events there, turn read_only off, and start:"

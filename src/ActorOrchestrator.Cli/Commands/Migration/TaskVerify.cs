@@ -106,7 +106,7 @@ internal sealed class TaskVerify : MigrationVerb
                 ? $"`ao task verify {name} --values` shows the values, and --repair copies these rows again."
                 : null,
             tables.Any(one => !one.Mismatches.IsEmpty)
-                ? "Alter the target's tables; if they are meant to be so, add --rows-only."
+                ? "Alter the target's definitions; if they are meant to be so, add --rows-only."
                 : null,
         ];
         return report with

@@ -20,17 +20,20 @@ internal static class CutoverMarks
         "COMMIT",
     ];
 
+    /// <summary>Selects the time of the mark, if this start of the subtask has one.</summary>
+    public static string ReadStatement(SubtaskConfig subtask, long startRevision) =>
+        $"SELECT cut_over_at FROM {RowOf(subtask)} AND start_revision>={startRevision}";
+
+    public static string DeleteStatement(SubtaskConfig subtask) => $"DELETE FROM {RowOf(subtask)}";
+
     /// <exception cref="RunnerException">AO-TGT-4709: this start of the subtask was cut over.</exception>
     public static async Task CheckAsync(TargetSession session, ConnectorContext context, CancellationToken stop)
     {
         SubtaskConfig subtask = context.Config;
-        string where = $"{TableOf(subtask)} WHERE subtask={IdOf(subtask)}";
         List<string[]> marks;
         try
         {
-            marks = await session
-                .QueryAsync($"SELECT cut_over_at FROM {where} AND start_revision>={context.StartRevision}", stop)
-                .ConfigureAwait(false);
+            marks = await session.QueryAsync(ReadStatement(subtask, context.StartRevision), stop).ConfigureAwait(false);
         }
         catch (BinlogException failure) when (ServerErrors.Classify(failure) is Trouble.NoTable)
         {
@@ -43,9 +46,11 @@ internal static class CutoverMarks
                 "AO-TGT-4709",
                 $"Task {subtask.Task} was cut over at {time} UTC, so its target may be in production, and nothing was "
                 + $"written. Run `ao task stop {ShellWord.Of(subtask.Task)}`. Only if the task must write to this "
-                + $"target again, run `DELETE FROM {where}` there, and resume it.");
+                + $"target again, run `{DeleteStatement(subtask)}` there, and resume it.");
         }
     }
+
+    private static string RowOf(SubtaskConfig subtask) => $"{TableOf(subtask)} WHERE subtask={IdOf(subtask)}";
 
     private static string TableOf(SubtaskConfig subtask) => $"{Quoted.Write(subtask.MetaSchema)}.ao_cutover";
 

@@ -134,6 +134,7 @@ public sealed class CutOverTests : IAsyncLifetime
         // Nobody sets read_only, so the first run gives up.
         await AoAsync("task cutover shop --yes --timeout 5s", ExitCodes.StillGoing);
         Assert.Null(await _target.ScalarAsync("SHOW TRIGGERS FROM shop"));
+        Assert.Contains("is abandoned", await AoAsync("task cutover shop --yes --abandon"), StringComparison.Ordinal);
         await AoAsync($"task cutover shop --yes --set-read-only --way-back {_folder.FullName}");
     }
 

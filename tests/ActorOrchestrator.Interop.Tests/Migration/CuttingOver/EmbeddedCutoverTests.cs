@@ -2,9 +2,6 @@ using ActorOrchestrator.Cli.LocalServers;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.MySql.CuttingOver;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
-using ActorOrchestrator.EtcdServer;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace ActorOrchestrator.Interop.Tests.Migration.CuttingOver;
 
@@ -60,24 +57,11 @@ public sealed class EmbeddedCutoverTests : IDisposable
     {
         await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);
         await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb);
-        await PrepareAsync(source, target);
-        using IHost host = CreateHost();
-        MigrationClient client = host.Services.GetRequiredService<MigrationClient>();
-        await host.StartAsync();
-        try
-        {
-            await client.AskAsync(new MigrationCommand.AddSource(MigrationFiles.ReadSource(SourceFile)));
-            var start = new MigrationCommand.StartTask(MigrationFiles.ReadTask(TaskFile));
-            await RealTime.UntilAsync(async () => await client.AskAsync(start) is MigrationReply.Accepted);
-            await client.WaitAsync("shop", TaskGoal.CaughtUp);
+        await source.ExecuteAsync(Schema);
+        await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync(source, target);
 
-            await FindAndRepairAsync(client, source, target);
-            await CutOverAsync(client, source, target);
-        }
-        finally
-        {
-            await host.StopAsync();
-        }
+        await FindAndRepairAsync(migration.Client, source, target);
+        await CutOverAsync(migration.Client, source, target);
     }
 
     private static async Task FindAndRepairAsync(MigrationClient client, LocalServer source, LocalServer target)
@@ -114,7 +98,8 @@ public sealed class EmbeddedCutoverTests : IDisposable
         {
             SetReadOnly = true,
             SkipObjects = true,
-            Progress = new AtStep("5.", () => Execute(source, "UPDATE shop.orders SET total = 12 WHERE id = 1")),
+            Progress =
+                new AtStep("5.", () => AtStep.Execute(source, "UPDATE shop.orders SET total = 12 WHERE id = 1")),
         };
         MigrationException late = await Assert.ThrowsAsync<MigrationException>(() => disturbed.RunAsync());
         Assert.StartsWith("A source was written to", Assert.Single(late.Details), StringComparison.Ordinal);
@@ -129,54 +114,14 @@ public sealed class EmbeddedCutoverTests : IDisposable
         await RealTime.UntilAsync(async () => await client.GetTaskAsync("shop") is null);
     }
 
-    // Synchronous, because a progress callback cannot await.
-    private static void Execute(LocalServer server, string sql)
-    {
-        using var connection = new MySqlConnector.MySqlConnection(server.ConnectionString);
-        connection.Open();
-        using var command = new MySqlConnector.MySqlCommand(sql, connection);
-        command.ExecuteNonQuery();
-    }
-
     private static async Task<string> CodeOfAsync(Task call) =>
         (await Assert.ThrowsAsync<MigrationException>(() => call)).Code;
-
-    private static string Login(LocalServer server) =>
-        $"{{ host: {server.Host}, port: {server.Port}, user: {server.User}, password: '{server.Password}' }}";
-
-    private IHost CreateHost()
-    {
-        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(settings: null);
-        builder.Services.AddEmbeddedEtcd();
-        builder.Services.AddActorOrchestrator("migration", o => o
-            .UseEmbeddedEtcd()
-            .AddMigrationMaster()
-            .AddMigrationWorker(new MigrationWorkerOptions("one", _folder.FullName).WithMySql()));
-        builder.Services.AddMigrationClient("migration");
-        return builder.Build();
-    }
 
     private async Task PrepareAsync(LocalServer source, LocalServer target)
     {
         await source.ExecuteAsync(Schema);
-        await File.WriteAllTextAsync(SourceFile, $"source-id: east\nfrom: {Login(source)}");
-        await File.WriteAllTextAsync(TaskFile, $$"""
-            name: shop
-            task-mode: all
-            target-database: {{Login(target)}}
-            mysql-instances: [{ source-id: east, block-allow-list: shop }]
-            block-allow-list: { shop: { do-dbs: [shop] } }
-            """);
-    }
-
-    private sealed class AtStep(string step, Action action) : IProgress<MigrationProgress>
-    {
-        public void Report(MigrationProgress value)
-        {
-            if (value.Message.StartsWith(step, StringComparison.Ordinal))
-            {
-                action();
-            }
-        }
+        (string sourceText, string taskText) = EmbeddedMigration.FilesOf(source, target);
+        await File.WriteAllTextAsync(SourceFile, sourceText);
+        await File.WriteAllTextAsync(TaskFile, taskText);
     }
 }

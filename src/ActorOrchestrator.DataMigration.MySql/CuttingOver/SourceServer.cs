@@ -1,0 +1,119 @@
+using System.Globalization;
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
+using ActorOrchestrator.MySql.Connecting;
+
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>A server whose writes reach a task: a source, one of its primaries, or a node of its cluster.</summary>
+/// <param name="Name">For messages, such as <c>the source east</c>.</param>
+/// <param name="Login">By which it was reached.</param>
+/// <param name="Connection">To the server.</param>
+/// <param name="Identity">The same under each of its addresses.</param>
+internal sealed record SourceServer(string Name, DatabaseServer Login, ComparedServer Connection, string Identity)
+{
+    private const int MaxAccountsShown = 10;
+
+    /// <summary>The most that a variable can refuse. MariaDB has no <c>super_read_only</c>.</summary>
+    public WriteAccess StrictestAccess => Connection.Profile.IsMariaDb ? WriteAccess.Privileged : WriteAccess.None;
+
+    public string CloseSql =>
+        $"SET GLOBAL {(StrictestAccess is WriteAccess.None ? "super_read_only" : "read_only")} = ON";
+
+    public static async Task<SourceServer> OfAsync(
+        string name, DatabaseServer login, ComparedServer connection, CancellationToken stop)
+    {
+        // The nodes of a Galera cluster often share their server_id.
+        List<string[]> rows =
+            await connection.QueryAsync("SELECT @@server_id,@@hostname,@@port", stop).ConfigureAwait(false);
+        return new SourceServer(name, login, connection, string.Join(' ', rows[0]));
+    }
+
+    public async Task<WriteAccess> AccessAsync(CancellationToken stop)
+    {
+        string strict = StrictestAccess is WriteAccess.None ? "@@GLOBAL.super_read_only" : "0";
+        return await Connection.QueryAsync($"SELECT @@GLOBAL.read_only,{strict}", stop).ConfigureAwait(false) switch
+        {
+            [["0" or "OFF", _]] => WriteAccess.All,
+            [[_, "0" or "OFF"]] => WriteAccess.Privileged,
+            _ => WriteAccess.None,
+        };
+    }
+
+    /// <summary>The transactions that have changed rows, and may still commit.</summary>
+    /// <returns>A description of each, by its id; none if the account may not see them.</returns>
+    public async Task<Dictionary<string, string>> OpenWritesAsync(CancellationToken stop)
+    {
+        // super_read_only refuses every commit, but a prepared XA transaction was promised one.
+        bool isClosed = await AccessAsync(stop).ConfigureAwait(false) is WriteAccess.None;
+        List<string[]>? rows = await Connection.TryQueryAsync(
+            "SELECT trx_id,trx_mysql_thread_id,USER FROM information_schema.INNODB_TRX "
+            + "LEFT JOIN information_schema.PROCESSLIST ON ID=trx_mysql_thread_id WHERE trx_rows_modified>0"
+            + (isClosed ? " AND trx_mysql_thread_id=0" : ""),
+            stop).ConfigureAwait(false);
+        return (rows ?? []).DistinctBy(row => row[0], StringComparer.Ordinal).ToDictionary(
+            row => row[0],
+            row => row[1] is "0"
+                ? "It is a prepared XA transaction: see XA RECOVER."
+                : $"It belongs to {row[2]}. To roll it back, run there: KILL {row[1]};",
+            StringComparer.Ordinal);
+    }
+
+    /// <summary>Who can write although <c>read_only</c> is on, as sentences.</summary>
+    public async Task<List<string>> DescribePrivilegedWritersAsync(CancellationToken stop)
+    {
+        List<string> sentences = [];
+        string[] accounts = await PrivilegedAccountsAsync(stop).ConfigureAwait(false);
+        if (accounts is not [])
+        {
+            string more = accounts.Length > MaxAccountsShown
+                ? string.Create(CultureInfo.InvariantCulture, $" and {accounts.Length - MaxAccountsShown} more")
+                : "";
+            sentences.Add($"read_only does not stop these accounts on {Name}, nor the events that they define: "
+                + $"{string.Join(", ", accounts.Take(MaxAccountsShown))}{more}. Make sure that they do not write.");
+        }
+
+        Grants grants = await Connection.GrantsAsync(stop).ConfigureAwait(false);
+        if (!grants.Has("PROCESS") || !grants.Has("SELECT", "mysql"))
+        {
+            sentences.Add($"Without PROCESS and SELECT on *.*, the account cannot see all privileged accounts of "
+                + $"{Name} and their open transactions. Make sure that they do not write.");
+        }
+
+        return sentences;
+    }
+
+    /// <summary>Those that are connected come first.</summary>
+    private async Task<string[]> PrivilegedAccountsAsync(CancellationToken stop)
+    {
+        bool superWrites = !Connection.Profile.IsMariaDb || Connection.Profile.Version < new Version(10, 11);
+        List<string[]> grantees = await Connection.QueryAsync(
+            "SELECT DISTINCT GRANTEE FROM information_schema.USER_PRIVILEGES WHERE PRIVILEGE_TYPE IN "
+            + $"('READ_ONLY ADMIN','CONNECTION_ADMIN'{(superWrites ? ",'SUPER'" : "")}) ORDER BY 1",
+            stop).ConfigureAwait(false);
+        List<string[]> sessions = await Connection.QueryAsync(
+            "SELECT DISTINCT USER FROM information_schema.PROCESSLIST "
+            + "WHERE ID<>CONNECTION_ID() AND COMMAND NOT LIKE 'Binlog Dump%'",
+            stop).ConfigureAwait(false);
+        return
+        [
+            .. from account in grantees.Select(row => row[0])
+               where !account.StartsWith("'mysql.", StringComparison.Ordinal)
+               let isConnected = sessions.Exists(row => account.StartsWith($"'{row[0]}'@", StringComparison.Ordinal))
+               orderby !isConnected
+               select isConnected ? $"{account} (connected)" : account,
+        ];
+    }
+}
+
+/// <summary>Who may write to a server, the most permissive first.</summary>
+internal enum WriteAccess
+{
+    All,
+
+    /// <summary><c>read_only</c> is on.</summary>
+    Privileged,
+
+    /// <summary><c>super_read_only</c> is on.</summary>
+    None,
+}

@@ -1,0 +1,166 @@
+using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.Keys;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
+
+namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
+
+/// <summary>Stops the writes on all servers of a <see cref="SourceTopology"/>, and waits until the last of them is in
+/// the binlog of its source.</summary>
+internal sealed class WriterControl(ConnectedTask task, SourceTopology topology, TaskCutover cutover, TaskWaiter waiter)
+{
+    // InnoDB renews its list of transactions only if nobody has read it for 100 ms.
+    private static readonly TimeSpan TransactionListAge = TimeSpan.FromMilliseconds(110);
+
+    private long? _listedAt;
+
+    /// <summary>The timestamp at which the outage began; null before that.</summary>
+    public long? ClosedAt { get; private set; }
+
+    /// <summary>The servers that the cutover has to close, or to wait for.</summary>
+    public async Task<ImmutableArray<WritableSource>> FindWritableAsync(CancellationToken stop)
+    {
+        List<WritableSource> writable = [];
+        foreach (SourceServer server in topology.Servers)
+        {
+            WriteAccess access = await server.AccessAsync(stop).ConfigureAwait(false);
+            bool isSet = await WillSetAsync(server, access, stop).ConfigureAwait(false);
+            if (isSet || (access is WriteAccess.All && !cutover.SourcesClosed))
+            {
+                bool lacksPrivilege = cutover.SetReadOnly && !isSet;
+                writable.Add(new WritableSource(
+                    server.Name, lacksPrivilege ? ObjectPrivileges.ReadOnlyPrivilege(server.Connection) : null));
+            }
+        }
+
+        return [.. writable];
+    }
+
+    /// <summary>Who can write after the servers are closed, as sentences.</summary>
+    public async Task<ImmutableArray<string>> FindPrivilegedWritersAsync(CancellationToken stop)
+    {
+        List<string> sentences = [];
+        foreach (SourceServer server in cutover.SourcesClosed ? [] : topology.Servers)
+        {
+            WriteAccess access = await server.AccessAsync(stop).ConfigureAwait(false);
+            access = await WillSetAsync(server, access, stop).ConfigureAwait(false) ? server.StrictestAccess : access;
+            if (access is not WriteAccess.None)
+            {
+                sentences.AddRange(await server.DescribePrivilegedWritersAsync(stop).ConfigureAwait(false));
+            }
+        }
+
+        return [.. sentences];
+    }
+
+    public async Task CloseAsync(CancellationToken stop)
+    {
+        const string Blocked = "A source does not become read-only: a statement or a lock on it has to end first.";
+        await waiter.UntilAsync(Blocked, TryCloseAsync, stop).ConfigureAwait(false);
+        BeginOutage(task.Time.GetTimestamp());
+    }
+
+    /// <summary>Waits until the sources have applied what their primaries and peers have committed by now.</summary>
+    public async Task WaitForReplicationAsync(CancellationToken stop)
+    {
+        foreach (ReplicationLink link in topology.Links)
+        {
+            await link.CatchUpAsync(waiter, stop).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>The same, after the write transactions that are open now have ended.</summary>
+    /// <remarks>Later ones are not waited for: a server that was closed by locking accounts stays busy.</remarks>
+    public async Task DrainAsync(CancellationToken stop)
+    {
+        if (_listedAt is { } listed && TransactionListAge - task.Time.GetElapsedTime(listed) is { Ticks: > 0 } left)
+        {
+            await Task.Delay(left, task.Time, stop).ConfigureAwait(false);
+        }
+
+        foreach (SourceServer server in topology.Servers)
+        {
+            Dictionary<string, string>? first = null;
+            await waiter.UntilAsync($"The transactions of {server.Name} cannot be listed.", FindOpenAsync, stop)
+                .ConfigureAwait(false);
+
+            async Task<string?> FindOpenAsync(CancellationToken token)
+            {
+                Dictionary<string, string> open = await server.OpenWritesAsync(token).ConfigureAwait(false);
+                first ??= open;
+                return open.Where(one => first.ContainsKey(one.Key))
+                    .Select(one => $"Waiting for an open transaction on {server.Name}. {one.Value}").FirstOrDefault();
+            }
+        }
+
+        _listedAt = task.Time.GetTimestamp();
+        await WaitForReplicationAsync(stop).ConfigureAwait(false);
+    }
+
+    /// <summary>Gives each server that a cutover has closed the access that it had before.</summary>
+    /// <returns>What was done, and what is left to do, as sentences.</returns>
+    public async Task<List<string>> ReopenAsync(CancellationToken stop)
+    {
+        List<string> sentences = [];
+        foreach (ClosedServer closed in task.Record.Cutover?.Closed ?? [])
+        {
+            string sql = $"SET GLOBAL {(closed.WasReadOnly ? "super_read_only" : "read_only")} = OFF";
+            if (topology.Servers.FirstOrDefault(server => server.Identity.Is(closed.Identity)) is { } found)
+            {
+                await found.Connection.QueryAsync(sql, stop).ConfigureAwait(false);
+                sentences.Add($"Ran on {found.Name}: {sql};");
+            }
+            else
+            {
+                sentences.Add($"The cutover has closed {closed.Name}, which cannot be found now. Run there: {sql};");
+            }
+        }
+
+        return sentences;
+    }
+
+    private async Task<bool> WillSetAsync(SourceServer server, WriteAccess access, CancellationToken stop) =>
+        cutover.SetReadOnly && access < server.StrictestAccess
+        && await ObjectPrivileges.MaySetReadOnlyAsync(server.Connection, stop).ConfigureAwait(false);
+
+    private async Task<string?> TryCloseAsync(CancellationToken stop)
+    {
+        string? waiting = null;
+        foreach (SourceServer server in topology.Servers)
+        {
+            WriteAccess access = await server.AccessAsync(stop).ConfigureAwait(false);
+            if (await WillSetAsync(server, access, stop).ConfigureAwait(false))
+            {
+                await SetReadOnlyAsync(server, access, stop).ConfigureAwait(false);
+            }
+            else if (access is WriteAccess.All && !cutover.SourcesClosed)
+            {
+                waiting ??= $"Stop the applications, and run on {server.Name}: {server.CloseSql};";
+            }
+        }
+
+        return waiting;
+    }
+
+    private async Task SetReadOnlyAsync(SourceServer server, WriteAccess access, CancellationToken stop)
+    {
+        // Recorded first, so that a cutover that is killed here can still be abandoned.
+        CutoverProgress progress = task.Record.Cutover ?? new CutoverProgress();
+        var closed = new ClosedServer(server.Identity, server.Name, WasReadOnly: access is not WriteAccess.All);
+        progress = progress with
+        {
+            Closed = [.. progress.Closed.Where(one => !one.Identity.Is(closed.Identity)), closed],
+        };
+        await task.StoreAsync(task.Record with { Cutover = progress }, stop).ConfigureAwait(false);
+
+        // The statement blocks new writes while it waits for the running ones.
+        long began = task.Time.GetTimestamp();
+        await server.Connection.QueryAsync(server.CloseSql, stop).ConfigureAwait(false);
+        BeginOutage(began);
+    }
+
+    private void BeginOutage(long timestamp)
+    {
+        ClosedAt ??= timestamp;
+        cutover.HasClosedSources = true;
+    }
+}
