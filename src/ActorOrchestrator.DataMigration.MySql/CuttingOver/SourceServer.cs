@@ -14,19 +14,24 @@ internal sealed record SourceServer(string Name, DatabaseServer Login, ComparedS
 {
     private const int MaxAccountsShown = 10;
 
-    /// <summary>The most that a variable can refuse. MariaDB has no <c>super_read_only</c>.</summary>
-    public WriteAccess StrictestAccess => Connection.Profile.IsMariaDb ? WriteAccess.Privileged : WriteAccess.None;
+    /// <summary>Whether the task writes to this server too, into other databases.</summary>
+    public bool IsTarget { get; init; }
+
+    /// <summary>How far it can be closed. MariaDB has no <c>super_read_only</c>, and it would stop the task itself on
+    /// the target.</summary>
+    public WriteAccess StrictestAccess =>
+        Connection.Profile.IsMariaDb || IsTarget ? WriteAccess.Privileged : WriteAccess.None;
 
     public string CloseSql =>
         $"SET GLOBAL {(StrictestAccess is WriteAccess.None ? "super_read_only" : "read_only")} = ON";
 
-    public static async Task<SourceServer> OfAsync(
-        string name, DatabaseServer login, ComparedServer connection, CancellationToken stop)
+    // The nodes of a Galera cluster often share their server_id, and containers their host name.
+    public static async Task<string> IdentityOfAsync(ComparedServer server, CancellationToken stop)
     {
-        // The nodes of a Galera cluster often share their server_id.
-        List<string[]> rows =
-            await connection.QueryAsync("SELECT @@server_id,@@hostname,@@port", stop).ConfigureAwait(false);
-        return new SourceServer(name, login, connection, string.Join(' ', rows[0]));
+        List<string[]> rows = await server.QueryAsync("SELECT @@hostname,@@port", stop).ConfigureAwait(false);
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{server.Profile.Id} {server.Profile["server_uuid"]} {rows[0][0]}:{rows[0][1]}");
     }
 
     public async Task<WriteAccess> AccessAsync(CancellationToken stop)

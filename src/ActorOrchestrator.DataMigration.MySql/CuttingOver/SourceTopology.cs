@@ -13,6 +13,7 @@ internal sealed class SourceTopology : IAsyncDisposable
 {
     private const int MaxServers = 256;
 
+    private readonly string _targetIdentity;
     private readonly List<ComparedServer> _opened = [];
     private readonly Dictionary<string, SourceServer> _servers = new(StringComparer.Ordinal);
     private readonly Dictionary<ComparedSource, SourceServer> _sources = [];
@@ -22,9 +23,7 @@ internal sealed class SourceTopology : IAsyncDisposable
     private readonly List<ReplicationLink> _links = [];
     private readonly List<string> _unknown = [];
 
-    private SourceTopology()
-    {
-    }
+    private SourceTopology(string targetIdentity) => _targetIdentity = targetIdentity;
 
     public IReadOnlyCollection<SourceServer> Servers => _servers.Values;
 
@@ -36,14 +35,14 @@ internal sealed class SourceTopology : IAsyncDisposable
 
     public static async Task<SourceTopology> OpenAsync(TaskServers servers, CancellationToken stop)
     {
-        var topology = new SourceTopology();
+        var topology =
+            new SourceTopology(await SourceServer.IdentityOfAsync(servers.Target, stop).ConfigureAwait(false));
         try
         {
             foreach (ComparedSource source in servers.Sources)
             {
-                topology._sources[source] = topology.Add(await SourceServer
-                    .OfAsync($"the {source.Server.Name}", source.Config.From.Server!, source.Server, stop)
-                    .ConfigureAwait(false));
+                topology._sources[source] =
+                    await topology.AddAsync(source.Config.From.Server!, source.Server, stop).ConfigureAwait(false);
             }
 
             foreach (SourceServer source in topology._sources.Values)
@@ -82,8 +81,15 @@ internal sealed class SourceTopology : IAsyncDisposable
 
     private static string Capitalized(string name) => char.ToUpperInvariant(name[0]) + name[1..];
 
-    private SourceServer Add(SourceServer server) =>
-        _servers.TryAdd(server.Identity, server) ? server : _servers[server.Identity];
+    private async Task<SourceServer> AddAsync(DatabaseServer login, ComparedServer connection, CancellationToken stop)
+    {
+        string identity = await SourceServer.IdentityOfAsync(connection, stop).ConfigureAwait(false);
+        _servers.TryAdd(identity, new SourceServer($"the {connection.Name}", login, connection, identity)
+        {
+            IsTarget = identity.Is(_targetIdentity),
+        });
+        return _servers[identity];
+    }
 
     private async Task VisitAsync(SourceServer server, CancellationToken stop)
     {
@@ -207,7 +213,7 @@ internal sealed class SourceTopology : IAsyncDisposable
             _opened.Add(connection);
             if (await isExpected(connection).ConfigureAwait(false))
             {
-                return Add(await SourceServer.OfAsync($"the {name}", login, connection, stop).ConfigureAwait(false));
+                return await AddAsync(login, connection, stop).ConfigureAwait(false);
             }
 
             _unknown.Add($"{relation}, but from this machine that address leads to another server.");

@@ -19,7 +19,7 @@ internal sealed record CutoverProgress
 }
 
 /// <summary>A server that a cutover has made read-only.</summary>
-/// <param name="Identity">Its server id, host name and port.</param>
+/// <param name="Identity">Its server id, UUID, host name and port.</param>
 /// <param name="Name">For messages.</param>
 /// <param name="WasReadOnly">Whether only <c>super_read_only</c> was off before.</param>
 internal sealed record ClosedServer(string Identity, string Name, bool WasReadOnly);

@@ -120,6 +120,21 @@ public sealed class CutoverWriterTests
     }
 
     [Fact]
+    public async Task A_source_that_is_also_the_target_stays_writable_for_the_task()
+    {
+        await using LocalServer server = await Databases.StartAsync(ServerKind.MySql);
+        await server.ExecuteAsync(Schema);
+        (string source, string task) = EmbeddedMigration.FilesOf(server, server);
+        task = task.Replace("list: shop }", "list: shop, route-rules: [r] }", StringComparison.Ordinal)
+            + "\nroutes: { r: { schema-pattern: shop, target-schema: moved } }";
+        await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync((source, task));
+
+        CutoverReport report = await new TaskCutover(migration.Client, "shop") { SetReadOnly = true }.RunAsync();
+
+        Assert.Equal((true, "1"), (report.IsFullyVerified, await server.ScalarAsync(ReadOnly)));
+    }
+
+    [Fact]
     public async Task An_interrupted_cutover_is_abandoned_before_the_mark_and_completed_after_it()
     {
         await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);

@@ -88,4 +88,27 @@ public sealed class ObjectComparisonTests
         Assert.Equal(4, (await Assert.ThrowsAsync<MigrationException>(() => cutover.PlanAsync())).Details.Length);
         Assert.True((await new TaskVerifier(migration.Client, "shop") { RowsOnly = true }.RunAsync()).IsEqual);
     }
+
+    [Fact]
+    public async Task A_view_that_the_cutover_has_created_is_equal_however_the_target_prints_it()
+    {
+        await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);
+        await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb);
+        await source.ExecuteAsync(Schema);
+        await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync(source, target);
+        var verifier = new TaskVerifier(migration.Client, "shop");
+        const string Reprinted = "ALTER VIEW shop.shown AS SELECT id FROM shop.links WHERE 2 < id";
+        var cutover = new TaskCutover(migration.Client, "shop")
+        {
+            Progress = new AtStep("   Created the view `shop`.`shown`", () => AtStep.Execute(target, Reprinted))
+            {
+                Next = new AtStep("2.", () => throw new IOException()),
+            },
+        };
+        await Assert.ThrowsAsync<IOException>(() => cutover.RunAsync());
+
+        Assert.True((await verifier.RunAsync()).IsEqual);
+        await target.ExecuteAsync($"{Reprinted} + 1");
+        Assert.Equal("shown", Assert.Single((await verifier.RunAsync()).DifferingTables).Table);
+    }
 }
