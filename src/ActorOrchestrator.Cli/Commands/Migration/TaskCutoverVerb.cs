@@ -140,8 +140,8 @@ internal sealed class TaskCutoverVerb : MigrationVerb
                     ? "The task is stopped. Do not use the target before it has the late write."
                     : "The task is stopped. Point the applications at the target.",
                 result.NoRollbackReason is null
-                    ? "To roll back, lock the applications' accounts on the former sources, drop the triggers "
-                        + "and events there, turn read_only off, and start:"
+                    ? "To roll back, turn super_read_only off on former MySQL sources. Then lock the applications' "
+                        + "accounts on all, drop the triggers and events there, turn read_only off, and start:"
                     : $"No rollback is possible: {result.NoRollbackReason}.",
                 .. result.RollbackFiles.SelectMany(
                     file => file.Text.TrimEnd().Split('\n').Prepend($"# {file.Name}").Prepend("")),

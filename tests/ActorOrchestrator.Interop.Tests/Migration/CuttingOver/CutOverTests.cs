@@ -61,6 +61,11 @@ public sealed class CutOverTests : IAsyncLifetime
         }
 
         Assert.Equal(await Shop.ShowAsync(_source), await Shop.ShowAsync(_target));
+        if (kind is ServerKind.MySql)
+        {
+            await _source.ExecuteAsync("SET GLOBAL super_read_only = OFF");
+        }
+
         await _source.ExecuteAsync(Shop.Day);
         await _target.ExecuteAsync($"SET sql_log_bin = 0; {Shop.Day}");
         Assert.Equal(await Shop.ShowAsync(_source), await Shop.ShowAsync(_target));
