@@ -122,12 +122,12 @@ internal static class Connections
                 ? $"The password {DmctlPassword.Advice}"
                 : "Check user and password in the file, and whether the account requires TLS.",
             MySqlErrorCode.HostNotPrivileged => "Create the account for this client's address.",
-            SecureTransportRequired => "Write security: { ssl-ca: ca.pem } beside host.",
+            SecureTransportRequired => "Add security: { ssl-ca: ca.pem } next to host.",
             MySqlErrorCode.UnknownSystemVariable or MySqlErrorCode.WrongValueForVariable
                 or MySqlErrorCode.WrongTypeForVariable =>
-                "Correct session: in the file.",
+                "Correct the variables under session: in the file.",
             _ when failure.InnerException is AuthenticationException && server.Security is { Ca: "" } =>
-                "Write ssl-ca: without it, one of the system's authorities must have signed the server's certificate.",
+                "Set ssl-ca. Without it, the server's certificate must be signed by one of the system's CAs.",
             _ when failure.InnerException is AuthenticationException =>
                 "Check that ssl-ca has signed the server's certificate and, with verify-host, that it names the host.",
             _ => $"Check host{(server.Security is null ? " and port" : ", port and security")} in the file, and that "

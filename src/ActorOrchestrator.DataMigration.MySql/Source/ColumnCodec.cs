@@ -124,7 +124,7 @@ internal sealed class ColumnCodec
         ValueKind.Bytes => Stored(value.GetBytes()),
         ValueKind.Json when _isForServer => LoggedDocument(value),
         ValueKind.JsonChanges => throw new FormatException(
-            "The log has only a part of the document. Run SET GLOBAL binlog_row_value_options = '' upstream."),
+            "The binlog has only a part of the document. Run SET GLOBAL binlog_row_value_options = '' on the source."),
         _ => Cell.Of(value.GetString()),
     };
 
@@ -184,8 +184,8 @@ internal sealed class ColumnCodec
 
         if (OpaqueValues.LacksLiteral(text))
         {
-            _scope.Warn($"Documents in {_table}.{Quoted.Write(Name)} hold bytes of a BLOB, BINARY or BIT column, or "
-                + "a TIME from 32 hours on. SQL cannot write those, so they arrive as the strings that SELECT shows.");
+            _scope.Warn($"Documents in {_table}.{Quoted.Write(Name)} hold bytes of a BLOB, BINARY or BIT column, or a "
+                + "TIME of 32 hours or more. SQL cannot write those, so they arrive as the strings that SELECT shows.");
         }
 
         return Cell.Of(new TypedDocument(text, opaque).Json).As(CellKind.Json);

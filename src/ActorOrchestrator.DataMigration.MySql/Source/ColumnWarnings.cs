@@ -6,8 +6,8 @@ internal static class ColumnWarnings
     /// <summary>For a definition that a server has shown.</summary>
     public static IEnumerable<string> OfShown(TableName table, TableSchema schema) =>
         schema.Columns.Where(ColumnCodec.MayHideElements)
-            .Select(column => $"An element of {table}.{Quoted.Write(column.Name)} has a question mark. Servers also "
-                + "show one in place of an emoji; if so, change the column to VARCHAR.")
+            .Select(column => $"An element of {table}.{Quoted.Write(column.Name)} has a question mark. If the server "
+                + "shows it in place of an emoji, change the column to VARCHAR.")
             .Concat(OfZones(table, schema));
 
     public static IEnumerable<string> OfZones(TableName table, TableSchema schema) =>

@@ -57,7 +57,7 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
             .ConfigureAwait(false);
         BinlogCheckpoint place = await LogHistory.PlaceAsync(source.Session, offset, stop).ConfigureAwait(false);
         return place.Gtids is null && scope.Config.From.EnableGtid
-            ? throw WrongMeta("binlog-gtid is missing, and the source says enable-gtid: true")
+            ? throw WrongMeta("binlog-gtid is missing, and the source has enable-gtid: true")
             : await FirstAtAsync(source.Session, place, stop).ConfigureAwait(false);
     }
 
@@ -98,7 +98,7 @@ internal sealed class LogEntry(SourceScope scope, SourceMonitor source)
     public static RunnerException Diverged(SourceScope scope, LogPosition position, string why) => new(
         "AO-SRC-4611",
         $"{scope.Server.Address} cannot continue at {position with { Note = "" }}: {why}. Point the source at a server "
-        + $"that has the former log with ao source update <file>, or {scope.StartOver}");
+        + $"that has the original binlog with ao source update <file>, or {scope.StartOver}");
 
     private static async Task<LogPosition> FirstAtAsync(
         SqlSession session, BinlogCheckpoint place, CancellationToken stop) =>

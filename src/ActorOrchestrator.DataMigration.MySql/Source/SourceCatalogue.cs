@@ -7,24 +7,24 @@ internal static class SourceCatalogue
     [
         new(
             "AO-SRC-4600",
-            "The upstream server cannot be reached.",
+            "The source server cannot be reached.",
             "It is down or restarting, the network failed, or the source's file names a wrong address.",
-            "The subtask retries by itself. If this persists, check the server and `from` in the source's file."),
+            "The subtask retries automatically. If this persists, check the server and `from` in the source's file."),
         new(
             "AO-SRC-4601",
-            "The upstream server refused the login.",
+            "The source server refused the login.",
             "The user or the password in the source's file is wrong.",
             "Correct the file. Run `ao source update <file>`, then `ao task resume <task>`."),
         new(
             "AO-SRC-4602",
-            "The upstream account lacks a privilege.",
-            "It needs SELECT on the moved tables, REPLICATION SLAVE and REPLICATION CLIENT.",
-            "Run the GRANT statement from the message on the upstream server, and run `ao task resume <task>`."),
+            "The source account lacks a privilege.",
+            "It needs SELECT on the migrated tables, REPLICATION SLAVE and REPLICATION CLIENT.",
+            "Run the GRANT statement from the message on the source server, and run `ao task resume <task>`."),
         new(
             "AO-SRC-4603",
-            "The upstream server does not log what the task needs.",
-            "Its binlog is off or not ROW, it lacks the GTIDs that the source demands, or it is a replica that does "
-                + "not log.",
+            "The source server does not log what the task needs.",
+            "Its binlog is off or not in ROW format, it lacks the GTIDs that enable-gtid requires, or it is a replica "
+            + "without log_slave_updates.",
             "Change the setting that the message names, and run `ao task resume <task>`."),
         new(
             "AO-SRC-4604",
@@ -33,54 +33,54 @@ internal static class SourceCatalogue
             "Raise binlog_expire_logs_seconds. Drop the target's tables, and start the task with --remove-meta."),
         new(
             "AO-SRC-4605",
-            "The upstream server refused a query.",
-            "The message has the server's own reason.",
-            "Fix the cause upstream, and run `ao task resume <task>`."),
+            "The source server refused a query.",
+            "The message includes the server's error.",
+            "Fix the cause on the source, and run `ao task resume <task>`."),
         new(
             "AO-SRC-4610",
             "A task's meta is not a valid binlog position.",
-            "binlog-gtid is missing or malformed, or it is of the other flavor.",
+            "binlog-gtid is missing or malformed, or has MySQL's format for a MariaDB server or vice versa.",
             "Correct meta in the task's file. Stop the task, and start it again."),
         new(
             "AO-SRC-4611",
-            "The upstream server cannot continue at the task's position.",
-            "It was restored from a backup, its log was reset, or it is another server with other transactions or "
+            "The source server cannot continue at the task's position.",
+            "It was restored from a backup, its binlog was reset, or it is another server with other transactions or "
                 + "without GTIDs.",
             "Go back to the former server, or drop the target's tables and start the task with --remove-meta."),
         new(
             "AO-SRC-4612",
-            "The upstream server lacks transactions that the target has.",
+            "The source server lacks transactions that the target has.",
             "After a failover the new server is behind the former one.",
-            "The subtask retries by itself. If the transactions are lost, make a new full copy."),
+            "The subtask retries automatically. If the transactions are lost, make a new full copy."),
         new(
             "AO-SRC-4613",
             "The columns of logged rows do not match their table.",
-            "A DDL was skipped, filtered out, or run without the binlog.",
+            "A DDL was skipped, filtered out, or run with sql_log_bin = 0.",
             "Alter the target's table. Run `ao dm schema set`, then `ao task resume <task>`."),
         new(
             "AO-SRC-4614",
-            "A value cannot be moved exactly.",
+            "A value cannot be migrated exactly.",
             "It is not valid in its character set, not an element of its ENUM, or only a part of a JSON document.",
-            "Fix the cause upstream and make a new full copy, or exclude the table."),
+            "Fix the cause on the source and make a new full copy, or exclude the table."),
         new(
             "AO-SRC-4615",
-            "A transaction in the binlog cannot be followed.",
+            "A transaction in the binlog cannot be replicated.",
             "It was rolled back after a part was applied, or it exceeds a limit.",
             "Drop the target's tables, and start the task with --remove-meta."),
         new(
             "AO-SRC-4616",
             "Changes are missing from the binlog.",
             "The server logged an incident, or an XA transaction was prepared before the task's first position.",
-            "If no moved table is affected, run `ao dm statement skip`. Otherwise make a new full copy."),
+            "If no migrated table is affected, run `ao dm statement skip`. Otherwise make a new full copy."),
         new(
             "AO-SRC-4617",
             "The target cannot have a foreign key with CASCADE or SET NULL.",
-            "Its parent is not moved, or tables are merged. The binlog lacks the rows that such a key changes.",
+            "Its parent is not migrated, or tables are merged. The binlog lacks the rows that such a key changes.",
             "Do what the message says, or accept the loss with `ignore-checking-items: [foreign_key_cascade]`."),
         new(
             "AO-SRC-4618",
             "A logged statement cannot be replayed as is.",
-            "It failed halfway upstream, or has bytes that are not text.",
+            "It failed partway on the source, or contains bytes that are not valid text.",
             "Run `ao dm statement replace` with a statement that has its actual effect, or `ao dm statement skip`."),
         new(
             "AO-SRC-4630",
@@ -90,8 +90,8 @@ internal static class SourceCatalogue
         new(
             "AO-SRC-4631",
             "The full copy needs a new snapshot.",
-            "A DDL changed a moved table before it was read, or an XA transaction was prepared as the copy began.",
-            "The subtask retries by itself. If it repeats, postpone DDLs and TRUNCATE until the copy is made."),
+            "A DDL changed a migrated table before it was read, or an XA transaction was prepared as the copy began.",
+            "The subtask retries automatically. If it repeats, postpone DDLs and TRUNCATE until the copy is complete."),
         new(
             "AO-SRC-4632",
             "The worker cannot store the full copy.",

@@ -38,8 +38,8 @@ internal static class SourceFailures
             BinlogException { Kind: BinlogErrorKind.LogPurged } => new RunnerException(
                 "AO-SRC-4604",
                 $"{server} no longer has the binlog that the task needs: it was purged, or a dump was loaded with "
-                + "gtid_purged. Against purges, raise binlog_expire_logs_seconds (on RDS and Aurora: binlog retention "
-                + $"hours). Then {scope.StartOver}",
+                + "gtid_purged. To prevent purges, raise binlog_expire_logs_seconds (on RDS and Aurora: binlog "
+                + $"retention hours). Then {scope.StartOver}",
                 cause: failure),
             BinlogException log => new RunnerException(log.Code, log.Detail, log.IsTransient, log),
             MySqlException sql => OfQuery(scope, sql.ErrorCode, IsPassing(sql), sql.Message, sql),

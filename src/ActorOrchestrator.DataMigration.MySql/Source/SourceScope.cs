@@ -55,7 +55,7 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
     public bool FollowsLog => Config.Mode is TaskMode.All or TaskMode.Incremental;
 
     public DatabaseServer Server => Config.From.Server ?? throw new RunnerException(
-        "AO-SRC-4600", $"Source {Config.Source} names no server. Write from.host, and run ao source update <file>.");
+        "AO-SRC-4600", $"Source {Config.Source} names no server. Set from.host, and run ao source update <file>.");
 
     /// <summary>The last words of an error that a repair heals.</summary>
     public string Resume => $"run ao task resume {ShellWord.Of(Config.Task)}.";
@@ -143,20 +143,20 @@ internal sealed class SourceScope(ConnectorContext context, ISourceTracker track
         if (Gaps.HasFlag(LogGaps.Filtered))
         {
             yield return "Since the copy, binlog-do-db, binlog-ignore-db or replicate-* has kept tables of the task "
-                + $"out of the log. If they were changed meanwhile, {StartOver}";
+                + $"out of the binlog. If they were changed meanwhile, {StartOver}";
         }
 
         if (Gaps.HasFlag(LogGaps.Errant))
         {
-            yield return "Since the copy, errant transactions were passed over in a failover. If they changed tables "
+            yield return "Since the copy, errant transactions were skipped in a failover. If they changed tables "
                 + $"of the task, {StartOver}";
         }
 
         if (Gaps.HasFlag(LogGaps.Statements))
         {
-            yield return "Since the copy, a session upstream has logged statements instead of rows. What their "
-                + "triggers and functions write is not moved. Use binlog_format = ROW in all sessions. If they wrote "
-                + $"to tables of the task, {StartOver}";
+            yield return "Since the copy, a session on the source has logged statements instead of rows. What their "
+                + "triggers and functions write is not migrated. Use binlog_format = ROW in all sessions. If they "
+                + $"wrote to tables of the task, {StartOver}";
         }
     }
 

@@ -108,7 +108,7 @@ public sealed class MigrationClient
 
         TaskView? latest = null;
         var waiter = new TaskWaiter(Time, TaskWaiter.Checked(timeout ?? TaskWaiter.DefaultTimeout), progress);
-        await waiter.UntilAsync($"Task {task} cannot be looked at.", PollAsync, cancellationToken)
+        await waiter.UntilAsync($"The status of task {task} cannot be read.", PollAsync, cancellationToken)
             .ConfigureAwait(false);
         return new MigrationTaskStatus(latest!);
 

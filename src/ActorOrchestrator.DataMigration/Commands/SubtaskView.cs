@@ -163,7 +163,7 @@ internal sealed record SubtaskView(SubtaskConfig Config, Stage Stage)
             Reason = report.Error is not "" ? report.Error
                 : isWaiting ? $"waiting for lock {report.WaitsFor}"
                 : report.Parked is [var first, .. var more]
-                    ? $"rows wait: {first}{(more.IsEmpty ? "" : $"; and so do those of {more.Length} more tables")}"
+                    ? $"rows are waiting: {first}{(more.IsEmpty ? "" : $"; also rows of {more.Length} more tables")}"
                 : "",
             WaitsFor = report.WaitsFor,
             WaitsSince = isWaiting ? DateTimeOffset.FromUnixTimeMilliseconds(report.WaitsSince) : null,

@@ -16,7 +16,7 @@ internal static class TaskGoals
         { Health: HealthState.Failed } => $"has failed with {subtask.Code}",
         { Health: HealthState.Paused } => "is paused",
         { Health: HealthState.NoWorker } => "has no worker",
-        _ when subtask.WaitsFor is not "" || !subtask.Parked.IsEmpty => "waits for a lock",
+        _ when subtask.WaitsFor is not "" || !subtask.Parked.IsEmpty => "is waiting for a lock",
         _ => null,
     };
 

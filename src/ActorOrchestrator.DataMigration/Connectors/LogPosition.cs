@@ -56,7 +56,7 @@ public readonly partial record struct LogPosition(string File, long Offset) : IC
     /// <exception cref="FormatException">The text is not a position.</exception>
     public static LogPosition Parse(string text) => TryParse(text, out LogPosition position)
         ? position
-        : throw new FormatException($"\"{text}\" is not a position. Type one such as 000001.jsonl:120.");
+        : throw new FormatException($"\"{text}\" is not a position. For example: 000001.jsonl:120.");
 
     /// <summary>Reads what <see cref="ToString"/> writes.</summary>
     /// <returns>Whether the text is a position.</returns>

@@ -68,7 +68,9 @@ internal sealed partial class WorkerDesk
         EventName = "SubtaskFailed")]
     private partial void Failed(string code, string task, string source, string position, string reason);
 
-    [LoggerMessage(4206, LogLevel.Information, "Task {Task} on {Source} has ended here.", EventName = "SubtaskGone")]
+    [LoggerMessage(
+        4206, LogLevel.Information, "Task {Task} on {Source} no longer runs on this worker.",
+        EventName = "SubtaskGone")]
     private partial void Gone(string task, string source);
 
     [LoggerMessage(

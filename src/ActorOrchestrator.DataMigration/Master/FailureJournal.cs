@@ -62,7 +62,7 @@ internal sealed class FailureJournal(DmKeys keys)
         if (health is not (HealthState.Failed or HealthState.Retrying))
         {
             bool hasRecovered = health is HealthState.Normal or HealthState.Finished && _failing.Remove(id);
-            return hasRecovered ? $"On {id.Source} it runs again." : null;
+            return hasRecovered ? $"On {id.Source} it has recovered." : null;
         }
 
         bool isNew = _failing.GetValueOrDefault(id) != (health, report.Code);

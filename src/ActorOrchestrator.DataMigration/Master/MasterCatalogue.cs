@@ -38,12 +38,12 @@ internal static class MasterCatalogue
             "Update all members of the cluster."),
         new(
             "AO-MST-4320",
-            "The last comparison has found that the target of a task differs from its source.",
-            "Somebody else has written to the target, or the task has skipped a change.",
+            "The last verification found differences between a task's source and target.",
+            "Another client has written to the target, or the task has skipped a change.",
             "Run `ao task verify NAME --repair`. The alert ends when a comparison finds those tables equal."),
         new(
             "AO-MST-4321",
-            "A task is behind by more than half of the time for which its source keeps the binlog.",
+            "A task's lag exceeds half of its source's binlog retention.",
             "The task is paused, fails, or is slower than the source. After a purge it needs a new full copy.",
             "Resume or repair the task, or raise binlog_expire_logs_seconds (on RDS: binlog retention hours)."),
         new(

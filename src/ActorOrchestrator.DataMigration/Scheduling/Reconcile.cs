@@ -113,7 +113,7 @@ internal sealed class Reconcile
 
             _packer.Add(new Change(move.Source.Id, 9 + move.Leaving.Length + move.Left.Length, Apply)
             {
-                Cause = $"{move.Source.Id} goes from {move.From.Name} to its dump files on {move.To.Name}.",
+                Cause = $"{move.Source.Id} moves from {move.From.Name} to its dump files on {move.To.Name}.",
                 Explain = [.. move.Leaving.Select(source => $"{source.Id} makes room, and will be placed again.")],
                 StandsAlone = true,
             });
@@ -147,7 +147,7 @@ internal sealed class Reconcile
                 _writer.RequireSource(_writer.Bind(unbind(group), one.Source.Id, one.Worker, left), one.Source.Id),
                 one.Source))
             {
-                Cause = $"{one.Source.Id} goes to {one.Worker.Name}: {one.Score}.",
+                Cause = $"{one.Source.Id} is assigned to {one.Worker.Name}: {one.Score}.",
                 Explain = placed.Count > Limits.DecisionsExplained ? [] : Rivals(one),
             });
         }

@@ -111,7 +111,7 @@ internal sealed class SubtaskDrive(ISubtaskRunner runner, SubtaskOrder order, Ti
         bool wasCaughtUp = last.Figures.IsCaughtUp is true;
         return last with
         {
-            Hindrance = $"It waits for {runner.Awaited}.",
+            Hindrance = $"It is waiting for {runner.Awaited}.",
             LastEventAt = wasCaughtUp ? _called!.Value.Time.ToUnixTimeMilliseconds() : last.LastEventAt,
             Figures = wasCaughtUp ? last.Figures with { IsCaughtUp = false } : last.Figures,
         };

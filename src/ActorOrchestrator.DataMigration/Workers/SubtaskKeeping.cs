@@ -69,7 +69,7 @@ internal static class SubtaskKeeping
                 work.Keys.CopyOrders, id, now => now is Lookup<CopyOrderRecord>.Found found
                     && found.State.ModRevision == taken
                     ? Patch.Delete
-                    : Patch.Abort("AO-SCH-4041", "More tables were asked for meanwhile.")));
+                    : Patch.Abort("AO-SCH-4041", "More tables were requested concurrently.")));
         }
     }
 

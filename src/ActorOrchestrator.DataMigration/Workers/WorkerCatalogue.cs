@@ -28,13 +28,13 @@ internal static class WorkerCatalogue
         new(
             "AO-WRK-4260",
             "The target server cannot be read.",
-            "`ao dm downstream` connects by itself, with the task's account; the server is unreachable or refused it.",
+            "`ao dm downstream` connects directly, with the task's account; the server is unreachable or refused it.",
             "Run it on a machine from which that account can connect, and grant the account SELECT."),
         new(
             "AO-WRK-4261",
             "The value of --after is not a key of this table.",
-            "It is misspelt, belongs to another table, or the table's key has changed.",
-            "Type the key that the previous page printed, or leave out --after."),
+            "It is misspelled, belongs to another table, or the table's key has changed.",
+            "Pass the key that the previous page printed, or omit --after."),
         .. Sync.SyncCatalogue.Lines,
         .. Running.RunningCatalogue.Lines,
     ];

@@ -49,7 +49,7 @@ internal sealed class Outcomes(ILogScope scope)
             case SavepointEvent rollback:
                 Undo(_savepoints.TryGetValue(rollback.Name, out long first)
                     ? (first, number)
-                    : throw scope.Refused(next, "rolls back to a savepoint that is not in the log"));
+                    : throw scope.Refused(next, "rolls back to a savepoint that is not in the binlog"));
                 break;
             case XaEvent { Step: XaStep.Start } start:
                 _xid = start.Xid;
@@ -98,7 +98,7 @@ internal sealed class Outcomes(ILogScope scope)
         {
             if (_firstRows <= _released)
             {
-                throw scope.Refused(commit, "was not committed, but is so large that a part has been passed on");
+                throw scope.Refused(commit, "was not committed, but is so large that a part was already delivered");
             }
 
             if (commit.Outcome is TransactionOutcome.Prepared)

@@ -27,7 +27,7 @@ internal sealed class SettledLog(ILogScope scope, SourceMonitor source, Resumpti
     private bool _isScouting;
 
     public string Hindrance => _outcomes.Awaited is { } xid
-        ? $"The prepared XA transaction {xid} has to be committed or rolled back upstream first."
+        ? $"The prepared XA transaction {xid} has to be committed or rolled back on the source first."
         : "";
 
     /// <summary>The end of the last transaction that was received, released or not; null before the first.</summary>
@@ -157,7 +157,7 @@ internal sealed class SettledLog(ILogScope scope, SourceMonitor source, Resumpti
         }
         catch (BinlogException gone) when (_watch.Doubts(gone))
         {
-            throw DumpWatch.Reconnect("Its log has gone while it was read.", gone);
+            throw DumpWatch.Reconnect("Its binlog disappeared while it was being read.", gone);
         }
     }
 }

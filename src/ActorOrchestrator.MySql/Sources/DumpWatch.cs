@@ -32,7 +32,7 @@ internal sealed class DumpWatch(SourceMonitor source)
         else if (_hadHeartbeat && source.State.Purged is { } purged && received.Gtids?.Contains(purged) is false)
         {
             // Such as those of a dump that was loaded with gtid_purged.
-            throw Reconnect("It has transactions that are not in its log.");
+            throw Reconnect("It has transactions that are not in its binlog.");
         }
     }
 

@@ -25,7 +25,7 @@ internal sealed class ErrantSearch(SqlSession session)
         }
 
         return await FindAsync(start, stop).ConfigureAwait(false) is { } errant
-            ? $"It has errant transactions, such as {errant}, that lie before the checkpoint and are passed over."
+            ? $"It has errant transactions, such as {errant}, that lie before the checkpoint and are skipped."
             : null;
     }
 

@@ -89,7 +89,7 @@ internal sealed class GtidHistory
         if (seen is { IsSame: false })
         {
             return Lost($"its transaction {seen.Gtid} is not the one that was read: "
-                + (IsSame ? "it was restored from a backup, or its log was reset" : "it has taken over without it"));
+                + (IsSame ? "it was restored from a backup, or its binlog was reset" : "it was promoted without it"));
         }
 
         GtidSet start = seen is { IsSame: true } ? BehindErrantTail(seen.Gtid) : Start;
@@ -111,7 +111,7 @@ internal sealed class GtidHistory
             Foreign = [.. foreign.Origins],
             Warning = IsSame || _purgedErrant.Union(foreign) is not { IsEmpty: false } errant
                 ? null
-                : $"It and the former server differ in errant transactions of {errant}, which are passed over.",
+                : $"It and the former server differ in errant transactions of {errant}, which are skipped.",
         };
     }
 
@@ -137,8 +137,8 @@ internal sealed class GtidHistory
     {
         _ when _source.Replication.IsStarted => new(null, new Resumption.Behind(lacking)),
         _ when IsSame => Lost($"it lacks transactions of {lacking} that were read from it: it was restored from a "
-            + "backup, or its log was reset or cut short"),
-        _ when HasTakenOver(lacking) => Lost($"it has taken over without transactions of {lacking} that were read"),
+            + "backup, or its binlog was reset or truncated"),
+        _ when HasTakenOver(lacking) => Lost($"it was promoted without transactions of {lacking} that were read"),
         _ => new(null, new Resumption.Behind(lacking)),
     };
 

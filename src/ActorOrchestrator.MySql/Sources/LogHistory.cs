@@ -35,7 +35,7 @@ internal abstract record Resumption
 /// <remarks>A log that is purged is not its business: the dump itself is refused then.</remarks>
 internal sealed partial class LogHistory(SourceMonitor source)
 {
-    private const string Restored = "it was restored from a backup, or its log was reset or cut short";
+    private const string Restored = "it was restored from a backup, or its binlog was reset or truncated";
 
     private ServerProfile Server => source.Server;
 
@@ -124,7 +124,7 @@ internal sealed partial class LogHistory(SourceMonitor source)
             }
             else if (!await HasAsync(file, files, stop).ConfigureAwait(false))
             {
-                return new Resumption.Lost($"its log file {file.File} is not the one that was read: {Restored}");
+                return new Resumption.Lost($"its binlog file {file.File} is not the one that was read: {Restored}");
             }
         }
 

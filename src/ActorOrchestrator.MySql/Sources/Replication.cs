@@ -104,7 +104,7 @@ internal sealed record Replication(
         }
 
         return new Replication(
-            true, isStarted, isRunning ? null : "so it seems to an account without SLAVE MONITOR",
+            true, isStarted, isRunning ? null : "as far as an account without SLAVE MONITOR can tell",
             [new ReplicationFilter(name => server[name])]);
     }
 }

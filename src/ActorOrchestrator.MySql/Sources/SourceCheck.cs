@@ -93,9 +93,9 @@ internal static class SourceCheck
         }
         else if (source.Replication.Standstill is { } why)
         {
-            yield return new(SourceProblem.ReplicationStands, $"Its replication stands ({why}), so it lacks the newest "
-                + "changes. Look at SHOW REPLICA STATUS there. If it is the primary now, type: STOP REPLICA; RESET "
-                + "REPLICA ALL;");
+            yield return new(SourceProblem.ReplicationStands, $"Its replication is stopped ({why}), so it lacks the "
+                + "newest changes. Check SHOW REPLICA STATUS there. If it is the primary now, run: STOP REPLICA; "
+                + "RESET REPLICA ALL;");
         }
         else if (source.Replication.Lags)
         {
@@ -160,7 +160,7 @@ internal static class SourceCheck
     }
 
     public static string Versioned(string tables) =>
-        $"System versioning puts history rows of {tables} into the binlog. Leave out what is system-versioned.";
+        $"System versioning puts history rows of {tables} into the binlog. Exclude the system-versioned tables.";
 
     /// <returns>Null for none.</returns>
     private static string? Names(IEnumerable<QualifiedName> tables)

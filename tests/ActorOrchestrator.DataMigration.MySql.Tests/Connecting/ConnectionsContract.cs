@@ -41,7 +41,7 @@ public sealed class ConnectionsContract(CheckedServers servers)
         if (security is Own)
         {
             string advice = Connections.Explain(server, (MySqlException)sql!);
-            Assert.Contains("Write ssl-ca", advice, StringComparison.Ordinal);
+            Assert.Contains("Set ssl-ca", advice, StringComparison.Ordinal);
         }
     }
 

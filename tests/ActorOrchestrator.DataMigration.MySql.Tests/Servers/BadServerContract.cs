@@ -37,7 +37,7 @@ public sealed class BadServerContract(TargetServer target) : IClassFixture<Targe
     [Theory]
     [InlineData("--skip-log-slave-updates", "DO 0", "does not log what", "E4803 AO-SRC-4603 Failed AO-CAP-8101")]
     [InlineData("--replicate-wild-ignore-table=db%.t", "DO 0", "filters leave out", "E4808 warning Failed AO-CAP-8101")]
-    [InlineData(FeedServer.Full, "STOP REPLICA", "replication stands", "W4803 warning Warning AO-CAP-8109")]
+    [InlineData(FeedServer.Full, "STOP REPLICA", "replication is stopped", "W4803 warning Warning AO-CAP-8109")]
     public async Task A_bad_replica_is_found_by_both(string flag, string sql, string words, string expected)
     {
         await using LocalServer primary = await TestServers.StartAsync(FeedServer.Full);

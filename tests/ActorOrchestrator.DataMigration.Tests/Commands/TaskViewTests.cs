@@ -90,7 +90,7 @@ public sealed class TaskViewTests
         Pictures store = new Pictures().Source("s1", "w1").Subtask("t", "s1", report);
 
         Assert.Equal(
-            "rows wait: `a`.`t` stays before \"x\"; and so do those of 2 more tables", Of(store).Reason);
+            "rows are waiting: `a`.`t` stays before \"x\"; also rows of 2 more tables", Of(store).Reason);
     }
 
     [Fact]

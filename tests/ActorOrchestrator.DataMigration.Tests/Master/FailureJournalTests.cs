@@ -29,13 +29,13 @@ public sealed class FailureJournalTests
         Report(master, Running with { Rows = 1 });
 
         Assert.Equal(
-            ["On s1 it retries after AO-1: why", "On s1 it has failed with AO-1: why", "On s1 it runs again."],
+            ["On s1 it retries after AO-1: why", "On s1 it has failed with AO-1: why", "On s1 it has recovered."],
             Causes(master));
     }
 
     [Theory]
     [InlineData("On s1 it has failed with AO-1: why", 1)]
-    [InlineData("On s1 it runs again.", 2)]
+    [InlineData("On s1 it has recovered.", 2)]
     public void A_new_leader_writes_only_the_failures_that_the_last_one_has_not(string last, int entries)
     {
         ReactorTester master = Leader(Failed, new JournalRecord(1, 1, FailureJournal.Name, "task:t", last));

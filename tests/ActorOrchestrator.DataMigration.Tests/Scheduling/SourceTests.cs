@@ -18,7 +18,7 @@ public sealed class SourceTests
         var bench = new SchedulingBench(isRestless);
         AnswerRecord added = bench.Ask(new AddSource(new SourceConfig("s1")));
 
-        Assert.Equal(("", "No worker is online: the source waits for one."), (added.Code, added.Details.Single()));
+        Assert.Equal(("", "No worker is online: the source is waiting for one."), (added.Code, added.Details.Single()));
         Assert.Equal("There is no worker.", bench.Explain("s1").Reason);
         Assert.Equal("AO-SCH-4007", bench.Ask(new AddSource(new SourceConfig("s1"))).Code);
         Assert.Equal("AO-SCH-4008", bench.Ask(new UpdateSource(new SourceConfig("s2"))).Code);

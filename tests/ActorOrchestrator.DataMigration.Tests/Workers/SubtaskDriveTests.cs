@@ -58,7 +58,8 @@ public sealed class SubtaskDriveTests
         _clock.Advance(Pause);
         RunnerStatus hung = drive.Status.Runner;
         Assert.Equal(
-            ("It waits for its source.", false, began), (hung.Hindrance, hung.Figures.IsCaughtUp, hung.LastEventAt));
+            ("It is waiting for its source.", false, began),
+            (hung.Hindrance, hung.Figures.IsCaughtUp, hung.LastEventAt));
 
         drive.Ended(call, new StepOutcome.Advanced(0));
         Assert.Same(runner.Status, drive.Status.Runner);

@@ -41,7 +41,7 @@ public sealed class OutageTests
             ["AoTaskRetries", "AoFeedRetries"], "on east is retrying"),
         new("source back", () => site.Source.RestartAsync(), [], 0, "Healthy", [], "Task orders has ended ("),
         new("target frozen", () => FreezeTargetAsync(site), [TaskWarns], 0, "Degraded", ["AoTaskBehind"],
-            "It waits for the target to commit."),
+            "It is waiting for the target to commit."),
         new("target and sink down", () => LoseEndsAsync(site), [FeedWarns, TaskWarns], 0, "Degraded",
             ["AoTaskRetries", "AoFeedRetries"], "AO-CAP-8203"),
         new("duplicate key, and the sink refuses", () => ConflictAsync(site),

@@ -56,7 +56,7 @@ public sealed class SourceCheckTests
     [InlineData("Seconds_Behind_Source=59 SQL_Delay=0", null)]
     [InlineData("Seconds_Behind_Master=60", "more than a minute behind")]
     [InlineData("SQL_Delay=3600", "is delayed")]
-    [InlineData("Replica_IO_Running=Connecting", "type: STOP REPLICA; RESET REPLICA ALL;")]
+    [InlineData("Replica_IO_Running=Connecting", "run: STOP REPLICA; RESET REPLICA ALL;")]
     [InlineData("Replica_IO_Running=Connecting", "cannot reach its source")]
     [InlineData("Replica_SQL_Running=No Last_SQL_Errno=1062", "stopped at error 1062")]
     [InlineData("Replica_IO_Running=No Last_IO_Errno=13114", "refused it with error 13114")]

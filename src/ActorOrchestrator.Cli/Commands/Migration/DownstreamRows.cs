@@ -30,7 +30,7 @@ internal sealed class DownstreamRows : DownstreamVerb
         long limit = arguments.GetResult(_limit) is null ? Limits.RowsShown : arguments.GetValue(_limit);
         ShownRows table = await downstream.RowsAsync(Names.TableOf(name), arguments.GetValue(_after) ?? "", stop)
             ?? throw CliException.Usage(
-                "AO-CLI-9131", $"There is no table {name} downstream.",
+                "AO-CLI-9131", $"There is no table {name} in the target.",
                 "Run `ao dm downstream tables TASK` to see all.");
         var pages = new RowPages(call.Printer, table.Columns);
         (long count, string last) = (0, arguments.GetValue(_after) ?? "");

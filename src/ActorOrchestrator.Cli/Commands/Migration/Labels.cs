@@ -13,5 +13,5 @@ internal static class Labels
         text.Split('=', 2) is [{ Length: > 0 } name, var value]
             ? KeyValuePair.Create(name, value)
             : throw CliException.Usage(
-                "AO-CLI-9003", $"'{text}' is not a label.", "Type its name and its value, such as zone=a.");
+                "AO-CLI-9003", $"'{text}' is not a label.", "Use the form name=value, such as zone=a.");
 }

@@ -50,7 +50,7 @@ internal sealed class LockList : LookVerb
         {
             Note = locks is [] ? "No DDLs are waiting."
                 : toType is [] ? null
-                : $"Most resolve by themselves. One that does not can be forced with:\n{string.Join('\n', toType)}",
+                : $"Most locks resolve automatically. To force a lock, run:\n{string.Join('\n', toType)}",
         };
     }
 }

@@ -81,10 +81,10 @@ internal sealed class MigrationStatusVerb : LookVerb
     private static string VerdictOf(TaskView task) => task.Subtasks.MinBy(subtask => subtask.Health) switch
     {
         { Health: HealthState.Failed, Code: not "" } one =>
-            $"failed on {one.Config.Source} with {one.Code}. It does not go on by itself; "
-                + $"`ao dm task show {task.Name}` has the whole error.",
+            $"failed on {one.Config.Source} with {one.Code}. It stays stopped until you resume it; "
+                + $"`ao dm task show {task.Name}` has the full error.",
         { Health: HealthState.Retrying } one =>
-            $"retrying on {one.Config.Source} after {one.Code}. It goes on by itself when the cause is gone.",
+            $"retrying on {one.Config.Source} after {one.Code}. It continues automatically when the cause is fixed.",
         { Alert: { } alert } => alert,
         _ => task.Summary,
     };

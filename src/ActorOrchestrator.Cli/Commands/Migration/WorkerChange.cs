@@ -29,20 +29,20 @@ internal sealed class WorkerChange : ChangeVerb
     public static WorkerChange Cordon() => new(
         "cordon", "Stops assigning sources to a worker; it keeps its current ones.",
         worker => new(
-            new MigrationCommand.PlanWorker(worker, Cordon: true), $"worker {worker}", "gets no more sources"));
+            new MigrationCommand.PlanWorker(worker, Cordon: true), $"worker {worker}", "accepts no new sources"));
 
     /// <summary>Takes part again.</summary>
     public static WorkerChange Uncordon() => new(
         "uncordon", "Resumes assigning sources to a worker.",
         worker => new(
-            new MigrationCommand.PlanWorker(worker, Cordon: false), $"worker {worker}", "gets sources again"));
+            new MigrationCommand.PlanWorker(worker, Cordon: false), $"worker {worker}", "accepts new sources again"));
 
     /// <summary>Hands over what it has.</summary>
     public static WorkerChange Drain() => new(
         "drain", "Cordons a worker, and moves its sources to other workers.",
         worker => new(
             new MigrationCommand.PlanWorker(worker, Cordon: true, Drain: true), $"worker {worker}",
-            "hands its sources over, and gets no more")
+            "hands its sources over, and accepts no new ones")
         {
             Asks = true,
             WaitsFor = later => later.Worker(worker).Sources is { Count: > 0 } left

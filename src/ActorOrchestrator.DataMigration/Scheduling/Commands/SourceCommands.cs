@@ -26,11 +26,11 @@ internal static class SourceCommands
         if (command.Worker is "")
         {
             bool isWaiting = !view.Workers.Any(worker => worker.IsOnline);
-            return new Ruling.Accept(tick.Journaled(group, $"source:{config.SourceId}", "It is added."))
+            return new Ruling.Accept(tick.Journaled(group, $"source:{config.SourceId}", "The source was added."))
             {
                 Notes =
                 [
-                    .. isWaiting ? (string[])["No worker is online: the source waits for one."] : [],
+                    .. isWaiting ? (string[])["No worker is online: the source is waiting for one."] : [],
                     .. SourceWarnings.Of(command.Config),
                 ],
             };
@@ -51,7 +51,7 @@ internal static class SourceCommands
 
         return Transfers.WhyAgainstRules(place, worker) ?? (Ruling)new Ruling.Accept(tick.Journaled(
             Transfers.Writer(tick).Bind(group, config.SourceId, worker, []), $"source:{config.SourceId}",
-            $"It is added, and goes to {worker.Name} on request."))
+            $"The source was added, and assigned to {worker.Name} on request."))
         {
             Notes = SourceWarnings.Of(command.Config),
         };
@@ -107,7 +107,7 @@ internal static class SourceCommands
                 LostAt = found.Value.LostAt,
             })
             : Patch.Unchanged);
-        return new Ruling.Accept(tick.Journaled(group, $"source:{source.Id}", "Its configuration is replaced."))
+        return new Ruling.Accept(tick.Journaled(group, $"source:{source.Id}", "Its configuration was replaced."))
         {
             Notes = SourceWarnings.Of(command.Config),
         };
@@ -150,7 +150,7 @@ internal static class SourceCommands
                 : Patch.Unchanged);
         }
 
-        return new Ruling.Accept(tick.Journaled(group, $"source:{id}", "It is removed."));
+        return new Ruling.Accept(tick.Journaled(group, $"source:{id}", "The source was removed."));
     }
 
     public static Ruling Place(MigrationCommand.SetPlacement command, MasterTick tick, SchedulerView view)

@@ -79,7 +79,8 @@ internal static class Transfers
         if (pausing.IsEmpty)
         {
             return new Ruling.Accept(tick.Journaled(
-                plan.Write(group, Writer(tick)), $"source:{source.Id}", $"It goes to {worker.Name} on request."));
+                plan.Write(group, Writer(tick)), $"source:{source.Id}",
+                $"The source is assigned to {worker.Name} on request."));
         }
 
         string id = $"transfer-{source.Id}-{tick.Snapshot.Revision}";
@@ -88,7 +89,7 @@ internal static class Transfers
             (tick.Now + tick.Options.TransferPauseTimeout).ToUnixTimeMilliseconds())
         {
             Memory = pausing,
-            Notes = [$"{string.Join(", ", pausing)} pause first."],
+            Notes = [$"These tasks are paused first: {string.Join(", ", pausing)}."],
         };
         group = SetStages(group, tick.Keys, source.Id, pausing, Stage.Running, Stage.Paused)
             .Mutate(tick.Keys.Operations, id, _ => Patch.Set(record));

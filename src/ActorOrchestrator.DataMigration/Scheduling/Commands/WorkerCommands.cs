@@ -60,7 +60,7 @@ internal static class WorkerCommands
             group = group.Mutate(tick.Keys.RelayStages, worker.Relay, _ => Patch.Delete);
         }
 
-        return new Ruling.Accept(tick.Journaled(group, $"worker:{worker.Name}", "It is removed."));
+        return new Ruling.Accept(tick.Journaled(group, $"worker:{worker.Name}", "The worker was removed."));
     }
 
     public static Ruling Plan(MigrationCommand.PlanWorker command, MasterTick tick, SchedulerView view)
@@ -75,8 +75,8 @@ internal static class WorkerCommands
             ? Patch.Delete
             : Patch.Set(new PlanRecord(command.Cordon, command.Drain)));
         string cause = command.Drain ? "Its sources move to other workers."
-            : command.Cordon ? "It gets no more sources."
-            : "It gets sources again.";
+            : command.Cordon ? "The worker accepts no new sources."
+            : "The worker accepts new sources again.";
         return new Ruling.Accept(tick.Journaled(group, $"worker:{worker.Name}", cause))
         {
             Notes = command.Drain && worker.Sources.Count > 0

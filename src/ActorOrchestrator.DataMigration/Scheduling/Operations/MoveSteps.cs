@@ -31,7 +31,7 @@ internal sealed class MoveSteps(MasterTick tick, SchedulerView view, PlacementBo
             if (known.Bound is null || !target.IsOnline)
             {
                 return new Ruling.Refuse(
-                    Refusal.Stale, $"The plan is out of date: \"{source}\" cannot go to \"{worker}\" any more. Type "
+                    Refusal.Stale, $"The plan is out of date: \"{source}\" cannot move to \"{worker}\" any more. Run "
                     + "ao dm rebalance for a new one.");
             }
         }

@@ -48,7 +48,7 @@ internal sealed class TransferSteps(MasterTick tick, SchedulerView view)
         group = move.Write(group, Transfers.Writer(tick));
         return tick.Journaled(
             Resume(group, id, record with { Result = $"{source.Id} is on {target.Name}." }),
-            $"source:{source.Id}", $"It goes from {source.Bound.Worker.Name} to {target.Name} on request.");
+            $"source:{source.Id}", $"The source moves from {source.Bound.Worker.Name} to {target.Name} on request.");
     }
 
     /// <summary>Takes a transfer back.</summary>

@@ -30,8 +30,9 @@ internal readonly record struct PlacementScore(bool Load, bool Relay, bool Last,
             .. Load ? ["it has the source's dump files"] : Array.Empty<string>(),
             .. Relay ? ["it relays the source"] : Array.Empty<string>(),
             .. Last ? ["it has served the source before"] : Array.Empty<string>(),
-            .. Calm ? [] : new[] { "it was often lost" },
-            string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{-Headroom:P0} in use with it"),
+            .. Calm ? [] : new[] { "it went offline repeatedly" },
+            string.Create(
+                System.Globalization.CultureInfo.InvariantCulture, $"{-Headroom:P0} of its capacity would be used"),
         ];
         return string.Join(", ", reasons);
     }

@@ -28,7 +28,7 @@ internal static class LockMatrix
             .. rows.Select(row => string.Join("  ", row.Zip(widths, (cell, width) => cell.PadRight(width))).TrimEnd()),
             .. forms.Select(form => $"{form.Letter}: {form.Tables}"),
             .. from column in shown.Dropped.OrderBy(column => $"{column.Key}", StringComparer.Ordinal)
-               select $"{column.Key.Shard.Name} has dropped {Quoted.Write(column.Key.Column)}; downstream it is "
+               select $"{column.Key.Shard.Name} has dropped {Quoted.Write(column.Key.Column)}; in the target it is "
                    + (column.Value is DropState.Done ? "gone." : "still there."),
         ];
     }

@@ -68,7 +68,8 @@ internal sealed class LockWriter(MasterTick tick, LockReading reading)
         group = dropped.Aggregate(group, (group, column) => group.Mutate(
             _keys.DroppedColumns, column, _ => Patch.Set(new DroppedColumnRecord(DropState.NotDone))));
         yield return tick.Journaled(
-            group, $"lock:{_id}", told.Length == 1 ? "1 table was answered." : $"{told.Length} tables were answered.",
+            group, $"lock:{_id}",
+            told.Length == 1 ? "A decision was sent to 1 table." : $"Decisions were sent to {told.Length} tables.",
             [
                 .. told.Select(one => $"{one.Key.Name}: {Unlocking.Word(one.Value.Stage)} "
                     + $"{string.Join("; ", one.Value.Ddls)}{one.Value.Message}"),
@@ -91,7 +92,7 @@ internal sealed class LockWriter(MasterTick tick, LockReading reading)
         return group
             .Require(_keys.OptimistInfos, table, now => IsSeen(now, reading.Infos.GetValueOrDefault(table))
                 ? Requirement.Met
-                : Requirement.Abort("AO-SCH-4041", $"{table.Name} has sent a newer info."))
+                : Requirement.Abort("AO-SCH-4041", $"{table.Name} has reported a newer DDL."))
             .Mutate(_keys.OptimistOperations, table, old => IsSeen(old, reading.Operations.GetValueOrDefault(table))
                 ? Patch.Set(told)
                 : Patch.Abort("AO-SCH-4041", $"{table.Name} has already acted."));
@@ -109,10 +110,10 @@ internal sealed class LockWriter(MasterTick tick, LockReading reading)
             PatchGroup group = part.Aggregate(tick.Group($"{name}/{_id}/{index}"), (group, table) => group
                 .Mutate(_keys.OptimistInfos, table, now => IsSeen(now, reading.Infos.GetValueOrDefault(table))
                     ? Patch.Delete
-                    : Patch.Abort("AO-SCH-4041", $"{table.Name} has sent a newer info."))
+                    : Patch.Abort("AO-SCH-4041", $"{table.Name} has reported a newer DDL."))
                 .Mutate(_keys.OptimistOperations, table, _ => Patch.Delete));
             yield return index == 0
-                ? tick.Journaled(group, $"lock:{_id}", name is "end" ? "All tables agree." : "Tables have left.")
+                ? tick.Journaled(group, $"lock:{_id}", name is "end" ? "All tables agree." : "Tables left the lock.")
                 : group;
         }
 

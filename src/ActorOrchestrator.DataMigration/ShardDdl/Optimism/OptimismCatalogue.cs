@@ -18,7 +18,7 @@ internal static class OptimismCatalogue
         new(
             "AO-DDL-5103",
             "A DDL conflicts with the schemas of other tables.",
-            "No downstream table can have both, such as one column with two types.",
+            "No target table can have both, such as one column with two types.",
             "Make the tables agree, and the DDL continues automatically. Or resolve it with `ao dm lock unlock`."),
         new(
             "AO-DDL-5105",
@@ -35,7 +35,7 @@ internal static class OptimismCatalogue
             "AO-DDL-5107",
             "An unlock has to name exactly one table.",
             "Each table is unlocked separately, since its rows may not fit.",
-            "Type -s <source> -t <schema>.<table>."),
+            "Specify -s <source> -t <schema>.<table>."),
         new(
             "AO-DDL-5108",
             "A DDL conflicts with another shard, in strict mode.",

@@ -113,8 +113,8 @@ internal readonly record struct ColumnChange(
                 + "length."
             : dropped.Contains(column.Name, StringComparer.Ordinal)
                 || pending.ContainsKey(id.Column(column.Name, table))
-            ? $"{Quoted.Write(column.Name)} was dropped here, but not yet in all tables and downstream. Drop it in the "
-                + "other tables, or use another name."
+            ? $"{Quoted.Write(column.Name)} was dropped here, but not yet in all tables and in the target. Drop it in "
+                + "the other tables, or use another name."
             : null;
     }
 

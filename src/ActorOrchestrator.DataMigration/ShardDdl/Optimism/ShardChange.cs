@@ -17,8 +17,9 @@ internal sealed record ShardChange(
     {
         get => _flaw
             ?? (Ddls.Length != After.Length || After.IsEmpty
-                ? $"AO-DDL-5101  The info has {Ddls.Length} DDLs and {After.Length} schemas after them. Each needs one."
-                : Before is null ? "AO-DDL-5102  The info lacks the schema before its DDLs." : null);
+                ? $"AO-DDL-5101  The shard DDL info record has {Ddls.Length} DDLs and {After.Length} schemas after "
+                    + "them. Each needs one."
+                : Before is null ? "AO-DDL-5102  The shard DDL info record lacks the schema before its DDLs." : null);
         private init => _flaw = value;
     }
 

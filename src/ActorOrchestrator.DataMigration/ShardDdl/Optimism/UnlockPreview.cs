@@ -15,13 +15,13 @@ internal static class UnlockPreview
         SchemaJoin now = SchemaLattice.Join(before.Tables.Values.Select(one => one.Schema).Distinct());
         if (now.Schema is not { } schema)
         {
-            return ["The resulting downstream table is unknown, since its tables conflict with each other: "
+            return ["The resulting target table is unknown, since its shards conflict with each other: "
                 + now.Reason];
         }
 
         if (isExecuted && !TryApply(change.Ddls, ref schema, out string reason))
         {
-            return [$"The DDLs do not fit the downstream table {schema.Definition()}: {reason}"];
+            return [$"The DDLs do not fit the target table {schema.Definition()}: {reason}"];
         }
 
         // Their rows have columns that are gone then.
@@ -31,7 +31,7 @@ internal static class UnlockPreview
                where other.Key != table && SchemaLattice.Compare(schema, other.Value.Schema).Sign is not >= 0
                select other.Key.Name,
         ];
-        string becomes = $"The downstream table becomes {schema.Definition()}.";
+        string becomes = $"The target table becomes {schema.Definition()}.";
         return misfits is []
             ? [becomes]
             : [becomes, $"Rows of {NameList.Of([.. misfits])} do not fit it, and will stop their subtasks."];

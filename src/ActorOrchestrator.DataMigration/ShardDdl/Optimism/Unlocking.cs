@@ -30,7 +30,7 @@ internal static class Unlocking
         {
             return new Ruling.Refuse(
                 "AO-DDL-5107", $"An unlock applies to exactly one table, but {Asked(unlock)} names "
-                + $"{Choose(unlock, reading).Length} waiting in {id}. Type -s <source> -t <schema>.<table>.")
+                + $"{Choose(unlock, reading).Length} waiting in {id}. Specify -s <source> -t <schema>.<table>.")
             {
                 Details = [.. Waiting(reading).Select(waiting => waiting.Name)],
             };

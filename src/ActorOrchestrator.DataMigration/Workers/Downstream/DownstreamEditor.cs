@@ -26,7 +26,7 @@ internal sealed class DownstreamEditor(DownstreamState before, DownstreamBatch b
     {
         TableEditor table = Find(row.Kind.Target) ?? throw new RunnerException(
             "AO-WRK-4215",
-            $"{row.Kind.Target} no longer exists downstream, but a row of {row.Kind.Origin.Table} at {row.Position} "
+            $"{row.Kind.Target} no longer exists in the target, but a row of {row.Kind.Origin.Table} at {row.Position} "
             + "goes there. Create it with a CREATE TABLE in the log, or start the task again with --remove-meta.");
         table.Write(row);
     }

@@ -23,7 +23,7 @@ internal sealed class TableEditor(TableName name, DownstreamTable before, bool i
 
     public static RunnerException Conflict(DdlChange ddl, string reason) => new(
         "AO-WRK-4234",
-        $"{ddl.Sql} at {ddl.Position} cannot be executed: {reason} Change the downstream table, or replace the "
+        $"{ddl.Sql} at {ddl.Position} cannot be executed: {reason} Change the target table, or replace the "
         + "statement: ao dm statement replace <task> -s <source>.")
     {
         Statement = $"{ddl.Position}",

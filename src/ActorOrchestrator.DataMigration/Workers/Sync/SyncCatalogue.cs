@@ -24,8 +24,8 @@ internal static class SyncCatalogue
             "AO-WRK-4215",
             "The schema of a table is not known.",
             "Neither the checkpoint, nor the folder schema/, nor the log has its CREATE TABLE statement.",
-            "Give the statement to ao dm schema set, or add it to schema/ of an event log, and run ao dm task resume "
-            + "<task>; or leave the table out."),
+            "Pass the statement to ao dm schema set, or add it to schema/ of an event log, and run ao dm task resume "
+            + "<task>; or exclude the table."),
         new(
             "AO-WRK-4216",
             "A row does not fit the schema of its table.",
@@ -44,7 +44,7 @@ internal static class SyncCatalogue
             "Add a key to the table, or exclude the table."),
         new(
             "AO-WRK-4230",
-            "The downstream cannot be used.",
+            "The target folder cannot be used.",
             "Its folder is missing, full, inaccessible to this worker or damaged, or other writers keep it locked.",
             "Fix what the message names. It will be retried, unless the data is damaged."),
         new(
@@ -58,16 +58,16 @@ internal static class SyncCatalogue
         new(
             "AO-WRK-4232",
             "A batch does not follow the newest checkpoint.",
-            "The answer to the previous batch was lost.",
+            "The response to the previous batch was lost.",
             "No action is needed: the subtask reads the checkpoint, and continues from there."),
         new(
             "AO-WRK-4234",
-            "A DDL conflicts with the downstream table.",
+            "A DDL conflicts with the target table.",
             "The table already has the column or index, with a different definition.",
-            "Change the downstream table, or replace the statement: ao dm statement replace <task> -s <source>."),
+            "Change the target table, or replace the statement: ao dm statement replace <task> -s <source>."),
         new(
             "AO-WRK-4235",
-            "Existing downstream rows do not fit a changed column.",
+            "Existing rows in the target do not fit a changed column.",
             "A DDL changes a type or forbids NULL, and an existing value cannot be converted. A database refuses such "
             + "a statement, too.",
             "Replace the statement with one that fits the row: ao dm statement replace <task> -s <source>."),
@@ -81,18 +81,18 @@ internal static class SyncCatalogue
         new(
             "AO-WRK-4237",
             "The row to change was not found.",
-            "An event changes or deletes a row that is not downstream: it was never copied, it was deleted there, or "
-            + "the event has the wrong key.",
+            "An event changes or deletes a row that is not in the target: it was never copied, it was deleted there, "
+            + "or the event has the wrong key.",
             "Restore the row in the target or correct the event log, and run ao dm task resume <task>. Or start the "
             + "task again with --remove-meta and task-mode: all."),
         new(
             "AO-DDL-5008",
-            "Tables of one target have reached different DDLs.",
+            "Shards of one target table have reached different DDLs.",
             "In pessimistic mode all shards have to make the same changes in the same order.",
             "Replace or skip the statement that differs: ao dm statement replace|skip <task> -s <source>."),
         new(
             "AO-DDL-5009",
-            "A table was created while others of its target waited for a DDL.",
+            "A shard was created while other shards of its target table were waiting for a DDL.",
             "It is unclear whether the new table's schema is from before or after the DDL.",
             "Skip the statement, and create the table when the lock is gone."),
         new(

@@ -115,7 +115,7 @@ public sealed class UnlockingTests
         Assert.StartsWith("Wait: ", view.Advice, StringComparison.Ordinal);
         Assert.Equal(
             [
-                "The downstream table becomes (`id` INT NOT NULL, `c2` INT NOT NULL, PRIMARY KEY (`id`)).",
+                "The target table becomes (`id` INT NOT NULL, `c2` INT NOT NULL, PRIMARY KEY (`id`)).",
                 "Rows of s2-`up`.`t2` do not fit it, and will stop their subtasks.",
             ],
             forced.Notes.AsEnumerable());

@@ -38,7 +38,7 @@ public sealed class SubtaskLogTests : WorkerPlay
                 "Task t1 on s1 is Paused: unit sync, position d.",
             ],
             _log.Of(4202));
-        Assert.Equal(["Task t1 on s1 has ended here."], _log.Of(4206));
+        Assert.Equal(["Task t1 on s1 no longer runs on this worker."], _log.Of(4206));
     }
 
     [Fact]

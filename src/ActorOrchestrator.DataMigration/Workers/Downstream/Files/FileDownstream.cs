@@ -107,7 +107,7 @@ internal sealed class FileDownstream(
 
     private static RunnerException Unreachable(Exception problem) => new(
         "AO-WRK-4230",
-        $"The downstream cannot be used: {problem.Message}"
+        $"The target folder cannot be used: {problem.Message}"
         + (problem is InvalidDataException ? " Restore the folder from a backup." : " It will be retried."),
         isPassing: problem is not InvalidDataException,
         problem);
