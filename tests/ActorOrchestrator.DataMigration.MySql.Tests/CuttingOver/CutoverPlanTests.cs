@@ -48,7 +48,7 @@ public sealed class CutoverPlanTests
     [InlineData("retrying", "On east, retrying: No answer.")]
     [InlineData("paused", "On east the task is paused.")]
     [InlineData("locked", "waiting for lock L. Run `ao lock list`.")]
-    [InlineData("parked", "rows wait: t")]
+    [InlineData("parked", "rows are waiting: t")]
     [InlineData("copying", "The full copy of east is not loaded yet.")]
     public void A_task_that_is_not_replicating_is_refused_before_the_first_step(string situation, string refusal)
     {
