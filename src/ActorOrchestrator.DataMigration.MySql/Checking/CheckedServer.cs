@@ -142,7 +142,7 @@ internal sealed class CheckedServer
         {
             report.Warn(
                 "AO-CHK-4816", CheckItems.ConnectionCount,
-                $"{Name} uses {used} of {most} connections, and a subtask may open {Wanted}. Type: SET GLOBAL "
+                $"{Name} uses {used} of {most} connections, and a subtask may open {Wanted}. Run: SET GLOBAL "
                 + $"max_connections = {most + Wanted};");
         }
     }

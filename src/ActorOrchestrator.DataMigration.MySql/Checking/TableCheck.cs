@@ -129,7 +129,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
                 "AO-CHK-4811", isNeeded, CheckItems.Tables,
                 $"{server.Name}: {table.Name} has no primary key and no unique key on NOT NULL columns, "
                 + (isNeeded ? "which this target or safe mode needs" : "so each change scans the target's table")
-                + $". Type: ALTER TABLE {table.Name} ADD PRIMARY KEY (...);");
+                + $". Run: ALTER TABLE {table.Name} ADD PRIMARY KEY (...);");
         }
 
         if (Copies && engine is not "InnoDB" && (Follows || config.Settings.Consistency is not DumpConsistency.None)
@@ -137,7 +137,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
         {
             report.Error(
                 "AO-CHK-4810", CheckItems.DumpPrivilege,
-                $"{server.Name}: {table.Name} uses {engine}, and has to be locked while it is copied. Type: "
+                $"{server.Name}: {table.Name} uses {engine}, and has to be locked while it is copied. Run: "
                 + server.Grant("LOCK TABLES", table.Name.Schema));
         }
 
@@ -185,7 +185,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
             report.Add(
                 "AO-CHK-4810", isCertain, CheckItems.DumpPrivilege,
                 $"{server.Name}: the account may not read all of {Quoted.Write(schema)}, and tables that it cannot "
-                + $"see are not copied. Type: {server.Grant("SELECT", schema)}");
+                + $"see are not copied. Run: {server.Grant("SELECT", schema)}");
         }
 
         if (moved is [] && _unreadable.Count is 0)
@@ -220,14 +220,14 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
             report.Add(
                 "AO-CHK-4810", how is DumpConsistency.Flush || (Follows && !canReplay), CheckItems.DumpPrivilege,
                 $"{server.Name}: the account may not take the short lock that gives the full copy an exact position. "
-                + $"Type: {grant}");
+                + $"Run: {grant}");
         }
         else if (!server.Grants.Has("PROCESS") && !server.Grants.Has("SELECT"))
         {
             report.Warn(
                 "AO-CHK-4810", CheckItems.DumpPrivilege,
                 $"{server.Name}: the full copy will lock the whole server, and the account cannot see the long "
-                + "statements of other databases, behind which that lock would make others wait. Type: "
+                + "statements of other databases, behind which that lock would make others wait. Run: "
                 + (how is DumpConsistency.Flush ? server.Grant("PROCESS") : grant));
         }
     }
@@ -245,7 +245,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
             report.Add(
                 "AO-CHK-4815", config.Settings.OnlineDdl, CheckItems.OnlineDdl,
                 $"{server.Name}: {ghost} belongs to an online schema change that began before the task. Wait for it to "
-                + $"finish; if it was abandoned, type: DROP TABLE {ghost};");
+                + $"finish; if it was abandoned, run: DROP TABLE {ghost};");
         }
     }
 }

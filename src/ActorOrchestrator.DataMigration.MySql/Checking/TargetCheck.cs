@@ -37,7 +37,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
             {
                 report.Error(
                     "AO-CHK-4817", CheckItems.TargetPrivilege,
-                    $"{server.Name}: the account lacks privileges. Type: {server.Grant(missing, schema.Key)}");
+                    $"{server.Name}: the account lacks privileges. Run: {server.Grant(missing, schema.Key)}");
             }
         }
 
@@ -46,7 +46,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
         {
             report.Error(
                 "AO-CHK-4817", CheckItems.TargetPrivilege,
-                $"{server.Name} is read-only. Name its primary, or type: SET GLOBAL read_only = OFF;");
+                $"{server.Name} is read-only. Name its primary, or run: SET GLOBAL read_only = OFF;");
         }
 
         if (server["sql_generate_invisible_primary_key"] is "ON"
@@ -155,7 +155,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
         {
             report.Add(
                 "AO-CHK-4817", keys.Any(key => key.Cascades), CheckItems.TargetPrivilege,
-                $"{server.Name}: the account may not create foreign keys. Type: "
+                $"{server.Name}: the account may not create foreign keys. Run: "
                 + server.Grant("REFERENCES", keys.Key));
         }
     }
@@ -169,7 +169,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
             report.Warn(
                 "AO-CHK-4831", CheckItems.TargetTrigger,
                 $"{server.Name} has tables in {Quoted.Write(schema)} already, and may hide their triggers from the "
-                + $"account. Type: {server.Grant("TRIGGER", schema)}");
+                + $"account. Run: {server.Grant("TRIGGER", schema)}");
         }
     }
 

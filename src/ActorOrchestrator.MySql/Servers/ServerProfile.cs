@@ -98,8 +98,8 @@ internal sealed class ServerProfile
     public string AdviseChange(string variable, string value) => $"{variable} is {this[variable]}. " + this switch
     {
         { IsRds: true } => $"Set it to {value} in the parameter group,",
-        { HasSetPersist: true } => $"Type: SET PERSIST {variable} = '{value}';",
-        _ => $"Type: SET GLOBAL {variable} = '{value}'; write it into the option file too,",
+        { HasSetPersist: true } => $"Run: SET PERSIST {variable} = '{value}';",
+        _ => $"Run: SET GLOBAL {variable} = '{value}'; write it into the option file too,",
     } + " and reconnect the applications.";
 
     /// <summary>Where the log ends now, and which schemas it takes.</summary>

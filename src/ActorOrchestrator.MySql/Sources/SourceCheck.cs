@@ -52,7 +52,7 @@ internal static class SourceCheck
         if (server.HasLog && server.Id is 0)
         {
             yield return new(
-                SourceProblem.NoServerId, "server_id is 0, so it refuses replicas. Type: SET GLOBAL server_id = 1;");
+                SourceProblem.NoServerId, "server_id is 0, so it refuses replicas. Run: SET GLOBAL server_id = 1;");
         }
     }
 
@@ -74,7 +74,7 @@ internal static class SourceCheck
     {
         if (source.Server.HasLog && (source.Log is null || !source.Grants.Has("REPLICATION SLAVE")))
         {
-            yield return new(SourceProblem.MissingPrivilege, "The account may not read the binlog. Type: GRANT "
+            yield return new(SourceProblem.MissingPrivilege, "The account may not read the binlog. Run: GRANT "
                 + $"REPLICATION SLAVE, REPLICATION CLIENT ON *.* TO {source.Account};");
         }
 
@@ -135,12 +135,12 @@ internal static class SourceCheck
         if (source.RetentionHours is < RetentionHoursWanted and int hours)
         {
             string kept = hours is 0 ? "may delete its binlog at any time" : $"keeps its binlog for only {hours} h";
-            yield return new(SourceProblem.ShortRetention, $"It {kept} (binlog retention hours). Type: {Raise}");
+            yield return new(SourceProblem.ShortRetention, $"It {kept} (binlog retention hours). Run: {Raise}");
         }
         else if (source is { Server.IsRds: true, RetentionHours: null })
         {
             yield return new(SourceProblem.ShortRetention, "The account cannot see its binlog retention hours, which "
-                + $"are none by default. Type: {Raise} GRANT SELECT ON mysql.rds_configuration TO {source.Account};");
+                + $"are none by default. Run: {Raise} GRANT SELECT ON mysql.rds_configuration TO {source.Account};");
         }
     }
 

@@ -17,7 +17,7 @@ public sealed class ServerContract
             $"{Rig.Source(server).Replace("user: root", "user: f", StringComparison.Ordinal)}tables: [d.*]");
 
         FeedView refused = await rig.UntilAsync(feed => feed.State is FeedState.Failed);
-        string[] repairs = [.. refused.Reason!.Split("Type: ").Skip(1)
+        string[] repairs = [.. refused.Reason!.Split("Run: ").Skip(1)
             .Select(rest => rest[..rest.IndexOf(';')])];
         Assert.Equal(("AO-CAP-8101", 3), (refused.Code, repairs.Length));
         await server.ExecuteAsync($"{string.Join(';', repairs)}; SET GLOBAL binlog_expire_logs_seconds = 4");

@@ -15,8 +15,8 @@ public sealed class SourceCheckTests
     private static readonly SourceNeeds Needs = new(_ => true) { FullRows = true, Gtids = true };
 
     [Theory]
-    [InlineData("binlog_format=MIXED", "Type: SET PERSIST binlog_format = 'ROW'; and reconnect")]
-    [InlineData("binlog_format=MIXED version=5.7.20-log", "Type: SET GLOBAL binlog_format = 'ROW'; write it into")]
+    [InlineData("binlog_format=MIXED", "Run: SET PERSIST binlog_format = 'ROW'; and reconnect")]
+    [InlineData("binlog_format=MIXED version=5.7.20-log", "Run: SET GLOBAL binlog_format = 'ROW'; write it into")]
     [InlineData("binlog_row_image=MINIMAL aurora_version=3.08.0", "Set it to FULL in the parameter group")]
     [InlineData("gtid_mode=ON_PERMISSIVE", "enforce_gtid_consistency = ON; SET PERSIST gtid_mode = ON;")]
     [InlineData("gtid_mode=OFF basedir=/rdsdbbin/mysql-8.0.35.R3/", "Restart it with gtid-mode=ON")]

@@ -117,7 +117,7 @@ internal static class ServerCheck
         ];
         if (hidden is not [])
         {
-            Finding unseen = Warning(source, "A snapshot leaves out the tables that the account may not read. Type: "
+            Finding unseen = Warning(source, "A snapshot leaves out the tables that the account may not read. Run: "
                 + string.Join(' ', hidden.Distinct(StringComparer.Ordinal)));
             yield return unseen with { IsWarning = seesTables };
         }
