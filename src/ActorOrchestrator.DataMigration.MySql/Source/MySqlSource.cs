@@ -45,6 +45,8 @@ internal sealed class MySqlSource(
     private CopyFolder Folder =>
         field ??= new CopyFolder(_scope, Path.Combine(context.Folder, "dump"), wrap, flush ?? DiskFlush.Default);
 
+    private PresentDefinitions Present => field ??= new PresentDefinitions(_scope);
+
     public SourceProgress GetProgress() => CopyProgress() with
     {
         Hindrance = _log?.Hindrance ?? "",
@@ -114,6 +116,12 @@ internal sealed class MySqlSource(
             _blocked = ([text], context.Time.GetTimestamp());
         }
     }
+
+    public ValueTask<Dictionary<TableName, TableSchema>> ShowAsync(
+        IEnumerable<TableName> tables, CancellationToken stop) => ExplainAsync(Present.ReadAsync(tables, _log!, stop));
+
+    public ValueTask<bool> HasReachedShownAsync(bool isAtEnd, CancellationToken stop) =>
+        ExplainAsync(Present.IsReachedAsync(_log!, isAtEnd, stop));
 
     public ValueTask<bool> ContinueCopyAsync(CancellationToken cancellationToken) => ExplainAsync(
         (_job ?? throw new InvalidOperationException("No copy was begun.")).PollAsync(waits: true, cancellationToken));

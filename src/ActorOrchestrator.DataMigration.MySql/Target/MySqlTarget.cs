@@ -69,7 +69,7 @@ internal sealed class MySqlTarget : IServerTarget
         await ExplainedAsync(async () => found = await TargetTriggers
             .FindAsync(tables, sql => _lanes[0].QueryAsync(sql, cancellationToken)).ConfigureAwait(false))
             .ConfigureAwait(false);
-        return found;
+        return _ddls.Warning is { } refused ? found.Insert(0, refused) : found;
     }
 
     public async ValueTask<bool?> HasRowsAsync(TableName table, CancellationToken stop)

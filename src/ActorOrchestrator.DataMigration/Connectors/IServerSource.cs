@@ -21,6 +21,14 @@ internal interface IServerSource : ISource
     /// <param name="isAtEnd">Whether the log has just had nothing new.</param>
     /// <param name="stop">Gives up.</param>
     ValueTask BeginRoundAsync(IReadOnlyList<LoadUnit> units, bool isAtEnd, CancellationToken stop);
+
+    /// <summary>The present definitions of some tables, without those that are gone or cannot be read.</summary>
+    ValueTask<Dictionary<TableName, TableSchema>> ShowAsync(IEnumerable<TableName> tables, CancellationToken stop);
+
+    /// <summary>Whether all events were returned that the log had at the end of the last <see cref="ShowAsync"/>.
+    /// </summary>
+    /// <param name="isAtEnd">Whether the log has just had nothing new.</param>
+    ValueTask<bool> HasReachedShownAsync(bool isAtEnd, CancellationToken stop);
 }
 
 /// <summary>What such a source is told about the copy.</summary>

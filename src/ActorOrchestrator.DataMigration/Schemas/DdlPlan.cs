@@ -19,7 +19,7 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
 
     /// <summary>Whether it adds the indexes that a copy has left for last. A person may have done that meanwhile, or
     /// dropped the table.</summary>
-    private bool IsDeferred => step is { Kind: DdlKind.AlterTable, Origin.IsUnlogged: true };
+    private bool IsDeferred => step is { Kind: DdlKind.AlterTable, Origin: { IsUnlogged: true, IsCorrection: false } };
 
     private ShardKeys Shards => new(step.Origin?.Shards ?? []);
 
@@ -66,11 +66,6 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
             Schema = create.Schema.WithForeignKeys(create.Schema.ForeignKeys.Where(key => key.Cascades)),
         },
         AddForeignKey { Key.Cascades: false } when step.DefersKeys => null,
-        DropForeignKey drop => drop with
-        {
-            Definition = step.Origin?.DroppedKeys.FirstOrDefault(
-                key => key.Name.Equals(drop.Name, StringComparison.OrdinalIgnoreCase)),
-        },
         _ => part,
     }).OfType<DdlStatement>();
 
@@ -78,7 +73,9 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
     private IEnumerable<DdlStatement> WrittenParts()
     {
         List<string> wanted = [.. step.Sql];
-        foreach (DdlStatement part in step.Origin?.Statements.SelectMany(written => written.Read()) ?? [])
+        IEnumerable<DdlStatement>? detailed =
+            step.Origin?.Mirror?.Parts ?? step.Origin?.Statements.SelectMany(written => written.Read());
+        foreach (DdlStatement part in detailed ?? [])
         {
             if (part is MoveColumn || (part is not ForeignKeyChange && wanted.Remove(part.ToSql(step.Target))))
             {
@@ -96,7 +93,8 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
     {
         var table = TableSchema.Parse(shown);
         var draft = new TableDraft(
-            table.WithForeignKeys(table.ForeignKeys.Select(key => key.In(step.Target.Schema))), dialect, Shards);
+            table.WithForeignKeys(table.ForeignKeys.Select(key => key.In(step.Target.Schema))), dialect, Shards,
+            step.Origin?.Mirror?.Before);
         foreach (DdlStatement part in parts)
         {
             if (part is CreateTable create)
@@ -109,6 +107,7 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
             }
         }
 
+        draft.Complete();
         return draft;
     }
 

@@ -43,7 +43,8 @@ internal sealed record DdlStep(
             DdlStatement statement = First(change.Sql);
             bool isPart = statement is AlterTable and not ChangePartitions { StandsAlone: true };
             string position = $"{change.Position}";
-            if (isOpen && isPart && steps[^1] is var last && last.Target == change.Target && last.Position.Is(position))
+            if (isOpen && isPart && steps[^1] is var last && last.Target == change.Target && last.Position.Is(position)
+                && !ReusesName(last, statement))
             {
                 steps[^1] = last with { Sql = last.Sql.Add(change.Sql) };
             }
@@ -108,6 +109,10 @@ internal sealed record DdlStep(
         return checks.OfType<ConversionCheck>();
     }
 
+    /// <summary>Most releases cannot drop a foreign key and add one of the same name in one statement.</summary>
+    private static bool ReusesName(DdlStep step, DdlStatement part) => part is AddForeignKey add && step.Sql.Contains(
+        new DropForeignKey(step.Target, add.Key.Name).ToSql(step.Target), StringComparer.OrdinalIgnoreCase);
+
     private static DdlStatement First(string sql) => new WrittenDdl(sql).Read()[0];
 }
 
@@ -124,7 +129,17 @@ internal sealed record DdlOrigin(ImmutableArray<WrittenDdl> Statements, bool IsS
     [JsonIgnore]
     public bool IsUnlogged { get; init; }
 
-    /// <summary>What the foreign keys are that the changes drop. Shards have none, so they are never stored.</summary>
+    /// <summary>Whether it corrects the keys after a comparison with the source. A target that refuses it warns, and
+    /// does not stop the task.</summary>
     [JsonIgnore]
-    public ImmutableArray<ForeignKey> DroppedKeys { get => field.IsDefault ? [] : field; init; }
+    public bool IsCorrection { get; init; }
+
+    /// <summary>Null unless the target mirrors the table. Shards are not mirrored, so it is never stored.</summary>
+    [JsonIgnore]
+    public MirroredChange? Mirror { get; init; }
 }
+
+/// <summary>An ALTER TABLE of a table whose target has the same keys.</summary>
+/// <param name="Before">The source's table, with the foreign keys that the target gets.</param>
+/// <param name="Parts">With all details and names. They take the place of the written ones.</param>
+internal sealed record MirroredChange(TableSchema Before, ImmutableArray<DdlStatement> Parts);

@@ -50,7 +50,15 @@ public sealed record DdlSession
     internal bool HasInlineKeys => Version >= (Flavor is ServerFlavor.MariaDb ? new Version(10, 5) : new Version(9, 0));
 
     /// <summary>Whether the name behind FOREIGN KEY is that of the constraint too, and not only of its index.</summary>
-    internal bool NamesKeysByIndex => Flavor is ServerFlavor.MariaDb || Version < new Version(8, 0, 16);
+    internal bool NamesKeysByIndex =>
+        Flavor is ServerFlavor.MariaDb || (Version is { Major: 8 } && Version < new Version(8, 0, 16));
+
+    /// <summary>Whether <c>foreign_key_checks</c> was off.</summary>
+    internal bool SkipsForeignKeyChecks { get; init; }
+
+    /// <summary>Whether DESC in an index is read and ignored.</summary>
+    internal bool IgnoresDescending =>
+        Version is not null && Version < (Flavor is ServerFlavor.MariaDb ? new Version(10, 8) : new Version(8, 0));
 
     /// <summary>Whether a time loses digits by being cut, not rounded; null if that is not known.</summary>
     internal bool? TruncatesFractions => Flavor switch

@@ -35,9 +35,10 @@ internal sealed record ForeignKey(
         Parent.Schema is "" ? this with { Parent = Parent with { Schema = schema } } : this;
 
     /// <summary>As it is called after its table has got another name: InnoDB renames those that it has named.</summary>
-    public ForeignKey Moved(string table, string to) => NumberIn(table) is { } number
-        ? this with { Name = string.Create(CultureInfo.InvariantCulture, $"{to}{Numbered}{number}") }
-        : this;
+    public ForeignKey Moved(string table, string to) =>
+        !table.Is(to) && Name.StartsWith(table + Numbered, StringComparison.OrdinalIgnoreCase)
+            ? this with { Name = to + Name[table.Length..] }
+            : this;
 
     /// <summary>Whether both tie the same columns to the same table, whatever they are called.</summary>
     public bool Ties(ForeignKey other) => Columns.SequenceEqual(other.Columns, StringComparer.Ordinal)
@@ -69,6 +70,7 @@ internal sealed record ForeignKey(
     private static string List(ImmutableArray<string> columns) => $"({string.Join(',', columns.Select(Quoted.Write))})";
 
     private long? NumberIn(string table) => Name.StartsWith(table + Numbered, StringComparison.OrdinalIgnoreCase)
+        && Name.AsSpan(table.Length + Numbered.Length) is not ['0', ..]
         && long.TryParse(
             Name.AsSpan(table.Length + Numbered.Length), NumberStyles.None, CultureInfo.InvariantCulture,
             out long number)

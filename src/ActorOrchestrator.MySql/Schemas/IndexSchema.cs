@@ -17,10 +17,19 @@ internal sealed record IndexSchema(
     /// <summary>Higher for one that was added later. Not compared.</summary>
     public int Order { get; init; }
 
+    /// <summary>What the logged statements have revealed about it. Not compared.</summary>
+    public IndexOrigin Origin { get; init; }
+
     public bool IsPrimary => Name is Primary;
 
     /// <summary>Its columns, as SQL.</summary>
     public string ColumnList => string.Join(',', Columns);
+
+    /// <summary>Whether both are the same kind of index on the same columns. Prefixes, directions and the texts of
+    /// expressions do not count, because servers rewrite them.</summary>
+    public bool Resembles(IndexSchema other) =>
+        (IsUnique, IsPrimary, Kind) == (other.IsUnique, other.IsPrimary, other.Kind)
+        && Columns.Select(part => part.Name).SequenceEqual(other.Columns.Select(part => part.Name));
 
     /// <summary>What is left of it when a column goes.</summary>
     public IndexSchema Without(string column) => Columns.Any(part => part.Name.Is(column))
@@ -45,6 +54,22 @@ internal sealed record IndexSchema(
         other is not null && ToString().Is(other.ToString());
 
     public override int GetHashCode() => ToString().GetHashCode(StringComparison.Ordinal);
+}
+
+/// <summary>How an index came into being, which SHOW CREATE TABLE does not tell. The names are stored.</summary>
+internal enum IndexOrigin
+{
+    /// <summary>Its creation was not seen.</summary>
+    Unknown,
+
+    /// <summary>A statement has declared it.</summary>
+    Declared,
+
+    /// <summary>The server has created it for a foreign key, and drops it when another index covers it.</summary>
+    Implied,
+
+    /// <summary>The server may have dropped it, or may know it by another name.</summary>
+    Doubtful,
 }
 
 /// <summary>What the normal form of an index leaves out; null for what it does not have.</summary>

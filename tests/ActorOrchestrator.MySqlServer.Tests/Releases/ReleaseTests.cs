@@ -1,5 +1,6 @@
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
+using ActorOrchestrator.DataMigration.MySql.Tests.Differential;
 using ActorOrchestrator.DataMigration.MySql.Tests.Source;
 
 namespace ActorOrchestrator.MySqlServer.Tests.Releases;
@@ -36,6 +37,34 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
         await Task.WhenAny(Task.WhenAll(servers.Runs.Values));
 
         await servers.Runs[release];
+    }
+
+    [Theory]
+    [InlineData("5.7")]
+    [InlineData("MariaDB")]
+    public Task A_random_history_of_another_release_ends_with_equal_rows_and_keys(string release) =>
+        Seeds.ForEachAsync(2, seed => DifferentialRun.RunAsync(servers[release], servers.Target, seed), first: 4);
+
+    [Theory]
+    [InlineData(1, "ADD FOREIGN KEY k (p)", "c_ibfk_1")]
+    [InlineData(0, "ADD FOREIGN KEY k (p)", "k")]
+    [InlineData(0, "ADD CONSTRAINT other FOREIGN KEY k (p)", "k")]
+    [InlineData(0, "MODIFY id BIGINT, ADD FOREIGN KEY k (p)", "c_ibfk_1")]
+    [InlineData(0, "ALGORITHM = COPY, ADD CONSTRAINT other FOREIGN KEY k (p)", "other")]
+    public async Task A_foreign_key_is_dropped_by_the_name_that_mysql_57_has_chosen(int checks, string add, string name)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(servers["5.7"], servers.Target, """
+            CREATE TABLE p (id INT PRIMARY KEY); CREATE TABLE c (id INT PRIMARY KEY, p INT);
+            INSERT p VALUES (1); INSERT c VALUES (1, 1)
+            """);
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync($"""
+            SET foreign_key_checks = {checks}; ALTER TABLE c {add} REFERENCES p (id) ON DELETE CASCADE;
+            SET foreign_key_checks = 1; ALTER TABLE c DROP FOREIGN KEY {name}; DELETE FROM p
+            """);
+
+        await subtask.AssertMirroredAsync();
     }
 
     [Theory]

@@ -183,6 +183,7 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
             Utf8Collation = NameOf(query.Utf8Collation)
                 ?? _collations.Find(row => row is [_, _, "utf8mb4", "Yes"])?[1] ?? "",
             ImplicitTimestamps = !isExplicit,
+            SkipsForeignKeyChecks = query.ForeignKeyChecks is false,
             TimeZone = query.TimeZone ?? "",
             UnixMicroseconds = (query.Timestamp - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
         };

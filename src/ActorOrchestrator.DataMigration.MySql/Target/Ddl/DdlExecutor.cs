@@ -15,6 +15,9 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
     private readonly IntentLog _log = new(store);
     private Collations? _collations;
 
+    /// <summary>About the last correction of keys that the target has refused; null for none.</summary>
+    public string? Warning { get; private set; }
+
     /// <returns>Null if there is no such table.</returns>
     public static async Task<string?> ShowCreateAsync(TargetSession session, TableName table, CancellationToken stop)
     {
@@ -50,7 +53,19 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
             ProtectMeta(step);
             string name = $"'ao:{SqlText.Digest($"{step.Target}".ToUpperInvariant())}'";
             await LockAsync(session, step.Target, name, stop).ConfigureAwait(false);
-            await ExecuteAsync(session, step, id, batch.Follows, stop).ConfigureAwait(false);
+            try
+            {
+                await ExecuteAsync(session, step, id, batch.Follows, stop).ConfigureAwait(false);
+            }
+            catch (RunnerException refused)
+                when (step.Origin is { IsCorrection: true } && refused.Code is "AO-TGT-4720" or "AO-WRK-4234")
+            {
+                // There is no statement that an operator could skip, and the rows do not depend on it.
+                Warning = $"The keys of {step.Target} differ from the source's, and the target has refused to correct "
+                    + $"them: {ServerErrors.Quote((refused.InnerException ?? refused).Message)}. Run ao task verify "
+                    + $"{ShellWord.Of(context.Config.Task)}, and alter the table in the target.";
+            }
+
             await session.ExecuteAsync($"DO RELEASE_LOCK({name})", stop).ConfigureAwait(false);
             closing.Add(_log.CloseSql(id));
         }

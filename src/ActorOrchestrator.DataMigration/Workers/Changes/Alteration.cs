@@ -7,21 +7,30 @@ namespace ActorOrchestrator.DataMigration.Workers.Changes;
 internal sealed record Alteration(
     ImmutableArray<DdlStatement> Parts, TableSchema After, ImmutableArray<WrittenDdl> Statements)
 {
+    /// <summary><see cref="Parts"/>, with those that place columns.</summary>
+    public ImmutableArray<DdlStatement> AllParts { get; private init; }
+
+    /// <param name="isMirrored">Whether the keys get the names that the source's server has given them.</param>
     /// <exception cref="DdlException">A statement cannot be read, or does not fit.</exception>
-    public static Alteration Of(IEnumerable<WrittenDdl> statements, TableSchema schema)
+    public static Alteration Of(IEnumerable<WrittenDdl> statements, TableSchema schema, bool isMirrored = false)
     {
         List<DdlStatement> counted = [];
         List<WrittenDdl> completed = [];
         foreach (WrittenDdl written in statements)
         {
+            Func<WrittenDdl, TableSchema, List<DdlStatement>, TableSchema> apply =
+                isMirrored && written.Session is not null ? Resolve : Apply;
             string? first = written.Session is { ImplicitTimestamps: true }
-                ? Apply(written, schema, []).Columns.FirstOrDefault(column => column.Type.Name is "TIMESTAMP")?.Name
+                ? apply(written, schema, []).Columns.FirstOrDefault(column => column.Type.Name is "TIMESTAMP")?.Name
                 : null;
             completed.Add(written with { FirstTimestamp = first });
-            schema = Apply(completed[^1], schema, counted);
+            schema = apply(completed[^1], schema, counted);
         }
 
-        return new Alteration([.. counted.Where(part => part is not MoveColumn)], schema, [.. completed]);
+        return new Alteration([.. counted.Where(part => part is not MoveColumn)], schema, [.. completed])
+        {
+            AllParts = [.. counted],
+        };
     }
 
     /// <summary><see cref="After"/> with its new TIMESTAMP defaults in UTC, as all values are: a row that lacks such a
@@ -52,6 +61,31 @@ internal sealed record Alteration(
         }
 
         return schema;
+    }
+
+    private static TableSchema Resolve(WrittenDdl written, TableSchema before, List<DdlStatement> counted)
+    {
+        AlterTable[] parts = [.. written.Read().OfType<AlterTable>().Where(part => !part.IsIdleIn(before))];
+        parts = [.. ForeignKeyNames.AsExecuted(written, parts, before)];
+        HashSet<string> defined =
+        [
+            .. parts.OfType<AddColumn>().Select(add => add.Column).Where(IsNew),
+            .. parts.OfType<ModifyColumn>().Select(change => change.Definition.Column.Name),
+        ];
+        (List<AlterTable> resolved, TableSchema after) = KeyResolver.Resolve(
+            [.. parts.Where(part => part is not MoveColumn move || defined.Contains(move.Column))],
+            before,
+            written.Session!);
+        counted.AddRange(resolved);
+        return after;
+
+        bool IsNew(string column) => before.Column(column) is null || parts.Any(part => part switch
+        {
+            DropColumn drop => drop.Column.Is(column),
+            RenameColumn rename => rename.Column.Is(column),
+            ModifyColumn change => change.Column.Is(column),
+            _ => false,
+        });
     }
 
     private static TableSchema Apply(WrittenDdl written, TableSchema before, List<DdlStatement> counted)

@@ -8,7 +8,9 @@ namespace ActorOrchestrator.DataMigration.Workers.Changes;
 /// <param name="online">Which tables are a tool's.</param>
 /// <param name="filter">Of the task.</param>
 /// <param name="route">The target of a table; null if it is not moved.</param>
-internal sealed class DdlSieve(OnlineTables online, LogFilter filter, Func<TableName, TableName?> route)
+/// <param name="isMirrored">See <see cref="Alteration.Of"/>.</param>
+internal sealed class DdlSieve(
+    OnlineTables online, LogFilter filter, Func<TableName, TableName?> route, bool isMirrored)
 {
     private const int QuotedCharacters = 400;
 
@@ -38,7 +40,7 @@ internal sealed class DdlSieve(OnlineTables online, LogFilter filter, Func<Table
 
         if (replacement is "")
         {
-            return new Sifted(Tracking.Follow(state, logged, logged.ReadableParts()), logged, []);
+            return new Sifted(Tracking.Follow(state, logged, logged.ReadableParts(), isMirrored), logged, []);
         }
 
         Sifted sifted = Filtered(state, logged) with { Unheeded = cutOver };
@@ -98,7 +100,7 @@ internal sealed class DdlSieve(OnlineTables online, LogFilter filter, Func<Table
 
                 // A table may also come from a name that is not moved, or pass through one.
                 && (route(part.Table) is not null || (part is RenameTable && ddl.IsFromServer)));
-        return new Sifted(Tracking.Follow(state, ddl, [.. passes[false]]), ddl, [.. passes[true]]);
+        return new Sifted(Tracking.Follow(state, ddl, [.. passes[false]], isMirrored), ddl, [.. passes[true]]);
     }
 
     /// <summary>Whether a statement can be about something that is moved.</summary>
@@ -132,7 +134,7 @@ internal sealed class DdlSieve(OnlineTables online, LogFilter filter, Func<Table
         // Filters judge the change as a whole, as they would judge one ALTER TABLE.
         return !isSkipped && !all.IsEmpty && all.All(each => filter.Passes(real, EventKinds.AlterTable, each.Sql))
             ? new Sifted(state, ddl, []) { Online = (real, all) }
-            : new Sifted(Tracking.Follow(state, real, all, ddl.Position), ddl, []);
+            : new Sifted(Tracking.Follow(state, real, all, ddl.Position, isMirrored), ddl, []);
     }
 }
 

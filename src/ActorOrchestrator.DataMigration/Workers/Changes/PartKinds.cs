@@ -15,6 +15,7 @@ internal static class PartKinds
         MoveColumn { After: not null } move when table.Column(move.Column) is not null => EventKinds.ModifyColumnsOrder,
         SetDefault => EventKinds.ModifyDefaultValue,
         AddIndex { Index.IsUnique: true } => EventKinds.ModifyConstraint,
+        DropIndex { Implicit: not null } => EventKinds.None,
         DropIndex { Index: IndexSchema.Primary } => EventKinds.DropPrimaryKey,
         DropIndex drop when table.Index(drop.Index) is { IsUnique: true } => EventKinds.DropUniqueKey,
         DropIndex { IsConstraint: false } => EventKinds.DropOtherKey,

@@ -34,7 +34,8 @@ internal static class Tracking
 
     /// <summary>After parts of a statement that are not executed. A table that is another one now is forgotten, and
     /// asked for when it has a row.</summary>
-    public static SyncState Follow(SyncState state, LoggedDdl ddl, IReadOnlyCollection<DdlStatement> parts)
+    public static SyncState Follow(
+        SyncState state, LoggedDdl ddl, IReadOnlyCollection<DdlStatement> parts, bool isMirrored)
     {
         if (!ddl.IsFromServer)
         {
@@ -42,7 +43,7 @@ internal static class Tracking
         }
 
         SyncState altered = parts.OfType<AlterTable>().FirstOrDefault() is { } alter
-            ? Follow(state, alter.Table, [ddl.Written], ddl.Position)
+            ? Follow(state, alter.Table, [ddl.Written], ddl.Position, isMirrored)
             : state;
         SyncState after = parts.Aggregate(altered, (before, part) => part switch
         {
@@ -55,11 +56,12 @@ internal static class Tracking
     }
 
     /// <summary>After ALTER statements that are not executed.</summary>
-    public static SyncState Follow(SyncState state, TableName named, IEnumerable<WrittenDdl> statements, LogPosition at)
+    public static SyncState Follow(
+        SyncState state, TableName named, IEnumerable<WrittenDdl> statements, LogPosition at, bool isMirrored)
     {
         TableName name = KnownTables.Find(state.Tables, named);
         return state.Tables.TryGetValue(name, out SyncTable? table) && IsNext(table, at)
-            && After(statements, table.Schema) is { } schema
+            && After(statements, table.Schema, isMirrored) is { } schema
                 ? state with { Tables = state.Tables.SetItem(name, table with { Schema = schema }) }
                 : state;
     }
@@ -86,11 +88,11 @@ internal static class Tracking
     }
 
     /// <returns>Null if they cannot be read or do not fit, which is a reason to skip them.</returns>
-    private static TableSchema? After(IEnumerable<WrittenDdl> statements, TableSchema schema)
+    private static TableSchema? After(IEnumerable<WrittenDdl> statements, TableSchema schema, bool isMirrored = false)
     {
         try
         {
-            return Alteration.Of(statements, schema).After;
+            return Alteration.Of(statements, schema, isMirrored).After;
         }
         catch (DdlException)
         {

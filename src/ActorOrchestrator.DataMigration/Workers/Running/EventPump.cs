@@ -14,6 +14,9 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
     private readonly TimeProvider _time = setting.Time;
     private readonly long _startedAt = setting.Time.GetTimestamp();
     private readonly SubtaskSettings _settings = setting.Config.Settings;
+    private readonly DefinitionReview? _review =
+        tracker.Core.Mirror is { } mirror && source is IServerSource server ? new(mirror, server) : null;
+
     private IReadOnlyDictionary<TableName, TableDefinition>? _tables;
     private LogEvent? _next;
     private (LogEvent.Row? Run, int Row) _split;
@@ -25,6 +28,8 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
 
     /// <summary>The copy that is being loaded; null for none.</summary>
     public FullCopy? Copy { get; set; }
+
+    public IEnumerable<string> Warnings => _review?.Warnings ?? [];
 
     private SyncState State => tracker.State;
 
@@ -71,6 +76,12 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
                 // The copy has to hear of it before the next row.
                 break;
             }
+        }
+
+        if (IsAtEnd && _review?.IsDue(State) is true)
+        {
+            SyncStep reviewed = await _review.ReviewAsync(new(State), isAtEnd: true, stop).ConfigureAwait(false);
+            await AdoptAsync(reviewed, stop).ConfigureAwait(false);
         }
 
         if (IsCheckpointDue())
@@ -225,6 +236,15 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
                 break;
             default:
                 break;
+        }
+
+        if (_next is LogEvent.Ddl)
+        {
+            _review?.OnStatement(step.State);
+        }
+        else if (_next is LogEvent.TransactionEnd or LogEvent.Heartbeat && _review?.IsDue(step.State) is true)
+        {
+            step = await _review.ReviewAsync(step, isAtEnd: false, stop).ConfigureAwait(false);
         }
 
         _next = null;

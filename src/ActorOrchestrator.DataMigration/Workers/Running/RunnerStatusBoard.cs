@@ -58,6 +58,7 @@ internal sealed class RunnerStatusBoard(RunnerSetting setting)
         [
             .. UncopiedWarning(state),
             .. CopyWarning(state),
+            .. pump.Warnings,
             .. writer.Warnings.Take(Limits.SourceWarnings),
             .. progress.Warnings.Take(Limits.SourceWarnings),
         ];

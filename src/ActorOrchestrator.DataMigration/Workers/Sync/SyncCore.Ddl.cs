@@ -13,7 +13,7 @@ internal sealed partial class SyncCore
     /// </summary>
     private bool IsMirrored => !IsSharded && Flavors.IsServer(config.To.Kind);
 
-    private DdlSieve Sieve => field ??= new DdlSieve(new OnlineTables(config.Settings), _filter, Route);
+    private DdlSieve Sieve => field ??= new DdlSieve(new OnlineTables(config.Settings), _filter, Route, IsMirrored);
 
     /// <summary>The first step, with the databases of a server. Those that get tables are created.</summary>
     /// <param name="first">See <see cref="Begin"/>.</param>
@@ -188,7 +188,7 @@ internal sealed partial class SyncCore
         SyncTable table = after.Tables.GetValueOrDefault(name) is { IsDropped: false } known
             ? known
             : throw Unknown(name, ddl.End);
-        Alteration change = LoggedDdl.At(ddl.End, () => Alteration.Of(origin.Statements, table.Schema));
+        Alteration change = LoggedDdl.At(ddl.End, () => Alteration.Of(origin.Statements, table.Schema, IsMirrored));
         origin = origin with { Statements = change.Statements, Shards = ShardsOf(name) };
         if (!Flavors.IsServer(config.To.Kind) && replaced.At(ddl.End) is null)
         {
@@ -198,10 +198,16 @@ internal sealed partial class SyncCore
         TableSchema altered = KeyTracking.Complete(after, name, change.InUtc());
         ImmutableArray<DdlStatement> parts = Passing(name, table.Schema, ddl, origin,
         [
-            .. change.Parts.Where(part => part is not ForeignKeyChange), .. KeyChanges(name, table.Schema, altered),
+            .. change.Parts.Where(part => part is not ForeignKeyChange),
+            .. Mirror?.ForeignKeyChanges(name, table.Schema, altered, change.Parts) ?? [],
         ]);
         parts = IsMirrored ? parts : LoggedDdl.At(ddl.End, () => DdlStatement.WithoutDetails(parts).ToImmutableArray());
-        origin = origin with { DroppedKeys = [.. parts.OfType<DropForeignKey>().Select(drop => drop.Definition!)] };
+        if (IsMirrored && ddl.Session is not null)
+        {
+            TableSchema routed = table.Schema.WithForeignKeys(Keys.Kept(name, table.Schema.ForeignKeys));
+            origin = origin with { Mirror = new MirroredChange(routed, change.AllParts) };
+        }
+
         ImmutableArray<string> texts = [.. parts.Select(part => part.ToSql(table.Target))];
         return (parts.IsEmpty ? ShardMode.None : config.ShardMode) switch
         {
@@ -275,7 +281,10 @@ internal sealed partial class SyncCore
 
         // A new table has no earlier rows.
         after = create.IfMissing ? after : after with { Uncopied = after.Uncopied.Remove(name) };
-        return Add(after, name, target, create.Schema, ddl);
+        TableSchema schema = IsMirrored && ddl.Session is { } session
+            ? LoggedDdl.At(ddl.End, () => KeyResolver.Resolve(create, session))
+            : create.Schema;
+        return Add(after, name, target, schema, ddl);
     }
 
     // The statement is null for a table that the source has described.

@@ -1,4 +1,6 @@
+using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Schemas;
+using ActorOrchestrator.DataMigration.Workers.Changes;
 
 namespace ActorOrchestrator.DataMigration.Workers.Sync;
 
@@ -9,7 +11,14 @@ internal sealed partial class SyncCore
     private ImmutableSortedDictionary<TableName, SyncTable>? _tied;
     private Dictionary<TableName, KeyTie> _ties = [];
 
+    /// <summary>Null unless the target mirrors the tables of a server.</summary>
+    public KeyMirror? Mirror =>
+        field ??= IsMirrored && Flavors.IsServer(config.Flavor) ? new KeyMirror(config, Keys, _filter) : null;
+
     private KeyRules Keys => field ??= new KeyRules(config, Route);
+
+    private SyncStep Marked(SyncState before, LogEvent.Ddl ddl, SyncStep step) =>
+        Mirror is null ? step : step with { State = KeyMirror.Mark(before, ddl, step, replaced.At(ddl.End)) };
 
     private KeyTie? TieOf(SyncState state, TableName target)
     {
@@ -19,20 +28,5 @@ internal sealed partial class SyncCore
         }
 
         return _ties.Count is 0 ? null : _ties.GetValueOrDefault(target);
-    }
-
-    /// <summary>The parts that do to the keys of the target what a statement has done to those of a table.</summary>
-    private IEnumerable<ForeignKeyChange> KeyChanges(TableName name, TableSchema before, TableSchema after)
-    {
-        // Their columns may have got other names, which the target follows by itself.
-        IEnumerable<ForeignKey> Only(TableSchema one, TableSchema other) =>
-            Keys.Kept(name, one.ForeignKeys.ExceptBy(other.ForeignKeys.Select(Identity), Identity));
-        (string, bool, bool) Identity(ForeignKey key) => (key.Name, key.CascadesDeletes, key.CascadesUpdates);
-
-        return
-        [
-            .. Only(before, after).Select(key => new DropForeignKey(name, key.Name) { Definition = key }),
-            .. Only(after, before).Select(key => new AddForeignKey(name, key)),
-        ];
     }
 }

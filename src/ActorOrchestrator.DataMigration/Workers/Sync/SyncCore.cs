@@ -37,7 +37,7 @@ internal sealed partial class SyncCore(
     public SyncStep Next(SyncState state, LogEvent next) => next switch
     {
         LogEvent.Row row => OnRow(state, row),
-        LogEvent.Ddl ddl when !IsOvertaken(state, ddl) => OnDdl(state, Behind(state, next), ddl),
+        LogEvent.Ddl ddl when !IsOvertaken(state, ddl) => Marked(state, ddl, OnDdl(state, Behind(state, next), ddl)),
         TableCopied copied => new SyncStep(CopyRules.Complete(state, copied.Table)),
         _ => new SyncStep(Behind(state, next)),
     };

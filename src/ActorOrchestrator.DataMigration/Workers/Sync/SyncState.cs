@@ -136,6 +136,23 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
 
     /// <summary>Whether its target did not exist before the task copied it.</summary>
     public bool IsOwn { get; init; }
+
+    /// <summary>Whether a statement has changed it since it was last compared with the source's server.</summary>
+    public bool NeedsComparison { get; init; }
+
+    /// <summary>Whether a statement was replaced, skipped or filtered, so that a difference may be intended.</summary>
+    public bool IsCustomized { get; init; }
+
+    /// <summary>For its note, because the text of <see cref="Schema"/> lacks them; null if none is known.</summary>
+    public IReadOnlyDictionary<string, IndexOrigin>? IndexOrigins
+    {
+        get => Schema.Indexes.Any(index => index.Origin is not IndexOrigin.Unknown)
+            ? Schema.Indexes.ToDictionary(index => index.Name, index => index.Origin, StringComparer.Ordinal)
+            : null;
+        init => Schema = value is null
+            ? Schema
+            : Schema.With([.. Schema.Indexes.Select(one => one with { Origin = value.GetValueOrDefault(one.Name) })]);
+    }
 }
 
 /// <summary>Why a table is left behind: its events are ignored, and will be read again.</summary>

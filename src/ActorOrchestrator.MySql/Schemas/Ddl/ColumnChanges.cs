@@ -6,6 +6,9 @@ namespace ActorOrchestrator.MySql.Schemas.Ddl;
 /// <param name="IsPrimary">Whether it is the primary key.</param>
 internal sealed record ColumnDefinition(ColumnSchema Column, bool IsUnique = false, bool IsPrimary = false)
 {
+    /// <summary>The place of its keys among those of the statement: see <see cref="IndexSchema.Order"/>.</summary>
+    public int KeyOrder { get; init; }
+
     /// <summary>The keys that it brings along.</summary>
     public IEnumerable<IndexSchema> Keys()
     {
@@ -16,7 +19,7 @@ internal sealed record ColumnDefinition(ColumnSchema Column, bool IsUnique = fal
 
         if (IsUnique)
         {
-            yield return new IndexSchema("", [new IndexColumn(Column.Name)], IsUnique: true);
+            yield return new IndexSchema("", [new IndexColumn(Column.Name)], IsUnique: true) { Order = KeyOrder };
         }
     }
 

@@ -108,7 +108,7 @@ internal sealed partial class DdlParser
             "CONSTRAINT" =>
             [
                 new DropIndex(table, name, IsConstraint: true),
-                new DropForeignKey(table, name) { IsConditional = true },
+                new DropForeignKey(table, name) { IsConditional = true, IsConstraint = true },
             ],
             "FOREIGN" => [new DropForeignKey(table, name)],
             "CHECK" => [],

@@ -27,6 +27,7 @@ internal sealed partial class DdlParser
         ColumnSchema column = definition.Column;
         return definition with
         {
+            KeyOrder = definition.IsUnique ? _reader.Mark : 0,
             Column = WithImplicitDefault(column with
             {
                 Default = column.Default?.For(column.Type),

@@ -5,7 +5,7 @@ namespace ActorOrchestrator.MySql.Schemas.Ddl;
 internal sealed partial class DdlParser
 {
     /// <summary>The foreign keys of the statement, each with the name of the index that it would get.</summary>
-    private readonly List<(ForeignKey Key, string Index)> _foreignKeys = [];
+    private readonly List<(ForeignKey Key, string Index, string WrittenIndex, int Mark)> _foreignKeys = [];
 
     private bool _namesOtherEngine;
 
@@ -32,7 +32,7 @@ internal sealed partial class DdlParser
             string index = _reader.Is("(") ? "" : _reader.Name("the name of an index");
             ForeignKey key = Reference(
                 name is "" && ddl.Session is { NamesKeysByIndex: true } ? index : name, _reader.Enclosed(Column));
-            _foreignKeys.Add((key, name is "" ? index : name));
+            _foreignKeys.Add((key, name is "" ? index : name, index, _reader.Mark));
         }
 
         return default;
@@ -43,7 +43,7 @@ internal sealed partial class DdlParser
         ForeignKey key = Reference(name, [column]);
         if (ddl.Session is { HasInlineKeys: true })
         {
-            _foreignKeys.Add((key, name));
+            _foreignKeys.Add((key, name, "", _reader.Mark));
         }
     }
 
@@ -103,10 +103,13 @@ internal sealed partial class DdlParser
                orderby one.Key.Columns.Length descending
                let index = new IndexSchema(
                    one.Index.ToLowerInvariant(), [.. one.Key.Columns.Select(column => new IndexColumn(column))])
-               select new AddIndex(table, index with { Details = new IndexDetails(one.Index) }) { ImpliedBy = one.Key },
+               select new AddIndex(table, index with { Details = new IndexDetails(one.Index), Order = one.Mark })
+               {
+                   ImpliedBy = one.Key,
+               },
             .. from one in _foreignKeys
                where !isIgnored
-               select new AddForeignKey(table, one.Key),
+               select new AddForeignKey(table, one.Key) { IndexName = one.WrittenIndex },
         ];
     }
 

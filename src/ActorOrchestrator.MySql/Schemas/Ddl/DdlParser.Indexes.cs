@@ -69,6 +69,7 @@ internal sealed partial class DdlParser
             : new IndexSchema(name.ToLowerInvariant(), parts, kind is "UNIQUE", kind is "UNIQUE" ? "" : kind)
             {
                 Details = details,
+                Order = _reader.Mark,
             };
     }
 

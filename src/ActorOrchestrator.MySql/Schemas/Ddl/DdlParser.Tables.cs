@@ -30,7 +30,15 @@ internal sealed partial class DdlParser
 
         return _reader.Is("AS") || _reader.Is("SELECT") || _reader.Is("IGNORE") || _reader.Is("REPLACE")
             ? throw NotSupported("CREATE TABLE with")
-            : new CreateTable(table, Build(table, parts, charset), ifMissing);
+            : new CreateTable(table, Build(table, parts, charset), ifMissing)
+            {
+                Keys =
+                [
+                    .. parts.SelectMany(part => part.Column?.Keys() ?? []).Select(key => new AddIndex(table, key)),
+                    .. parts.Select(part => part.Index).OfType<IndexSchema>().Select(key => new AddIndex(table, key)),
+                    .. ForeignKeyParts(table),
+                ],
+            };
     }
 
     private TableSchema Build(QualifiedName table, ImmutableArray<TablePart> parts, Charset charset)

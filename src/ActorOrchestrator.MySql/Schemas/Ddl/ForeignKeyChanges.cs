@@ -6,6 +6,9 @@ internal abstract record ForeignKeyChange(QualifiedName Table) : DetailChange(Ta
 /// <summary>ADD FOREIGN KEY. The index that it implies is an <see cref="AddIndex"/> before it.</summary>
 internal sealed record AddForeignKey(QualifiedName Table, ForeignKey Key) : ForeignKeyChange(Table)
 {
+    /// <summary>The name behind FOREIGN KEY; empty for none.</summary>
+    public string IndexName { get; init; } = "";
+
     protected override string Specification => $"ADD {Key}";
 
     protected override DdlResult Change(TableSchema before)
@@ -20,8 +23,8 @@ internal sealed record AddForeignKey(QualifiedName Table, ForeignKey Key) : Fore
 /// <summary>DROP FOREIGN KEY.</summary>
 internal sealed record DropForeignKey(QualifiedName Table, string Name) : ForeignKeyChange(Table)
 {
-    /// <summary>For a target, where a person may have given it another name: what the key is.</summary>
-    public ForeignKey? Definition { get; init; }
+    /// <summary>Whether it was written as DROP CONSTRAINT.</summary>
+    public bool IsConstraint { get; init; }
 
     protected override string Specification => $"DROP FOREIGN KEY {Quoted.Write(Name)}";
 

@@ -8,6 +8,9 @@ internal sealed record AddIndex(QualifiedName Table, IndexSchema Index) : AlterT
     /// <summary>The foreign key that it is added for, unless another index serves that; null for none.</summary>
     public ForeignKey? ImpliedBy { get; init; }
 
+    /// <summary>Whether the source's server has chosen the name, and not the statement.</summary>
+    public bool HasGeneratedName { get; init; }
+
     protected override string Specification => $"ADD {Index}";
 
     /// <summary>Adds indexes to a schema that may have more than the one that the table had before.</summary>
@@ -60,7 +63,7 @@ internal sealed record AddIndex(QualifiedName Table, IndexSchema Index) : AlterT
             key => key.Columns.Length == old.Columns.Length && key.IsServedBy(old) && key.IsServedBy(index));
 
     /// <summary>An index without a name is called after its first column, with a number if that is taken.</summary>
-    private static IndexSchema Named(IndexSchema index, ImmutableArray<IndexSchema> others, TableSchema schema)
+    public static IndexSchema Named(IndexSchema index, ImmutableArray<IndexSchema> others, TableSchema schema)
     {
         string first = index.Columns[0].Expression is null ? index.Columns[0].Name : "functional_index";
         string name = index.Name.Length > 0 ? index.Name : first;
@@ -83,6 +86,9 @@ internal sealed record AddIndex(QualifiedName Table, IndexSchema Index) : AlterT
 /// <param name="IsConstraint">Whether only a unique one is meant: a foreign key may have the name of an index.</param>
 internal sealed record DropIndex(QualifiedName Table, string Index, bool IsConstraint = false) : AlterTable(Table)
 {
+    /// <summary>The index, if no statement has asked to drop it. A target keeps a different one of that name.</summary>
+    public IndexSchema? Implicit { get; init; }
+
     protected override string Specification => IsConstraint ? $"DROP CONSTRAINT {Quoted.Write(Index)}"
         : Index is IndexSchema.Primary ? "DROP PRIMARY KEY"
         : $"DROP INDEX {Quoted.Write(Index)}";

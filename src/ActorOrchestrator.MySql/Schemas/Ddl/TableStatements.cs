@@ -7,6 +7,9 @@ namespace ActorOrchestrator.MySql.Schemas.Ddl;
 internal sealed record CreateTable(QualifiedName Table, TableSchema Schema, bool IfMissing = false)
     : DdlStatement(DdlKind.CreateTable, Table)
 {
+    /// <summary>Its indexes and foreign keys as they were written; empty unless it was parsed.</summary>
+    public ImmutableArray<AlterTable> Keys { get; init; } = [];
+
     public override string ToSql(QualifiedName table) =>
         $"CREATE TABLE {(IfMissing ? "IF NOT EXISTS " : "")}{Sql(table)} {Schema.Definition()}";
 

@@ -52,7 +52,8 @@ internal static class AlterText
             return null;
         }
 
-        if (IsAll(old with { Name = column.Name, Details = old.Details with { Spelled = column.Spelled } }))
+        if (!draft.Dialect.LacksRenameColumn
+            && IsAll(old with { Name = column.Name, Details = old.Details with { Spelled = column.Spelled } }))
         {
             return $"RENAME COLUMN {name} TO {Quoted.Write(column.Spelled)}";
         }
@@ -90,6 +91,7 @@ internal static class AlterText
             TableText.Of(one, draft.After).Is(TableText.Of(other, draft.After));
 
         List<IndexSchema> added = [.. draft.After.Indexes];
+        List<IndexSchema> removed = [];
         foreach (IndexSchema old in draft.Before.Indexes)
         {
             // An index that loses a column is like none that is left, and is made again.
@@ -107,8 +109,19 @@ internal static class AlterText
                     yield return $"ALTER INDEX {TableText.Name(old)} {same.Details.Hidden ?? shown}";
                 }
             }
-            else if (!old.IsPrimary && draft.After.Index(old.Name) is null && added.Find(index => !index.IsPrimary
-                && draft.Before.Index(index.Name) is null && IsSame(index, Renamed(kept, index))) is { } renamed)
+            else
+            {
+                removed.Add(kept);
+            }
+        }
+
+        // An index can take the name of one that is dropped. Chains and swaps of names are built again instead.
+        bool Becomes(IndexSchema old, IndexSchema index) => !old.IsPrimary && !index.IsPrimary
+            && draft.After.Index(old.Name) is null && IsSame(index, Renamed(old, index));
+
+        foreach (IndexSchema old in removed)
+        {
+            if (added.Find(index => Becomes(old, index)) is { } renamed)
             {
                 _ = added.Remove(renamed);
                 yield return $"RENAME INDEX {TableText.Name(old)} TO {TableText.Name(renamed)}";
@@ -119,7 +132,7 @@ internal static class AlterText
             }
         }
 
-        foreach (IndexSchema index in added)
+        foreach (IndexSchema index in added.OrderBy(index => index.Order))
         {
             yield return $"ADD {TableText.Of(draft.Shards.Extend(index), draft.After)}";
         }

@@ -7,6 +7,9 @@ namespace ActorOrchestrator.MySql.Schemas.Servers;
 /// <param name="LacksVectors">Whether it is older than VECTOR. A BLOB holds the same bytes.</param>
 internal readonly record struct ServerDialect(bool IsMariaDb, bool LacksVectors = false)
 {
+    /// <summary>Whether a column can be renamed only by CHANGE COLUMN.</summary>
+    public bool LacksRenameColumn { get; init; }
+
     /// <returns>Null for what the server has nothing like, and no row depends on.</returns>
     public DdlStatement? Of(DdlStatement statement) => statement switch
     {

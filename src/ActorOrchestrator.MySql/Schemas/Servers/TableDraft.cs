@@ -9,7 +9,9 @@ namespace ActorOrchestrator.MySql.Schemas.Servers;
 /// <param name="before">As the server shows it.</param>
 /// <param name="dialect">Of the server.</param>
 /// <param name="shards">Null if it has no such columns.</param>
-internal sealed class TableDraft(TableSchema before, ServerDialect dialect, ShardKeys? shards = null)
+/// <param name="source">The table that it mirrors, before the changes; null for none.</param>
+internal sealed class TableDraft(
+    TableSchema before, ServerDialect dialect, ShardKeys? shards = null, TableSchema? source = null)
 {
     private readonly Dictionary<string, ColumnSchema> _origins =
         before.Columns.ToDictionary(column => column.Name, StringComparer.Ordinal);
@@ -17,8 +19,8 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect, Shar
     private readonly HashSet<string> _defined = new(StringComparer.Ordinal);
     private readonly HashSet<string> _moved = new(StringComparer.Ordinal);
 
-    private readonly List<ForeignKey> _droppedKeys = [];
-    private readonly List<ForeignKey> _addedKeys = [];
+    private readonly ForeignKeyDraft _keys = new(before.ForeignKeys, source?.ForeignKeys ?? []);
+    private readonly IndexDraft? _indexes = source is null ? null : new(shards?.Strip(before) ?? before, source);
 
     /// <summary>Its unique keys are without <see cref="Shards"/>, as the statements of shards know them.</summary>
     public TableSchema Before { get; } = shards?.Strip(before) ?? before;
@@ -29,9 +31,9 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect, Shar
 
     public ShardKeys Shards => shards ?? ShardKeys.None;
 
-    public IReadOnlyList<ForeignKey> DroppedKeys => _droppedKeys;
+    public IReadOnlyList<ForeignKey> DroppedKeys => _keys.Dropped;
 
-    public IReadOnlyList<ForeignKey> AddedKeys => _addedKeys;
+    public IReadOnlyList<ForeignKey> AddedKeys => _keys.Added;
 
     /// <summary>The clause that changes partitions; null for none.</summary>
     public string? Partitions { get; private set; }
@@ -58,10 +60,19 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect, Shar
             case ChangePartitions { RemovesRows: true } change:
                 throw change.Refusal();
             case AddForeignKey add:
-                Add(add.Key);
+                _keys.Add([add.Key], isNeeded: _ => true);
                 break;
             case DropForeignKey drop:
-                _droppedKeys.AddRange(Before.ForeignKeys.Where(key => drop.Definition?.Ties(key) is true).Take(1));
+                _keys.Drop(drop);
+                break;
+            case AddIndex add when _indexes is not null:
+                After = _indexes.Add(After, add);
+                break;
+            case DropIndex drop when _indexes is not null:
+                After = _indexes.Drop(After, drop);
+                break;
+            case RenameIndex rename when _indexes is not null:
+                After = _indexes.Rename(After, rename);
                 break;
             case AddColumn add when After.Column(add.Column) is { } there:
                 AddAgain(add, there);
@@ -74,6 +85,15 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect, Shar
                 After = after;
                 break;
         }
+    }
+
+    /// <summary>Call it after the last change: see <see cref="IndexDraft.WithStandIns"/>.</summary>
+    public void Complete()
+    {
+        IEnumerable<ForeignKey> kept = After.ForeignKeys.ExceptBy(
+            DroppedKeys.Select(key => key.Name), key => key.Name, StringComparer.Ordinal);
+        After = _indexes?.WithStandIns(After, kept.Concat(AddedKeys.Where(key => Before.Indexes.Any(key.IsServedBy))))
+            ?? After;
     }
 
     /// <summary>Makes room for the rows of another table. Nothing is taken away: a person may have made this one.
@@ -97,10 +117,7 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect, Shar
         After = TableMerge.WithDefaults(Shards.AddTo(After), [Before, Shards.AddTo(other)]);
 
         // The other keys change no row, and can wait for the cut-over.
-        foreach (ForeignKey cascade in other.ForeignKeys.Where(one => one.Cascades))
-        {
-            Add(cascade);
-        }
+        _keys.Add(other.ForeignKeys, isNeeded: key => key.Cascades);
     }
 
     /// <summary>Whether a table has a key that is at least as strict, or the index depends on more than its columns.
@@ -135,20 +152,6 @@ internal sealed class TableDraft(TableSchema before, ServerDialect dialect, Shar
     }
 
     private static DdlException Misfit(string reason) => new("AO-DDL-5205", reason);
-
-    /// <summary>Keys are told apart by what they tie: a person may have given them other names.</summary>
-    private void Add(ForeignKey key)
-    {
-        ForeignKey[] there = [.. After.ForeignKeys.Where(one => one.Ties(key) && !_droppedKeys.Contains(one))];
-        if (there is [])
-        {
-            _addedKeys.Add(key);
-        }
-        else if (!there.Any(key.ActsLike))
-        {
-            throw Misfit($"the table has {there[0]}, but the source's table has {key}.");
-        }
-    }
 
     private void AddAgain(AddColumn add, ColumnSchema there)
     {

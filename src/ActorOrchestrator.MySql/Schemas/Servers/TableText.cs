@@ -14,7 +14,9 @@ internal static class TableText
         IEnumerable<string> parts =
         [
             .. schema.Columns.Select(column => Of(column, schema.Charset)),
-            .. schema.Indexes.Select(index => Of(index, schema)),
+
+            // Without a primary key, the first suitable unique index clusters the table.
+            .. schema.Indexes.OrderBy(index => index.Order).Select(index => Of(index, schema)),
             .. schema.ForeignKeys.Select(key => $"{key}"),
         ];
         return Words(

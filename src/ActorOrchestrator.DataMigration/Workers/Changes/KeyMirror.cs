@@ -1,0 +1,172 @@
+using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.Schemas;
+using ActorOrchestrator.DataMigration.Workers.Sync;
+
+namespace ActorOrchestrator.DataMigration.Workers.Changes;
+
+/// <summary>Keeps the indexes and foreign keys of a target equal to the source's (decision 0046). Pure.</summary>
+/// <remarks>It compares the source with the tracked table, and not with the target. So it corrects the task's own
+/// mistakes, and does not undo what filters and operators have done to the target.</remarks>
+internal sealed class KeyMirror(SubtaskConfig config, KeyRules rules, LogFilter filter)
+{
+    /// <summary>Notes which tables have to be compared after a statement.</summary>
+    /// <param name="replacement">An operator's; empty if the statement is skipped, null for none.</param>
+    public static SyncState Mark(SyncState before, LogEvent.Ddl ddl, SyncStep step, string? replacement)
+    {
+        ImmutableSortedDictionary<TableName, SyncTable> tables = step.State.Tables;
+        if (!ReferenceEquals(before.Tables, tables))
+        {
+            tables = tables.SetItems(
+                from table in tables
+                let former = before.Tables.GetValueOrDefault(table.Key)?.Schema
+                where !table.Value.IsDropped && !ReferenceEquals(former, table.Value.Schema)
+                let isFiltered = step.Ddls.IsEmpty && former?.Indexes.SequenceEqual(table.Value.Schema.Indexes) is false
+                let isCustomized = table.Value.IsCustomized || isFiltered
+                select KeyValuePair.Create(
+                    table.Key, table.Value with { NeedsComparison = true, IsCustomized = isCustomized }));
+        }
+
+        if (replacement is not null)
+        {
+            IEnumerable<TableName> named = new WrittenDdl(ddl.Sql, ddl.Schema, ddl.Session).Head().Tables
+                .Select(name => KnownTables.Find(step.State.Tables, name)).Where(step.State.Tables.ContainsKey);
+            foreach (TableName name in named)
+            {
+                tables = tables.SetItem(name, tables[name] with { NeedsComparison = true, IsCustomized = true });
+            }
+        }
+
+        return step.State with { Tables = tables };
+    }
+
+    /// <summary>The parts that do to the target's foreign keys what a statement has done to the source's.</summary>
+    public IEnumerable<ForeignKeyChange> ForeignKeyChanges(
+        TableName name, TableSchema before, TableSchema after, IEnumerable<DdlStatement> parts)
+    {
+        // The columns of the other keys may have been renamed, which the target follows by itself.
+        HashSet<string> dropped =
+            new(parts.OfType<DropForeignKey>().Select(drop => drop.Name), StringComparer.OrdinalIgnoreCase);
+        return Changes(name, before, after, (key, other) =>
+            dropped.Contains(key.Name) ? IsSame(key, other) : key.Name.Is(other.Name));
+    }
+
+    /// <summary>Compares a tracked table with the source's, and adds the correction to a step.</summary>
+    /// <param name="shown">The source's table at the step's position; null if the source does not show it.</param>
+    /// <param name="warning">What the operator has to know; null for nothing.</param>
+    public SyncStep Compare(SyncStep step, TableName name, TableSchema? shown, out string? warning)
+    {
+        SyncTable table = step.State.Tables[name] with { NeedsComparison = false };
+        string task = ShellWord.Of(config.Task);
+        string advice = $"To compare the target with the source, run ao task verify {task}.";
+        if (shown is null || !Layout(shown).SequenceEqual(Layout(table.Schema), StringComparer.Ordinal))
+        {
+            string problem = shown is null ? "cannot be read" : "has other columns than the binlog has led to";
+            warning = $"The source's definition of {name} {problem}. It may have been changed without logging. "
+                + advice;
+            return With(step, name, table);
+        }
+
+        TableSchema actual = Corrected(step.State, name, shown);
+        ImmutableArray<DdlStatement> parts =
+            [.. IndexChanges(name, table.Schema, actual), .. Changes(name, table.Schema, actual, IsSame)];
+        if (table.IsCustomized && !parts.IsEmpty)
+        {
+            warning = $"The keys of {name} differ from the source's since a statement was replaced or skipped, so the "
+                + $"task does not correct them. {advice}";
+            return With(step, name, table);
+        }
+
+        warning = LacksCascade(name, table.Schema, actual) || LacksCascade(name, actual, table.Schema)
+            ? $"The cascading foreign keys of {name} differed from the source's, so its rows may differ too. Run ao "
+                + $"task verify {task} --repair."
+            : null;
+        SyncStep next = With(step, name, table with { Schema = actual, IsCustomized = false });
+        return next with { Ddls = step.Ddls.AddRange(Correction(name, table, parts, step.State.Cursor)) };
+    }
+
+    private static SyncStep With(SyncStep step, TableName name, SyncTable table) =>
+        step with { State = step.State with { Tables = step.State.Tables.SetItem(name, table) } };
+
+    /// <summary>What rows are decoded with. Servers rewrite defaults and expressions; verify compares those.</summary>
+    private static IEnumerable<string> Layout(TableSchema table) =>
+        table.Columns.Select(column => $"{column.Name} {column.Type.Name} {column.Type.IsUnsigned}");
+
+    private static bool IsSame(ForeignKey key, ForeignKey other) => key.Name.Is(other.Name) && key.ActsLike(other)
+        && key.ParentColumns.SequenceEqual(other.ParentColumns, StringComparer.Ordinal);
+
+    private static bool IsSame(IndexSchema index, IndexSchema? other) => other is not null && index.Resembles(other)
+        && TableText.Name(index).Is(TableText.Name(other))
+        && (index.Details.Hidden is null) == (other.Details.Hidden is null)
+        && index.Columns.Zip(other.Columns).All(
+            pair => (pair.First.Length, pair.First.IsDescending) == (pair.Second.Length, pair.Second.IsDescending));
+
+    private static IEnumerable<DdlStatement> IndexChanges(TableName name, TableSchema before, TableSchema after) =>
+    [
+        .. from index in before.Indexes
+           where !IsSame(index, after.Index(index.Name))
+           select new DropIndex(name, index.Name) { Implicit = index },
+        .. from index in after.Indexes
+           where !IsSame(index, before.Index(index.Name))
+           select new AddIndex(name, index) { HasGeneratedName = !index.IsPrimary },
+    ];
+
+    /// <summary>The tracked table with the keys that the source shows.</summary>
+    private static TableSchema Corrected(SyncState state, TableName name, TableSchema shown)
+    {
+        TableSchema tracked = state.Tables[name].Schema;
+        IndexSchema WithOrigin(IndexSchema index) =>
+            tracked.Index(index.Name) is { Origin: not IndexOrigin.Doubtful } known && IsSame(index, known)
+                ? known
+                : index;
+
+        // While a tool swaps a parent, the source's keys refer to the tool's old table, which the target never has.
+        ForeignKey WithTrackedParent(ForeignKey key) => state.Tables.ContainsKey(key.Parent)
+            ? key
+            : tracked.ForeignKeys.FirstOrDefault(known => known.Name.TrimStart('_').Is(key.Name.TrimStart('_')), key);
+
+        return tracked.With([.. shown.Indexes.Select(WithOrigin)])
+            .WithForeignKeys(KeyTracking.Complete(state, name, shown).ForeignKeys.Select(WithTrackedParent));
+    }
+
+    private IEnumerable<ForeignKeyChange> Changes(
+        TableName name, TableSchema before, TableSchema after, Func<ForeignKey, ForeignKey, bool> isSame)
+    {
+        IEnumerable<ForeignKey> Only(TableSchema one, TableSchema other) => rules.Kept(name, one.ForeignKeys.Where(
+            key => !other.ForeignKeys.Any(its => isSame(key.In(name.Schema), its.In(name.Schema)))));
+
+        return
+        [
+            .. Only(before, after).Select(key => new DropForeignKey(name, key.Name)),
+            .. Only(after, before).Select(key => new AddForeignKey(name, key)),
+        ];
+    }
+
+    private bool LacksCascade(TableName name, TableSchema table, TableSchema other) =>
+        rules.Kept(name, other.ForeignKeys)
+            .Any(key => key.Cascades && !rules.Kept(name, table.ForeignKeys).Any(key.ActsLike));
+
+    private IEnumerable<DdlChange> Correction(
+        TableName name, SyncTable table, ImmutableArray<DdlStatement> parts, LogPosition position)
+    {
+        // All or nothing: without its ADD, the DROP of a misnamed key would lose that key.
+        bool IsAllowed(DdlStatement part)
+        {
+            (EventKinds kinds, string sql) = (PartKinds.Of(part, table.Schema), part.ToSql(name));
+            return filter.Passes(name, EventKinds.AlterTable, sql) && filter.PassesPart(name, kinds, sql);
+        }
+
+        if (parts.IsEmpty || !parts.All(IsAllowed))
+        {
+            return [];
+        }
+
+        var origin = new DdlOrigin([.. parts.Select(part => new WrittenDdl(part.ToSql(table.Target)))])
+        {
+            IsUnlogged = true,
+            IsCorrection = true,
+            Shards = [.. ShardColumns.Of(config, name).Select(column => column.Name)],
+            Mirror = new(table.Schema.WithForeignKeys(rules.Kept(name, table.Schema.ForeignKeys)), parts),
+        };
+        return origin.Statements.Select(part => new DdlChange(table.Target, part.Sql, position) { Origin = origin });
+    }
+}
