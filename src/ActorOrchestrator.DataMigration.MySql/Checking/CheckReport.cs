@@ -21,6 +21,10 @@ internal sealed class CheckReport(ImmutableHashSet<string> ignored)
     /// <summary>The tables of the sources that could be asked, by their ids.</summary>
     public OrderedDictionary<string, RoutedTables> Sources { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>Whether a cutover checks its rollback task. The target is then a source that is still in production,
+    /// and that the cutover makes read-only.</summary>
+    public bool IsRollback { get; init; }
+
     public void Error(string code, string item, string message) => Add(code, isError: true, item, message);
 
     public void Warn(string code, string item, string message) => Add(code, isError: false, item, message);

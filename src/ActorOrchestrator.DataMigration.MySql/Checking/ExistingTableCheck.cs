@@ -26,8 +26,10 @@ internal sealed class ExistingTableCheck(ServerDialect dialect, CheckReport repo
         {
             report.Error(
                 "AO-CHK-4834", CheckItems.Tables,
-                $"The target's {table.Target} cannot take the rows of {table}: {wrong.Reason} Alter it there, or drop "
-                + "it: the task then creates it.");
+                $"The target's {table.Target} cannot take the rows of {table}: {wrong.Reason} "
+                + (report.IsRollback
+                    ? "Give both tables the same definition."
+                    : "Alter it there, or drop it: the task then creates it."));
         }
     }
 

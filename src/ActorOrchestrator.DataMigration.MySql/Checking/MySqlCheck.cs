@@ -23,6 +23,9 @@ public sealed class MySqlCheck
     /// <summary>Only these sources are visited; none means all.</summary>
     internal ImmutableArray<string> Only { get; init; } = [];
 
+    /// <inheritdoc cref="CheckReport.IsRollback"/>
+    internal bool IsRollback { get; init; }
+
     /// <summary>The sources that have the task already.</summary>
     internal ImmutableArray<string> Running { get; init; } = [];
 
@@ -47,7 +50,7 @@ public sealed class MySqlCheck
         ArgumentNullException.ThrowIfNull(sources);
         ILookup<string, SourceConfig> known = sources.ToLookup(source => source.SourceId, StringComparer.Ordinal);
         ImmutableHashSet<string> ignored = CheckItems.Ignored(task);
-        var report = new CheckReport(ignored);
+        var report = new CheckReport(ignored) { IsRollback = IsRollback };
         foreach (ConfigError error in TaskCheck.Run(task, id => known[id].FirstOrDefault()))
         {
             report.Error(error.Code, "", $"{error.Message} {error.Fix}");

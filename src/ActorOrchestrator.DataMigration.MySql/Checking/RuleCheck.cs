@@ -56,6 +56,9 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
         where schemas.Matches(name.Schema) && tables?.Matches(name.Table) is not false
         select name;
 
+    private static IEnumerable<TableName> MovedOf(RoutedTables user) =>
+        user.Moved.Concat(user.SchemasWithObjects.Where(schema => user.TargetOf(schema) is not null));
+
     private static string Shown(string schema, string table) => table is "" ? schema : $"{schema}.{table}";
 
     /// <returns>None if the tables of one of them are unknown.</returns>
@@ -100,7 +103,7 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
     {
         // DM's files often exclude system schemas, which an account need not see.
         if (users is not [] && !NameRules.UnmigratedSchemas.Contains(schema)
-            && !Matches(users, user => user.All, schema, table).Any())
+            && !Matches(users, user => user.All.Concat(user.SchemasWithObjects), schema, table).Any())
         {
             Warn($"{path} ({Shown(schema, table)}) matches no table that the account can see. Check its spelling.");
         }
@@ -108,7 +111,7 @@ internal sealed class RuleCheck(TaskConfig task, IReadOnlyDictionary<string, Rou
 
     private void CheckMoved(string path, string schema, string table, RoutedTables[] users)
     {
-        if (users is not [] && !Matches(users, user => user.Moved, schema, table).Any())
+        if (users is not [] && !Matches(users, MovedOf, schema, table).Any())
         {
             Warn($"{path} ({Shown(schema, table)}) matches no table that the task moves. Check its spelling.");
         }

@@ -28,7 +28,13 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
             "SELECT table_schema, table_name, engine FROM information_schema.tables "
             + "WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED') ORDER BY 1, 2", stop).ConfigureAwait(false);
         TableName[] names = [.. all.Select(row => new TableName(row[0], row[1]))];
-        var source = new RoutedTables(config, [.. names]);
+        List<string[]>? schemas = await server.TryQueryAsync(
+            "SELECT table_schema FROM information_schema.tables WHERE table_type = 'VIEW' UNION SELECT routine_schema "
+            + "FROM information_schema.routines", stop).ConfigureAwait(false);
+        var source = new RoutedTables(config, [.. names])
+        {
+            SchemasWithObjects = [.. (schemas ?? []).Select(row => new TableName(row[0], ""))],
+        };
         var keys = new KeyRules(config, source.TargetOf);
         var tables = new List<MovedTable>();
         foreach ((TableName name, string[] row) in names.Zip(all))

@@ -42,7 +42,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
         }
 
         CheckReferences(tables);
-        if (server["read_only"] is "ON")
+        if (server["read_only"] is "ON" && !report.IsRollback)
         {
             report.Error(
                 "AO-CHK-4817", CheckItems.TargetPrivilege,

@@ -20,11 +20,12 @@ internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql
 
     /// <summary>Whether the task can go on writing when it is there.</summary>
     public bool IsHarmless => Kind is ObjectKind.Check or ObjectKind.ForeignKey or ObjectKind.Function
-        or ObjectKind.Procedure or ObjectKind.View or ObjectKind.Counter;
+        or ObjectKind.Procedure or ObjectKind.View or ObjectKind.Counter or ObjectKind.Database;
 
     /// <summary>What comes before <see cref="Sql"/>.</summary>
-    public IEnumerable<string> Preparation =>
-        [$"USE {Quoted.Write(Name.Schema)}", .. Settings is "" ? [] : new[] { $"SET {Settings}" }];
+    public IEnumerable<string> Preparation => Kind is ObjectKind.Database
+        ? ["SET NAMES utf8mb4"]
+        : [$"USE {Quoted.Write(Name.Schema)}", .. Settings is "" ? [] : new[] { $"SET {Settings}" }];
 
     /// <returns>What the server warns of, such as a definer that it does not know.</returns>
     /// <exception cref="RunnerException">The target refuses it.</exception>
@@ -57,6 +58,7 @@ internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql
 /// <summary>In the order in which they are created.</summary>
 internal enum ObjectKind
 {
+    Database,
     Check,
     ForeignKey,
     Sequence,

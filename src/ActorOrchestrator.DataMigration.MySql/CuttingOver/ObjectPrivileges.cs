@@ -71,7 +71,7 @@ internal static class ObjectPrivileges
     }
 
     /// <summary>Without the grant tables, only root is known to be one.</summary>
-    private static async Task<bool> HasSystemDefinerAsync(
+    public static async Task<bool> HasSystemDefinerAsync(
         ComparedServer target, IReadOnlyCollection<MissingObject> objects, CancellationToken stop)
     {
         IEnumerable<string> definers = (await target
@@ -83,6 +83,7 @@ internal static class ObjectPrivileges
 
     private static string PrivilegeOf(ObjectKind kind, bool isMariaDb) => kind switch
     {
+        ObjectKind.Database => "CREATE",
         ObjectKind.View => "CREATE VIEW",
         ObjectKind.Function or ObjectKind.Procedure => "CREATE ROUTINE",
         ObjectKind.Event => "EVENT",

@@ -36,7 +36,7 @@ internal sealed class TableCounters
             : null;
     }
 
-    private static TableName Stored(ComparedServer server, TableName name) =>
+    public static TableName Stored(ComparedServer server, TableName name) =>
         server.Profile["lower_case_table_names"] is "1" or "2"
             ? new TableName(name.Schema.ToLowerInvariant(), name.Table.ToLowerInvariant())
             : name;
