@@ -20,10 +20,36 @@ internal sealed record CutoverFacts(TaskView Task)
     /// <summary>Whether an interrupted cutover has marked the target.</summary>
     public bool IsMarked { get; init; }
 
+    /// <summary>Whether an interrupted cutover has begun to start the rollback task.</summary>
+    public bool HasBegunRollback { get; init; }
+
+    /// <inheritdoc cref="SourceTopology.UncheckedReplicas"/>
+    public ImmutableArray<string> UncheckedReplicas { get; init; } = [];
+
+    public RollbackFacts Rollback { get; init; } = new();
+
+    /// <summary>What only the target has, or what was not compared, as sentences.</summary>
+    public ImmutableArray<string> Notes { get; init; } = [];
+
     public SchemaObjects Objects { get; init; } = SchemaObjects.None;
 
     /// <summary>What the target's account needs in order to create the objects, as sentences.</summary>
     public ImmutableArray<string> MissingPrivileges { get; init; } = [];
+}
+
+/// <summary>The result of checking the rollback task, as sentences.</summary>
+internal sealed record RollbackFacts
+{
+    /// <summary>Null if a rollback is possible.</summary>
+    public string? WhyImpossible { get; init; }
+
+    public ImmutableArray<string> Errors { get; init; } = [];
+
+    public ImmutableArray<string> Warnings { get; init; } = [];
+
+    /// <summary>All reasons why it cannot be started.</summary>
+    public ImmutableArray<string> Obstacles =>
+        WhyImpossible is null ? Errors : [$"No rollback is possible: {WhyImpossible}."];
 }
 
 /// <summary>A server that has to be closed.</summary>
@@ -33,7 +59,8 @@ internal sealed record WritableSource(string Name, string? MissingPrivilege = nu
 
 /// <summary>The options of <see cref="TaskCutover"/> that affect the plan.</summary>
 internal sealed record CutoverOptions(
-    bool SetReadOnly = false, bool AllowIncomplete = false, bool SkipObjects = false, bool SourcesClosed = false);
+    bool SetReadOnly = false, bool AllowIncomplete = false, bool SkipObjects = false, bool SourcesClosed = false,
+    bool StartRollback = false);
 
 /// <summary>What a step has observed.</summary>
 internal sealed record StepOutcome

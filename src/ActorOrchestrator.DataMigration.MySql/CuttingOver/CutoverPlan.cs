@@ -22,13 +22,6 @@ internal sealed record CutoverPlan
     private static readonly ImmutableArray<CutoverStep> FinalRound =
         [CutoverStep.FinalCatchUp, CutoverStep.FinalCompare, CutoverStep.CheckForLateWrites];
 
-    // Events write, so they start only when the rollback has its position.
-    private static readonly ImmutableArray<CutoverStep> Ending =
-    [
-        CutoverStep.PrepareRollback, CutoverStep.MarkTarget, CutoverStep.EnableEvents, CutoverStep.StopTask,
-        CutoverStep.WatchSources,
-    ];
-
     private CutoverPlan(CutoverFacts facts, CutoverOptions options) => (Facts, Options) = (facts, options);
 
     /// <summary>Why the cutover cannot continue, and what to do about it; empty if it can.</summary>
@@ -48,11 +41,13 @@ internal sealed record CutoverPlan
         if (facts.IsMarked)
         {
             // The task may have failed at the mark, and the target's events may have written. Neither is a refusal.
+            // Once the sources have lost their triggers, the task cannot continue, so a late write is only reported.
+            CutoverStep[] check = facts.HasBegunRollback ? [] : [CutoverStep.CheckForWritesAfterMark];
             var rest = new CutoverPlan(facts, options)
             {
-                Steps = [CutoverStep.CloseSources, CutoverStep.CheckForWritesAfterMark, .. Ending],
+                Steps = [CutoverStep.CloseSources, .. check, .. Ending(options)],
             };
-            return rest.RefusedFor([.. WriterRefusals(facts, options)]);
+            return rest.RefusedFor([.. WriterRefusals(facts, options), .. RollbackRefusals(facts, options)]);
         }
 
         // Definitions are compared before objects are created: a missing cascade has left wrong rows behind.
@@ -72,10 +67,10 @@ internal sealed record CutoverPlan
                 CutoverStep.CreateRemainingObjects,
                 CutoverStep.CheckForWritesAfterTriggers,
                 CutoverStep.RecordPosition,
-                .. Ending,
+                .. Ending(options),
             ],
         };
-        return plan.RefusedFor([.. InitialRefusals(facts, options)]);
+        return plan.RefusedFor([.. InitialRefusals(facts, options), .. RollbackRefusals(facts, options)]);
     }
 
     /// <summary>The plan after its first step has been executed.</summary>
@@ -94,7 +89,7 @@ internal sealed record CutoverPlan
             CutoverStep.CheckForLateWrites when outcome.HasNewWrites && Round < MaxFinalRounds =>
                 rest with { Steps = [.. FinalRound, .. rest.Steps], Round = Round + 1 },
             CutoverStep.CheckForLateWrites when outcome.HasNewWrites =>
-                RefusedFor("A source still takes writes, from an account that read_only does not stop. End them."),
+                RefusedFor("A source still takes writes, from an account that read_only does not stop. Stop it."),
             CutoverStep.CheckForWritesAfterTriggers when outcome.HasNewWrites => RefusedFor(
                 "A source was written to while the triggers were created, which may have fired in the target too. End "
                 + "those writes, drop the target's triggers, and run `ao task verify --repair`."),
@@ -121,8 +116,30 @@ internal sealed record CutoverPlan
 
     /// <summary>What the cutover would do, for people.</summary>
     /// <param name="keylessTables">The tables whose changed rows the binlog cannot identify.</param>
-    /// <param name="noRollbackReason">Why no rollback is possible; null if one is.</param>
-    public IEnumerable<string> Describe(IReadOnlyList<TableName> keylessTables, string? noRollbackReason)
+    public IEnumerable<string> Describe(IReadOnlyList<TableName> keylessTables) =>
+        DescribeSteps(keylessTables).Concat(Facts.Notes).Concat(DescribeRollback());
+
+    // Events write, so they start only when the rollback has its position.
+    private static CutoverStep[] Ending(CutoverOptions options)
+    {
+        CutoverStep[] rollback = options.StartRollback ? [CutoverStep.StartRollback] : [];
+        return
+        [
+            CutoverStep.PrepareRollback, CutoverStep.MarkTarget, CutoverStep.EnableEvents, CutoverStep.PauseTask,
+            .. rollback, CutoverStep.WatchSources, CutoverStep.StopTask,
+        ];
+    }
+
+    private ImmutableArray<string> DescribeRollback()
+    {
+        RollbackFacts rollback = Facts.Rollback;
+        string passed = Options.StartRollback
+            ? "The sources' triggers and events are dropped there, and the rollback task is started."
+            : "The rollback task has passed its check.";
+        return [.. rollback.Obstacles.DefaultIfEmpty(passed), .. rollback.Warnings];
+    }
+
+    private IEnumerable<string> DescribeSteps(IReadOnlyList<TableName> keylessTables)
     {
         if (Facts.IsMarked)
         {
@@ -136,7 +153,7 @@ internal sealed record CutoverPlan
         if (!Facts.WritableSources.IsEmpty)
         {
             string sources = string.Join(", ", Facts.WritableSources.Select(source => source.Name));
-            yield return $"It {(Options.SetReadOnly ? "sets" : "waits for")} read_only on {sources}.";
+            yield return $"The cutover {(Options.SetReadOnly ? "sets" : "waits for")} read_only on {sources}.";
         }
 
         foreach (string sentence in Options.SourcesClosed ? Facts.UnknownWriters : Facts.PrivilegedWriters)
@@ -147,7 +164,7 @@ internal sealed record CutoverPlan
         if (keylessTables.Count > 0)
         {
             string tables = string.Join(", ", keylessTables);
-            yield return $"If they have changed, these are compared whole during the outage: {tables}.";
+            yield return $"If they have changed, these are compared in full during the outage: {tables}.";
         }
 
         ImmutableArray<MissingObject> objects = Options.SkipObjects ? [] : Facts.Objects.Missing;
@@ -157,16 +174,26 @@ internal sealed record CutoverPlan
         {
             yield return sentence;
         }
-
-        if (noRollbackReason is not null)
-        {
-            yield return $"No rollback is possible: {noRollbackReason}.";
-        }
     }
+
+    private static ImmutableArray<string> RollbackRefusals(CutoverFacts facts, CutoverOptions options) =>
+        options.StartRollback && !facts.Rollback.Obstacles.IsEmpty
+            ? [.. facts.Rollback.Obstacles, "To cut over without starting the rollback task, omit --start-rollback."]
+            : [];
 
     private static List<string> InitialRefusals(CutoverFacts facts, CutoverOptions options)
     {
-        List<string> refusals = [.. facts.Task.Subtasks.Select(RefusalOf).OfType<string>()];
+        // A task alerts about stopped replication. WriterRefusals decides about that, and a task that has another
+        // hindrance does not catch up.
+        List<string> refusals =
+        [
+            .. from subtask in facts.Task.Subtasks
+               let isExplained = TaskGoals.WaitsForSource(subtask)
+                   && facts.UncheckedReplicas.Contains(subtask.Config.Source, StringComparer.Ordinal)
+               let refusal = isExplained ? null : RefusalOf(subtask)
+               where refusal is not null
+               select refusal,
+        ];
         if (facts.Task.Verified?.Findings.Any(table => table.HasWrongRows) is true)
         {
             refusals.Add(facts.Task.Difference!);
@@ -176,7 +203,7 @@ internal sealed record CutoverPlan
         refusals.AddRange(
             from difference in facts.Objects.Differences
             from mismatch in difference.Mismatches
-            select $"{difference.Table}: {mismatch} If it is meant to be so, add --rows-only.");
+            select $"{difference.Table}: {mismatch} If that is intended, add --rows-only.");
         if (!options.SkipObjects)
         {
             refusals.AddRange(facts.Objects.Blind.Select(
@@ -218,9 +245,9 @@ internal sealed record CutoverPlan
     private static string AdviceFor(TableResult[] tables, bool isFinal) => tables switch
     {
         _ when tables.Any(table => table.HasWrongRows) =>
-            "`ao task verify` shows all, and with --repair copies rows again.",
+            "`ao task verify` shows all differences, and its option --repair fixes the rows.",
         _ when tables.Any(table => !table.Mismatches.IsEmpty) =>
-            "Alter the target's definitions; if they are meant to be so, add --rows-only.",
+            "Alter the target's definitions, or if the differences are intended, add --rows-only.",
         _ when isFinal && tables.Any(table => table.Undecided > 0) =>
             "End all writes to the sources, let the task run, and run the command again.",
         _ => "To continue although some data cannot be compared, add --allow-incomplete.",

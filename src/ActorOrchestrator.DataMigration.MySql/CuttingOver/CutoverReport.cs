@@ -38,6 +38,12 @@ public sealed class CutoverReport
     /// <summary>Why no rollback is possible; null if one is.</summary>
     public string? NoRollbackReason { get; internal init; }
 
+    /// <summary>The errors and warnings from the check of the rollback task, for people.</summary>
+    public ImmutableArray<string> RollbackFindings { get; internal init; } = [];
+
+    /// <summary>The names of the tasks that <see cref="TaskCutover.StartRollback"/> has started.</summary>
+    public ImmutableArray<string> RollbackTasks { get; internal init; } = [];
+
     internal Verdict Verdict { get; init; }
 
     /// <summary>A summary, such as <c>equal, after an outage of 0.4 s</c>.</summary>

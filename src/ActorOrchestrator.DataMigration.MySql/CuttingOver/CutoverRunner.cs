@@ -1,5 +1,4 @@
 using ActorOrchestrator.DataMigration.Commands;
-using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
@@ -13,15 +12,17 @@ internal sealed class CutoverRunner(
 {
     public const string RefusedCode = "AO-CHK-4841";
 
+    private const string OpenTargetAdvice =
+        "The target is read-only. To let the applications write, run there: SET GLOBAL read_only = OFF;";
+
     private static readonly TimeSpan WatchTime = TimeSpan.FromSeconds(1);
 
     private readonly TaskWaiter _waiter = new(task.Time, cutover.Timeout, cutover.Progress);
     private readonly TargetObjects _objects = new(task, cutover);
     private readonly List<string> _warnings = [];
-    private TimeSpan _outage;
+    private readonly CutoverRollback _rollback = new(client, task, topology, cutover);
+    private SchemaObjects _planned = SchemaObjects.None;
     private bool _hasLateWrites;
-    private string? _noRollbackReason;
-    private ImmutableArray<(string Name, string Text)> _rollbackFiles = [];
 
     private TaskServers Servers => task.Servers;
 
@@ -29,6 +30,10 @@ internal sealed class CutoverRunner(
 
     private BinlogCheckpoint? TargetPosition =>
         task.Record.Cutover?.TargetPosition is { } text ? BinlogCheckpoint.Parse(text) : null;
+
+    // So is the target of a rollback task that a cutover has started.
+    private bool IsTargetReadOnly =>
+        Servers.Target.Profile["read_only"] is "ON" && !topology.Servers.Any(server => server.IsTarget);
 
     private VerifyOptions Comparison => new() { MaxLoad = cutover.MaxLoad, ComparesOnlyRows = cutover.RowsOnly };
 
@@ -49,7 +54,7 @@ internal sealed class CutoverRunner(
             }
         }
 
-        return [.. plan.Describe(keyless, await WayBack.WhyNotAsync(Servers, stop).ConfigureAwait(false))];
+        return [.. plan.Describe(keyless)];
     }
 
     public async Task<CutoverReport> RunAsync(CancellationToken stop)
@@ -61,6 +66,12 @@ internal sealed class CutoverRunner(
             Directory.CreateDirectory(folder);
         }
 
+        ImmutableArray<string> rollbackFindings = [.. _rollback.Facts.Errors, .. _rollback.Facts.Warnings];
+        foreach (string finding in rollbackFindings)
+        {
+            cutover.Report(finding);
+        }
+
         while (!plan.Steps.IsEmpty)
         {
             plan = ThrowIfRefused(plan.After(await ExecuteAsync(plan, stop).ConfigureAwait(false)));
@@ -69,12 +80,14 @@ internal sealed class CutoverRunner(
         return new CutoverReport
         {
             Verdict = _hasLateWrites ? Verdict.Differs : VerdictOf(task.Record.Cutover!),
-            Outage = _outage,
+            Outage = task.Time.GetElapsedTime(Writers.ClosedAt!.Value),
             TargetPosition = TargetPosition,
-            ManualSteps = _objects.ManualSteps,
+            ManualSteps = IsTargetReadOnly ? _objects.ManualSteps.Add(OpenTargetAdvice) : _objects.ManualSteps,
             Warnings = [.. _warnings],
-            RollbackFiles = _rollbackFiles,
-            NoRollbackReason = _noRollbackReason,
+            RollbackFiles = _rollback.Files,
+            NoRollbackReason = _rollback.Facts.WhyImpossible,
+            RollbackFindings = rollbackFindings,
+            RollbackTasks = _rollback.StartedTasks,
         };
     }
 
@@ -86,6 +99,13 @@ internal sealed class CutoverRunner(
                 RefusedCode,
                 $"The cutover of task {task.View.Name} cannot be abandoned.",
                 ["It has marked the target, which may be in production. Complete the cutover, and then roll back."]);
+        }
+
+        // The next cutover compares all rows if the triggers may have written some.
+        if (await MayHaveFiredTriggersAsync(await _objects.FindAsync(stop).ConfigureAwait(false), stop)
+            .ConfigureAwait(false))
+        {
+            await task.StoreAsync(task.Record with { Last = null }, stop).ConfigureAwait(false);
         }
 
         // Triggers first: they would fire for the rows that the task writes.
@@ -100,27 +120,61 @@ internal sealed class CutoverRunner(
 
     private async Task<CutoverPlan> PlanAsync(CancellationToken stop)
     {
+        _planned = await _objects.FindAsync(stop).ConfigureAwait(false);
+        cutover.IsMarked =
+            task.Record.Cutover?.Logs is not null && await task.IsMarkedAsync(stop).ConfigureAwait(false);
         var facts = new CutoverFacts(task.View)
         {
-            HasRecentVerification = Verified is { } last && VerifyJob.IsRecent(last, task.Time),
+            HasRecentVerification = !cutover.IsMarked && Verified is { } last && VerifyJob.IsRecent(last, task.Time)
+                && !await MayHaveFiredTriggersAsync(_planned, stop).ConfigureAwait(false),
             WritableSources = await Writers.FindWritableAsync(stop).ConfigureAwait(false),
             UnknownWriters = [.. topology.Unknown],
+            UncheckedReplicas = [.. topology.UncheckedReplicas],
             PrivilegedWriters = await Writers.FindPrivilegedWritersAsync(stop).ConfigureAwait(false),
-            IsMarked = task.Record.Cutover?.Logs is not null && await task.IsMarkedAsync(stop).ConfigureAwait(false),
+            IsMarked = cutover.IsMarked,
+            HasBegunRollback = task.Record.Cutover is { StartsRollback: true },
+            Notes = await FindNotesAsync(stop).ConfigureAwait(false),
         };
+        _warnings.AddRange(facts.Notes);
         if (!cutover.SkipObjects)
         {
-            SchemaObjects objects = await _objects.FindAsync(stop).ConfigureAwait(false);
-            MissingObject[] creatable = [.. objects.Missing.Where(missing => missing.Problem is null)];
+            MissingObject[] creatable = [.. _planned.Missing.Where(missing => missing.Problem is null)];
             ImmutableArray<string> privileges =
                 await ObjectPrivileges.MissingAsync(Servers.Target, creatable, stop).ConfigureAwait(false);
-            facts = facts with { Objects = objects, MissingPrivileges = privileges };
+            facts = facts with { Objects = _planned, MissingPrivileges = privileges };
+        }
+
+        if (cutover.IsMarked || task.View.Subtasks.All(TaskGoals.IsLoaded))
+        {
+            facts = facts with { Rollback = await _rollback.CheckAsync(_planned, stop).ConfigureAwait(false) };
         }
 
         var options = new CutoverOptions(
-            cutover.SetReadOnly, cutover.AllowIncomplete, cutover.SkipObjects, cutover.SourcesClosed);
+            cutover.SetReadOnly, cutover.AllowIncomplete, cutover.SkipObjects, cutover.SourcesClosed,
+            cutover.StartRollback);
         return ThrowIfRefused(CutoverPlan.Of(facts, options));
     }
+
+    private async Task<ImmutableArray<string>> FindNotesAsync(CancellationToken stop)
+    {
+        if (task.Record.Cutover is { StartsRollback: true })
+        {
+            // The sources' triggers and events are gone, so the target's would be reported as extra.
+            return cutover.StartRollback
+                ? []
+                : ["An interrupted cutover has begun to start the rollback task. See `ao task list`."];
+        }
+
+        ImmutableArray<TableResult> extra = await ExtraTables.FindAsync(task, _planned, stop).ConfigureAwait(false);
+        return VerifyText.Notes([.. extra, .. _planned.Differences]);
+    }
+
+    /// <summary>Whether the task may have applied rows since the last comparison, while the triggers of an interrupted
+    /// cutover were in the target. No source's binlog names the rows that those have written.</summary>
+    private async Task<bool> MayHaveFiredTriggersAsync(SchemaObjects objects, CancellationToken stop) =>
+        Verified is { } last
+        && objects.Programs.Select(one => one.Object).Except(objects.Missing).Any(one => one.Kind is ObjectKind.Trigger)
+        && await HasNewWritesAsync(last.Logs, stop).ConfigureAwait(false);
 
     private async Task<StepOutcome> ExecuteAsync(CutoverPlan plan, CancellationToken stop)
     {
@@ -158,17 +212,19 @@ internal sealed class CutoverRunner(
         CutoverStep.CloseSources => CloseSourcesAsync(stop),
         CutoverStep.FinalCatchUp => FinalCatchUpAsync(stop),
         CutoverStep.RecordPosition => RecordPositionAsync(stop),
-        CutoverStep.PrepareRollback => PrepareRollbackAsync(stop),
-        CutoverStep.MarkTarget => task.MarkCutoverAsync(stop),
+        CutoverStep.PrepareRollback => _rollback.PrepareAsync(TargetPosition, _planned, stop),
+        CutoverStep.MarkTarget => MarkTargetAsync(stop),
         CutoverStep.EnableEvents => EnableEventsAsync(stop),
-        CutoverStep.StopTask => StopTaskAsync(stop),
+        CutoverStep.PauseTask => PauseTaskAsync(stop),
+        CutoverStep.StartRollback => StartRollbackAsync(stop),
         CutoverStep.WatchSources => WatchSourcesAsync(stop),
+        CutoverStep.StopTask => cutover.SendAsync(new MigrationCommand.StopTask(task.View.Name), stop),
         _ => throw new InvalidOperationException($"Unexpected step {step}."),
     };
 
     private async Task CatchUpAsync(CancellationToken stop)
     {
-        cutover.Report("1. No error, lock or known difference is open. Comparing while the sources take writes.");
+        cutover.Report("1. Comparing while the sources still accept writes.");
 
         // A replica's lag would otherwise be part of the outage.
         await Writers.WaitForReplicationAsync(stop).ConfigureAwait(false);
@@ -188,7 +244,7 @@ internal sealed class CutoverRunner(
 
     private async Task FinalCatchUpAsync(CancellationToken stop)
     {
-        cutover.Report("3. Waiting until the task has committed the end of each log.");
+        cutover.Report("3. Waiting until the task has committed the end of each binlog.");
         await Writers.DrainAsync(stop).ConfigureAwait(false);
         await task.CatchUpAsync(_waiter, stop).ConfigureAwait(false);
     }
@@ -205,7 +261,7 @@ internal sealed class CutoverRunner(
     {
         var job = new VerifyJob(task, options, progress: null);
         VerifyResult result = await job.ChangesAsync(
-            Verified!, retryOpenTables, (table, why) => cutover.Report($"   {table} is compared whole: {why}."), stop)
+            Verified!, retryOpenTables, (table, why) => cutover.Report($"   {table} is compared in full: {why}."), stop)
             .ConfigureAwait(false);
         cutover.Report($"   {VerifyText.Count(job.Tables.Sum(table => table.Rows), "row")} compared.");
         return new StepOutcome { Tables = [.. job.Tables, .. result.Findings] };
@@ -265,65 +321,76 @@ internal sealed class CutoverRunner(
         }
     }
 
-    private async Task PrepareRollbackAsync(CancellationToken stop)
+    private async Task MarkTargetAsync(CancellationToken stop)
     {
-        _noRollbackReason = await WayBack.WhyNotAsync(Servers, stop).ConfigureAwait(false)
-            ?? (TargetPosition is null ? "the position of the target's binlog was not known at the cutover" : null);
-        if (_noRollbackReason is null)
-        {
-            _rollbackFiles = [.. WayBack.Files(Servers, TargetPosition!.Position!.Value, topology.PrimaryOf)];
-        }
-
-        if (cutover.RollbackFolder is { } folder)
-        {
-            foreach ((string name, string text) in _rollbackFiles)
-            {
-                await File.WriteAllTextAsync(Path.Combine(folder, name), text, stop).ConfigureAwait(false);
-            }
-        }
+        await task.MarkCutoverAsync(stop).ConfigureAwait(false);
+        cutover.IsMarked = true;
     }
 
     private Task EnableEventsAsync(CancellationToken stop)
     {
-        cutover.Report("6. Enabling events, and stopping the task.");
+        cutover.Report("6. Enabling events, and pausing the task.");
         return _objects.EnableEventsAsync(topology, stop);
     }
 
-    private async Task StopTaskAsync(CancellationToken stop)
+    private async Task PauseTaskAsync(CancellationToken stop)
     {
-        var command = new MigrationCommand.StopTask(task.View.Name);
-        MigrationReply reply = await client.AskAsync(command, cutover.CommandTimeout, stop).ConfigureAwait(false);
-        if (reply is MigrationReply.Refused refused)
-        {
-            throw new MigrationException(refused.Code, refused.Message, refused.Details);
-        }
+        string name = task.View.Name;
+        await cutover.SendAsync(new MigrationCommand.SetTaskStage(name, Stage.Paused), stop).ConfigureAwait(false);
+        string waiting = $"Waiting until task {name} has paused.";
+        await _waiter.UntilAsync(
+            waiting,
+            async token =>
+            {
+                TaskView now = (await client.ReadAsync(token).ConfigureAwait(false)).RequireTask(name);
+                return now.Subtasks.Any(subtask => subtask.Stage is Stage.Running) ? waiting : null;
+            },
+            stop).ConfigureAwait(false);
     }
 
-    // The task is gone, so the command cannot be repeated, and no failure may keep its report from the operator.
+    private async Task StartRollbackAsync(CancellationToken stop) =>
+        await _rollback.StartAsync(await _objects.FindAsync(stop).ConfigureAwait(false), _waiter, stop)
+            .ConfigureAwait(false);
+
     private async Task WatchSourcesAsync(CancellationToken stop)
     {
-        cutover.Report("7. Watching the sources for a late write.");
-        ImmutableSortedDictionary<string, string> compared = task.Record.Cutover!.Logs!;
-        try
-        {
-            await Task.Delay(WatchTime, task.Time, stop).ConfigureAwait(false);
-            _hasLateWrites = await HasNewWritesAsync(compared, stop).ConfigureAwait(false);
-            _warnings.AddRange(await Writers.FindPrivilegedWritersAsync(stop).ConfigureAwait(false));
-        }
-        catch (Exception failure) when (failure is RunnerException or OperationCanceledException)
-        {
-            _warnings.Add($"The sources could not be watched for a late write. {failure.Message}");
-        }
+        cutover.Report("7. Watching the sources for a late write, and stopping the task.");
+        await Task.Delay(WatchTime, task.Time, stop).ConfigureAwait(false);
 
+        // A late write on a primary shows only when the source has applied it.
+        await Writers.WaitForReplicationAsync(stop).ConfigureAwait(false);
+        CutoverProgress progress = task.Record.Cutover!;
+        _hasLateWrites = await HasLateWritesAsync(progress, stop).ConfigureAwait(false);
+        _warnings.AddRange(await Writers.FindPrivilegedWritersAsync(stop).ConfigureAwait(false));
         if (_hasLateWrites)
         {
             IEnumerable<string> places =
-                compared.Select(log => $"{log.Key} at {LogPlace.Parse(log.Value).At.Position}");
+                progress.Logs!.Select(log => $"{log.Key} at {LogPlace.Parse(log.Value).At.Position}");
             _warnings.Insert(0, "A source was written to after the final comparison, and the target may lack that "
                 + $"write. Stop its writer, and look at the binlog of {string.Join(", ", places)}.");
+
+            // A process that is killed while the task is removed prints no report.
+            cutover.Report(_warnings[0]);
+        }
+    }
+
+    private async Task<bool> HasLateWritesAsync(CutoverProgress progress, CancellationToken stop)
+    {
+        if (!progress.StartsRollback)
+        {
+            return await HasNewWritesAsync(progress.Logs!, stop).ConfigureAwait(false);
         }
 
-        _outage = task.Time.GetElapsedTime(Writers.ClosedAt!.Value);
+        foreach (ComparedSource source in Servers.Sources)
+        {
+            var compared = LogPlace.Parse(progress.Logs![source.Config.Source]);
+            if (await ApplicationWrites.AnyAsync(source, compared, stop).ConfigureAwait(false))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private CutoverPlan ThrowIfRefused(CutoverPlan plan) => plan.Refusals.IsEmpty

@@ -42,8 +42,16 @@ internal enum CutoverStep
     CheckForWritesAfterMark,
 
     EnableEvents,
-    StopTask,
 
-    /// <summary>Looks for a write that arrives just after the end.</summary>
+    /// <summary>The mark stops only a task that starts. A running one would still apply its sources' writes.</summary>
+    PauseTask,
+
+    /// <summary>Drops the sources' triggers and events, and starts the rollback task.</summary>
+    StartRollback,
+
+    /// <summary>Looks for a write that has arrived after the final comparison.</summary>
     WatchSources,
+
+    /// <summary>Removes the task, and with it the record from which a cutover is continued.</summary>
+    StopTask,
 }

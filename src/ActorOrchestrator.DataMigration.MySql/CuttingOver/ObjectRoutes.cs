@@ -9,13 +9,14 @@ namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 /// the name of a table that is renamed or left out is not routed, and a person decides.</remarks>
 /// <param name="tables">Of one source.</param>
 /// <param name="others">Its views, routines and sequences.</param>
-internal sealed class ObjectRoutes(RoutedTables tables, IEnumerable<TableName> others)
+/// <param name="schemas">Its schemas that are migrated.</param>
+internal sealed class ObjectRoutes(RoutedTables tables, IEnumerable<TableName> others, IEnumerable<MovedSchema> schemas)
 {
     private readonly HashSet<TableName> _tables = [.. tables.All];
     private readonly HashSet<TableName> _others = [.. others];
 
-    private readonly Dictionary<string, string[]> _schemas = tables.Moved
-        .GroupBy(table => table.Schema, table => tables.TargetOf(table)!.Value.Schema, StringComparer.Ordinal)
+    private readonly Dictionary<string, string[]> _schemas = schemas
+        .GroupBy(schema => schema.Name, schema => schema.Target, StringComparer.Ordinal)
         .ToDictionary(
             schema => schema.Key, schema => schema.Distinct(StringComparer.Ordinal).ToArray(), StringComparer.Ordinal);
 

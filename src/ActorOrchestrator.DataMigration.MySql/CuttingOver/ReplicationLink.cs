@@ -1,6 +1,7 @@
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 
@@ -14,7 +15,7 @@ internal abstract record ReplicationLink(SourceServer Follower)
 
 /// <summary>Asynchronous replication.</summary>
 /// <param name="Follower">The replica.</param>
-/// <param name="From">Its primary. Null if that cannot be reached: then only what has arrived is waited for.</param>
+/// <param name="From">Its primary. Null if that is not checked: then only what has arrived is waited for.</param>
 /// <param name="Channel">The name of the connection; empty for the default one.</param>
 internal sealed record ReplicaLink(SourceServer Follower, SourceServer? From, string Channel)
     : ReplicationLink(Follower)
@@ -38,7 +39,7 @@ internal sealed record ReplicaLink(SourceServer Follower, SourceServer? From, st
     }
 
     private async Task<ReplicaChannel?> ReadAsync(CancellationToken stop) =>
-        (await ReplicaChannel.ReadAsync(Follower.Connection, stop).ConfigureAwait(false))
+        (await Follower.ChannelsAsync(stop).ConfigureAwait(false))
         ?.Find(channel => channel.Name.Equals(Channel, StringComparison.Ordinal));
 }
 

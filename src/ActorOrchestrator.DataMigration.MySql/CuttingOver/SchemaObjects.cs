@@ -14,6 +14,11 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
     /// <summary>All views, routines, events and triggers of the sources, whether or not the target has them.</summary>
     public ImmutableArray<MovedProgram> Programs { get; init; } = [];
 
+    /// <summary>The same before those of several shards are merged.</summary>
+    public ImmutableArray<MovedProgram> Originals { get; init; } = [];
+
+    public ImmutableArray<MovedSchema> Schemas { get; init; } = [];
+
     /// <summary>The findings about those that the target has.</summary>
     public ImmutableArray<TableResult> Differences { get; init; } = [];
 
@@ -42,15 +47,33 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
 
         List<string> blind = [];
         List<MovedProgram> programs = [];
+        List<MovedSchema> schemas = [];
+        List<TablelessSchema> tableless = [];
+        List<TableResult> notes = [];
         foreach (ComparedSource source in servers.Sources)
         {
-            string[] schemas = [.. source.Tables.Moved.Select(table => table.Schema).Distinct(StringComparer.Ordinal)];
-            string? hidden = await StoredPrograms.WhyHiddenAsync(source.Server, schemas, stop).ConfigureAwait(false);
+            string[] names = [.. source.Tables.Moved.Select(table => table.Schema).Distinct(StringComparer.Ordinal)];
+            string? hidden = await StoredPrograms.WhyHiddenAsync(source.Server, names, stop).ConfigureAwait(false);
             blind.AddRange(hidden is null ? [] : [hidden]);
-            programs.AddRange(await ProgramsAsync(servers, source, schemas, keepsDefiners, stop).ConfigureAwait(false));
+            ImmutableArray<TablelessSchema> more = await TablelessSchema.ListAsync(source, stop).ConfigureAwait(false);
+            notes.AddRange(await NoteHiddenAsync(source, more, stop).ConfigureAwait(false));
+            MovedSchema[] own = MovedSchema.Of(source, more);
+            programs.AddRange(await ProgramsAsync(servers, source, own, keepsDefiners, stop).ConfigureAwait(false));
+            schemas.AddRange(own);
+            tableless.AddRange(more);
         }
 
-        IEnumerable<string> routed = servers.Tables.Select(table => table.Key.Schema).Distinct(StringComparer.Ordinal);
+        List<MissingObject> databases =
+            await FindDatabasesAsync(servers, tableless, programs, stop).ConfigureAwait(false);
+        missing.AddRange(databases);
+        foreach (MissingObject database in databases.Where(one => one.Problem is not null))
+        {
+            programs = programs.ConvertAll(one => one.Object.Name.Schema.Is(database.Name.Schema)
+                ? one with { Object = one.Object with { Problem = one.Object.Problem ?? database.Problem } }
+                : one);
+        }
+
+        IEnumerable<string> routed = schemas.Select(schema => schema.Target).Distinct(StringComparer.Ordinal);
         List<StoredProgram> there = await StoredPrograms.ListAsync(servers.Target, routed, stop).ConfigureAwait(false);
         ImmutableArray<MovedProgram> moved =
             [.. programs.GroupBy(one => (one.Object.Kind, one.Object.Name)).Select(Merged)];
@@ -73,7 +96,9 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
         return new SchemaObjects(InOrder(missing), [.. blind])
         {
             Programs = moved,
-            Differences = differences.Results,
+            Originals = [.. programs],
+            Schemas = [.. schemas],
+            Differences = [.. differences.Results, .. notes],
             DifferingTexts = differences.Digests,
         };
     }
@@ -83,6 +108,34 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
         Differences =
             [.. Differences.Select(one => one with { Mismatches = [], Remarks = [.. one.Mismatches, .. one.Remarks] })],
     };
+
+    // A note, and not a refusal: most schemas without tables are simply empty.
+    private static async Task<TableResult[]> NoteHiddenAsync(
+        ComparedSource source, ImmutableArray<TablelessSchema> schemas, CancellationToken stop)
+    {
+        string[] names = [.. schemas.Select(schema => schema.Name)];
+        return names is not []
+            && await StoredPrograms.WhyHiddenAsync(source.Server, names, stop).ConfigureAwait(false) is { } advice
+                ? [new TableResult(new TableName(schemas[0].Target, "")) { Remarks = [advice] }]
+                : [];
+    }
+
+    /// <summary>The schemas without tables that the target lacks, and that an object needs.</summary>
+    private static async Task<List<MissingObject>> FindDatabasesAsync(
+        TaskServers servers, List<TablelessSchema> schemas, List<MovedProgram> programs, CancellationToken stop)
+    {
+        List<MissingObject> missing = [];
+        foreach (TablelessSchema schema in schemas.DistinctBy(one => one.Target, StringComparer.Ordinal))
+        {
+            if (programs.Exists(program => program.Object.Name.Schema.Is(schema.Target))
+                && await schema.FindMissingAsync(servers, stop).ConfigureAwait(false) is { } database)
+            {
+                missing.Add(database);
+            }
+        }
+
+        return missing;
+    }
 
     private static MovedProgram Merged(IEnumerable<MovedProgram> shards) =>
         shards.DistinctBy(one => one.Object.Sql, StringComparer.Ordinal).ToArray() switch
@@ -111,10 +164,11 @@ internal sealed record SchemaObjects(ImmutableArray<MissingObject> Missing, Immu
     }
 
     private static async Task<List<MovedProgram>> ProgramsAsync(
-        TaskServers servers, ComparedSource source, string[] schemas, bool keepsDefiners, CancellationToken stop)
+        TaskServers servers, ComparedSource source, MovedSchema[] schemas, bool keepsDefiners, CancellationToken stop)
     {
-        List<StoredProgram> all = await StoredPrograms.ListAsync(source.Server, schemas, stop).ConfigureAwait(false);
-        var routes = new ObjectRoutes(source.Tables, all.Select(one => one.Name));
+        IEnumerable<string> names = schemas.Select(schema => schema.Name);
+        List<StoredProgram> all = await StoredPrograms.ListAsync(source.Server, names, stop).ConfigureAwait(false);
+        var routes = new ObjectRoutes(source.Tables, all.Select(one => one.Name), schemas);
         List<MovedProgram> found = [];
         foreach (StoredProgram one in all.Where(one => IsMoved(source, one)))
         {

@@ -2,6 +2,7 @@ using System.Globalization;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
 using ActorOrchestrator.MySql.Connecting;
+using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 
@@ -17,13 +18,18 @@ internal sealed record SourceServer(string Name, DatabaseServer Login, ComparedS
     /// <summary>Whether the task writes to this server too, into other databases.</summary>
     public bool IsTarget { get; init; }
 
-    /// <summary>How far it can be closed. MariaDB has no <c>super_read_only</c>, and it would stop the task itself on
-    /// the target.</summary>
-    public WriteAccess StrictestAccess =>
-        Connection.Profile.IsMariaDb || IsTarget ? WriteAccess.Privileged : WriteAccess.None;
+    /// <summary>The privileges with which an account writes in spite of <c>read_only</c>, the narrowest first.
+    /// </summary>
+    public ImmutableArray<string> ReadOnlyOverrides => Connection.Profile switch
+    {
+        { IsMariaDb: true, Version: var version } when version >= new Version(10, 11) => ["READ_ONLY ADMIN"],
+        { IsMariaDb: true, Version: var version } when version >= new Version(10, 5, 2) => ["READ_ONLY ADMIN", "SUPER"],
+        { IsMariaDb: false, Version.Major: >= 8 } => ["CONNECTION_ADMIN", "SUPER"],
+        _ => ["SUPER"],
+    };
 
-    public string CloseSql =>
-        $"SET GLOBAL {(StrictestAccess is WriteAccess.None ? "super_read_only" : "read_only")} = ON";
+    public string SuperReadOnlyAdvice => $"super_read_only would stop the rollback task on {Name}. Stop the writes of "
+        + "privileged accounts, keep read_only, and run there: SET GLOBAL super_read_only = OFF;";
 
     // The nodes of a Galera cluster often share their server_id, and containers their host name.
     public static async Task<string> IdentityOfAsync(ComparedServer server, CancellationToken stop)
@@ -34,9 +40,14 @@ internal sealed record SourceServer(string Name, DatabaseServer Login, ComparedS
             $"{server.Profile.Id} {server.Profile["server_uuid"]} {rows[0][0]}:{rows[0][1]}");
     }
 
+    /// <returns>Null if the account may not see them.</returns>
+    public async Task<List<ReplicaChannel>?> ChannelsAsync(CancellationToken stop) =>
+        (await Connection.TryRecordsAsync(Replication.StatusSql(Connection.Profile), stop).ConfigureAwait(false))
+        ?.ConvertAll(row => new ReplicaChannel(row));
+
     public async Task<WriteAccess> AccessAsync(CancellationToken stop)
     {
-        string strict = StrictestAccess is WriteAccess.None ? "@@GLOBAL.super_read_only" : "0";
+        string strict = Connection.Profile.IsMariaDb ? "0" : "@@GLOBAL.super_read_only";
         return await Connection.QueryAsync($"SELECT @@GLOBAL.read_only,{strict}", stop).ConfigureAwait(false) switch
         {
             [["0" or "OFF", _]] => WriteAccess.All,
@@ -91,10 +102,9 @@ internal sealed record SourceServer(string Name, DatabaseServer Login, ComparedS
     /// <summary>Those that are connected come first.</summary>
     private async Task<string[]> PrivilegedAccountsAsync(CancellationToken stop)
     {
-        bool superWrites = !Connection.Profile.IsMariaDb || Connection.Profile.Version < new Version(10, 11);
         List<string[]> grantees = await Connection.QueryAsync(
             "SELECT DISTINCT GRANTEE FROM information_schema.USER_PRIVILEGES WHERE PRIVILEGE_TYPE IN "
-            + $"('READ_ONLY ADMIN','CONNECTION_ADMIN'{(superWrites ? ",'SUPER'" : "")}) ORDER BY 1",
+            + $"({string.Join(',', ReadOnlyOverrides.Select(Quoted.Text))}) ORDER BY 1",
             stop).ConfigureAwait(false);
         List<string[]> sessions = await Connection.QueryAsync(
             "SELECT DISTINCT USER FROM information_schema.PROCESSLIST "

@@ -2,7 +2,6 @@ using System.Globalization;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Verifying;
-using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Sources;
 
 namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
@@ -20,6 +19,8 @@ internal sealed class SourceTopology : IAsyncDisposable
     private readonly HashSet<SourceServer> _visiting = [];
     private readonly HashSet<SourceServer> _visited = [];
     private readonly HashSet<string> _clusters = new(StringComparer.Ordinal);
+    private readonly List<HashSet<SourceServer>> _clusterNodes = [];
+    private readonly HashSet<SourceServer> _uncheckedReplicas = [];
     private readonly List<ReplicationLink> _links = [];
     private readonly List<string> _unknown = [];
 
@@ -32,6 +33,13 @@ internal sealed class SourceTopology : IAsyncDisposable
 
     /// <summary>Why there may be further writers, as sentences.</summary>
     public IReadOnlyList<string> Unknown => _unknown;
+
+    /// <summary>See <see cref="PrimaryOf"/>.</summary>
+    public IEnumerable<SourceServer> Primaries => _sources.Keys.Select(PrimaryOf).Distinct();
+
+    /// <summary>The ids of the sources whose replication is stopped, or hidden from the account.</summary>
+    public IEnumerable<string> UncheckedReplicas =>
+        _sources.Where(source => _uncheckedReplicas.Contains(source.Value)).Select(source => source.Key.Config.Source);
 
     public static async Task<SourceTopology> OpenAsync(TaskServers servers, CancellationToken stop)
     {
@@ -47,7 +55,7 @@ internal sealed class SourceTopology : IAsyncDisposable
 
             foreach (SourceServer source in topology._sources.Values)
             {
-                await topology.VisitAsync(source, stop).ConfigureAwait(false);
+                await topology.FollowAsync(source, stop).ConfigureAwait(false);
             }
 
             return topology;
@@ -60,7 +68,7 @@ internal sealed class SourceTopology : IAsyncDisposable
     }
 
     /// <summary>Where the applications of a source write: its last primary, as far as there is exactly one.</summary>
-    public DatabaseServer PrimaryOf(ComparedSource source)
+    public SourceServer PrimaryOf(ComparedSource source)
     {
         SourceServer server = _sources[source];
         while (_links.OfType<ReplicaLink>().Where(link => link.Follower == server).ToArray() is [{ From: { } primary }])
@@ -68,8 +76,11 @@ internal sealed class SourceTopology : IAsyncDisposable
             server = primary;
         }
 
-        return server.Login;
+        return server;
     }
+
+    public bool MayBeReplica(SourceServer server) =>
+        _uncheckedReplicas.Contains(server) || _links.OfType<ReplicaLink>().Any(link => link.Follower == server);
 
     public async ValueTask DisposeAsync()
     {
@@ -91,6 +102,20 @@ internal sealed class SourceTopology : IAsyncDisposable
         return _servers[identity];
     }
 
+    /// <summary>Visits a server whose binlog a task or a replica reads, so that it has to wait for its peers.</summary>
+    private async Task FollowAsync(SourceServer server, CancellationToken stop)
+    {
+        await VisitAsync(server, stop).ConfigureAwait(false);
+        ReplicationLink[] links =
+        [
+            .. from peer in _clusterNodes.Find(nodes => nodes.Contains(server)) ?? []
+               let link = new GaleraLink(server, peer)
+               where peer != server && !_links.Contains(link)
+               select link,
+        ];
+        _links.AddRange(links);
+    }
+
     private async Task VisitAsync(SourceServer server, CancellationToken stop)
     {
         if (!_visited.Add(server))
@@ -106,10 +131,11 @@ internal sealed class SourceTopology : IAsyncDisposable
 
     private async Task VisitPrimariesAsync(SourceServer server, CancellationToken stop)
     {
-        if (await ReplicaChannel.ReadAsync(server.Connection, stop).ConfigureAwait(false) is not { } channels)
+        if (await server.ChannelsAsync(stop).ConfigureAwait(false) is not { } channels)
         {
             if (await MayBeReplicaAsync(server.Connection, stop).ConfigureAwait(false))
             {
+                _uncheckedReplicas.Add(server);
                 string privilege = server.Connection.Profile.IsMariaDb ? "SLAVE MONITOR" : "REPLICATION CLIENT";
                 _unknown.Add($"{Capitalized(server.Name)} may be a replica. To find its primary, grant the account "
                     + $"{privilege} there.");
@@ -124,6 +150,14 @@ internal sealed class SourceTopology : IAsyncDisposable
             if (channel.Standstill is { } why)
             {
                 _unknown.Add($"{replica}, but {why}. Start the replication, or reset it if the server was promoted.");
+                _uncheckedReplicas.Add(server);
+
+                // Whatever the operator has closed, the transactions in the relay log were acknowledged.
+                if (channel.Received.File is not "")
+                {
+                    _links.Add(new ReplicaLink(server, From: null, channel.Name));
+                }
+
                 continue;
             }
 
@@ -134,7 +168,7 @@ internal sealed class SourceTopology : IAsyncDisposable
             // Of two servers that replicate from each other, only the direction towards the source matters.
             if (primary is null || !_visiting.Contains(primary))
             {
-                await (primary is null ? Task.CompletedTask : VisitAsync(primary, stop)).ConfigureAwait(false);
+                await (primary is null ? Task.CompletedTask : FollowAsync(primary, stop)).ConfigureAwait(false);
                 _links.Add(new ReplicaLink(server, primary, channel.Name));
             }
         }
@@ -158,6 +192,7 @@ internal sealed class SourceTopology : IAsyncDisposable
         string node = $"{Capitalized(server.Name)} is a Galera node";
         int unknownBefore = _unknown.Count;
         HashSet<SourceServer> nodes = [server];
+        _clusterNodes.Add(nodes);
         foreach (string address in cluster.Addresses)
         {
             if (GaleraStatus.Parse(address, server.Login.Port) is { } endpoint
@@ -166,7 +201,6 @@ internal sealed class SourceTopology : IAsyncDisposable
                 && nodes.Add(peer))
             {
                 await VisitAsync(peer, stop).ConfigureAwait(false);
-                _links.Add(new GaleraLink(server, peer));
             }
         }
 
@@ -180,18 +214,9 @@ internal sealed class SourceTopology : IAsyncDisposable
             (await GaleraStatus.ReadAsync(found, stop).ConfigureAwait(false)).Id.Is(cluster.Id);
     }
 
-    private static async Task<bool> MayBeReplicaAsync(ComparedServer server, CancellationToken stop)
-    {
-        if (!server.Profile.IsMariaDb || !server.Profile.HasLog)
-        {
-            return true;
-        }
-
-        List<string[]> status =
-            await server.QueryAsync("SHOW GLOBAL STATUS LIKE 'Slave%running'", stop).ConfigureAwait(false);
-        List<string[]> logged = await server.QueryAsync("SELECT @@gtid_binlog_pos", stop).ConfigureAwait(false);
-        return Replication.Guess(server.Profile, status, GtidSet.Parse(server.Profile.Flavor, logged[0][0])).IsReplica;
-    }
+    private static async Task<bool> MayBeReplicaAsync(ComparedServer server, CancellationToken stop) =>
+        !server.Profile.IsMariaDb || !server.Profile.HasLog
+        || (await Replication.GuessAsync(server.Profile, server.QueryAsync, stop).ConfigureAwait(false)).IsReplica;
 
     /// <summary>The address is the one that another server uses. From here it may lead elsewhere, or nowhere.</summary>
     /// <returns>Null if the expected server was not reached; <see cref="Unknown"/> then says why.</returns>

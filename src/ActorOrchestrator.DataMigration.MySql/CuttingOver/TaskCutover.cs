@@ -9,10 +9,6 @@ namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 /// it can be run again or abandoned, but it must not run twice at the same time.</remarks>
 public sealed class TaskCutover
 {
-    /// <summary>What an operator must know after a failure with <see cref="HasClosedSources"/>.</summary>
-    internal const string ClosedSourcesAdvice =
-        "The sources are still closed. Run the command again. Or, to keep using them, run it with --abandon.";
-
     private readonly MigrationClient _client;
     private readonly string _task;
 
@@ -60,6 +56,12 @@ public sealed class TaskCutover
     /// none. It is created if necessary.</summary>
     public string? RollbackFolder { get; init; }
 
+    /// <summary>Also starts the rollback task, which replicates the target to the former sources, and drops their
+    /// triggers and events for that. The cutover is refused if that task fails its check.</summary>
+    /// <remarks>The servers that it writes to get <c>read_only</c>, but not <c>super_read_only</c>. A worker needs free
+    /// capacity for one more source.</remarks>
+    public bool StartRollback { get; init; }
+
     /// <summary>Receives progress reports; null for none.</summary>
     public IProgress<MigrationProgress>? Progress { get; init; }
 
@@ -68,10 +70,22 @@ public sealed class TaskCutover
     /// <see cref="AbandonAsync"/>.</summary>
     public bool HasClosedSources { get; internal set; }
 
-    /// <summary>How long to wait for the leader to remove the task; null for the client's default.</summary>
+    /// <summary>Whether a run has marked the target, or found it marked.</summary>
+    internal bool IsMarked { get; set; }
+
+    /// <summary>What an operator must know after a failure with <see cref="HasClosedSources"/>.</summary>
+    internal string ClosedSourcesAdvice => "The sources are still closed. " + (IsMarked, StartRollback) switch
+    {
+        (false, _) => "Run the command again. Or, to keep using them, run it with --abandon.",
+        (_, false) => "Run the command again to complete the cutover.",
+        _ => "Run the command again to complete the cutover, if necessary without --start-rollback.",
+    };
+
+    /// <summary>How long to wait for the leader to execute a command; null for the client's default.</summary>
     internal TimeSpan? CommandTimeout { get; init; }
 
-    /// <summary>A dry run: checks what can be checked without comparing rows, and changes nothing.</summary>
+    /// <summary>A dry run: checks what can be checked without comparing rows, including the rollback task, and
+    /// changes nothing.</summary>
     /// <param name="cancellationToken">Cancels the checks.</param>
     /// <returns>What the cutover would do, for people.</returns>
     /// <exception cref="MigrationException">AO-CHK-4841: the cutover would be refused, for the reasons in the details.
@@ -100,6 +114,16 @@ public sealed class TaskCutover
         UseAsync(runner => runner.AbandonAsync(cancellationToken), cancellationToken);
 
     internal void Report(string message) => Progress?.Report(new MigrationProgress(message));
+
+    /// <exception cref="MigrationException">The leader has refused the command.</exception>
+    internal async Task SendAsync(MigrationCommand command, CancellationToken stop)
+    {
+        MigrationReply reply = await _client.AskAsync(command, CommandTimeout, stop).ConfigureAwait(false);
+        if (reply is MigrationReply.Refused refused)
+        {
+            throw new MigrationException(refused.Code, refused.Message, refused.Details);
+        }
+    }
 
     private Task<T> UseAsync<T>(Func<CutoverRunner, Task<T>> action, CancellationToken stop) => ConnectedTask.UseAsync(
         _client,

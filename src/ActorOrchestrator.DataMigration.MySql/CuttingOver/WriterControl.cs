@@ -42,7 +42,7 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
         foreach (SourceServer server in cutover.SourcesClosed ? [] : topology.Servers)
         {
             WriteAccess access = await server.AccessAsync(stop).ConfigureAwait(false);
-            access = await WillSetAsync(server, access, stop).ConfigureAwait(false) ? server.StrictestAccess : access;
+            access = await WillSetAsync(server, access, stop).ConfigureAwait(false) ? Strictest(server) : access;
             if (access is not WriteAccess.None)
             {
                 sentences.AddRange(await server.DescribePrivilegedWritersAsync(stop).ConfigureAwait(false));
@@ -118,8 +118,20 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
         return sentences;
     }
 
+    /// <summary>How far a server can be closed. MariaDB has no <c>super_read_only</c>, and on MySQL it would stop a
+    /// task that writes there. Lifting it later would let in privileged writers that no check has seen.</summary>
+    private WriteAccess Strictest(SourceServer server)
+    {
+        bool startsRollback = cutover.StartRollback || task.Record.Cutover is { StartsRollback: true };
+        bool isWritten = server.IsTarget || (startsRollback && topology.Primaries.Contains(server));
+        return server.Connection.Profile.IsMariaDb || isWritten ? WriteAccess.Privileged : WriteAccess.None;
+    }
+
+    private string CloseSql(SourceServer server) =>
+        $"SET GLOBAL {(Strictest(server) is WriteAccess.None ? "super_read_only" : "read_only")} = ON";
+
     private async Task<bool> WillSetAsync(SourceServer server, WriteAccess access, CancellationToken stop) =>
-        cutover.SetReadOnly && access < server.StrictestAccess
+        cutover.SetReadOnly && access < Strictest(server)
         && await ObjectPrivileges.MaySetReadOnlyAsync(server.Connection, stop).ConfigureAwait(false);
 
     private async Task<string?> TryCloseAsync(CancellationToken stop)
@@ -134,7 +146,11 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
             }
             else if (access is WriteAccess.All && !cutover.SourcesClosed)
             {
-                waiting ??= $"Stop the applications, and run on {server.Name}: {server.CloseSql};";
+                waiting ??= $"Stop the applications, and run on {server.Name}: {CloseSql(server)};";
+            }
+            else if (access is WriteAccess.None && cutover.StartRollback && topology.Primaries.Contains(server))
+            {
+                waiting ??= server.SuperReadOnlyAdvice;
             }
         }
 
@@ -145,7 +161,9 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
     {
         // Recorded first, so that a cutover that is killed here can still be abandoned.
         CutoverProgress progress = task.Record.Cutover ?? new CutoverProgress();
-        var closed = new ClosedServer(server.Identity, server.Name, WasReadOnly: access is not WriteAccess.All);
+        bool wasWritable = access is WriteAccess.All
+            || progress.Closed.Any(earlier => earlier.Identity.Is(server.Identity) && !earlier.WasReadOnly);
+        var closed = new ClosedServer(server.Identity, server.Name, WasReadOnly: !wasWritable);
         progress = progress with
         {
             Closed = [.. progress.Closed.Where(one => !one.Identity.Is(closed.Identity)), closed],
@@ -154,7 +172,7 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
 
         // The statement blocks new writes while it waits for the running ones.
         long began = task.Time.GetTimestamp();
-        await server.Connection.QueryAsync(server.CloseSql, stop).ConfigureAwait(false);
+        await server.Connection.QueryAsync(CloseSql(server), stop).ConfigureAwait(false);
         BeginOutage(began);
     }
 

@@ -41,6 +41,9 @@ internal sealed class ConnectedTask : IAsyncDisposable
     public string Rules => Convert.ToHexStringLower(
         SHA256.HashData(Encoding.UTF8.GetBytes(TaskFileWriter.Write(View.Record.Config).ToJsonString())))[..16];
 
+    /// <summary>The other tasks that write to each table of the target.</summary>
+    public ILookup<TableName, string> OtherWriters => field ??= FindOtherWriters();
+
     /// <exception cref="MigrationException">There is no such task.</exception>
     /// <exception cref="RunnerException">AO-CHK-4840, or its secrets cannot be read.</exception>
     public static async Task<ConnectedTask> OpenAsync(MigrationClient client, string name, CancellationToken stop)
@@ -107,15 +110,7 @@ internal sealed class ConnectedTask : IAsyncDisposable
             return "the task does not run on all of its sources";
         }
 
-        string address = View.Subtasks[0].Config.To.Server!.Address;
-        (DmKeys keys, Snapshot snapshot) = (_picture.View.Keys, _picture.View.Snapshot);
-        return snapshot.All(keys.ShardSources)
-            .Where(shard => !View.Name.Equals(shard.Key.Task, StringComparison.Ordinal)
-                && shard.Value.Targets.Contains(table)
-                && address.Equals(
-                    snapshot.ValueOf(keys.Tasks, shard.Key.Task)?.Config.TargetDatabase.Server?.Address,
-                    StringComparison.OrdinalIgnoreCase))
-            .Select(shard => $"task {shard.Key.Task} writes to it too").FirstOrDefault();
+        return OtherWriters[table].Select(task => $"task {task} writes to it too").FirstOrDefault();
     }
 
     /// <summary>Records in the target that this start of the task must never write to it again.</summary>
@@ -160,6 +155,19 @@ internal sealed class ConnectedTask : IAsyncDisposable
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => Servers.DisposeAsync();
+
+    private ILookup<TableName, string> FindOtherWriters()
+    {
+        string address = View.Subtasks[0].Config.To.Server!.Address;
+        (DmKeys keys, Snapshot snapshot) = (_picture.View.Keys, _picture.View.Snapshot);
+        return snapshot.All(keys.ShardSources)
+            .Where(shard => !View.Name.Equals(shard.Key.Task, StringComparison.Ordinal)
+                && address.Equals(
+                    snapshot.ValueOf(keys.Tasks, shard.Key.Task)?.Config.TargetDatabase.Server?.Address,
+                    StringComparison.OrdinalIgnoreCase))
+            .SelectMany(shard => shard.Value.Targets, (shard, table) => (Table: table, shard.Key.Task))
+            .ToLookup(written => written.Table, written => written.Task);
+    }
 
     private long StartOf(SubtaskConfig subtask) =>
         _picture.View.Keys.MadeAt(_picture.View.Snapshot, new(subtask.Source, subtask.Task));

@@ -42,9 +42,7 @@ internal sealed class TaskServers : IAsyncDisposable
         try
         {
             servers._servers.Add(await ComparedServer.OpenAsync("target", target, stop).ConfigureAwait(false));
-            servers.Collations = Collations.Of(
-                await servers.Target.QueryAsync(Collations.Query, stop).ConfigureAwait(false),
-                new ServerTraits(servers.Target.Profile["version"], PacketBytes: 0));
+            servers.Collations = await ReadCollationsAsync(servers.Target, stop).ConfigureAwait(false);
             foreach (SubtaskConfig one in subtasks)
             {
                 servers._servers.Add(await ComparedServer
@@ -61,6 +59,11 @@ internal sealed class TaskServers : IAsyncDisposable
             throw;
         }
     }
+
+    public static async Task<Collations> ReadCollationsAsync(ComparedServer server, CancellationToken stop) =>
+        Collations.Of(
+            await server.QueryAsync(Collations.Query, stop).ConfigureAwait(false),
+            new ServerTraits(server.Profile["version"], PacketBytes: 0));
 
     /// <summary>Lists the tables again, and forgets their definitions.</summary>
     /// <param name="stop">Gives up.</param>

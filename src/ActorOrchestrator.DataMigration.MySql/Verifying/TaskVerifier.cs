@@ -107,7 +107,7 @@ public sealed class TaskVerifier
         if (interrupted is not null)
         {
             Progress?.Report(new MigrationProgress(
-                $"Continuing an interrupted run at {interrupted.Current?.Table}; --restart begins anew."));
+                $"Continuing an interrupted run at {interrupted.Current?.Table}; --restart starts over."));
         }
 
         VerifyResult result = await job.AllAsync(interrupted, stop).ConfigureAwait(false);
@@ -120,6 +120,7 @@ public sealed class TaskVerifier
             await task.StoreAsync(task.Record with { Last = result }, stop).ConfigureAwait(false);
         }
 
-        return new VerifyReport(result, [.. job.Tables, .. objects.Differences], objects);
+        ImmutableArray<TableResult> extra = await ExtraTables.FindAsync(task, objects, stop).ConfigureAwait(false);
+        return new VerifyReport(result, job.Tables, objects with { Differences = [.. extra, .. objects.Differences] });
     }
 }

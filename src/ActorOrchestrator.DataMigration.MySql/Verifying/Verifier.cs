@@ -99,7 +99,7 @@ internal sealed class Verifier(TaskServers servers, TaskProgress progress, Verif
             {
                 return (table, result.Mismatches.Aggregate(
                     result with { Mismatches = [] },
-                    (open, mismatch) => open.WithGap($"{mismatch} That may pass: {behind}.")));
+                    (open, mismatch) => open.WithGap($"{mismatch} This may be temporary: {behind}.")));
             }
 
             TableResult earlier = result;

@@ -10,13 +10,15 @@ public sealed class VerifyReport
     internal VerifyReport(VerifyResult result, IReadOnlyList<TableResult> tables, SchemaObjects objects)
     {
         Result = result;
-        Tables = tables;
+        Tables = [.. tables, .. objects.Differences.Where(one => one.Verdict is not Verdict.Equal)];
+        Notes = [.. objects.Differences.Where(one => one.Verdict is Verdict.Equal)];
 
         // Counters lag behind by design, until the cutover raises them.
         MissingObjects = [.. objects.Missing.Where(one => one.Kind is not ObjectKind.Counter).Select(one => $"{one}")];
         MayHaveHiddenObjects = !objects.Blind.IsEmpty;
-        DifferingTables = [.. tables.Where(table => table.Verdict is Verdict.Differs).Select(table => table.Table)];
-        Details = [.. tables.SelectMany(VerifyText.Details, (table, detail) => $"{table.Table}: {detail}")];
+        DifferingTables = [.. Tables.Where(table => table.Verdict is Verdict.Differs).Select(table => table.Table)];
+        Details =
+            [.. Tables.Concat(Notes).SelectMany(VerifyText.Details, (table, detail) => $"{table.Table}: {detail}")];
     }
 
     /// <summary>Whether everything was compared, and is equal. Repaired rows count as equal.</summary>
@@ -34,8 +36,8 @@ public sealed class VerifyReport
     /// <summary>The target tables that differ, and its other objects that do.</summary>
     public ImmutableArray<TableName> DifferingTables { get; }
 
-    /// <summary>The findings, for people: sample keys, mismatched definitions, and what could not be compared.
-    /// </summary>
+    /// <summary>The findings, for people: sample keys, mismatched definitions, what only the target has, and what
+    /// could not be compared.</summary>
     public ImmutableArray<string> Details { get; }
 
     /// <summary>The constraints, views, routines, events and triggers that the target lacks until the cutover. They
@@ -49,6 +51,9 @@ public sealed class VerifyReport
     internal VerifyResult Result { get; }
 
     internal IReadOnlyList<TableResult> Tables { get; }
+
+    /// <summary>The objects that have only remarks, such as a table that no source has.</summary>
+    internal ImmutableArray<TableResult> Notes { get; }
 
     /// <summary>A summary, such as <c>equal (12,000 rows in 3 tables)</c>.</summary>
     public override string ToString() => VerifyText.Summary(Result);

@@ -6,11 +6,13 @@ namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 /// <summary>The result of a comparison in words. Pure.</summary>
 internal static class VerifyText
 {
+    private const int MaxNotes = 20;
+
     /// <summary>Such as <c>equal (12,000 rows in 3 tables)</c>.</summary>
     public static string Summary(VerifyResult result)
     {
         string size = $"{Count(result.Rows, "row")} in {Count(result.Tables, "table")}"
-            + (result.IsWhole ? "" : "; the others were not asked for");
+            + (result.IsWhole ? "" : "; the other tables were not selected");
         return result.Verdict switch
         {
             Verdict.Equal => $"equal ({size})",
@@ -33,10 +35,19 @@ internal static class VerifyText
                 : [],
             .. table.Gaps,
             .. table is { Undecided: > 0, Gaps.IsEmpty: true }
-                ? new[] { $"{Count(table.Undecided, "key")} never stood still long enough to be compared." }
+                ? new[] { $"{Count(table.Undecided, "key")} changed too often to be compared." }
                 : [],
             .. table.Remarks.Select(remark => $"Note: {remark}"),
         ];
+    }
+
+    /// <summary>The first remarks about some objects, each with the name of its object.</summary>
+    public static ImmutableArray<string> Notes(IEnumerable<TableResult> objects)
+    {
+        string[] notes = [.. objects.SelectMany(one => one.Remarks, (one, remark) => $"{one.Table}: {remark}")];
+        return notes.Length > MaxNotes
+            ? [.. notes[..MaxNotes], $"`ao task verify` lists {Count(notes.Length - MaxNotes, "more note")}."]
+            : [.. notes];
     }
 
     public static string Count(long count, string noun) =>

@@ -10,6 +10,10 @@ internal static class TaskGoals
     /// <summary>Whether its full copy is in the target, or it makes none.</summary>
     public static bool IsLoaded(SubtaskView subtask) => subtask is { Unit: "sync" } or { Stage: Stage.Finished };
 
+    /// <summary>Whether it follows the log, and reports that its source delivers no changes.</summary>
+    public static bool WaitsForSource(SubtaskView subtask) =>
+        subtask is { Stage: Stage.Running, Unit: "sync", Health: HealthState.Waiting, WaitsFor: "", Parked: [] };
+
     /// <summary>Why a subtask makes no progress now, such as <c>is paused</c>; null if it does.</summary>
     public static string? HaltOf(SubtaskView subtask) => subtask switch
     {

@@ -16,6 +16,10 @@ internal sealed record CutoverProgress
     /// <summary>Where the target's binlog ended then, before any of its events ran; null if that is not known.
     /// </summary>
     public string? TargetPosition { get; init; }
+
+    /// <summary>Whether it has begun to start the rollback task. The sources may then lack their triggers and events,
+    /// and have that task's writes.</summary>
+    public bool StartsRollback { get; init; }
 }
 
 /// <summary>A server that a cutover has made read-only.</summary>

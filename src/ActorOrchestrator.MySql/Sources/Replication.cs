@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Schemas;
@@ -14,8 +13,6 @@ namespace ActorOrchestrator.MySql.Sources;
 internal sealed record Replication(
     bool IsReplica, bool IsStarted, string? Standstill, ImmutableArray<ReplicationFilter> Filters)
 {
-    private const int LagSeconds = 60;
-
     public static Replication None { get; } = new(false, false, null, []);
 
     /// <summary>Whether it runs, but lacks what its source had a minute ago, or is told to wait.</summary>
@@ -39,47 +36,31 @@ internal sealed record Replication(
         catch (BinlogException denied) when (SqlSession.IsDenied(denied))
         {
             // On MySQL such an account cannot read the log's status either, which is a finding of its own.
-            return server.IsMariaDb
-                ? Guess(
-                    server,
-                    await session.TextsAsync("SHOW GLOBAL STATUS LIKE 'Slave%running'", stop).ConfigureAwait(false),
-                    await session.LoggedAsync(stop).ConfigureAwait(false))
-                : None;
+            return server.IsMariaDb ? await GuessAsync(server, session.TextsAsync, stop).ConfigureAwait(false) : None;
         }
     }
 
-    /// <param name="channels">The rows of SHOW REPLICA STATUS, in the words of any release.</param>
-    public static Replication Of(IReadOnlyList<Dictionary<string, string>> channels)
+    /// <param name="rows">Of SHOW REPLICA STATUS, in the words of any release.</param>
+    public static Replication Of(IReadOnlyList<Dictionary<string, string>> rows)
     {
-        static string Get(Dictionary<string, string> channel, string name) => channel.GetValueOrDefault(name)
-            ?? channel.GetValueOrDefault(name.Replace("Slave_", "Replica_", StringComparison.Ordinal), "");
-
-        static long Seconds(Dictionary<string, string> channel, string name) =>
-            long.TryParse(Get(channel, name), CultureInfo.InvariantCulture, out long seconds) ? seconds : 0;
-
-        static string? StandstillOf(Dictionary<string, string> channel) =>
-            (Get(channel, "Slave_IO_Running"), Get(channel, "Slave_SQL_Running")) switch
-            {
-                ("Yes", "Yes") => null,
-                (_, "No") when Get(channel, "Last_SQL_Errno") is not "0" and var error =>
-                    $"it has stopped at error {error}",
-                ("No", _) when Get(channel, "Last_IO_Errno") is not "0" and var error =>
-                    $"its source has refused it with error {error}",
-                ("No", _) or (_, "No") => "it is stopped",
-                _ => "it cannot reach its source",
-            };
-
-        // The texts of the errors are left out: they can quote rows.
+        ReplicaChannel[] channels = [.. rows.Select(row => new ReplicaChannel(row))];
         return new Replication(
-            channels.Count > 0,
-            channels.Any(one => Get(one, "Slave_SQL_Running") is "Yes" && Get(one, "Slave_IO_Running") is not "No"),
-            channels.Select(StandstillOf).FirstOrDefault(why => why is not null),
-            [.. channels.Select(channel => new ReplicationFilter(name => Get(channel, name)))])
+            channels.Length > 0,
+            channels.Any(channel => channel.IsStarted),
+            channels.Select(channel => channel.Standstill).FirstOrDefault(why => why is not null),
+            [.. channels.Select(channel => channel.Filter)])
         {
-            Lags = channels.Any(one => Seconds(one, "SQL_Delay") > 0
-                || Seconds(one, "Seconds_Behind_Master") >= LagSeconds
-                || Seconds(one, "Seconds_Behind_Source") >= LagSeconds),
+            Lags = channels.Any(channel => channel.Lags),
         };
+    }
+
+    /// <summary>Asks a MariaDB for the facts of <see cref="Guess"/>.</summary>
+    public static async Task<Replication> GuessAsync(
+        ServerProfile server, Func<string, CancellationToken, Task<List<string[]>>> query, CancellationToken stop)
+    {
+        List<string[]> status = await query("SHOW GLOBAL STATUS LIKE 'Slave%running'", stop).ConfigureAwait(false);
+        List<string[]> logged = await query("SELECT @@GLOBAL.gtid_binlog_pos", stop).ConfigureAwait(false);
+        return Guess(server, status, GtidSet.Parse(ServerFlavor.MariaDb, logged[0][0]));
     }
 
     /// <summary>MariaDB's REPLICATION CLIENT does not include the status of replication, so an account may have only

@@ -32,7 +32,7 @@ public sealed class CutoverPlanTests
             [
                 CatchUp, CompareAll, CompareChanges, CreateHarmlessObjects, CompareChanges, CloseSources, FinalCatchUp,
                 FinalCompare, CheckForLateWrites, CreateRemainingObjects, CheckForWritesAfterTriggers, RecordPosition,
-                PrepareRollback, MarkTarget, EnableEvents, StopTask, WatchSources,
+                PrepareRollback, MarkTarget, EnableEvents, PauseTask, WatchSources, StopTask,
             ],
             executed);
     }
@@ -107,12 +107,44 @@ public sealed class CutoverPlanTests
         CutoverFacts facts = FactsOf(failed) with { IsMarked = true };
 
         Assert.Equal(
-            [CloseSources, CheckForWritesAfterMark, PrepareRollback, MarkTarget, EnableEvents, StopTask, WatchSources],
+            [
+                CloseSources, CheckForWritesAfterMark, PrepareRollback, MarkTarget, EnableEvents, PauseTask,
+                WatchSources, StopTask,
+            ],
             Run(facts, new()).Executed);
         AssertRefused(
             Run(facts, Lenient, CheckForWritesAfterMark, new() { HasNewWrites = true }),
             CheckForWritesAfterMark,
             "DELETE FROM");
+    }
+
+    [Fact]
+    public void A_rollback_that_would_fail_is_refused_only_if_the_cutover_is_to_start_it() => Assert.All(
+        [new RollbackFacts { Errors = ["no grant."] }, new RollbackFacts { WhyImpossible = "no grant" }],
+        rollback =>
+        {
+            CutoverFacts facts = Healthy with { Rollback = rollback };
+
+            AssertRefused(Run(facts, new(StartRollback: true)), after: null, "no grant.\nTo cut over without");
+            AssertRefused(Run(facts with { IsMarked = true }, new(StartRollback: true)), after: null, "no grant.");
+            Assert.Equal("", Run(facts, new()).Refusals);
+        });
+
+    [Fact]
+    public void A_rollback_that_has_begun_is_continued_whatever_the_sources_have_logged() => Assert.Equal(
+        [CloseSources, PrepareRollback, MarkTarget, EnableEvents, PauseTask, StartRollback, WatchSources, StopTask],
+        Run(Healthy with { IsMarked = true, HasBegunRollback = true }, new(StartRollback: true)).Executed);
+
+    [Fact]
+    public void Stopped_replication_excuses_only_the_alert_of_a_task_that_waits_for_that_source()
+    {
+        CutoverFacts waiting = FactsOf(Syncing with { Error = "No changes arrive." });
+        CutoverFacts locked = FactsOf(Syncing with { WaitsFor = "L" });
+        var closed = new CutoverOptions(SourcesClosed: true);
+
+        Assert.Equal("", Run(waiting with { UncheckedReplicas = ["east"] }, closed).Refusals);
+        AssertRefused(Run(waiting with { UncheckedReplicas = ["west"] }, closed), after: null, "No changes arrive.");
+        AssertRefused(Run(locked with { UncheckedReplicas = ["east"] }, closed), after: null, "lock L");
     }
 
     [Fact]
@@ -235,18 +267,19 @@ public sealed class CutoverPlanTests
         {
             WritableSources = [new("east"), new("west")],
             Objects = new([Trigger, Trigger with { Problem = "It is merged." }], []),
+            Rollback = new() { WhyImpossible = "no binlog" },
         };
 
         Assert.Equal(
             [
                 "All rows are compared first, while the sources still take writes.",
-                "It waits for read_only on east, west.",
-                "If they have changed, these are compared whole during the outage: `shop`.`orders`.",
+                "The cutover waits for read_only on east, west.",
+                "If they have changed, these are compared in full during the outage: `shop`.`orders`.",
                 "1 object to create; then the task stops.",
                 "Not created: the trigger `shop`.`orders`. It is merged.",
                 "No rollback is possible: no binlog.",
             ],
-            CutoverPlan.Of(facts, new()).Describe([Orders], "no binlog"));
+            CutoverPlan.Of(facts, new()).Describe([Orders]));
     }
 
     private static CutoverFacts FactsOf(ReportRecord report, SubtaskConfig? config = null) => new(

@@ -79,7 +79,8 @@ public sealed class ObjectsContract(SourceServers servers)
         await using TaskServers both =
             await TaskServers.OpenAsync([routed, west.Config with { Source = "west" }], default);
 
-        var files = WayBack.Files(both, new BinlogPosition("log.000001", 4), source => source.Config.From.Server!)
+        var start = new BinlogPosition("log.000001", 4);
+        var files = new RollbackFiles(both, start, source => source.Config.From.Server!).Files
             .ToDictionary(file => file.Name, file => file.Text, StringComparer.Ordinal);
 
         Assert.Equal(["source-back.yaml", "task-back-1.yaml", "task-back-2.yaml"], files.Keys);

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.MySql.CuttingOver;
 using ActorOrchestrator.MySql.Positions;
@@ -31,6 +32,9 @@ internal sealed class TaskCutoverVerb : MigrationVerb
     private readonly Option<string?> _rollbackFolder =
         Value<string?>("--way-back", "Also writes the files of the rollback task to this folder.", "FOLDER");
 
+    private readonly Option<bool> _startRollback =
+        Flag("--start-rollback", "Drops the sources' triggers and events, and starts the rollback task.");
+
     private readonly CompareOptions _options;
 
     public TaskCutoverVerb()
@@ -46,6 +50,7 @@ internal sealed class TaskCutoverVerb : MigrationVerb
         Add(_skipObjects);
         Add(_ownDefiner);
         Add(_rollbackFolder);
+        Add(_startRollback);
         _options = new CompareOptions(this);
     }
 
@@ -62,6 +67,7 @@ internal sealed class TaskCutoverVerb : MigrationVerb
             AllowIncomplete = arguments.GetValue(_allowIncomplete),
             SkipObjects = arguments.GetValue(_skipObjects),
             OwnDefiner = arguments.GetValue(_ownDefiner),
+            StartRollback = arguments.GetValue(_startRollback),
             MaxLoad = _options.MaxLoad(call),
             RowsOnly = _options.RowsOnly(call),
             RollbackFolder = arguments.GetValue(_rollbackFolder) is { } path
@@ -90,7 +96,7 @@ internal sealed class TaskCutoverVerb : MigrationVerb
         }
         catch when (cutover.HasClosedSources)
         {
-            await call.Shell.Error.WriteLineAsync(TaskCutover.ClosedSourcesAdvice);
+            await call.Shell.Error.WriteLineAsync(cutover.ClosedSourcesAdvice);
             throw;
         }
     }
@@ -126,6 +132,8 @@ internal sealed class TaskCutoverVerb : MigrationVerb
         JsonNode document = JsonText.Document(report);
         document["left"] = Values.Json(result.ManualSteps);
         document["warnings"] = Values.Json(result.Warnings);
+        document["rollbackFindings"] = Values.Json(result.RollbackFindings);
+        document["rollbackTasks"] = Values.Json(result.RollbackTasks);
         document["wayBack"] = new JsonObject(
             result.RollbackFiles.Select(file => KeyValuePair.Create(file.Name, (JsonNode?)file.Text)));
         return report with
@@ -139,13 +147,31 @@ internal sealed class TaskCutoverVerb : MigrationVerb
                 result.HasLateWrites
                     ? "The task is stopped. Do not use the target before it has the late write."
                     : "The task is stopped. Point the applications at the target.",
-                result.NoRollbackReason is null
-                    ? "To roll back, turn super_read_only off on former MySQL sources. Then lock the applications' "
-                        + "accounts on all, drop the triggers and events there, turn read_only off, and start:"
-                    : $"No rollback is possible: {result.NoRollbackReason}.",
-                .. result.RollbackFiles.SelectMany(
-                    file => file.Text.TrimEnd().Split('\n').Prepend($"# {file.Name}").Prepend("")),
+                .. result.RollbackFindings,
+                .. RollbackLines(result),
             ],
         };
+    }
+
+    private static IEnumerable<string> RollbackLines(CutoverReport result)
+    {
+        if (result.NoRollbackReason is { } reason)
+        {
+            return [$"No rollback is possible: {reason}."];
+        }
+
+        if (!result.RollbackTasks.IsEmpty)
+        {
+            return result.RollbackTasks.Select(
+                name => $"The rollback task is running. To roll back, run `ao task cutover {ShellWord.Of(name)}`.");
+        }
+
+        return
+        [
+            "To roll back, turn super_read_only off on former MySQL sources. Then lock the applications' accounts on "
+            + "all former sources, drop the triggers and events there, turn read_only off, and start:",
+            .. result.RollbackFiles.SelectMany(
+                file => file.Text.TrimEnd().Split('\n').Prepend($"# {file.Name}").Prepend("")),
+        ];
     }
 }

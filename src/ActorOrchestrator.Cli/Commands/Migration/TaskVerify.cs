@@ -106,7 +106,7 @@ internal sealed class TaskVerify : MigrationVerb
                 ? $"`ao task verify {name} --values` shows the values, and --repair copies these rows again."
                 : null,
             tables.Any(one => !one.Mismatches.IsEmpty)
-                ? "Alter the target's definitions; if they are meant to be so, add --rows-only."
+                ? "Alter the target's definitions, or if the differences are intended, add --rows-only."
                 : null,
         ];
         return report with
@@ -118,10 +118,12 @@ internal sealed class TaskVerify : MigrationVerb
                 ["rows"] = found.Rows,
                 ["tables"] = rows,
                 ["missingObjects"] = Values.Json(objects),
+                ["notes"] = Values.Json(found.Notes
+                    .SelectMany(one => one.Remarks, (one, remark) => $"{one.Table}: {remark}").ToImmutableArray()),
             },
             Lines =
             [
-                .. from table in tables
+                .. from table in tables.Concat(found.Notes)
                    let details = VerifyText.Details(table).Select(line => $"  {line}").ToArray()
                    from line in details is [] ? [] : details.Prepend($"{table.Table}:").Prepend("")
                    select line,

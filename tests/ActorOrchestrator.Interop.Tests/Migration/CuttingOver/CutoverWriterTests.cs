@@ -174,6 +174,29 @@ public sealed class CutoverWriterTests
             .Replace("password-env: SOURCE_PASSWORD", $"password: '{source.Password}'", StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Rows_that_the_triggers_of_an_interrupted_cutover_have_written_are_found(bool isAbandoned)
+    {
+        await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);
+        await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb);
+        await source.ExecuteAsync(Schema.Replace("(NEW.id)", "(@@port)", StringComparison.Ordinal));
+        await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync(source, target);
+        var cutover = new TaskCutover(migration.Client, "shop") { SetReadOnly = true };
+        await InterruptAsync(migration, "   Created the trigger");
+        await source.ExecuteAsync("INSERT shop.orders VALUES (2)");
+        await new TaskVerifier(migration.Client, "shop").WaitUntilCaughtUpAsync();
+        if (isAbandoned)
+        {
+            await cutover.AbandonAsync();
+        }
+
+        MigrationException refused = await Assert.ThrowsAsync<MigrationException>(() => cutover.RunAsync());
+
+        Assert.Contains($"`ledger`: id={target.Port}", refused.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task The_queries_of_the_outage_do_not_grow_with_unchanged_tables()
     {

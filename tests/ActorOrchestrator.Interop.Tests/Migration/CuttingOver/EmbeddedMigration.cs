@@ -1,7 +1,9 @@
 using ActorOrchestrator.Cli.LocalServers;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.MySql.Checking;
 using ActorOrchestrator.EtcdServer;
+using ActorOrchestrator.Interop.Tests.Cli;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -13,14 +15,19 @@ internal sealed class EmbeddedMigration : IAsyncDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ao-embedded-");
     private readonly IHost _host;
 
-    private EmbeddedMigration()
+    private EmbeddedMigration(int capacity)
     {
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(settings: null);
-        builder.Services.AddEmbeddedEtcd();
+        builder.Services.AddEmbeddedEtcd(configure: options =>
+        {
+            options.ListenClientUrls.Clear();
+            options.ListenClientUrls.Add(new EtcdEndpoint("127.0.0.1", 0, Tls: false));
+        });
+        var worker = new MigrationWorkerOptions("one", _folder.FullName) { Capacity = capacity };
         builder.Services.AddActorOrchestrator("migration", o => o
             .UseEmbeddedEtcd()
             .AddMigrationMaster()
-            .AddMigrationWorker(new MigrationWorkerOptions("one", _folder.FullName).WithMySql()));
+            .AddMigrationWorker(worker.WithMySql()));
         builder.Services.AddMigrationClient("migration");
         _host = builder.Build();
     }
@@ -37,16 +44,29 @@ internal sealed class EmbeddedMigration : IAsyncDisposable
         block-allow-list: { shop: { do-dbs: [shop] } }
         """);
 
+    /// <summary>One of those files with another account, which has the same password.</summary>
+    public static string As(string user, string file) =>
+        file.Replace("user: root", $"user: {user}", StringComparison.Ordinal);
+
+    public static Task<ImmutableArray<CheckFinding>> CheckAsync((string Source, string Task) files) => new MySqlCheck()
+        .RunAsync(TaskFile.Read(files.Task, "task").Value!, [SourceFile.Read(files.Source, "source").Value!]);
+
     public static Task<EmbeddedMigration> StartAsync(LocalServer source, LocalServer target) =>
         StartAsync(FilesOf(source, target));
 
-    public static async Task<EmbeddedMigration> StartAsync((string Source, string Task) files)
+    /// <param name="files">Null for a host without a task.</param>
+    /// <param name="capacity">The number of sources that its worker serves.</param>
+    public static async Task<EmbeddedMigration> StartAsync((string Source, string Task)? files = null, int capacity = 1)
     {
-        var migration = new EmbeddedMigration();
+        var migration = new EmbeddedMigration(capacity);
         try
         {
             await migration._host.StartAsync();
-            await migration.StartTaskAsync(files.Source, files.Task);
+            if (files is not null)
+            {
+                await migration.StartTaskAsync(files.Value);
+            }
+
             return migration;
         }
         catch
@@ -54,6 +74,20 @@ internal sealed class EmbeddedMigration : IAsyncDisposable
             await migration.DisposeAsync();
             throw;
         }
+    }
+
+    /// <summary>Starts the built program against this host's store.</summary>
+    public ToolProcess StartAo(string words) => ToolProcess.Start(
+        AoNode.Ao,
+        [
+            .. words.Split(' ', StringSplitOptions.RemoveEmptyEntries), "--timeout", "90s", "--endpoints",
+            $"{_host.Services.GetRequiredService<EmbeddedEtcd>().Address!.Endpoints[0]}",
+        ]);
+
+    public async Task SendAsync(MigrationCommand command)
+    {
+        MigrationReply reply = await Client.AskAsync(command, RealTime.Patience);
+        Assert.True(reply is MigrationReply.Accepted, $"{reply}");
     }
 
     public async ValueTask DisposeAsync()
@@ -66,17 +100,17 @@ internal sealed class EmbeddedMigration : IAsyncDisposable
     private static string Login(LocalServer server) =>
         $"{{ host: {server.Host}, port: {server.Port}, user: {server.User}, password: '{server.Password}' }}";
 
-    private async Task StartTaskAsync(string source, string task)
+    public async Task StartTaskAsync((string Source, string Task) files)
     {
         string sourceFile = Path.Combine(_folder.FullName, "source.yaml");
         string taskFile = Path.Combine(_folder.FullName, "task.yaml");
-        await File.WriteAllTextAsync(sourceFile, source);
-        await File.WriteAllTextAsync(taskFile, task);
+        await File.WriteAllTextAsync(sourceFile, files.Source);
+        await File.WriteAllTextAsync(taskFile, files.Task);
         await Client.AskAsync(new MigrationCommand.AddSource(MigrationFiles.ReadSource(sourceFile)));
         TaskConfig config = MigrationFiles.ReadTask(taskFile);
         MigrationReply? reply = null;
         await RealTime.UntilAsync(
-            async () => (reply = await Client.AskAsync(new MigrationCommand.StartTask(config)))
+            async () => (reply = await Client.AskAsync(new MigrationCommand.StartTask(config, RemoveMeta: true)))
                 is MigrationReply.Accepted,
             () => $"{reply}");
         await Client.WaitAsync(config.Name, TaskGoal.CaughtUp);

@@ -90,6 +90,76 @@ public sealed class ObjectComparisonTests
     }
 
     [Fact]
+    public async Task The_check_warns_if_the_account_cannot_keep_the_target_from_generating_keys()
+    {
+        await using LocalServer server =
+            await Databases.StartAsync(ServerKind.MySql, "--sql-generate-invisible-primary-key=ON");
+        await server.ExecuteAsync($"CREATE USER ao IDENTIFIED BY '{server.Password}'");
+        (string source, string task) = EmbeddedMigration.FilesOf(server, server);
+        (string, string) files = (source, EmbeddedMigration.As("ao", task));
+
+        Assert.Matches("Warning.*invisible_primary_key", string.Join('\n', await EmbeddedMigration.CheckAsync(files)));
+        await server.ExecuteAsync("GRANT SESSION_VARIABLES_ADMIN ON *.* TO ao");
+        Assert.DoesNotMatch("invisible_primary_key", string.Join('\n', await EmbeddedMigration.CheckAsync(files)));
+    }
+
+    [Fact]
+    public async Task Extra_tables_are_named_and_a_schema_without_tables_is_created_and_compared()
+    {
+        await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);
+        await using LocalServer target = await Databases.StartAsync(ServerKind.MariaDb);
+        await source.ExecuteAsync("""
+            CREATE DATABASE shop; CREATE TABLE shop.orders (id INT PRIMARY KEY); INSERT shop.orders VALUES (3);
+            CREATE DATABASE crm; CREATE TABLE crm.leads (id INT PRIMARY KEY);
+            CREATE DATABASE reports COLLATE latin1_bin; CREATE DATABASE unused;
+            CREATE FUNCTION reports.twice(x INT) RETURNS INT DETERMINISTIC RETURN x * 2;
+            CREATE VIEW reports.total AS SELECT reports.twice(SUM(id)) n FROM shop.orders
+            """);
+        await target.ExecuteAsync("""
+            CREATE DATABASE shop; CREATE TABLE shop.stale (id INT); CREATE TABLE shop.cache (id INT);
+            CREATE DATABASE own; CREATE TABLE own.t (id INT)
+            """);
+        (string, string) shop = Files(
+            "shop", "do-dbs: [shop, reports, unused], ignore-tables: [{ db-name: shop, tbl-name: cache }]",
+            "schema-pattern: reports, target-schema: bi");
+        Assert.DoesNotContain(
+            "reports", string.Concat(await EmbeddedMigration.CheckAsync(shop)), StringComparison.Ordinal);
+        await using EmbeddedMigration migration = await EmbeddedMigration.StartAsync(shop);
+        await migration.StartTaskAsync(Files(
+            "crm", "do-tables: [{ db-name: crm, tbl-name: leads }]", "schema-pattern: crm, target-schema: shop"));
+        var verifier = new TaskVerifier(migration.Client, "shop");
+        var cutover = new TaskCutover(migration.Client, "shop")
+        {
+            Progress = new AtStep("2.", () => throw new IOException()),
+        };
+
+        VerifyReport other = await new TaskVerifier(migration.Client, "crm").RunAsync();
+        Assert.Empty(other.Details.AddRange(other.MissingObjects));
+        await RealTime.Eventually(async () => Assert.Equal(
+            "`shop`.`stale`: Note: Only the target has this table.",
+            Assert.Single((await verifier.RunAsync()).Details)));
+        Assert.Contains(
+            "`shop`.`stale`: Only the target has this table.", await cutover.PlanAsync(), StringComparer.Ordinal);
+
+        await Assert.ThrowsAsync<IOException>(() => cutover.RunAsync());
+        Assert.Equal("6 latin1_bin", await target.ScalarAsync(
+            "SELECT CONCAT(n, ' ', DEFAULT_COLLATION_NAME) FROM bi.total, information_schema.SCHEMATA "
+            + "WHERE SCHEMA_NAME = 'bi'"));
+        Assert.True((await verifier.RunAsync()).IsEqual);
+        await source.ExecuteAsync("ALTER VIEW reports.total AS SELECT 1 n");
+        Assert.Equal(new TableName("bi", "total"), Assert.Single((await verifier.RunAsync()).DifferingTables));
+
+        (string, string) Files(string name, string list, string route)
+        {
+            (string sourceFile, string taskFile) = EmbeddedMigration.FilesOf(source, target);
+            taskFile = taskFile.Replace("name: shop", $"name: {name}", StringComparison.Ordinal)
+                .Replace("do-dbs: [shop]", list, StringComparison.Ordinal)
+                .Replace("list: shop }", "list: shop, route-rules: [r] }", StringComparison.Ordinal);
+            return (sourceFile, $"{taskFile}\nroutes: {{ r: {{ {route} }} }}");
+        }
+    }
+
+    [Fact]
     public async Task A_view_that_the_cutover_has_created_is_equal_however_the_target_prints_it()
     {
         await using LocalServer source = await Databases.StartAsync(ServerKind.MariaDb);
