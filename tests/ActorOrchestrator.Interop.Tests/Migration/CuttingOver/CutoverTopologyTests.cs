@@ -100,6 +100,13 @@ public sealed class CutoverTopologyTests
         await using LocalServer east = await Databases.StartAsync(ServerKind.MariaDb);
         await using LocalServer west = await Databases.StartAsync(ServerKind.MariaDb);
         ImmutableArray<int> ports = FreePorts.Take(6);
+        if (Environment.IsPrivilegedProcess)
+        {
+            // Started by root, the rsync daemon of the state transfer writes as nobody.
+            await using var chown = ToolProcess.Start("chown", ["-R", "nobody", west.Folder]);
+            await chown.EndAsync("the end of chown");
+        }
+
         await east.RestartAsync(GaleraFlags(east, ports[..3], join: ""));
         await west.RestartAsync(GaleraFlags(west, ports[3..], join: $"{east.Host}:{ports[0]}"));
         await using TaskServers servers =
