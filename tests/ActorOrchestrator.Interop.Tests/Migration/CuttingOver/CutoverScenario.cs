@@ -140,7 +140,7 @@ internal sealed class CutoverScenario(
 
     private async Task AfterKillAsync()
     {
-        if (_random.Next(3) is 0 && await Privileged.TryOrderAsync())
+        if (seed % 5 > 2 && await Privileged.TryOrderAsync())
         {
             output.WriteLine("  a privileged write");
             _isDisturbed = true;
