@@ -185,7 +185,9 @@ internal sealed class BatchWriter(ConnectorContext context, Lanes lanes, Checkpo
                     ? []
                     : meta.Select(sql => new MetaStatement(sql)).Concat(_redo.Statements(plan, batch, lanes[0].Server)),
             };
-            return Task.Run(() => _writers[lane].WriteAsync(work, stop), stop);
+            return way is Way.Traced
+                ? new SkippingWriter(context.Config, store, _writers[lane]).WriteAsync(work, stop)
+                : Task.Run(() => _writers[lane].WriteAsync(work, stop), stop);
         })).ConfigureAwait(false);
         return new Prepared(plan.Lanes.Count, unmatched.Sum());
     }

@@ -21,7 +21,12 @@ internal sealed class LaneWriter(CheckpointStore store)
         List<Answer> answers = [];
         try
         {
-            await work.Session.FlyAsync(_encoder.Encode(work, sent), answers, stop).ConfigureAwait(false);
+            // After a rejected row, traced work keeps its transaction, which a repair continues.
+            IEnumerable<Request> requests = _encoder.Encode(work, sent);
+            Task sending = work.IsTraced
+                ? work.Session.QueryInTurnAsync(requests, answers, stop)
+                : work.Session.FlyAsync(requests, answers, stop);
+            await sending.ConfigureAwait(false);
         }
         catch (BinlogException) when (answers.Count >= work.Fence.Length && answers[work.Fence.Length - 1].Found is 0)
         {

@@ -17,6 +17,7 @@ internal sealed class MySqlTarget : IServerTarget
     private readonly Lanes _lanes;
     private readonly BatchWriter _writer;
     private readonly DdlExecutor _ddls;
+    private readonly RepairMarks _repairs;
 
     public MySqlTarget(ConnectorContext context)
     {
@@ -25,6 +26,7 @@ internal sealed class MySqlTarget : IServerTarget
         _lanes = new Lanes(context, _server, _store);
         _writer = new BatchWriter(context, _lanes, _store);
         _ddls = new DdlExecutor(context, _store);
+        _repairs = new RepairMarks(context.Config);
     }
 
     public BatchOptions Batching { get; } = new(TargetLimits.BatchRows, TargetLimits.BatchBytes, ReadsAhead: true);
@@ -69,6 +71,10 @@ internal sealed class MySqlTarget : IServerTarget
         await ExplainedAsync(async () => found = await TargetTriggers
             .FindAsync(tables, sql => _lanes[0].QueryAsync(sql, cancellationToken)).ConfigureAwait(false))
             .ConfigureAwait(false);
+        await ExplainedAsync(async () => found =
+        [
+            .. await _repairs.WarningsAsync(_lanes[0], _store.Life, cancellationToken).ConfigureAwait(false), .. found,
+        ]).ConfigureAwait(false);
         return _ddls.Warning is { } refused ? found.Insert(0, refused) : found;
     }
 

@@ -54,7 +54,7 @@ internal static class TargetCatalogue
             "AO-TGT-4710",
             "A row has a duplicate key on the target.",
             "Shards use the same keys, the table had rows before, or its collation treats two keys as equal.",
-            "Change the key or its collation on the target, or delete the row there if it is an old copy."),
+            "Change the key or its collation on the target, or run ao task verify <task> --repair if the row is wrong."),
         new(
             "AO-TGT-4711",
             "A row does not fit its table on the target.",
@@ -79,7 +79,7 @@ internal static class TargetCatalogue
             "AO-TGT-4716",
             "A foreign key of the target refuses a change.",
             "The target has a child row that the source has not, or lacks a parent row.",
-            "Correct these rows, or drop the key until the cutover; then run ao task resume <task>."),
+            "Run ao task verify <task> --repair. Or drop the key until the cutover, and run ao task resume <task>."),
         new(
             "AO-TGT-4720",
             "The target refuses a DDL.",

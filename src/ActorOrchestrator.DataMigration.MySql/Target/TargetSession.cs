@@ -113,6 +113,10 @@ internal sealed class TargetSession(FlightChannel channel) : IAsyncDisposable
     public Task FlyAsync(IEnumerable<Request> requests, List<Answer> answers, CancellationToken stop) =>
         channel.FlyAsync(requests, answers, AnswerTimeout, stop);
 
+    /// <inheritdoc cref="FlightChannel.QueryInTurnAsync"/>
+    public Task QueryInTurnAsync(IEnumerable<Request> queries, List<Answer> answers, CancellationToken stop) =>
+        channel.QueryInTurnAsync(queries, answers, AnswerTimeout, stop);
+
     /// <inheritdoc cref="FlightChannel.DisposeAsync"/>
     public ValueTask DisposeAsync() => channel.DisposeAsync();
 

@@ -110,6 +110,29 @@ internal sealed class FlightChannel(PacketChannel channel) : IAsyncDisposable
         }
     }
 
+    /// <summary>Like <see cref="FlyAsync"/> for text queries, but each waits for the answers to the previous one. So
+    /// nothing runs after a statement that the server rejects, and the connection and its transaction stay open.
+    /// </summary>
+    public async Task QueryInTurnAsync(
+        IEnumerable<Request> queries, List<Answer> answers, TimeSpan silence, CancellationToken stop)
+    {
+        Begin(silence);
+        try
+        {
+            foreach ((Payload query, _) in queries)
+            {
+                await channel.EnqueueAsync(query, 0, stop).ConfigureAwait(false);
+                await channel.FlushAsync(stop).ConfigureAwait(false);
+                await ReadAnswersAsync(answers, stop).ConfigureAwait(false);
+            }
+        }
+        catch (Exception failure) when (failure is not BinlogException { ServerError: > 0, IsTransient: false })
+        {
+            Close();
+            throw;
+        }
+    }
+
     /// <summary>The server rolls back what is open, and frees its locks.</summary>
     public async ValueTask DisposeAsync()
     {

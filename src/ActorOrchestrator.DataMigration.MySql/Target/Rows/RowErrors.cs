@@ -7,10 +7,17 @@ namespace ActorOrchestrator.DataMigration.MySql.Target.Rows;
 internal static class RowErrors
 {
     public const string MissingCode = "AO-WRK-4237";
+    public const string DuplicateCode = "AO-TGT-4710";
+    public const string ForeignKeyCode = "AO-TGT-4716";
 
     private const string Resume = ServerErrors.Resume;
     private const int RowIsReferenced = 1451;
     private const int NoReferencedRow = 1452;
+    private const int CascadeMakesDuplicate = 1761;
+    private const string Repair = "ao task verify <task> --repair";
+
+    /// <summary>Whether an error can come from target rows that differ from those of the source.</summary>
+    public static bool IsDamage(string code) => code is MissingCode or DuplicateCode or ForeignKeyCode;
 
     public static RunnerException NoColumn(RowKind kind, string column) => new(
         "AO-TGT-4711",
@@ -27,28 +34,29 @@ internal static class RowErrors
     /// </summary>
     public static RunnerException Refused(BatchRow row, TargetTable table, BinlogException failure) => failure switch
     {
-        { ServerError: RowIsReferenced or NoReferencedRow } => new(
-            "AO-TGT-4716",
-            $"{Subject(row)} is refused by a foreign key of the target: {Said(failure)}. Correct "
-            + $"the rows that a filter or a person has left there, or drop that key until the cutover, {Resume}"
+        { ServerError: RowIsReferenced or NoReferencedRow or CascadeMakesDuplicate } => new(
+            ForeignKeyCode,
+            $"{Subject(row)} is refused by a foreign key of the target: {Said(failure)}. If rows were changed on the "
+            + $"target, run {Repair}. If a filter has left them there, delete them or drop that key until the "
+            + $"cutover, {Resume}"
             + " If its parent is being copied, copy this table too with ao task copy <task> <table>.",
             cause: failure),
         _ when ServerErrors.Classify(failure) is not Trouble.Duplicate =>
             Misfit(row, ServerErrors.TextOf(failure), failure),
         _ => new(
-            "AO-TGT-4710",
+            DuplicateCode,
             $"{Subject(row)} collides with a row in {row.Kind.Target}: {Said(failure)}. "
             + $"{OtherCollations(row.Kind, table)}To keep both, change that key on the target. If the target's row is "
-            + $"only an old copy of this one, delete it there, {Resume}",
+            + $"only an old copy of this one, delete it there, {Resume} After the full copy, {Repair} replaces all "
+            + "such rows.",
             cause: failure),
     };
 
     public static RunnerException Missing(BatchRow row) => new(
         MissingCode,
         $"{Subject(row)} is to be {(row.Kind.Names.IsEmpty ? "deleted" : "changed")}, but it is not in "
-        + $"{row.Kind.Target}. Copy the table again with ao task copy <task> <table>, or restore the row on the "
-        + $"target, {Resume} Safe mode would pass the change, but from then on any row that collides with another "
-        + "one replaces it.");
+        + $"{row.Kind.Target}. Run {Repair}, which repairs the rows that differ and resumes the task. Or copy the "
+        + "whole table again with ao task copy <task> <table>.");
 
     public static RunnerException Ambiguous(BatchRow row) => new(
         "AO-TGT-4714",

@@ -83,8 +83,8 @@ internal static class SyncCatalogue
             "The row to change was not found.",
             "An event changes or deletes a row that is not in the target: it was never copied, it was deleted there, "
             + "or the event has the wrong key.",
-            "Restore the row in the target or correct the event log, and run ao dm task resume <task>. Or start the "
-            + "task again with --remove-meta and task-mode: all."),
+            "Between database servers, run ao task verify <task> --repair. Otherwise restore the row in the target or "
+            + "correct the event log, and run ao task resume <task>."),
         new(
             "AO-DDL-5008",
             "Shards of one target table have reached different DDLs.",
