@@ -22,6 +22,7 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
             key => key, key => (Last: new Difference(key, default, default), Still: 0), StringComparer.Ordinal);
         List<Difference> found = [];
         List<string> gone = [];
+        HashSet<string> alwaysMissing = new(open.Keys, StringComparer.Ordinal);
         ImmutableSortedDictionary<string, string>? earlier = null;
         for (int round = 0; round < MaxRounds && open.Count > 0; round++)
         {
@@ -35,6 +36,11 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
             {
                 var now = new Difference(key, before.GetValueOrDefault(key), target.GetValueOrDefault(key));
                 KeyRows later = after.GetValueOrDefault(key);
+                if (!now.IsMissing)
+                {
+                    alwaysMissing.Remove(key);
+                }
+
                 if (now.Target == now.Source || now.Target == later)
                 {
                     open.Remove(key);
@@ -68,7 +74,11 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
             earlier = ends;
         }
 
-        return new Rechecked(found, open.Count, Halt: null) { Gone = gone };
+        return new Rechecked(found, open.Count, Halt: null)
+        {
+            Gone = gone,
+            BusyAndMissing = [.. open.Values.Select(one => one.Last).Where(one => alwaysMissing.Contains(one.Key))],
+        };
     }
 
     /// <returns>For a key: whether the log has a change of it; null if it cannot tell.</returns>
@@ -97,11 +107,17 @@ internal sealed record Rechecked(List<Difference> Differences, int Undecided, st
 {
     /// <summary>Those that are equal because neither side has found a row.</summary>
     public IReadOnlyList<string> Gone { get; init; } = [];
+
+    /// <summary>The undecided keys that the source had in every round, and the target in none.</summary>
+    public IReadOnlyList<Difference> BusyAndMissing { get; init; } = [];
 }
 
 /// <summary>A key with its rows on both sides.</summary>
 internal sealed record Difference(string Key, KeyRows Source, KeyRows Target)
 {
+    /// <summary>Whether a repair writes the source's present rows, even if they have changed again.</summary>
+    public bool TakesLatest { get; init; }
+
     public bool IsMissing => Target.Count is 0;
 
     public bool IsExtra => Source.Count is 0;

@@ -75,8 +75,8 @@ internal sealed class RowRepair(TableReader reader, TaskProgress progress)
             .AskSourcesAsync(side => sql.Values(side, sql.WithKeys(side, keys)), stop).ConfigureAwait(false);
         ILookup<string, object[]> values = rows.ToLookup(row => ComparedServer.TextOf(row[0]), StringComparer.Ordinal);
         Dictionary<string, KeyRows> now = await reader.SourceRowsAsync(keys, stop).ConfigureAwait(false);
-        Difference[] still = [.. differences.Where(
-            one => now.GetValueOrDefault(one.Key) == one.Source && values[one.Key].Count() == one.Source.Count)];
+        Difference[] still = [.. differences.Where(one => one.TakesLatest
+            || (now.GetValueOrDefault(one.Key) == one.Source && values[one.Key].Count() == one.Source.Count))];
 
         // An update keeps the values in the columns that only the target has.
         bool hasMore = _table.Target.Columns.Any(column => !column.IsGenerated && _table.Column(column.Name) is null);

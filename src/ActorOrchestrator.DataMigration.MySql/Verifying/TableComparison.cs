@@ -89,6 +89,15 @@ internal sealed class TableComparison(
         return _book.Result;
     }
 
+    /// <summary>A missing row that changes all the time would stay undecided, and stop the task again. It is written
+    /// ahead of the task: replaying its older changes ends with the right values, or is skipped and repaired again.
+    /// </summary>
+    private static Rechecked WithBusyRows(Rechecked found) => found with
+    {
+        Differences = [.. found.Differences, .. found.BusyAndMissing.Select(one => one with { TakesLatest = true })],
+        Undecided = found.Undecided - found.BusyAndMissing.Count,
+    };
+
     /// <returns>Null for the last range.</returns>
     private async Task<string?> BoundAsync(string? after, int rows, CancellationToken stop)
     {
@@ -164,6 +173,11 @@ internal sealed class TableComparison(
         foreach (string[] keys in _suspects.Keys.Chunk(KeysOfQuery))
         {
             Rechecked found = _book.Excuse(await _recheck.RunAsync(keys, stop).ConfigureAwait(false));
+            if (options.SkipsConflicts(_table.Target.Name) && !_table.Key.IsEmpty)
+            {
+                found = WithBusyRows(found);
+            }
+
             await ProveGoneAsync(found.Gone, stop).ConfigureAwait(false);
             await _book.SampleAsync(found.Differences, stop).ConfigureAwait(false);
             _book.Count(options.Repairs ? await RepairAsync(found, stop).ConfigureAwait(false) : found);

@@ -45,6 +45,32 @@ internal sealed class TaskProgress(
         servers.Tables[target].GroupBy(shard => shard.Source, shard => shard.Name, (one, all) => (one, all.ToArray())),
         stop);
 
+    /// <summary>Waits for all sources with the full <see cref="Patience"/>, even if an earlier wait has run out.
+    /// </summary>
+    public Task<string?> WaitAgainAsync(CancellationToken stop)
+    {
+        _hasGivenUp = false;
+        return WaitAsync(stop);
+    }
+
+    /// <summary>The target tables at the checkpoints. The sources may have dropped or renamed some since.</summary>
+    public async Task<List<TableName>> TrackedTargetsAsync(CancellationToken stop)
+    {
+        List<TableName> targets = [];
+        foreach (ComparedSource source in servers.Sources)
+        {
+            List<string[]> notes = await servers.Target
+                .QueryAsync($"SELECT name,value FROM {_meta.Note} WHERE subtask={IdOf(source)}", stop)
+                .ConfigureAwait(false);
+            targets.AddRange(StateOf(notes)?.Tables.Values.Select(table => table.Target) ?? []);
+        }
+
+        return targets;
+    }
+
+    private static SyncState? StateOf(List<string[]> notes) =>
+        SyncNotes.Read(notes.ToImmutableSortedDictionary(row => row[0], row => row[1], StringComparer.Ordinal));
+
     private static string IdOf(ComparedSource source) =>
         $"'{SqlText.Digest(source.Config.Task, source.Config.Source)}'";
 
@@ -129,8 +155,7 @@ internal sealed class TaskProgress(
             + $"AND NOT EXISTS (SELECT 1 FROM {_meta.Redo} r JOIN {_meta.Checkpoint} c USING (subtask,lane) "
             + $"WHERE subtask={id} AND r.piece=0 AND r.number>c.number)",
             stop).ConfigureAwait(false);
-        return SyncNotes.Read(rows.ToImmutableSortedDictionary(row => row[0], row => row[1], StringComparer.Ordinal))
-            is { Unit: SyncUnit.Sync } state
+        return StateOf(rows) is { Unit: SyncUnit.Sync } state
             && state.Tables.Values.All(table => table.Park is null)
             && LogPlace.Of(state.Cursor, source.Server.Profile.Flavor)?.Covers(end) is true;
     }

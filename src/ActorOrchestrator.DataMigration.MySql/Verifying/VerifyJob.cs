@@ -110,6 +110,20 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, IProg
         return result;
     }
 
+    /// <summary>Compares one of <see cref="Tables"/> again. Its result keeps the repairs of both comparisons.</summary>
+    public async Task<TableResult> AgainAsync(TableName name, CancellationToken stop)
+    {
+        int at = _tables.FindIndex(table => table.Table == name);
+        TableResult again =
+            await VerifierOf((_, _) => Task.CompletedTask).CompareAsync(name, begun: null, stop).ConfigureAwait(false);
+        await task.StoreAsync(task.Record with { Last = task.Record.Last?.Replace(again) }, stop).ConfigureAwait(false);
+        return _tables[at] = again with
+        {
+            Repaired = _tables[at].Repaired + again.Repaired,
+            Samples = [.. _tables[at].Samples.Union(again.Samples, StringComparer.Ordinal)],
+        };
+    }
+
     /// <summary>Compares all definitions, and the rows that have changed since a whole run began.</summary>
     /// <param name="last">That run.</param>
     /// <param name="retries">Whether the tables that it could not compare completely are tried whole again.</param>

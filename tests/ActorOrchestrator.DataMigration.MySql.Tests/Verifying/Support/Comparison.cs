@@ -10,7 +10,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
 internal sealed class Comparison : IAsyncDisposable
 {
     private readonly Subtask _subtask;
-    private readonly Task _running;
+    private Task _running;
     private volatile Standing _standing = new(null, null);
     private volatile bool _isOver;
 
@@ -35,6 +35,13 @@ internal sealed class Comparison : IAsyncDisposable
     /// <summary>Such as <c>t Differs -1 +2 ~3</c>, for missing, extra and different keys.</summary>
     public static string Brief(TableResult one) =>
         $"{one.Table.Table} {one.Verdict} -{one.Missing} +{one.Extra} ~{one.Different}";
+
+    /// <summary>Runs a subtask that has not run so far.</summary>
+    public void Resume()
+    {
+        _standing = new Standing(null, null);
+        _running = Task.Run(RunAsync);
+    }
 
     public Verifier VerifierOf(VerifyOptions? options = null) =>
         new(Servers, Progress, options ?? new VerifyOptions(), TimeProvider.System);
