@@ -31,7 +31,8 @@ public sealed class TaskVerifier
     /// <summary>Accepts tables that are defined differently, as long as their rows are equal.</summary>
     public bool RowsOnly { get; init; }
 
-    /// <summary>Overwrites the target rows that differ, and deletes those that no source has.</summary>
+    /// <summary>Overwrites the target rows that differ, and deletes those that no source has. If such rows have
+    /// stopped the task, it is resumed first, and paused if they cannot be repaired.</summary>
     public bool Repair { get; init; }
 
     /// <summary>Includes the differing values in <see cref="VerifyReport.Details"/>, and not only their keys.
@@ -89,17 +90,25 @@ public sealed class TaskVerifier
     internal async Task<VerifyReport> CompareAsync(
         ConnectedTask task, IReadOnlyList<TableName> targetTables, CancellationToken stop)
     {
+        var repair = new StoppedTaskRepair(_client, task, Progress);
+        if (Repair)
+        {
+            await repair.BeginAsync(targetTables, stop).ConfigureAwait(false);
+        }
+
         var options = new VerifyOptions
         {
             MaxLoad = MaxLoad,
             ComparesOnlyRows = RowsOnly,
             Repairs = Repair,
+            SkipsConflicts = repair.SkipsConflicts,
             ShowsValues = ShowValues,
         };
         var job = new VerifyJob(task, options, Progress);
         if (targetTables.Count > 0)
         {
             VerifyResult partial = await job.SomeAsync([.. targetTables.Distinct()], stop).ConfigureAwait(false);
+            partial = await repair.EndAsync(job, partial, stop).ConfigureAwait(false);
             return new VerifyReport(partial, job.Tables, SchemaObjects.None);
         }
 
@@ -111,6 +120,7 @@ public sealed class TaskVerifier
         }
 
         VerifyResult result = await job.AllAsync(interrupted, stop).ConfigureAwait(false);
+        result = await repair.EndAsync(job, result, stop).ConfigureAwait(false);
         SchemaObjects objects =
             await SchemaObjects.FindAsync(task.Servers, keepsDefiners: true, stop, task.Record).ConfigureAwait(false);
         objects = RowsOnly ? objects.WithDifferencesAsNotes() : objects;

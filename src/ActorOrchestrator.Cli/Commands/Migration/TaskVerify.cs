@@ -59,7 +59,8 @@ internal sealed class TaskVerify : MigrationVerb
                 new Report([], [])
                 {
                     Sentence = $"To do: rows of task {name} that differ in the target are overwritten, and "
-                        + "those that no source has are deleted. --dry-run shows them.",
+                        + "those that no source has are deleted. --dry-run shows them."
+                        + (task.View.Subtasks.Any(StoppedTaskRepair.IsStoppedByDamage) ? " The task is resumed." : ""),
                 },
                 stop);
         }
