@@ -26,4 +26,7 @@ public sealed class RunnerException(string code, string message, bool isPassing 
 
     /// <summary>The table whose copy has to start over; null if that is not the problem.</summary>
     internal TableName? Spoiled { get; init; }
+
+    /// <summary>The table that was altered without a statement in the log; null if that is not the problem.</summary>
+    internal TableName? Redefined { get; init; }
 }

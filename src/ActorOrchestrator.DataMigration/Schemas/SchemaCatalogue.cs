@@ -19,7 +19,8 @@ internal static class SchemaCatalogue
             "Give a replacement with the same columns in the same order, or change the target by hand and skip it."),
         new("AO-DDL-5154", "A new or changed column would have different values in the target than in the source.",
             "The source did not log them: they are random, counted, of its own zone, or converted in its own way.",
-            "Add or change the column in the target by hand and run ao task resume <task>, or copy the tables again."),
+            "Copy the table again with ao task copy, or set auto-recopy: true. Or add or change the column in the "
+            + "target by hand, and run ao task resume <task>."),
         new("AO-DDL-5155", "A filter with action: Error has stopped the task at an event.",
             "The task's file asks that a person decides about such events.",
             "Run ao dm statement skip <task> -s <source>, or replace the statement with itself to execute it."),

@@ -9,4 +9,7 @@ internal sealed class DdlException(string code, string message) : Exception($"{c
 
     /// <summary>Without the code.</summary>
     public string Reason => message;
+
+    /// <summary>Whether the statement changes only rows, which the binlog does not have.</summary>
+    public bool ChangesUnloggedRows { get; init; }
 }

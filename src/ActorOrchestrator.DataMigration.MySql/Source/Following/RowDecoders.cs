@@ -58,6 +58,9 @@ internal sealed class RowDecoders(SourceScope scope, bool isMariaDb)
                 $"The rows of {table} at {cursor.Position} {difference}. A DDL was skipped or not logged. Copy "
                 + "the table again with ao task copy <task> <table>. Or alter the "
                 + $"target's table, give the upstream definition with ao dm schema set, and {scope.Resume}")
+            {
+                Redefined = table,
+            }
             : _decoders[table] = new RowDecoder(scope, definition, map);
     }
 

@@ -153,6 +153,9 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
             ? Schema
             : Schema.With([.. Schema.Indexes.Select(one => one with { Origin = value.GetValueOrDefault(one.Name) })]);
     }
+
+    /// <summary>When <c>auto-recopy</c> last began to copy it, in Unix milliseconds; null if it never has.</summary>
+    public ImmutableArray<long>? RecopiedAt { get; init; }
 }
 
 /// <summary>Why a table is left behind: its events are ignored, and will be read again.</summary>

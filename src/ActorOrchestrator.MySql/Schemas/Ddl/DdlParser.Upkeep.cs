@@ -55,5 +55,8 @@ internal sealed partial class DdlParser
     public static DdlException Unlogged(string what) => new(
         "AO-DDL-5203",
         $"{what} changes rows without logging them, and cannot be repeated here. Make the same change downstream "
-        + "if you need it there.");
+        + "if you need it there.")
+    {
+        ChangesUnloggedRows = true,
+    };
 }

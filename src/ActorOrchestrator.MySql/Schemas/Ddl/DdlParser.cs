@@ -113,7 +113,10 @@ internal sealed partial class DdlParser(WrittenDdl ddl)
 
     private static DdlException Unnamed(string change) => new(
         "AO-DDL-5203",
-        $"{change} changes rows, but the log must contain the rows themselves. Set binlog_format=ROW on the source.");
+        $"{change} changes rows, but the log must contain the rows themselves. Set binlog_format=ROW on the source.")
+    {
+        ChangesUnloggedRows = true,
+    };
 
     private ImmutableArray<DdlStatement> RenameTables()
     {
