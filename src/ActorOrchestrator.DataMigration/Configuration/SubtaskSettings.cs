@@ -56,6 +56,12 @@ public sealed record SubtaskSettings : Stored
     /// <value>The default is false. In a file: <c>ignore-checking-items: [foreign_key_cascade]</c>.</value>
     public bool AllowCascades { get; init; }
 
+    /// <summary>Whether the task empties a table in the target and copies it again, instead of stopping, when the
+    /// binlog lacks what a statement did to its rows. It does so at most three times for a table in 24 hours.</summary>
+    /// <value>The default is false. In a file: <c>auto-recopy: true</c>.</value>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AutoRecopy { get; init; }
+
     /// <summary>Whether a run of gh-ost or pt-online-schema-change becomes an ALTER of the real table.</summary>
     /// <value>The default is false.</value>
     public bool OnlineDdl { get; init; }

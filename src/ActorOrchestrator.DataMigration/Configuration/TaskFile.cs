@@ -10,12 +10,13 @@ internal static class TaskFile
     /// <summary>What DM called its lists before version 2.</summary>
     private const string OldList = "black-white-list";
 
-    /// <summary>Fields of DM that are stored as they were written.</summary>
+    /// <summary>Fields, mostly of DM, that are stored as they were written.</summary>
     private static ReadOnlySpan<string> Kept => new[]
     {
         "ignore-checking-items", "timezone", "online-ddl", "online-ddl-scheme", "shadow-table-rules",
         "trash-table-rules", "enable-heartbeat", "heartbeat-update-interval", "heartbeat-report-interval",
         "clean-dump-file", "ansi-quotes", "remove-meta", "collation_compatible", "experimental", "description",
+        "auto-recopy",
     };
 
     /// <summary>The same for instances.</summary>

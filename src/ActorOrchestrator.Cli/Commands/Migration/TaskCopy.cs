@@ -47,7 +47,12 @@ internal sealed class TaskCopy : ChangeVerb
         await using ConnectedTask task = await store.ConnectAsync(name, stop);
         SortedSet<TableName> tables =
             [.. call.Arguments.GetRequiredValue(_tables).Select(Names.TableOf).Select(task.Find)];
-        await AddChildrenAsync(call, task.Servers, tables, stop);
+        foreach ((TableName dependent, string why) in await CopySelection.DependentsAsync(task.Servers, tables, stop))
+        {
+            call.Progress($"{dependent} has to be copied too: {why}.");
+            tables.Add(dependent);
+        }
+
         foreach (TableName table in tables)
         {
             bool isMerged = task.Servers.Tables[table].DistinctBy(shard => shard.Source).Skip(1).Any();
@@ -82,29 +87,4 @@ internal sealed class TaskCopy : ChangeVerb
 
     /// <inheritdoc/>
     protected override ImmutableArray<Change> Plan(MigrationPicture picture, Call call) => _changes;
-
-    /// <summary>While a parent's rows are missing in the target, nothing sets off their cascades there.</summary>
-    private static async Task AddChildrenAsync(
-        Call call, TaskServers servers, SortedSet<TableName> tables, CancellationToken stop)
-    {
-        List<(TableName Child, TableName Parent)> cascades = [];
-        foreach (IGrouping<TableName, (ComparedSource Source, TableName Name)> table in servers.Tables)
-        {
-            foreach ((ComparedSource source, TableName name) in table)
-            {
-                cascades.AddRange(
-                    from key in (await ShownTable.ReadAsync(source.Server, name, stop))?.ForeignKeys ?? []
-                    let parent = source.Tables.TargetOf(key.In(name.Schema).Parent)
-                    where key.Cascades && parent is not null
-                    select (table.Key, parent.Value));
-            }
-        }
-
-        while (cascades.FindIndex(one => tables.Contains(one.Parent) && !tables.Contains(one.Child)) is >= 0 and var at)
-        {
-            call.Progress(
-                $"{cascades[at].Child} has to be copied too: changes of {cascades[at].Parent} cascade to it.");
-            tables.Add(cascades[at].Child);
-        }
-    }
 }

@@ -45,9 +45,12 @@ internal sealed class IdleSettings(TaskConfig task, bool readsServer)
         where reason is not null
         select new IdleField(fields.PathOf(name), reason);
 
-    private static string? OfTask(KeptFields fields, string name) => name switch
+    private string? OfTask(KeptFields fields, string name) => name switch
     {
         "timezone" => "TIMESTAMP values are moved, and compared by expression filters, in UTC",
+        "auto-recopy" when !readsServer || task.TargetDatabase.Server is null =>
+            "tables are copied again only between database servers",
+        "auto-recopy" when task.ShardMode is not ShardMode.None => "a task with shard-mode never empties a table",
         "remove-meta" => "it is an option of ao task start",
         "enable-heartbeat" or "heartbeat-update-interval" or "heartbeat-report-interval" =>
             "the delay is measured without a heartbeat table",

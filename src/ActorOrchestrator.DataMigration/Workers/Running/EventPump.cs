@@ -31,6 +31,9 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
 
     public IEnumerable<string> Warnings => _review?.Warnings ?? [];
 
+    /// <summary>The last statement that was read; null for none. It can be asked for after a failure.</summary>
+    public LogEvent.Ddl? LastDdl { get; private set; }
+
     private SyncState State => tracker.State;
 
     private bool IsSafeModeRequested => _settings.SafeMode
@@ -163,6 +166,7 @@ internal sealed class EventPump(RunnerSetting setting, SourceTracker tracker, IS
             }
 
             IsAtEnd = _next is null;
+            LastDdl = _next as LogEvent.Ddl ?? LastDdl;
             _next = _next is LogEvent.Heartbeat { End: var end } && end == State.Cursor
                 && $"{end}".Equals($"{State.Cursor}", StringComparison.Ordinal) ? null : _next;
             return _next is null ? null : tracker.Core.Next(State, _next);

@@ -18,6 +18,7 @@ internal sealed class SubtaskRunner(
     private CheckpointWriter? _writer;
     private EventPump? _pump;
     private CopyRounds? _rounds;
+    private RecopyRequest? _recopy;
     private long _unmatchedBefore;
 
     public RunnerStatus Status => _board.Status;
@@ -118,10 +119,7 @@ internal sealed class SubtaskRunner(
                 await _source!.DeleteCopyAsync(stop).ConfigureAwait(false);
             }
 
-            return new StepOutcome.Failed(problem.Code, problem.Reason, problem.IsPassing)
-            {
-                Statement = problem.Statement,
-            };
+            return OnFailure(problem);
         }
         catch (Exception problem) when (problem is IOException or SocketException or UnauthorizedAccessException)
         {
@@ -135,6 +133,26 @@ internal sealed class SubtaskRunner(
                 await DisposeAsync().ConfigureAwait(false);
             }
         }
+    }
+
+    private StepOutcome OnFailure(RunnerException problem)
+    {
+        string reason = problem.Reason;
+        if (_rounds is not null && _pump is not null && setting.Config.ShardMode is ShardMode.None
+            && AutoRecopy.TablesFor(problem, _pump.LastDdl, State) is [_, ..] tables)
+        {
+            var request = new RecopyRequest(setting, problem, tables);
+            if (setting.Config.Settings.AutoRecopy)
+            {
+                // The next call reconnects, and starts the copy from the checkpoint.
+                _recopy = request;
+                return new StepOutcome.Advanced(0);
+            }
+
+            reason = $"{reason} {request.Advice}";
+        }
+
+        return new StepOutcome.Failed(problem.Code, reason, problem.IsPassing) { Statement = problem.Statement };
     }
 
     private StepOutcome.Failed Unreadable(Exception problem) => setting.IsEventLog
@@ -154,6 +172,7 @@ internal sealed class SubtaskRunner(
 
     private async ValueTask<EventPump> ConnectAsync(CancellationToken stop)
     {
+        RecopyRequest? recopy = Interlocked.Exchange(ref _recopy, null);
         _source = newSource(_tracker);
         ITarget target = newTarget();
         _tracker.TakesRounds = target is IServerTarget;
@@ -168,6 +187,11 @@ internal sealed class SubtaskRunner(
         {
             _rounds = new CopyRounds(setting, _tracker, from, to, pump);
             await _rounds.AdmitAsync(stop).ConfigureAwait(false);
+            if (recopy is not null)
+            {
+                SyncState copying = await recopy.StartAsync(State, to, stop).ConfigureAwait(false);
+                await pump.JumpAsync(new SyncStep(copying), stop).ConfigureAwait(false);
+            }
         }
 
         return pump;
