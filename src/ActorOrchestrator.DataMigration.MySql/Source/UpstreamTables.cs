@@ -13,7 +13,11 @@ namespace ActorOrchestrator.DataMigration.MySql.Source;
 /// <param name="HasSnapshots">Whether a transaction sees its rows as they were when it began.</param>
 /// <param name="Rows">The server's estimate.</param>
 /// <param name="RowBytes">Its estimate for one.</param>
-internal sealed record UpstreamTable(TableName Name, bool HasSnapshots, long Rows, long RowBytes);
+internal sealed record UpstreamTable(TableName Name, bool HasSnapshots, long Rows, long RowBytes)
+{
+    /// <summary>Whether its engine is MEMORY, whose indexes are hashes and have no order.</summary>
+    public bool IsInMemory { get; init; }
+}
 
 /// <summary>Reads which tables a server has, and their definitions.</summary>
 internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connection)
@@ -50,7 +54,10 @@ internal sealed class UpstreamTables(SourceScope scope, MySqlConnection connecti
                 from row in await connection.RunAsync(sql, stop).ConfigureAwait(false)
                 let name = one.Table is "" ? one with { Table = row[0] } : one
                 where scope.Moves(name)
-                select new UpstreamTable(name, row[1] is "InnoDB", Queries.Number(row[2]), Queries.Number(row[3])));
+                select new UpstreamTable(name, row[1] is "InnoDB", Queries.Number(row[2]), Queries.Number(row[3]))
+                {
+                    IsInMemory = row[1] is "MEMORY",
+                });
         }
 
         return [.. tables.OrderBy(table => table.Name)];
