@@ -1,45 +1,43 @@
 using System.Globalization;
 using System.Text;
-using System.Text.RegularExpressions;
 using System.Text.Unicode;
 using System.Web;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Workers.Downstream;
+using ActorOrchestrator.MySql.Tables;
 
 namespace ActorOrchestrator.DataMigration.MySql.Reading;
 
 /// <summary>Selects the rows of a table page by page: behind a key, or by count where no key serves.</summary>
-internal sealed partial class RowQuery(TableName table, TableSchema schema, bool isMariaDb)
+internal sealed class RowQuery(TableName table, TableSchema schema, bool isMariaDb)
 {
     /// <summary>Begins each key, so that none is empty or looks like an option.</summary>
     private const string Prefix = "key:";
 
-    private readonly ImmutableArray<ColumnSchema> _key =
-        schema.Key is { } key && key.Columns.All(part => part.Length is 0) && !(isMariaDb && schema.KeyBreaksRanges)
-            ? [.. key.Columns.Select(part => schema.Column(part.Name)).OfType<ColumnSchema>()]
-            : [];
-
-    [GeneratedRegex(@"\A-?[0-9]+(\.[0-9]+)?(e-?[0-9]+)?\z", RegexOptions.ExplicitCapture, 10_000)]
-    private static partial Regex Number { get; }
+    private readonly TableKey _key = KeyOf(schema, isMariaDb);
 
     /// <exception cref="RunnerException">AO-WRK-4261: it is not a key of this table.</exception>
     public string Sql(string after, int limit)
     {
-        IEnumerable<string> values = schema.Columns.Select(ValueSql).Concat(_key.Select(KeySql));
+        IEnumerable<string> values = schema.Columns.Select(ValueSql).Concat(_key.Columns.Select(one => one.Select));
         string select = $"SELECT {string.Join(',', values)} FROM {table}";
-        string order = string.Join(',', _key.Select(column => Quoted.Write(column.Name)));
-        return _key.IsEmpty
-            ? $"{select} LIMIT {limit} OFFSET {CountOf(after)}"
-            : $"{select} WHERE {(after is "" ? "TRUE" : Behind(after))} ORDER BY {order} LIMIT {limit}";
+        if (_key.Columns.IsEmpty)
+        {
+            return $"{select} LIMIT {limit} OFFSET {CountOf(after)}";
+        }
+
+        string[] parts = after is "" ? [] : PartsOf(after, _key.Columns.Length);
+        var scan = new KeyScan(_key, [.. _key.Columns.Zip(parts, Literal)]);
+        return $"{select}{_key.IndexHint}{scan.Where()}{scan.OrderBy} LIMIT {limit}";
     }
 
     /// <param name="values">One row of the answer.</param>
     /// <param name="after">The key of the row before.</param>
     public ShownRow RowOf(ReadOnlyMemory<byte>?[] values, string after)
     {
-        string key = _key.IsEmpty
+        string key = _key.Columns.IsEmpty
             ? $"{CountOf(after) + 1}"
-            : string.Join(',', values.Skip(schema.Columns.Length).Select(Escape));
+            : string.Join(',', _key.Columns.Zip(values.Skip(schema.Columns.Length), Encode));
         return new ShownRow(Prefix + key, [.. schema.Columns.Zip(values, JsonOf)], Origin: null);
     }
 
@@ -52,15 +50,19 @@ internal sealed partial class RowQuery(TableName table, TableSchema schema, bool
         _ => Quoted.Write(column.Name),
     };
 
-    // ENUM and SET sort by their numbers.
-    private static string KeySql(ColumnSchema column) => column.Type.Name switch
+    /// <summary>People get the rows in ascending order, and UUID and INET in a position as text.</summary>
+    private static TableKey KeyOf(TableSchema table, bool isMariaDb)
     {
-        "ENUM" or "SET" => $"CAST(CAST({Quoted.Write(column.Name)} AS UNSIGNED) AS CHAR)",
-        "BINARY" or "VARBINARY" => $"HEX({Quoted.Write(column.Name)})",
-        _ when column.Type.Family is ColumnFamily.Text =>
-            KeyText.Select(Quoted.Write(column.Name), column.Type.Charset.Name),
-        _ => ValueSql(column),
-    };
+        TableKey key = TableKey.Of(table).Ascending();
+        IEnumerable<ScanColumn> columns = key.Columns.Select(column =>
+            column.Family is ColumnFamily.Address ? new ScanColumn(column.Sql, ColumnFamily.Text, "utf8mb4") : column);
+        return key.HasRanges(isMariaDb) && !key.NeedsSort ? key with { Columns = [.. columns] } : TableKey.None;
+    }
+
+    private static bool IsHex(ScanColumn column) => column.Family is ColumnFamily.Bytes or ColumnFamily.PaddedBytes;
+
+    private static string Encode(ScanColumn column, ReadOnlyMemory<byte>? value) =>
+        IsHex(column) ? Convert.ToHexString(value.GetValueOrDefault().Span) : Escape(value);
 
     private static string Escape(ReadOnlyMemory<byte>? part) => Utf8.IsValid(part.GetValueOrDefault().Span)
         ? Uri.EscapeDataString(TextOf(part))
@@ -82,29 +84,18 @@ internal sealed partial class RowQuery(TableName table, TableSchema schema, bool
         return ValueFit.Fit(column.Type, json) ?? json;
     }
 
-    // Written out, because servers use no index for (a, b) > (1, 2).
-    private string Behind(string after)
+    private string Literal(ScanColumn column, string part)
     {
-        string[] parts = PartsOf(after, _key.Length);
-        string condition = "FALSE";
-        for (int i = _key.Length - 1; i >= 0; i--)
+        if (IsHex(column) && (part.Length % 2 is not 0 || !part.All(char.IsAsciiHexDigit)))
         {
-            (string name, string value) = (Quoted.Write(_key[i].Name), Literal(_key[i].Type, parts[i]));
-            condition = $"{name}>{value} OR {name}={value} AND ({condition})";
+            throw WrongKey();
         }
 
-        return condition;
+        byte[] value = IsHex(column)
+            ? Convert.FromHexString(part)
+            : HttpUtility.UrlDecodeToBytes(part.Replace("+", "%2B", StringComparison.Ordinal));
+        return column.Literal(value) ?? throw WrongKey();
     }
-
-    private string Literal(ColumnType type, string part) => type switch
-    {
-        { IsNumber: true } or { Name: "YEAR" or "ENUM" or "SET" } => Number.IsMatch(part) ? part : throw WrongKey(),
-        { Name: "BINARY" or "VARBINARY" } =>
-            part.Length % 2 is 0 && part.All(char.IsAsciiHexDigit) ? $"X'{part}'" : throw WrongKey(),
-        { Family: ColumnFamily.Text } => KeyText.Literal(
-            HttpUtility.UrlDecodeToBytes(part.Replace("+", "%2B", StringComparison.Ordinal)), type.Charset.Name),
-        _ => Quoted.Text(Uri.UnescapeDataString(part)),
-    };
 
     private long CountOf(string after) => after is "" ? 0
         : long.TryParse(PartsOf(after, 1)[0], NumberStyles.None, CultureInfo.InvariantCulture, out long count) ? count
@@ -116,5 +107,5 @@ internal sealed partial class RowQuery(TableName table, TableSchema schema, bool
             : throw WrongKey();
 
     private RunnerException WrongKey() => new(
-        "AO-WRK-4261", $"--after is not a key of {table}. Type the one that the previous page printed.");
+        "AO-WRK-4261", $"--after is not a key of {table}. Use the key that the previous page printed.");
 }

@@ -75,7 +75,7 @@ internal sealed class StoppedTaskRepair(
 
         // If two source rows really collide, later changes of one would be applied to the other.
         SubtaskView[] running = [.. subtasks.Where(one => one.Stage is not Stage.Paused)];
-        if (unrepaired is not [] && running is not [])
+        if (unrepaired is not [] && result.Verdict is not Verdict.Equal && running is not [])
         {
             await SetStageAsync(Stage.Paused, running, stop).ConfigureAwait(false);
             Report($"The task is paused, because the skipped changes of {AddedTables.List(unrepaired)} are not "

@@ -56,10 +56,6 @@ internal sealed class TableSchema : IEquatable<TableSchema>
     public IndexSchema? Key => Index(IndexSchema.Primary) ?? Indexes.FirstOrDefault(index => index.IsUnique
         && index.Columns.All(part => part.Length is 0 && Column(part.Name) is { IsNullable: false }));
 
-    /// <summary>Whether a column of its <see cref="Key"/> <see cref="Charset.BreaksRanges"/>.</summary>
-    public bool KeyBreaksRanges => Key is { } key && key.Columns.Any(
-        part => Column(part.Name) is { Type: var type } && Charset.BreaksRanges(type.Name, type.Charset.Word));
-
     /// <summary>Reads a CREATE TABLE statement.</summary>
     /// <exception cref="DdlException">AO-DDL-5203, 5204 or 5205.</exception>
     public static TableSchema Parse(string createTable) =>

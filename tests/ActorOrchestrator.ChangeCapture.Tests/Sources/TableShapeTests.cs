@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Sources.MySql;
+using ActorOrchestrator.MySql.Tables;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Sources;
 
@@ -18,9 +19,10 @@ public sealed class TableShapeTests
     public void The_next_chunk_follows_the_index(string type, string first, string second, string where)
     {
         SnapshotKey key = Shape(type, null, first, second).Key;
+        KeyScan scan = key.Scan([key.Form, "32", "37"], []);
 
-        Assert.Equal(where, key.Where([key.Form, "32", "37"], []));
-        Assert.Equal(where.Contains("FALSE", StringComparison.Ordinal), key.OrderBy([key.Form, "32", "37"]) is "`b`");
+        Assert.Equal(where, scan.Where());
+        Assert.Equal(where.Contains("FALSE", StringComparison.Ordinal), scan.OrderBy is " ORDER BY `b`");
     }
 
     [Fact]
@@ -28,11 +30,12 @@ public sealed class TableShapeTests
     {
         ImmutableArray<string> stored = ["`a` int, `b` int", "32", "37"];
         SnapshotKey key = Shape("int", null, "A", "D").Key;
+        KeyScan continued = key.Continuing(stored).Scan(stored, []);
 
-        Assert.Equal("`a`, `b` DESC", key.Continuing([]).OrderBy([]));
-        Assert.Equal("`a`, `b`", key.Continuing(stored).OrderBy(stored));
-        Assert.Equal(" WHERE ((`a` > 2) OR (`a` = 2 AND `b` > 7))", key.Continuing(stored).Where(stored, []));
-        Assert.Equal("", Shape("bigint", null, "A", "A").Key.Where(stored, []));
+        Assert.Equal(" ORDER BY `a`, `b` DESC", key.Continuing([]).Scan([], []).OrderBy);
+        Assert.Equal(" ORDER BY `a`, `b`", continued.OrderBy);
+        Assert.Equal(" WHERE ((`a` > 2) OR (`a` = 2 AND `b` > 7))", continued.Where());
+        Assert.Equal("", Shape("bigint", null, "A", "A").Key.Scan(stored, []).Where());
     }
 
     [Theory]

@@ -4,6 +4,7 @@ using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Positions;
+using ActorOrchestrator.MySql.Tables;
 
 namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 
@@ -136,8 +137,8 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first, LogTa
         if (shape is not null && context.Spec.Debezium is not null)
         {
             // The last row is marked, so it must not be left to a chunk that turns out empty.
-            bool hasMore = !last.IsEmpty
-                && await HasRowsAsync(table, shape.Key.Continuing(last).Where(last, []), stop).ConfigureAwait(false);
+            bool hasMore = !last.IsEmpty && await HasRowsAsync(
+                table, shape.Key.Continuing(last).Scan(last, []).Where(), stop).ConfigureAwait(false);
             last = hasMore ? last : [];
             edges = await EdgesAsync(plan, shape, after.IsEmpty, last.IsEmpty, stop).ConfigureAwait(false);
         }
@@ -193,36 +194,44 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first, LogTa
     {
         SnapshotKey key = await KeyAsync(shape, after, stop).ConfigureAwait(false);
         ImmutableArray<ColumnNeed> needs = _rules.NeedsOf(shape.Table);
-        var order = new ReadOnlyMemory<byte>?[key.Parts.Length];
+        var order = new ReadOnlyMemory<byte>?[key.Order.Columns.Length];
         long bytes = 0;
         _rows = Math.Min(_rows, context.Room());
-
-        // To sort, the server would read the whole rest of the table, so the chunk gets an end instead. Any end is
-        // right, since the next chunk begins there; one from the index is about a chunk away. Only if the rows up to it
-        // are too many after all does their order matter.
-        ImmutableArray<string> last = [];
-        if (key.NeedsSort)
-        {
-            await _server.ScanAsync(shape.SelectBound(key, after, _rows), row => last = key.PlaceOf(row), stop)
-                .ConfigureAwait(false);
-        }
-
-        (string where, string orderBy) = (key.Where(after, last), $" ORDER BY {key.OrderBy(after)}");
-        if (key.Narrowed(after) is { } narrow)
-        {
-            await TakesAllAsync(narrow.Where(after, []) + orderBy, slack: 1).ConfigureAwait(false);
-        }
-
-        // The rows of a narrowed key are the next ones, but never known to be the last.
-        if (rows is not []
-            || (!(key.NeedsSort && await TakesAllAsync(where, slack: 2).ConfigureAwait(false))
-                && !await TakesAllAsync(where + orderBy, slack: 1).ConfigureAwait(false)))
-        {
-            last = key.PlaceOf(order);
-        }
-
+        ImmutableArray<string> last = await (key.Order.NeedsSort ? ReadRangeAsync() : ReadInOrderAsync())
+            .ConfigureAwait(false);
         _rows = last.IsEmpty ? Limits.FirstChunkRows : SnapshotPlan.NextRows(_rows, rows.Count, bytes, context.Room());
         return last;
+
+        async Task<ImmutableArray<string>> ReadInOrderAsync()
+        {
+            KeyScan scan = key.Scan(after, []);
+            if (scan.Narrowed() is { } narrow)
+            {
+                await TakesAllAsync(narrow.Where() + scan.OrderBy, slack: 1).ConfigureAwait(false);
+            }
+
+            // The rows of a narrowed scan are the next ones, but never known to be the last.
+            bool isEnd = rows is [] && await TakesAllAsync(scan.Where() + scan.OrderBy, slack: 1).ConfigureAwait(false);
+            return isEnd ? [] : key.PlaceOf(order);
+        }
+
+        // To sort, the server would read the whole rest of the table, so the chunk gets an end instead. Any end is
+        // right, since the next chunk begins there; one from the index is about a chunk away. While the range has too
+        // many rows, a sort proposes an earlier end. It cannot choose the rows, since it ignores the tails of values.
+        async Task<ImmutableArray<string>> ReadRangeAsync()
+        {
+            ImmutableArray<string> end = [];
+            await _server.ScanAsync(shape.SelectBound(key, after, _rows), row => end = key.PlaceOf(row), stop)
+                .ConfigureAwait(false);
+            while (!await TakesAllAsync(key.Scan(after, end).Where(), slack: 2).ConfigureAwait(false))
+            {
+                KeyScan shorter = key.Scan(after, end) with { ExcludesEnd = true };
+                await TakesAllAsync(shorter.Where() + shorter.OrderBy, slack: 1).ConfigureAwait(false);
+                end = rows is [] ? end : key.PlaceOf(order);
+            }
+
+            return end;
+        }
 
         async Task<bool> TakesAllAsync(string clauses, int slack)
         {
@@ -250,7 +259,7 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first, LogTa
     private async Task<SnapshotKey> KeyAsync(TableShape shape, ImmutableArray<string> after, CancellationToken stop)
     {
         SnapshotKey key = shape.Key.Continuing(after);
-        if (!key.Has(after) || !key.Parts.Any(part => part.Column.IsLargeSet))
+        if (!key.Has(after) || !key.Order.Columns.Any(column => column.IsLargeSet))
         {
             _listed = null;
             return key;
@@ -261,15 +270,14 @@ internal sealed class ChunkReader(SourceContext context, SqlSession first, LogTa
             return known;
         }
 
-        foreach ((int at, KeyPart part) in key.Parts.Index().Where(part => part.Item.Column.IsLargeSet))
+        foreach ((int at, ScanColumn set) in key.Order.Columns.Index().Where(column => column.Item.IsLargeSet))
         {
-            string select = shape.SelectNumbers(part.Column, MaxSetValues + 1);
+            string select = shape.SelectNumbers(set, MaxSetValues + 1);
             List<string?[]> found = await _server.QueryAsync(select, stop).ConfigureAwait(false);
             if (found.Count <= MaxSetValues)
             {
-                ImmutableArray<ulong> numbers =
-                    [.. found.Select(row => ulong.Parse(row[0]!, CultureInfo.InvariantCulture)).Order()];
-                key = key with { Parts = key.Parts.SetItem(at, part with { Numbers = numbers }) };
+                IEnumerable<ulong> numbers = found.Select(row => ulong.Parse(row[0]!, CultureInfo.InvariantCulture));
+                key = key with { Order = key.Order.WithNumbers(at, numbers) };
             }
         }
 

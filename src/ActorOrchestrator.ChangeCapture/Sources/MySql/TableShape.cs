@@ -2,6 +2,7 @@ using System.Globalization;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Schemas;
+using ActorOrchestrator.MySql.Tables;
 
 namespace ActorOrchestrator.ChangeCapture.Sources.MySql;
 
@@ -19,18 +20,22 @@ internal sealed class TableShape
         _columns = [.. columns.Select(row => new ShapeColumn(row[0] ?? "", row[1] ?? "", row[2], row[3] is "YES"))];
 
         // The first index is the primary key, or the unique one that the server uses in its place.
-        string?[][] first =
-            [.. indexes.TakeWhile(part => string.Equals(part[2], indexes[0][2], StringComparison.Ordinal))];
+        IndexPart[] all = [.. indexes.Select(IndexPart.Of)];
+        IndexPart[] first = [.. all.TakeWhile(part => part.Index.Equals(all[0].Index, StringComparison.Ordinal))];
         string[] names = [.. _columns.Select(column => column.Column.Name)];
-        bool isKey = first.All(part => part is [_, "0", _, _, { } column, _, _, var prefix, _, not "YES", var type, ..]
-            && names.Contains(column, StringComparer.Ordinal)
-            && (part[2] is "PRIMARY" || (prefix is null && type is not "HASH")));
-        ImmutableArray<int> key = isKey ? [.. first.Select(part => names.IndexOf(part[4]!))] : [];
+        ImmutableArray<int> key = [.. first.Select(part => names.IndexOf(part.Column))];
+        TableKey order = TableKey.None;
+        if (first is not [] && !key.Contains(-1) && first.All(part => part.IsUnique && !part.IsNullable))
+        {
+            IEnumerable<ScanColumn> parts = first.Zip(
+                key, (part, at) => _columns[at].AsKey with { IsDescending = part.Descends, IsPrefix = part.IsPrefix });
+            order = TableKey.Of(first[0].Index, [.. parts], first[0].IsHash);
+        }
+
+        key = order.Columns.IsEmpty ? [] : key;
         Table = new ChangeTable(name.Schema, name.Table, [.. _columns.Select(column => column.Column)], key);
-        Key = new SnapshotKey(
-            key.IsEmpty ? "" : first[0][2]!,
-            [.. key.Zip(first, (at, part) => new KeyPart(_columns[at], part[5] is "D", part[7] is not null))]);
-        HasChunks = !key.IsEmpty && !(isMariaDb && Key.Parts.Any(part => part.Column.BreaksRanges));
+        Key = new SnapshotKey(order, [.. key.Select(at => _columns[at].Definition)]);
+        HasChunks = order.HasRanges(isMariaDb);
     }
 
     public ChangeTable Table { get; private set; }
@@ -43,9 +48,7 @@ internal sealed class TableShape
     /// <summary>Whether a query can continue behind a row; otherwise it takes a <see cref="KeylessScan"/>.</summary>
     public bool HasChunks { get; }
 
-    private string From => Key.Index is ""
-        ? $"FROM {Table.Id}"
-        : $"FROM {Table.Id} FORCE INDEX ({Quoted.Write(Key.Index)})";
+    private string From => $"FROM {Table.Id}{Key.Order.IndexHint}";
 
     /// <returns>Null if the table is gone.</returns>
     public static async Task<TableShape?> ReadAsync(SqlSession server, QualifiedName name, CancellationToken stop)
@@ -109,13 +112,13 @@ internal sealed class TableShape
     /// <summary>Selects the key that the index has so many rows after a place, without sorting.</summary>
     public string SelectBound(SnapshotKey key, ImmutableArray<string> after, int rows) => string.Create(
         CultureInfo.InvariantCulture,
-        $"SELECT {string.Join(", ", key.Values)} {From}{key.Where(after, [])} LIMIT {rows - 1}, 1");
+        $"SELECT {string.Join(", ", key.Values)} {From}{key.Scan(after, []).Where()} LIMIT {rows - 1}, 1");
 
     /// <summary>Selects the numbers that a SET has in any row. DISTINCT can jump through an index only for the
     /// bare column.</summary>
-    public string SelectNumbers(ShapeColumn set, int count) => string.Create(
+    public string SelectNumbers(ScanColumn set, int count) => string.Create(
         CultureInfo.InvariantCulture,
-        $"SELECT {set.Order} FROM (SELECT DISTINCT {set.Name} FROM {Table.Id} LIMIT {count}) AS found");
+        $"SELECT {set.Select} FROM (SELECT DISTINCT {set.Sql} FROM {Table.Id} LIMIT {count}) AS found");
 
     /// <param name="selected">A row of <see cref="Select"/>.</param>
     /// <param name="rules">They say how much of the key an error may show.</param>
@@ -145,5 +148,14 @@ internal sealed class TableShape
             $"{Table}.{Table.Columns[column].Name} cannot be read in the snapshot, in the row {rules.KeyText(row)}. "
             + $"{(Table.Columns[column].Kind is ColumnKind.Text ? why.Message : "It is no value of its type.")} "
             + "Correct the row, or drop the column in the file's column rules, and resume the feed.");
+    }
+
+    /// <summary>A row of SHOW KEYS. The column is empty for an expression.</summary>
+    private sealed record IndexPart(
+        string Index, string Column, bool IsUnique, bool Descends, bool IsPrefix, bool IsNullable, bool IsHash)
+    {
+        public static IndexPart Of(string?[] row) => new(
+            Index: row[2]!, Column: row[4] ?? "", IsUnique: row[1] is "0", Descends: row[5] is "D",
+            IsPrefix: row[7] is not null, IsNullable: row[9] is "YES", IsHash: row[10] is "HASH");
     }
 }

@@ -6,6 +6,7 @@ using ActorOrchestrator.DataMigration.Workers.Copying;
 using ActorOrchestrator.MySql.Events;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Servers;
+using ActorOrchestrator.MySql.Tables;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
@@ -235,8 +236,8 @@ internal sealed class CopyPlanner(SourceScope scope, MySqlConnection control, Se
         foreach ((LoadUnit unit, TableName name) in units.SelectMany(unit => unit.Tables, (unit, name) => (unit, name)))
         {
             TableDefinition definition = plan.Round.Tables[name];
-            bool canContinue =
-                plan.HasRounds && !unit.HasCycle && !(server.IsMariaDb && definition.Schema.KeyBreaksRanges);
+            bool canContinue = plan.HasRounds && !unit.HasCycle && !tables[name].IsInMemory
+                && TableKey.Of(definition.Schema).HasRanges(server.IsMariaDb);
             ImmutableArray<KeyColumn> key = canContinue ? CopyKey.Of(definition.Schema) : [];
             ImmutableArray<LoadedValue> after = plan.Snapshot.IsLater ? scope.PendingOf(name)!.After : [];
             if (!after.IsEmpty && !after.Select(part => part.Column).SequenceEqual(key))

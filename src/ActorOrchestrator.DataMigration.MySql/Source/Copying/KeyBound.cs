@@ -1,5 +1,6 @@
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Workers.Copying;
+using ActorOrchestrator.MySql.Tables;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
 
@@ -8,11 +9,15 @@ internal sealed class KeyBound(ImmutableArray<LoadedValue> key)
 {
     private readonly Cell[] _values = [.. key.Select(part => CellJson.Parse(part.Value))];
 
-    /// <summary>The condition for the rows behind it. Servers use no index for (a, b) > (1, 2).</summary>
-    public string Behind() => Behind(at => Quoted.Write(key[at].Column.Name));
+    /// <summary>Its values as SQL; none if no row is loaded.</summary>
+    public ImmutableArray<string> Literals => [.. _values.Select((value, at) => Literal(at, value))];
 
-    /// <summary>The same for one key.</summary>
-    public string Behind(Cell[] other) => Behind(at => Literal(at, other[at]));
+    /// <summary>The condition that another key is behind it, with that key's values in place of the columns.</summary>
+    public string Behind(Cell[] other)
+    {
+        var values = new TableKey(Index: "", [.. other.Select((value, at) => new ScanColumn(Literal(at, value)))]);
+        return new KeyScan(values, Literals).StartCondition!;
+    }
 
     /// <summary>The key of a row: from its first image, or else from the second.</summary>
     /// <returns>Null if they lack a part of it.</returns>
@@ -82,18 +87,7 @@ internal sealed class KeyBound(ImmutableArray<LoadedValue> key)
             ? fields.Value.Image[at]
             : null;
 
-    private string Behind(Func<int, string> left)
-    {
-        string condition = $"{left(key.Length - 1)} > {Literal(key.Length - 1, _values[^1])}";
-        for (int at = key.Length - 2; at >= 0; at--)
-        {
-            string value = Literal(at, _values[at]);
-            condition = $"{left(at)} > {value} OR {left(at)} = {value} AND ({condition})";
-        }
-
-        return condition;
-    }
-
+    /// <summary>A text names its collation, since it may be compared with another literal.</summary>
     private string Literal(int part, Cell value)
     {
         KeyColumn column = key[part].Column;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.Workers.Copying;
+using ActorOrchestrator.MySql.Tables;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
@@ -68,14 +69,9 @@ internal sealed class PlannedTable(
     /// <summary>What follows its name in a SELECT.</summary>
     public string Clauses(string[] range, string? where)
     {
-        string?[] conditions = ["TRUE", .. range, After.IsEmpty ? null : new KeyBound(After).Behind(), where];
-        string filter = $" WHERE ({string.Join(") AND (", conditions.OfType<string>())})";
-
-        // A server that sorts by itself looks only at the beginning of a long key.
-        return Stored.SortedBy.IsEmpty
-            ? filter
-            : $" FORCE INDEX ({Quoted.Write(Schema.Key!.Name)}){filter} "
-                + $"ORDER BY {string.Join(", ", Stored.SortedBy.Select(column => Quoted.Write(column.Name)))}"
-                + (Limit is { } limit ? string.Create(CultureInfo.InvariantCulture, $" LIMIT {limit}") : "");
+        var scan = new KeyScan(TableKey.Of(Schema), new KeyBound(After).Literals);
+        string filter = scan.Where([.. range, where]);
+        string limit = Limit is { } rows ? string.Create(CultureInfo.InvariantCulture, $" LIMIT {rows}") : "";
+        return Stored.SortedBy.IsEmpty ? filter : scan.Key.IndexHint + filter + scan.OrderBy + limit;
     }
 }

@@ -1,12 +1,16 @@
+using ActorOrchestrator.MySql.Tables;
+
 namespace ActorOrchestrator.DataMigration.Workers.Copying;
 
 /// <summary>Finds the key behind whose last value the copy of a table can continue.</summary>
+/// <remarks>That is its <see cref="TableKey"/>, if the values in the binlog can be compared in the same order.
+/// </remarks>
 internal static class CopyKey
 {
     /// <returns>Empty if the table has to come from one snapshot.</returns>
     public static ImmutableArray<KeyColumn> Of(TableSchema table)
     {
-        if (table.Key is not { Details: { Hidden: null, Method: not "HASH" } } key)
+        if (table.Key is not { } key || TableKey.Of(table).Columns.IsEmpty)
         {
             return [];
         }

@@ -1,4 +1,6 @@
-namespace ActorOrchestrator.MySql.Schemas;
+using ActorOrchestrator.MySql.Schemas;
+
+namespace ActorOrchestrator.MySql.Tables;
 
 /// <summary>A text in a key, in a form that leads back to its place in the index. Pure.</summary>
 /// <remarks>That is UTF-8, unless other bytes would come back from it: cp932 has some characters twice, and cp1250 has
