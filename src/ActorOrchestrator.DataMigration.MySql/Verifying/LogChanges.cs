@@ -66,7 +66,7 @@ internal sealed class LogChanges(TaskServers servers)
                     : null;
                 if (log is null)
                 {
-                    changes.Lose($"source {id} is another server now");
+                    changes.Lose($"source {id} is now a different server");
                     continue;
                 }
 
@@ -79,7 +79,7 @@ internal sealed class LogChanges(TaskServers servers)
             }
             catch (BinlogException failure)
             {
-                changes.Lose($"the log of {id} cannot be read from there ({failure.Detail.TrimEnd('.')})");
+                changes.Lose($"the binlog of {id} is no longer readable ({failure.Detail.TrimEnd('.')})");
             }
         }
 
@@ -118,7 +118,7 @@ internal sealed class LogChanges(TaskServers servers)
                 case XaEvent { Step: XaStep.Commit or XaStep.Rollback } xa when prepared.Remove(xa.Xid):
                     break;
                 case XaEvent { Step: XaStep.Commit } or IncidentEvent:
-                    changes.Lose($"the log of {source.Config.Source} lacks the rows of a transaction there");
+                    changes.Lose($"the binlog of {source.Config.Source} lacks the rows of a transaction");
                     break;
             }
         }
@@ -147,7 +147,7 @@ internal sealed class LogChanges(TaskServers servers)
 
         if (watch.Columns.IsEmpty || rows.Table.Columns.Length < watch.Logged.Columns.Length)
         {
-            changes.Lose(table, "it has no key that can be read from the log");
+            changes.Lose(table, "it has no key that can be read from the binlog");
             return;
         }
 
@@ -168,7 +168,7 @@ internal sealed class LogChanges(TaskServers servers)
         catch (Exception wrong) when (wrong is BinlogException or FormatException or InvalidOperationException
             or InvalidCastException)
         {
-            changes.Lose(table, $"a key cannot be read from the log ({wrong.Message.TrimEnd('.')})");
+            changes.Lose(table, $"a key cannot be read from the binlog ({wrong.Message.TrimEnd('.')})");
         }
     }
 
@@ -258,7 +258,7 @@ internal sealed class LogChanges(TaskServers servers)
             ColumnType type = column.At(Side)!.Type;
             return value.Kind is ValueKind.Null ? ComparedColumn.NoValue : Convert.ToHexString(value.Kind switch
             {
-                ValueKind.Absent => throw new FormatException("The log has only a part of the row."),
+                ValueKind.Absent => throw new FormatException("The binlog has only a part of the row."),
                 _ when type.Name is "UUID" =>
                     Encoding.ASCII.GetBytes($"{new Guid(Padded(value, UuidBytes), bigEndian: true)}"),
                 _ when column.Kind is ValueForm.Bytes || column.KeepsBytes =>

@@ -194,7 +194,7 @@ internal sealed class TableComparison(
             if (!_table.Key.IsEmpty && await reader.HidesAsync(range.Key, [.. range], stop).ConfigureAwait(false))
             {
                 _book.Result = _book.Result.WithGap(
-                    "Rows may differ that a server does not find by their key. Run CHECK TABLE on both sides.");
+                    "Rows may differ: a server does not find them by their key. Run CHECK TABLE on both sides.");
             }
         }
     }

@@ -41,7 +41,7 @@ internal sealed class Validator : IAsyncDisposable
     }
 
     public IEnumerable<string> Warnings => _running.Exception is { } defect
-        ? [$"The validator has ended: {defect.GetBaseException().Message}"]
+        ? [$"The validator has stopped: {defect.GetBaseException().Message}"]
         : _warnings;
 
     public async ValueTask DisposeAsync()
@@ -77,7 +77,7 @@ internal sealed class Validator : IAsyncDisposable
             }
             catch (RunnerException failure)
             {
-                Warn($"The validator cannot compare rows, and tries again. {failure.Reason}");
+                Warn($"The validator cannot compare rows, and will retry. {failure.Reason}");
             }
         }
     }
@@ -167,11 +167,11 @@ internal sealed class Validator : IAsyncDisposable
         [
             _differing.Count is 0
                 ? null
-                : $"The validator has found rows that differ in {Names(_differing.Keys)}. Type {verify} --repair.",
+                : $"The validator has found rows that differ in {Names(_differing.Keys)}. Run {verify} --repair.",
             _skipped.Count is 0
                 ? null
-                : $"The validator has passed over changes of {Names(_skipped.Keys)}, for lack of a key, after a DDL, or "
-                    + $"since the log could not be read. {verify} compares them.",
+                : $"The validator has skipped changes of {Names(_skipped.Keys)}, because of a missing key, a DDL, or "
+                    + $"an unreadable binlog. {verify} compares them.",
             trouble,
         ];
         _warnings = [.. sentences.OfType<string>()];

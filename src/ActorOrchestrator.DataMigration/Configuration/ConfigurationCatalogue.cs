@@ -151,6 +151,6 @@ internal static class ConfigurationCatalogue
             "AO-CFG-4135",
             "A password may not be the real one.",
             "It looks like one that dmctl has encrypted with another key, or masked in an export.",
-            "Give DM's key with --secret-key-file, or the clear password with password-file."),
+            "Give DM's key with --secret-key-file, or the plaintext password with password-file."),
     ];
 }

@@ -62,7 +62,7 @@ internal static class TaskCheck
         {
             findings.Add(
                 dumper.PathOf("extra-args"), "AO-CFG-4131",
-                "leaves rows out of the full copy, which is not read there: all rows would be moved.",
+                "leaves rows out of the full copy, which is not read there: all rows would be copied.",
                 "Write the condition as where: beside it; for no rows, where: 'FALSE'.");
         }
     }

@@ -80,7 +80,7 @@ internal sealed class TaskCopy : ChangeVerb
                    WaitsFor = later => later.View.Snapshot.ValueOf(
                        later.View.Keys.CopyOrders, new(source, name)) is null
                        ? TaskGoals.Missing(later.Task(name), TaskGoal.Loaded)
-                       : $"On {source} the copy is ordered, and waits for the task to take it up.",
+                       : $"On {source} the copy is requested, and the task has not started it yet.",
                },
         ];
     }

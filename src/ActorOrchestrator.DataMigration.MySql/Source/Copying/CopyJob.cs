@@ -16,7 +16,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Source.Copying;
 /// </remarks>
 internal sealed class CopyJob : IAsyncDisposable
 {
-    private const string DdlsWait = "Do not run DDL on the moved tables now: it would wait for the full copy, and "
+    private const string DdlsWait = "Do not run DDL on the migrated tables now: it would wait for the full copy, and "
         + "block other queries on them. The privilege BINLOG ADMIN avoids this for later copies.";
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(10);

@@ -151,7 +151,7 @@ internal sealed class CopyPlanner(SourceScope scope, MySqlConnection control, Se
             .ConfigureAwait(false);
         if (scan.Before is 0 && !await IsAtAsync(log, snapshot, stop).ConfigureAwait(false))
         {
-            throw CopyJob.Restart("the log had transactions that the server did not show yet");
+            throw CopyJob.Restart("the binlog had transactions that were not visible to queries yet");
         }
 
         long transaction = log.Position.Transaction + scan.Before;
@@ -218,7 +218,7 @@ internal sealed class CopyPlanner(SourceScope scope, MySqlConnection control, Se
             ImmutableArray<UpstreamTable> found = await _upstream.ListAsync(unit.Tables, stop).ConfigureAwait(false);
             if (unit.Tables.Except(found.Select(table => table.Name)).ToArray() is [var gone, ..])
             {
-                throw CopyJob.Restart($"the account no longer sees {gone}. If the log does not drop it, exclude it");
+                throw CopyJob.Restart($"the account no longer sees {gone}. Unless it was dropped, exclude it");
             }
 
             units.Add(unit);
@@ -242,7 +242,7 @@ internal sealed class CopyPlanner(SourceScope scope, MySqlConnection control, Se
             ImmutableArray<LoadedValue> after = plan.Snapshot.IsLater ? scope.PendingOf(name)!.After : [];
             if (!after.IsEmpty && !after.Select(part => part.Column).SequenceEqual(key))
             {
-                throw CopyJob.Restart($"{name} has another key", spoiled: name);
+                throw CopyJob.Restart($"the key of {name} has changed", spoiled: name);
             }
 
             var table = new PlannedTable(tables[name], definition, unit, key)
@@ -315,7 +315,7 @@ internal sealed class CopyPlanner(SourceScope scope, MySqlConnection control, Se
         {
             throw obstacle is null
                 ? UpstreamSnapshot.NeedsLock(scope, why)
-                : WriterLock.Blocked(scope, $"{obstacle}. It cannot do without, because {why}");
+                : WriterLock.Blocked(scope, $"{obstacle}. The lock is required because {why}");
         }
 
         scope.Warn($"The full copy was made without a lock{(obstacle is null ? "" : $", because {obstacle}")}. The "
@@ -327,7 +327,7 @@ internal sealed class CopyPlanner(SourceScope scope, MySqlConnection control, Se
     /// <returns>Null if the snapshot can do without a lock.</returns>
     private string? WhyLock(Dictionary<TableName, TableDefinition> tables) => server switch
     {
-        _ when !scope.FollowsLog => "the task does not follow the log afterwards",
+        _ when !scope.FollowsLog => "the task does not follow the binlog afterwards",
         { HasGtids: false } => "gtid_mode is not ON",
         { HasFullRows: false } => "binlog_row_image is not FULL",
         _ => tables.Where(table => table.Value.KeyNames.IsEmpty).Select(table => $"{table.Key} has no primary key")

@@ -93,7 +93,7 @@ internal sealed class TableChunk(PlannedTable table, string[] range, bool isLast
             throw new RunnerException(
                 "AO-SRC-4614",
                 $"A value of {table.Name}.{Quoted.Write(columns[at].Name)} cannot be copied exactly. {wrong.Message} "
-                + $"Fix the column upstream, and {scope.Resume}",
+                + $"Fix the column in the source, and {scope.Resume}",
                 cause: wrong);
         }
     }

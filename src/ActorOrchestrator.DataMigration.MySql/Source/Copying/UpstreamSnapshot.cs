@@ -162,7 +162,7 @@ internal sealed class UpstreamSnapshot(SourceScope scope, ServerProfile facts) :
         if (Consistency is DumpConsistency.Flush)
         {
             throw Obstacle is null
-                ? NeedsLock(scope, "the task says --consistency flush")
+                ? NeedsLock(scope, "the task sets --consistency flush")
                 : WriterLock.Blocked(scope, Obstacle);
         }
 

@@ -74,7 +74,7 @@ internal sealed class WriterLock(SourceScope scope, MySqlConnection control)
             || (failure is OperationCanceledException && !stop.IsCancellationRequested))
         {
             // New writers pass a waiting LOCK TABLES, so on busy tables only the global lock gets through.
-            Obstacle = "transactions kept the moved tables open";
+            Obstacle = "transactions kept the migrated tables open";
             await control.RunAsync("UNLOCK TABLES", stop).ConfigureAwait(false);
             return false;
         }

@@ -68,7 +68,7 @@ internal sealed class Fields
             return fallback;
         }
 
-        _findings.Add(PathOf(name), "AO-CFG-4110", $"is \"{text}\", which is not an integer.", "Type digits only.");
+        _findings.Add(PathOf(name), "AO-CFG-4110", $"is \"{text}\", which is not an integer.", "Use digits only.");
         return fallback;
     }
 

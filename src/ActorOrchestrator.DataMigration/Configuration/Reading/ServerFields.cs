@@ -39,7 +39,7 @@ internal static class ServerFields
                 return "";
             case { Value: "" } when mayHideText:
                 fields.Refuse(
-                    "password", "AO-CFG-4132", "has no value: YAML takes what follows for a comment, or for nothing.",
+                    "password", "AO-CFG-4132", "has no value: YAML reads what follows as a comment or as null.",
                     "Write password: 'text' in single quotes, or password: '' for none.");
                 return "";
             case { Kind: not SecretKind.Text } named:

@@ -6,7 +6,7 @@ namespace ActorOrchestrator.DataMigration.Configuration.Rules;
 internal static class SourceWarnings
 {
     /// <summary>Why other sources than event logs are not relayed.</summary>
-    public const string NoRelay = "tasks read the log straight from the server, so keep it there for long enough";
+    public const string NoRelay = "tasks read the binlog directly from the server, so keep it there for long enough";
 
     /// <summary>A sentence for each, with its code.</summary>
     /// <param name="source">Without errors.</param>

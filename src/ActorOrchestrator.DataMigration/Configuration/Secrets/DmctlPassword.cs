@@ -9,7 +9,7 @@ internal static class DmctlPassword
 {
     /// <summary>The end of a sentence about a password that could not be decrypted.</summary>
     public const string Advice = "looks like the output of `dmctl encrypt`, and is used as it is. Give DM's key with "
-        + "--secret-key-file (DM 8.0 and later), or put the clear password in a file and write password-file: FILE.";
+        + "--secret-key-file (DM 8.0 and later), or put the plaintext password in a file and set password-file: FILE.";
 
     private const int BlockBytes = 16;
 

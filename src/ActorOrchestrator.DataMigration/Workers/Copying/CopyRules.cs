@@ -113,7 +113,7 @@ internal static class CopyRules
             {
                 yield return (name, CopyKey.Of(table.Schema).IsEmpty
                     ? "it is partly loaded, and has no key that says where to continue"
-                    : "it is partly loaded, and the log cannot bring those rows up to date");
+                    : "it is partly loaded, and the binlog cannot bring those rows up to date");
             }
             else if (!settings.AllowCascades && LoadOrder.ParentsOf(name, table.Schema)
                 .Where(one => state.Tables.GetValueOrDefault(one) is { Pending: not null, IsDropped: false })

@@ -57,11 +57,11 @@ internal static class AddedTables
     /// <summary>What becomes of tables that a task is given later, or that get another route.</summary>
     public static string Advice(SubtaskConfig config)
     {
-        const string Subject = "Tables that a task is given later, or that get another route, are";
+        const string Subject = "Tables that are added to a task later, or whose route changes, are";
         string task = ShellWord.Of(config.Task);
         return config switch
         {
-            { IsBetweenServers: false } => $"{Subject} not copied; only their changes are moved. To copy them, give "
+            { IsBetweenServers: false } => $"{Subject} not copied; only their changes are applied. To copy them, give "
                 + "them a task of their own, or start this one with --remove-meta.",
             { Mode: TaskMode.Incremental } =>
                 $"{Subject} not copied in task-mode: incremental. To copy one, run ao task copy {task} <table>.",

@@ -9,7 +9,7 @@ internal static class RunningCatalogue
             "AO-WRK-4240",
             "A partly loaded copy cannot continue.",
             "Its files are on another worker, or its key has changed. A new copy would leave rows in the target that "
-            + "were deleted upstream since.",
+            + "were deleted in the source since.",
             "Start that worker, or run ao task copy <task> <table> if the message offers it. Otherwise empty the "
             + "task's tables in the target, and start the task again with --remove-meta."),
         new(
@@ -24,7 +24,7 @@ internal static class RunningCatalogue
             "Correct the file, or add the connector to MigrationWorkerOptions.Connectors on all workers."),
         new(
             "AO-WRK-4243",
-            "A dump task has the same name as a task that has already moved data.",
+            "A dump task has the same name as a task that has already migrated data.",
             "With task-mode: dump it would overwrite that task's checkpoint.",
             "Give the dump another task name."),
         new(

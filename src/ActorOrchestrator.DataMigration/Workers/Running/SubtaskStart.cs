@@ -29,7 +29,7 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
         "AO-WRK-4240",
         $"The copy of {table} has to start over: {why}. {otherwise}{target} in the target may have rows that no copy "
         + "brings back, so the task does not empty it by itself. If only this source writes to it, run ao task copy "
-        + $"{ShellWord.Of(config.Task)} {ShellWord.Of($"{target}")}. Otherwise empty the task's tables and type "
+        + $"{ShellWord.Of(config.Task)} {ShellWord.Of($"{target}")}. Otherwise empty the task's tables and run "
         + StartOver);
 
     /// <summary>What a step becomes once the copy is complete.</summary>
@@ -205,7 +205,7 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
         {
             throw new RunnerException(
                 "AO-WRK-4243",
-                $"Task {_config.Task} has moved data before, and task-mode: dump would overwrite its checkpoint. Give "
+                $"Task {_config.Task} has migrated data, and task-mode: dump would overwrite its checkpoint. Give "
                 + "the dump another task name.");
         }
 
@@ -242,7 +242,7 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
                 $"The full copy of {_config.Source} is partly loaded, and its files are not in {setting.Folder} on "
                 + "this worker. A new copy would leave rows in the target that were deleted since. Start the worker "
                 + "that has the files: the load continues there. If they are lost, empty the task's tables in the "
-                + $"target and type {StartOver}");
+                + $"target and run {StartOver}");
         }
 
         SyncStep resumed = core.GoOn(stored);
@@ -276,7 +276,7 @@ internal sealed class SubtaskStart(RunnerSetting setting, SyncCore core, ISource
                 throw new RunnerException(
                     "AO-WRK-4241",
                     $"The full copy of {_config.Source} was interrupted, and {name} was altered since it began, so "
-                    + $"{table.Target} in the target is out of date. Drop the task's tables there and type "
+                    + $"{table.Target} in the target is out of date. Drop the task's tables there and run "
                     + StartOver);
             }
         }
