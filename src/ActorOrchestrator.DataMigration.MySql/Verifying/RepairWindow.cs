@@ -46,7 +46,7 @@ internal sealed class RepairWindow(TaskServers servers, TaskProgress progress, F
     public async Task OpenAsync(IReadOnlyList<TableName> chosen, CancellationToken stop)
     {
         await ReadCascadesAsync(stop).ConfigureAwait(false);
-        Dictionary<TableName, SkipPermit> own = servers.Tables.Select(table => table.Key).ToDictionary(
+        var own = servers.Tables.Select(table => table.Key).ToDictionary(
             name => name, name => chosen.Count is 0 || chosen.Contains(name) ? PermitOf(name) : SkipPermit.None);
         _permits = own
             .Where(table => ChildrenOf(table.Key).All(child => own[child] is SkipPermit.Conflicts)).ToDictionary();

@@ -50,7 +50,7 @@ public sealed class RepairWindowContract(SourceServers servers)
 
         Assert.Empty(await RepairAsync(subtask));
 
-        foreach (string table in new[] { "t", "c", "g", "r", "renamed" })
+        foreach (string table in (string[])["t", "c", "g", "r", "renamed"])
         {
             await subtask.AssertEqualAsync($"SELECT * FROM {table} ORDER BY 1");
         }
@@ -143,7 +143,7 @@ public sealed class RepairWindowContract(SourceServers servers)
         Assert.Empty(await RepairAsync(subtask));
 
         await subtask.WriteAsync(Changes(100));
-        foreach (string table in new[] { "t", "c", "g" })
+        foreach (string table in (string[])["t", "c", "g"])
         {
             await subtask.AssertEqualAsync($"SELECT * FROM {table} ORDER BY 1");
         }
