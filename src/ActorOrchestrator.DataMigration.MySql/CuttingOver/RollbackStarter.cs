@@ -80,7 +80,8 @@ internal sealed class RollbackStarter(
 
         foreach (string name in names)
         {
-            await client.WaitAsync(name, TaskGoal.CaughtUp, cutover.Timeout, cutover.Progress, stop)
+            cutover.Report($"   Waiting until task {name} has caught up.");
+            await client.WaitAsync(name, TaskGoal.CaughtUp, cutover.Timeout, progress: null, stop)
                 .ConfigureAwait(false);
         }
 
