@@ -8,6 +8,7 @@ internal sealed class DifferenceBook(TableReader reader, VerifyOptions options)
     private const int MaxSamples = 20;
     private const int MaxKeys = 1_000;
     private const int ShownBytes = 60;
+    private const string Unrepairable = "A row cannot be repaired.";
 
     private readonly ComparedTable _table = reader.Table;
     private readonly string? _whyAny = RowFilters.WhyAny(reader.Table);
@@ -74,8 +75,28 @@ internal sealed class DifferenceBook(TableReader reader, VerifyOptions options)
         Repaired = Result.Repaired + keys,
         Remarks = refusal is null || Result.Remarks.Length >= MaxSamples
             ? Result.Remarks
-            : Result.Remarks.Add($"A row cannot be repaired. {refusal}"),
+            : Result.Remarks.Add($"{Unrepairable} {refusal}"),
     };
+
+    /// <summary>Moves differences that were counted already to the repaired ones.</summary>
+    public void RepairedLater(IReadOnlyList<Difference> repaired)
+    {
+        _keys.RemoveAll(repaired.Select(one => one.Key).ToHashSet(StringComparer.Ordinal).Contains);
+        Result = Result with
+        {
+            Missing = Result.Missing - repaired.Count(one => one.IsMissing),
+            Extra = Result.Extra - repaired.Count(one => one.IsExtra),
+            Different = Result.Different - repaired.Count(one => !one.IsMissing && !one.IsExtra),
+            Repaired = Result.Repaired + repaired.Count,
+        };
+        if (!Result.HasWrongRows)
+        {
+            Result = Result with
+            {
+                Remarks = Result.Remarks.RemoveAll(text => text.StartsWith(Unrepairable, StringComparison.Ordinal)),
+            };
+        }
+    }
 
     /// <summary>Of a long value, the part where it begins to differ from another.</summary>
     private static string Show(ComparedColumn column, object form, object? other)

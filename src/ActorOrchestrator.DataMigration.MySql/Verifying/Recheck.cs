@@ -54,7 +54,11 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
 
             if (behind is not null)
             {
-                return new Rechecked(found, open.Count, open.Count > 0 ? behind : null) { Gone = gone };
+                return new Rechecked(found, open.Count, open.Count > 0 ? behind : null)
+                {
+                    Gone = gone,
+                    UndecidedKeys = open.Keys,
+                };
             }
 
             if (earlier is not null && open.Values.Any(one => one.Still >= StillRounds))
@@ -77,6 +81,7 @@ internal sealed class Recheck(TaskServers servers, TaskProgress progress, TableR
         return new Rechecked(found, open.Count, Halt: null)
         {
             Gone = gone,
+            UndecidedKeys = open.Keys,
             BusyAndMissing = [.. open.Values.Select(one => one.Last).Where(one => alwaysMissing.Contains(one.Key))],
         };
     }
@@ -107,6 +112,8 @@ internal sealed record Rechecked(List<Difference> Differences, int Undecided, st
 {
     /// <summary>Those that are equal because neither side has found a row.</summary>
     public IReadOnlyList<string> Gone { get; init; } = [];
+
+    public IReadOnlyCollection<string> UndecidedKeys { get; init; } = [];
 
     /// <summary>The undecided keys that the source had in every round, and the target in none.</summary>
     public IReadOnlyList<Difference> BusyAndMissing { get; init; } = [];

@@ -44,8 +44,9 @@ internal sealed class RowRepair(TableReader reader, TaskProgress progress)
         Refusal = refused is [] ? null : await TryWriteAsync([.. refused], stop).ConfigureAwait(false);
     }
 
+    /// <summary>Writes keys in one transaction, so that their rows can exchange unique values.</summary>
     /// <returns>The server's refusal; null for none.</returns>
-    private async Task<string?> TryWriteAsync(Difference[] differences, CancellationToken stop)
+    public async Task<string?> TryWriteAsync(Difference[] differences, CancellationToken stop)
     {
         try
         {

@@ -19,6 +19,9 @@ internal sealed class TableComparison(
     private const int ListedDocuments = 1_000;
     private const int KeysOfQuery = 2_000;
 
+    /// <summary>Rejected keys that are tried again in one transaction, for which the workers wait.</summary>
+    private const int MaxRejected = 10_000;
+
     /// <summary>Of a range's query: short enough that no purge and no DDL waits long for it.</summary>
     private static readonly TimeSpan RangeTime = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan BoundInterval = TimeSpan.FromSeconds(5);
@@ -29,6 +32,7 @@ internal sealed class TableComparison(
     /// <summary>Keys that were not the same on both sides, each with the condition by which it was found.</summary>
     private readonly Dictionary<string, Func<int, string>> _suspects = new(StringComparer.Ordinal);
     private readonly DifferenceBook _book = new(reader, options);
+    private readonly List<Difference> _rejected = [];
 
     /// <summary>The first keys that differ.</summary>
     public IReadOnlyList<string> DifferingKeys => _book.Keys;
@@ -68,6 +72,7 @@ internal sealed class TableComparison(
         }
         while (after is not null);
 
+        await RepairRejectedAsync(stop).ConfigureAwait(false);
         return _book.Result;
     }
 
@@ -199,6 +204,31 @@ internal sealed class TableComparison(
         }
     }
 
+    /// <summary>The unique value that a row needs may have been held by a wrong row of a later range.</summary>
+    private async Task RepairRejectedAsync(CancellationToken stop)
+    {
+        if (_rejected is [])
+        {
+            return;
+        }
+
+        string[] keys = [.. _rejected.Select(one => one.Key)];
+        Rechecked now = await _recheck.RunAsync(keys, stop).ConfigureAwait(false);
+        if (now.Differences.Where(_book.IsSurelyOurs).ToArray() is [_, ..] ours)
+        {
+            if (await new RowRepair(reader, progress).TryWriteAsync(ours, stop).ConfigureAwait(false) is not null)
+            {
+                // They stay counted as differences, and the first rejection is reported.
+                return;
+            }
+
+            now = await _recheck.RunAsync(keys, stop).ConfigureAwait(false);
+        }
+
+        IEnumerable<string> open = now.Differences.Select(one => one.Key).Concat(now.UndecidedKeys);
+        _book.RepairedLater([.. _rejected.ExceptBy(open, one => one.Key, StringComparer.Ordinal)]);
+    }
+
     /// <returns>What is left.</returns>
     private async Task<Rechecked> RepairAsync(Rechecked found, CancellationToken stop)
     {
@@ -212,6 +242,11 @@ internal sealed class TableComparison(
         await repair.RunAsync(isOurs[true], stop).ConfigureAwait(false);
         Rechecked left = await _recheck.RunAsync(isOurs[true].Select(one => one.Key), stop).ConfigureAwait(false);
         _book.Repaired(isOurs[true].Count() - left.Differences.Count - left.Undecided, repair.Refusal);
+        if (repair.Refusal is not null)
+        {
+            _rejected.AddRange(left.Differences.Take(MaxRejected - _rejected.Count));
+        }
+
         return new Rechecked(
             [.. left.Differences, .. isOurs[false]], found.Undecided + left.Undecided, found.Halt ?? left.Halt);
     }

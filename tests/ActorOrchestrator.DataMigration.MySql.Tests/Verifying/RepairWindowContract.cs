@@ -69,6 +69,23 @@ public sealed class RepairWindowContract(SourceServers servers)
     }
 
     [Fact]
+    public async Task Rows_in_different_ranges_get_their_unique_values_back()
+    {
+        await using Subtask subtask = await DamagedAsync(
+            $"{Table}; INSERT t SELECT n + 100, n + 100, 0 FROM {Subtask.Numbers(4)}",
+            "DELETE FROM t WHERE id IN (1, 10050); INSERT t VALUES (1, 10050, 0), (10050, 1, 0)");
+        await using Comparison comparison = await Comparison.OfAsync(subtask);
+
+        // Time passes so fast that each range is decided by itself.
+        var verifier = new Verifier(
+            comparison.Servers, comparison.Progress, new VerifyOptions { Repairs = true }, new RacingClock());
+        TableResult result = await verifier.CompareAsync(new(subtask.Name, "t"), begun: null, default);
+
+        Assert.Equal((Verdict.Equal, 2, 0), (result.Verdict, result.Repaired, result.Remarks.Length));
+        Assert.Equal("", await subtask.ShowAsync(subtask.Target, "SELECT * FROM t WHERE id <> u"));
+    }
+
+    [Fact]
     public async Task A_cascade_that_is_skipped_after_its_children_were_compared_is_repaired()
     {
         await using Subtask subtask = await DamagedAsync(Family, "DO 0");
@@ -182,5 +199,12 @@ public sealed class RepairWindowContract(SourceServers servers)
         await subtask.PauseAsync();
         await subtask.Target.ExecuteAsync($"USE {subtask.Name}; SET foreign_key_checks = 0; {damage}");
         return subtask;
+    }
+
+    private sealed class RacingClock : TimeProvider
+    {
+        private long _readings;
+
+        public override long GetTimestamp() => ++_readings * 2 * TimestampFrequency;
     }
 }
