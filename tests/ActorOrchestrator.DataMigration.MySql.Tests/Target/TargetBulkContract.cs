@@ -152,6 +152,47 @@ public sealed class TargetBulkContract(TargetBulkContract.WithFiles fixture)
         Assert.Equal("2000", await RowsAsync("SUM(n = IF(id % 3, id, 0) AND v = 'a' AND YEAR(at) = 2001)"));
     }
 
+    [Theory]
+    [InlineData("CHAR(9)", false, false)]
+    [InlineData("CHAR(9)", false, true)]
+    [InlineData("CHAR(9) NOT NULL DEFAULT ''", false, false)]
+    [InlineData("CHAR(9) NOT NULL COMMENT 'no DEFAULT NULL'", true, false)]
+    [InlineData("CHAR(9) UNIQUE", true, false)]
+    [InlineData("CHAR(9) CHECK (v IS NOT NULL)", true, false)]
+    [InlineData("CHAR(9) DEFAULT '', g INT AS (v + 1) STORED", true, false)]
+    public async Task Scattered_updates_send_an_unchanged_column_only_if_the_server_needs_it(
+        string type, bool isSent, bool isCut)
+    {
+        const string Others = $"{Pair}, rare INT, at DATETIME ON UPDATE CURRENT_TIMESTAMP";
+        TestTable table = await TableAsync($"{Others}, v CHAR(9)", $"{Others}, v {type}");
+        (TestWorker worker, CuttingProxy proxy) = await ProxiedAsync();
+        static string Row(int id, int n) => $"{9 * id}|{n}|{(n is 1777 ? 1 : 0)}|\"2001-01-01 00:00:00\"|\"{id}\"";
+        await worker.WriteAsync(Ids.Select(id => table.Insert(Row(id, 0))));
+        proxy.Queries.Clear();
+        proxy.CutAt(isCut ? 2 : 9, Fate.CutBefore, BatchWriter.Commit);
+
+        Exception? failure = await Record.ExceptionAsync(
+            () => worker.WriteAsync(Ids.Select(id => table.Update(Row(id, 0), Row(id, id)))));
+        await WorkerAsync();
+
+        Assert.Equal((isCut, false), (failure is not null, proxy.HasRetried));
+        Assert.Equal(isSent, proxy.Queries.Any(sql => sql.Contains("`v`) VALUES", StringComparison.Ordinal)));
+        Assert.Equal("2000", await RowsAsync("SUM(id = 9 * n AND v = n AND rare = (n = 1777) AND YEAR(at) = 2001)"));
+    }
+
+    [Fact]
+    public async Task Scattered_updates_leave_no_partial_row_in_place_of_a_missing_one()
+    {
+        TestTable table = await TableAsync($"{Pair}, v INT");
+        TestWorker worker = await WorkerAsync();
+        await worker.WriteAsync(Ids.Select(id => table.Insert($"{9 * id}|0|7")));
+        await SqlAsync("DELETE FROM t WHERE id = 360");
+
+        await FailsAsync("AO-WRK-4237", "log:2040 ", () =>
+            worker.WriteAsync(Ids.Select(id => table.Update($"{9 * id}|0|7", $"{9 * id}|1|7"))));
+        Assert.Equal("1999|0", await RowsAsync("COUNT(*), SUM(n)"));
+    }
+
     [Fact]
     public async Task A_range_of_updates_misses_its_row()
     {

@@ -103,9 +103,9 @@ internal static class RedoCodec
         : [.. shape.Compared.Select(slot => slot.Old)];
 
     /// <summary>An update without any would be read as a delete.</summary>
-    private static int[] KeptNewValues(RowShape shape) => shape.IsSafe || shape.Written.IsEmpty
+    private static int[] KeptNewValues(RowShape shape) => shape.IsSafe || shape.Assigned.IsEmpty
         ? [.. Enumerable.Range(0, shape.Kind.Names.Length)]
-        : [.. shape.Written.Select(slot => slot.New)];
+        : [.. shape.Assigned.Select(slot => slot.New)];
 
     private static void Write(Payload record, RowShape shape)
     {

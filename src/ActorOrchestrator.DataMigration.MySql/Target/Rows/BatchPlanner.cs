@@ -139,7 +139,8 @@ internal sealed class BatchPlanner
             lane[groupOf[at]].Rows.Add(row);
         }
 
-        return new BatchPlan(lanes.ConvertAll(lane => lane.SelectMany(KeyRanges.Split).ToList()));
+        return new BatchPlan(
+            lanes.ConvertAll(lane => lane.SelectMany(KeyRanges.Split).Select(ChangedColumns.Narrow).ToList()));
     }
 
     /// <summary>Finds what each change depends on, and moves those that are not merged into an earlier one to the

@@ -7,8 +7,6 @@ namespace ActorOrchestrator.DataMigration.MySql.Target.Rows;
 /// only the columns that change, so the target has to have had every earlier change.</remarks>
 internal static class KeyRanges
 {
-    private const int MinRows = 32;
-
     /// <summary>From one key to the next. The server reads the rows in between, too.</summary>
     private const int MaxStep = 4;
 
@@ -17,16 +15,16 @@ internal static class KeyRanges
     {
         (RowShape shape, RowVerb verb, List<BatchRow> rows) = group;
         int done = 0;
-        if (verb is RowVerb.Update or RowVerb.UpdateOne && shape is
+        if (verb is RowVerb.Update or RowVerb.UpdateOne && ChangedColumns.CanNarrow(shape) && shape is
             {
-                IsSafe: false, AffectsOthers: false, Kind.MustExist: true, Key: { Name: "PRIMARY", CanBeForced: true },
+                Key: { Name: "PRIMARY", CanBeForced: true },
                 Compared: [{ Column.Form.Family: ColumnFamily.Integer } key],
             })
         {
             for (int start = 0, end; start < rows.Count; start = end)
             {
                 end = EndOfRange(rows, start, key);
-                if (end - start >= MinRows && Narrow(group, start, end) is { } narrow)
+                if (end - start >= ChangedColumns.MinRows && Narrow(group, start, end) is { } narrow)
                 {
                     if (done < start)
                     {
@@ -68,38 +66,17 @@ internal static class KeyRanges
     {
         ReadOnlySpan<BatchRow> rows = CollectionsMarshal.AsSpan(group.Rows)[start..end];
         RowShape shape = group.Shape;
-        List<Slot> changed = [];
-        foreach (Slot slot in shape.Written)
+        ImmutableArray<Slot> changed = ChangedColumns.Of(shape, rows);
+        foreach (Slot slot in changed)
         {
-            // The target would give its own time to a column with ON UPDATE.
-            if (!slot.Column.IsUpdateTime && !IsChanged(slot, rows))
-            {
-                continue;
-            }
-
-            if (shape.KeySlots.Any(key => key.Any(part => part is null || part == slot)) || !GoAsTexts(slot, rows))
+            if (shape.IsInUniqueKey(slot) || !GoAsTexts(slot, rows))
             {
                 return null;
             }
-
-            changed.Add(slot);
         }
 
-        bool pays = group.Verb is RowVerb.UpdateOne || 2 * changed.Count <= shape.Written.Length;
-        return changed is not [] && pays ? shape.Writing([.. changed]) : null;
-    }
-
-    private static bool IsChanged(Slot slot, ReadOnlySpan<BatchRow> rows)
-    {
-        foreach (BatchRow row in rows)
-        {
-            if (slot.IsChangedBy(row))
-            {
-                return true;
-            }
-        }
-
-        return false;
+        bool pays = group.Verb is RowVerb.UpdateOne || 2 * changed.Length <= shape.Written.Length;
+        return !changed.IsEmpty && pays ? shape.Writing(changed, changed) : null;
     }
 
     /// <summary>ELT, which picks each row's value, makes a text of it.</summary>

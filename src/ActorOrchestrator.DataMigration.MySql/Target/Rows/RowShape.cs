@@ -6,8 +6,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Target.Rows;
 internal sealed class RowShape
 {
     private readonly Dictionary<TargetColumn, Slot> _slots = new(ReferenceEqualityComparer.Instance);
-    private readonly ImmutableArray<Slot> _enums;
     private readonly bool _canUpsert;
+    private ImmutableArray<Slot> _enums;
 
     /// <exception cref="RunnerException">The table lacks a column.</exception>
     public RowShape(RowKind kind, TargetTable table, bool isSafe)
@@ -24,7 +24,7 @@ internal sealed class RowShape
             .. table.Columns.Select(column => _slots[column] = new Slot(
                 column, kind.KeyNames.IndexOf(column.Name, 0, names), kind.Names.IndexOf(column.Name, 0, names))),
         ];
-        Written = [.. all.Where(slot => slot.New >= 0 && !slot.Column.IsGenerated)];
+        Assigned = Written = [.. all.Where(slot => slot.New >= 0 && !slot.Column.IsGenerated)];
         Key = table.Keys.FirstOrDefault(key => key.IsIdentity && key.Parts.All(part => SlotOf(part.Column!).Old >= 0));
         Compared = Key is not null
             ? [.. Key.Parts.Select(part => SlotOf(part.Column!))]
@@ -43,7 +43,7 @@ internal sealed class RowShape
             && !all.Any(slot => slot is { New: < 0, Column.IsRequired: true });
         IgnoresNotes = table.Columns.Any(column => column.IsGenerated) && Written.All(HasSourceType);
         _enums = [.. Written.Where(slot => slot.Column.HasErrorValue)];
-        Into = $" INTO {table.Sql} ({string.Join(',', Written.Select(slot => slot.Column.Sql))}) VALUES ";
+        Into = IntoOf(Written);
 
         // A scan, which servers prefer in small tables, would wait for the rows of other connections.
         Searched = Key is { CanBeForced: true } ? $"{table.Sql} FORCE INDEX ({Quoted.Write(Key.Name)})" : table.Sql;
@@ -68,11 +68,14 @@ internal sealed class RowShape
     /// <summary>The columns that get a value.</summary>
     public ImmutableArray<Slot> Written { get; private set; }
 
+    /// <summary>Those of them that an update sets in the existing row.</summary>
+    public ImmutableArray<Slot> Assigned { get; private set; }
+
     /// <summary>Whether changes bring all old values, so that any row that matches is as good as another.</summary>
     public bool HasWholeKey { get; }
 
     /// <summary>The SQL between INSERT and the first row.</summary>
-    public string Into { get; }
+    public string Into { get; private set; }
 
     /// <summary>The table as SQL, in a statement that looks for rows.</summary>
     public string Searched { get; }
@@ -85,11 +88,15 @@ internal sealed class RowShape
 
     public Slot SlotOf(TargetColumn column) => _slots[column];
 
+    /// <summary>A key part that the server computes may depend on any column.</summary>
+    public bool IsInUniqueKey(Slot slot) => KeySlots.Any(key => key.Any(part => part is null || part == slot));
+
     /// <summary>The same for updates that set only some columns.</summary>
-    public RowShape Writing(ImmutableArray<Slot> some)
+    public RowShape Writing(ImmutableArray<Slot> written, ImmutableArray<Slot> assigned)
     {
         var narrow = (RowShape)MemberwiseClone();
-        narrow.Written = some;
+        (narrow.Written, narrow.Assigned, narrow.Into) = (written, assigned, IntoOf(written));
+        narrow._enums = [.. _enums.Where(written.Contains)];
         return narrow;
     }
 
@@ -126,7 +133,7 @@ internal sealed class RowShape
     {
         foreach (BatchRow row in rows)
         {
-            if (!IsChanged(Written, row))
+            if (!IsChanged(Assigned, row))
             {
                 return false;
             }
@@ -144,6 +151,9 @@ internal sealed class RowShape
         && type.Family == column.Form.Family
         && (type.Family is not ColumnFamily.Text || column.Form.Size >= type.Length
             || type.Name.Equals(column.Type, StringComparison.OrdinalIgnoreCase));
+
+    private string IntoOf(ImmutableArray<Slot> slots) =>
+        $" INTO {Table.Sql} ({string.Join(',', slots.Select(slot => slot.Column.Sql))}) VALUES ";
 
     private Slot? SlotOf(KeyPart part) => part.Column is { IsGenerated: false } column ? SlotOf(column) : null;
 

@@ -61,7 +61,7 @@ internal sealed class RowSql(Payload sql, bool hasRowAlias)
         else if (statement.Form is RowForm.Upsert)
         {
             string alias = shape.Table.Name.Table is "n" or "N" ? "m" : "n";
-            IEnumerable<string> columns = shape.Written.Select(slot => slot.Column.Sql)
+            IEnumerable<string> columns = shape.Assigned.Select(slot => slot.Column.Sql)
                 .Select(name => hasRowAlias ? $"{name}={alias}.{name}" : $"{name}=VALUES({name})");
             sql.Write(hasRowAlias ? $" AS {alias}" : "").Write($" ON DUPLICATE KEY UPDATE {string.Join(',', columns)}");
         }

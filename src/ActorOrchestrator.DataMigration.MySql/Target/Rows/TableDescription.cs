@@ -31,7 +31,9 @@ internal static class TableDescription
 
     public static TargetTable Of(TableName name, Answer[] answers, TargetSession session)
     {
-        ImmutableArray<TargetColumn> columns = [.. answers[1].Rows.Select(row => Column(row, session.Server))];
+        HashSet<string> omissible = OmissibleColumns(answers[0].Rows[0][1]);
+        ImmutableArray<TargetColumn> columns =
+            [.. answers[1].Rows.Select(row => Column(row, omissible, session.Server))];
         IEnumerable<UniqueKey> keys = answers[2].Rows.Where(part => part[1] is "0")
             .GroupBy(part => part[2], StringComparer.Ordinal).Select(index => Key(index, columns, session.Server));
         return new TargetTable(name, columns, [.. keys.OrderBy(key => (!key.IsIdentity, key.Name is not "PRIMARY"))])
@@ -44,7 +46,34 @@ internal static class TableDescription
 
     private static int OptionsAt(string definition) => definition.IndexOf("\n)", StringComparison.Ordinal) + 1;
 
-    private static TargetColumn Column(string[] shown, ServerTraits server)
+    /// <summary>The quoted names of the columns with the default NULL or '', which SHOW COLUMNS does not tell from no
+    /// default. None if a check, a generated column or a functional index might fail on these values.</summary>
+    private static HashSet<string> OmissibleColumns(string definition)
+    {
+        HashSet<string> names = new(StringComparer.Ordinal);
+        string[] words = [.. SqlText.Pieces(definition).Where(piece => piece is not " ")];
+        string column = "";
+        foreach ((string word, string next) in words.Zip(words.Skip(1)))
+        {
+            switch (word, next)
+            {
+                case ("CHECK" or "AS" or "(" or ",", "("):
+                    return [];
+                case ("\n", _):
+                    column = next;
+                    break;
+                case ("DEFAULT", "NULL" or "''"):
+                    names.Add(column);
+                    break;
+                default:
+                    break;
+            }
+        }
+
+        return names;
+    }
+
+    private static TargetColumn Column(string[] shown, HashSet<string> omissible, ServerTraits server)
     {
         (bool isNullable, string value, string[] extra) = (shown[3] is "YES", shown[5], shown[6].Split(' ', ','));
         bool isGenerated = extra.Contains("GENERATED", StringComparer.Ordinal);
@@ -54,6 +83,7 @@ internal static class TableDescription
             IsGenerated = isGenerated,
             IsUpdateTime = extra.Contains("update", StringComparer.OrdinalIgnoreCase),
             IsRequired = !isNullable && !isGenerated && value is "",
+            CanBeOmitted = omissible.Contains(Quoted.Write(shown[0])),
             KeepsDecimals = !server.IsTiDb,
         };
     }

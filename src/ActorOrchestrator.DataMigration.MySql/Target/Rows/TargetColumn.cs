@@ -34,6 +34,9 @@ internal sealed record TargetColumn(string Name, string Type, string Collation =
     /// <summary>Whether an INSERT has to name it.</summary>
     public bool IsRequired { get; init; }
 
+    /// <summary>Whether leaving it out of an INSERT can neither fail nor have a side effect.</summary>
+    public bool CanBeOmitted { get; init; }
+
     /// <summary>Whether its documents can hold a DECIMAL. TiDB's would round it.</summary>
     public bool KeepsDecimals { get; init; } = true;
 }
