@@ -18,7 +18,8 @@ internal static class MySqlBenchmarks
         new("decode", "read a binlog and decode every value; peer: mariadb-binlog -v", _ => DecodeAsync()),
         new("apply", "a subtask applies a binlog; peer: MariaDB's replica, one thread", _ => ApplyAsync()),
         new("apply-mysql", "the same between MySQL servers; peer: MySQL's replica", _ => ApplyToMySqlAsync()),
-        new("oltp", "the transactions of sysbench's oltp_write_only; peer: MariaDB's replica", _ => OltpAsync()),
+        new("oltp", "sysbench's oltp_write_only, which must be installed; peer: MariaDB's replica", _ => OltpAsync()),
+        new("scattered", "updates of scattered keys in sysbench's tables; the same peer", _ => ScatteredAsync()),
         new("copy", "a subtask copies a table; peer: mariadb-dump | mariadb", _ => CopyAsync()),
         new("large", "growth of the working set for one row; peer: its size", _ => LargeRowAsync()),
         new("verify", "compare a table; peer: pt-table-checksum. Runs only if named", _ => VerifyAsync()),
@@ -89,19 +90,29 @@ internal static class MySqlBenchmarks
     {
         foreach ((int tables, double ratio) in new[] { (4, 3), (100, 2.5) })
         {
-            var workload = new OltpWorkload(tables, Scaled(100_000) / tables);
-            int transactions = Scaled(60_000);
             await using ServerPair pair = await ServerPair.StartAsync();
             using var distant = new DistantPort(pair.Target.Port, RoundTrip);
-            pair.Prepare = workload.PrepareAsync;
-            await workload.PrepareAsync(pair.Source);
-            await pair.Source.ExecuteAsync(pair.ResetLog);
-            await pair.RunAsync(transactions, _ => workload.NextTransaction());
-            int rows = transactions * OltpWorkload.ChangesPerTransaction;
+            Sysbench sysbench = await Sysbench.PrepareAsync(pair, tables, Scaled(200_000) / tables);
+            int rows = await sysbench.RunAsync(Scaled(60_000));
             double[] rates = await MediansAsync(
                 () => pair.RateAsync(rows, () => Peers.ReplicateAsync(pair)),
                 () => pair.CheckedAsync(() => Ours.MoveAsync(pair, TaskMode.Incremental, rows, through: distant)));
             yield return Beside($"{tables} tables, target 2 ms away", rates[1], rates[0], ratio);
+        }
+    }
+
+    private static async IAsyncEnumerable<Figure> ScatteredAsync()
+    {
+        foreach (bool isRandom in new[] { false, true })
+        {
+            await using ServerPair pair = await ServerPair.StartAsync();
+            Sysbench sysbench = await Sysbench.PrepareAsync(pair, tables: 4, Scaled(50_000));
+            int rows = await sysbench.UpdateScatteredAsync(isRandom);
+            double[] rates = await MediansAsync(
+                () => pair.RateAsync(rows, () => Peers.ReplicateAsync(pair)),
+                () => pair.CheckedAsync(() => Ours.MoveAsync(pair, TaskMode.Incremental, rows)));
+            string keys = isRandom ? "random" : "evenly spaced";
+            yield return Beside($"transactions of 1,000 {keys} keys", rates[1], rates[0], ratio: 1);
         }
     }
 

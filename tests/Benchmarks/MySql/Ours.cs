@@ -25,18 +25,8 @@ internal static class Ours
 
     public static async Task DecodeAsync(ServerPair pair, int rows)
     {
-        var options = new BinlogOptions
-        {
-            Host = pair.Source.Host,
-            Port = pair.Source.Port,
-            User = pair.Source.User,
-            Password = pair.Source.Password,
-            ServerId = 7,
-            StopAtEnd = true,
-        };
         ColumnHint[] hints = [.. Enumerable.Repeat(new ColumnHint(false, CharacterSet.Utf8), 6)];
-        await using BinlogClient client = await BinlogClient.ConnectAsync(
-            options, new BinlogCheckpoint(new BinlogPosition(ServerPair.Log, 4), null), CancellationToken.None);
+        await using BinlogClient client = await ReadLogAsync(pair);
         long values = 0;
         while (await client.ReadAsync(CancellationToken.None) is { } next)
         {
@@ -53,6 +43,23 @@ internal static class Ours
         {
             throw new InvalidOperationException($"{rows} rows gave {values} values.");
         }
+    }
+
+    /// <summary>The row changes in the source's binlog.</summary>
+    public static async Task<int> CountChangesAsync(ServerPair pair, int columns)
+    {
+        ColumnHint[] hints = [.. Enumerable.Repeat(new ColumnHint(false, CharacterSet.Utf8), columns)];
+        await using BinlogClient client = await ReadLogAsync(pair);
+        int changes = 0;
+        while (await client.ReadAsync(CancellationToken.None) is { } next)
+        {
+            for (RowReader? reader = (next as RowsEvent)?.Read(hints); reader?.MoveNext() is true;)
+            {
+                changes++;
+            }
+        }
+
+        return changes;
     }
 
     /// <returns>Rows a second. A copy counts from its start, a log from when the task has taken its target over.
@@ -115,6 +122,21 @@ internal static class Ours
         ChangedRows changed = await log.ReadAsync(from, await log.EndsAsync(default), [Orders], default);
         Expect(await VerifierOf(servers).CompareAsync(Orders, [.. changed.Of(Orders)], default), changes);
         return TimeProvider.System.GetElapsedTime(began).TotalMilliseconds;
+    }
+
+    private static Task<BinlogClient> ReadLogAsync(ServerPair pair)
+    {
+        var options = new BinlogOptions
+        {
+            Host = pair.Source.Host,
+            Port = pair.Source.Port,
+            User = pair.Source.User,
+            Password = pair.Source.Password,
+            ServerId = 7,
+            StopAtEnd = true,
+        };
+        return BinlogClient.ConnectAsync(
+            options, new BinlogCheckpoint(new BinlogPosition(ServerPair.Log, 4), null), CancellationToken.None);
     }
 
     private static Verifier VerifierOf(TaskServers servers) =>

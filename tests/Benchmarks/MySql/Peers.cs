@@ -46,15 +46,21 @@ internal static class Peers
     private static string Dsn(LocalServer server) =>
         $"h={server.Host},P={server.Port},u={server.User},p={server.Password}";
 
-    private static string Login(LocalServer server) =>
+    public static string Login(LocalServer server) =>
         $"--no-defaults --protocol=tcp -h {server.Host} -P {server.Port} -u {server.User}";
 
-    private static async Task ShellAsync(ServerPair pair, string command)
+    public static async Task ShellAsync(ServerPair pair, string command)
     {
+        const int CommandNotFound = 127;
         var start = new ProcessStartInfo("bash", ["-o", "pipefail", "-c", command]);
         start.Environment["MYSQL_PWD"] = pair.Source.Password;
         using Process process = Process.Start(start)!;
         await process.WaitForExitAsync();
+        if (process.ExitCode is CommandNotFound)
+        {
+            throw new InvalidOperationException($"This row needs {command.Split(' ')[0]}. Install it.");
+        }
+
         if (process.ExitCode is not 0)
         {
             throw new InvalidOperationException($"{command} ended with exit code {process.ExitCode}.");
