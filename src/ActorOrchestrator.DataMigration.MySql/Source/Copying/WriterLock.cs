@@ -70,6 +70,12 @@ internal sealed class WriterLock(SourceScope scope, MySqlConnection control)
             string sql = LockSql(tables.Where(table => table.HasSnapshots).DefaultIfEmpty(tables[0]));
             return await TryLockAsync(sql, either.Token).ConfigureAwait(false);
         }
+        catch (MySqlException refusal) when (refusal.ErrorCode is MySqlErrorCode.UnknownError
+            && refusal.Message.Contains("pxc_strict_mode", StringComparison.Ordinal))
+        {
+            // Percona XtraDB Cluster has no error number for this. It still allows the global lock.
+            return false;
+        }
         catch (Exception failure) when (IsLate(failure)
             || (failure is OperationCanceledException && !stop.IsCancellationRequested))
         {
