@@ -146,7 +146,9 @@ internal sealed class WriterControl(ConnectedTask task, SourceTopology topology,
             }
             else if (access is WriteAccess.All && !cutover.SourcesClosed)
             {
-                waiting ??= $"Stop the applications, and run on {server.Name}: {CloseSql(server)};";
+                waiting ??= server.Connection.Profile.IsRds
+                    ? $"Stop the applications, and set read_only to 1 in the parameter group of {server.Name}."
+                    : $"Stop the applications, and run on {server.Name}: {CloseSql(server)};";
             }
             else if (access is WriteAccess.None && cutover.StartRollback && topology.Primaries.Contains(server))
             {
