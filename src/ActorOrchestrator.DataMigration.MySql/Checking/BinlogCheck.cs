@@ -83,7 +83,7 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
             _ => ("AO-CHK-4803", CheckItems.BinlogEnable),
         };
         bool isError = finding.Problem is not (SourceProblem.ReplicationStands or SourceProblem.ShortRetention);
-        string other = finding.Problem is SourceProblem.NoGtids ? " Or write enable-gtid: false in its file." : "";
+        string other = finding.Problem is SourceProblem.NoGtids ? " Or set enable-gtid: false in its file." : "";
         report.Add(code, isError, item, $"{server.Name}: {finding.Text}{other}");
     }
 
@@ -116,7 +116,7 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
         {
             report.Warn(
                 "AO-CHK-4809", CheckItems.MetaPosition,
-                $"{server.Name} has no meta, so changes before the task's start are not moved. To include them, write "
+                $"{server.Name} has no meta, so changes before the task's start are not moved. To include them, set "
                 + "meta: { binlog-name: FILE, binlog-pos: OFFSET }.");
             return;
         }
@@ -138,7 +138,7 @@ internal sealed class BinlogCheck(CheckedServer server, SubtaskConfig config, Ch
                 "AO-CHK-4809", CheckItems.MetaPosition,
                 $"{server.Name} cannot be read from the position in meta: "
                 + $"{(failure as BinlogException)?.Detail ?? failure.Message} Correct meta (SHOW BINARY LOGS lists the "
-                + "files), or write task-mode: all.");
+                + "files), or set task-mode: all.");
         }
     }
 }

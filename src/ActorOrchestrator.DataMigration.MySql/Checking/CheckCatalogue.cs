@@ -17,18 +17,18 @@ internal static class CheckCatalogue
             "Correct the file. If only workers can reach the server, start the task with --no-check."),
         new(
             "AO-CHK-4802",
-            "A server is older than the tested versions.",
-            "Before MySQL 5.6 and MariaDB 10.1 this is an error, otherwise a warning.",
+            "A server runs an untested version.",
+            "Before MySQL 5.6, MariaDB 10.1 and TiDB 7.5 this is an error, otherwise a warning.",
             "Upgrade it, or try the task on a copy first."),
         new(
             "AO-CHK-4803",
             "A source does not write the binlog that a task needs.",
-            "The binlog, GTIDs or the logging of replicated changes are off; its replication stands; or RDS keeps "
+            "The binlog, GTIDs or the logging of replicated changes are off; replication is stopped; or RDS keeps "
                 + "the binlog too briefly.",
             "Change the setting that the message names."),
         new(
             "AO-CHK-4804",
-            "A source logs statements in place of rows.",
+            "A source logs statements instead of rows.",
             "Its binlog_format is STATEMENT or MIXED.",
             "Set binlog_format to ROW, and let its clients reconnect."),
         new(
@@ -53,9 +53,9 @@ internal static class CheckCatalogue
             "Change that option, and restart the server."),
         new(
             "AO-CHK-4809",
-            "An incremental task has no usable start.",
+            "An incremental task has no usable start position.",
             "Its meta is missing, malformed, purged or from another server.",
-            "Correct meta, or write task-mode: all."),
+            "Correct meta, or set task-mode: all."),
         new(
             "AO-CHK-4810",
             "An account may not make the full copy.",
@@ -80,10 +80,10 @@ internal static class CheckCatalogue
             "AO-CHK-4814",
             "Keys of merged tables can collide.",
             "Each shard generates its AUTO_INCREMENT values independently.",
-            "Give each shard its own range, or write extract-source or extract-table in the route."),
+            "Give each shard its own range, or set extract-source or extract-table in the route."),
         new(
             "AO-CHK-4815",
-            "An online schema change is under way.",
+            "An online schema change is in progress.",
             "The task would not see the ALTER of the ghost table.",
             "Start the task when gh-ost or pt-online-schema-change has ended."),
         new(
@@ -114,8 +114,13 @@ internal static class CheckCatalogue
         new(
             "AO-CHK-4821",
             "A server is reached over the network without TLS.",
-            "Its file has no security, so rows travel in plain text, and the server's identity is not verified.",
-            "Write security: { ssl-ca: ca.pem } beside host."),
+            "Its file has no security, so rows travel in plaintext, and the server's identity is not verified.",
+            "Set security: { ssl-ca: ca.pem } beside host."),
+        new(
+            "AO-CHK-4822",
+            "The target lacks a feature that the task needs.",
+            "It mishandles named locks, cascades, CHECK constraints, latin1, JSON or tables without a primary key.",
+            "Change the setting or the table that the message names."),
         new(
             "AO-CHK-4830",
             "A rule of a task has no effect.",
@@ -125,7 +130,7 @@ internal static class CheckCatalogue
             "AO-CHK-4831",
             "A target table has a trigger, or may have one.",
             "The migrated rows include what the source's triggers did, and a trigger in the target does it again.",
-            "Drop it until the migration ends. If it is meant to fire, write ignore-checking-items: [target_trigger]."),
+            "Drop it until the migration ends. If it is meant to fire, set ignore-checking-items: [target_trigger]."),
         new(
             "AO-CHK-4832",
             "The target lacks a collation of a table.",

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
+using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Connecting;
 using ActorOrchestrator.MySql.Servers;
@@ -25,6 +26,10 @@ internal sealed class CheckedServer
     public Grants Grants { get; private set; } = new([]);
 
     public ServerProfile Profile { get; private set; } = new([]);
+
+    public ServerTraits Traits => new(Profile);
+
+    public bool IsOpen => _connection.State is System.Data.ConnectionState.Open;
 
     public bool IsMariaDb => Profile.IsMariaDb;
 
@@ -51,6 +56,10 @@ internal sealed class CheckedServer
         catch (BinlogException failure) when (connection is null)
         {
             report.Error("AO-CHK-4801", "", $"{name}: {failure.Detail}");
+        }
+        catch (TimeoutException late)
+        {
+            report.Error("AO-CHK-4801", "", $"{name} could not be checked: {late.Message}. Try again.");
         }
         catch (MySqlException failure)
         {
@@ -132,7 +141,7 @@ internal sealed class CheckedServer
         {
             report.Warn(
                 "AO-CHK-4821", "",
-                $"{Name}: {SourceCheck.PlainText} Write security: {{ ssl-ca: ca.pem }} beside host.");
+                $"{Name}: {SourceCheck.PlainText} Set security: {{ ssl-ca: ca.pem }} beside host.");
         }
 
         string connected = await StatusAsync("Threads_connected", stop).ConfigureAwait(false);
@@ -142,8 +151,8 @@ internal sealed class CheckedServer
         {
             report.Warn(
                 "AO-CHK-4816", CheckItems.ConnectionCount,
-                $"{Name} uses {used} of {most} connections, and a subtask may open {Wanted}. Run: SET GLOBAL "
-                + $"max_connections = {most + Wanted};");
+                $"{Name} uses {used} of {most} connections, and a subtask may open {Wanted}. "
+                + Traits.AdviseGlobal("max_connections", $"{most + Wanted}"));
         }
     }
 }

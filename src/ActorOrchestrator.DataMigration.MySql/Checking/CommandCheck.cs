@@ -7,9 +7,10 @@ namespace ActorOrchestrator.DataMigration.MySql.Checking;
 /// <summary>Checks the database servers that a command is about, from where <c>ao</c> or the dashboard runs.</summary>
 internal static class CommandCheck
 {
+    /// <summary>Checks a task. Only one that really starts gets <see cref="MySqlCheck.CreatesProbeTable"/>.</summary>
     public static async Task<CheckVerdict> RunAsync(
-        MigrationPicture picture, MigrationCommand.StartTask start, CancellationToken stop) =>
-        VerdictOf(start.Config, await ReportAsync(picture, start, [], stop).ConfigureAwait(false));
+        MigrationPicture picture, MigrationCommand.StartTask start, CancellationToken stop, bool isStarting = false) =>
+        VerdictOf(start.Config, await ReportAsync(picture, start, [], stop, isStarting).ConfigureAwait(false));
 
     /// <summary>The same for an update, with the tables that it adds.</summary>
     /// <param name="picture">The cluster before the update.</param>
@@ -84,12 +85,13 @@ internal static class CommandCheck
 
     private static Task<CheckReport> ReportAsync(
         MigrationPicture picture, MigrationCommand.StartTask start, ImmutableArray<SubtaskConfig> replaced,
-        CancellationToken stop)
+        CancellationToken stop, bool isStarting = false)
     {
         var check = new MySqlCheck
         {
             SecretKey = picture.Options.SecretKey,
             RemoveMeta = start.RemoveMeta,
+            CreatesProbeTable = isStarting,
             Only = start.Sources,
             Running = Find(picture, start.Config)?.Record.Sources ?? [],
             Replaced = replaced,

@@ -51,7 +51,7 @@ internal sealed class ExistingTableCheck(ServerDialect dialect, CheckReport repo
                 report.Warn(
                     "AO-CHK-4834", CheckItems.Tables,
                     $"The key column {Quoted.Write(column.Spelled)} of the target's {table.Target} compares by "
-                    + $"{has.Word}, that of {table} by {needs.Word}. Two keys that the target takes for one stop the "
+                    + $"{has.Word}, that of {table} by {needs.Word}. Two keys that the target treats as equal stop the "
                     + "task; in safe mode one of the rows is lost.");
             }
         }

@@ -16,5 +16,8 @@ internal sealed record MovedTable(string Source, TableName Name, TableName Targe
     /// <summary>The columns that its route adds.</summary>
     public ImmutableArray<(string Name, string Value)> Shard { get; init; } = [];
 
+    /// <summary>Whether it has CHECK constraints, which the cutover creates.</summary>
+    public bool HasChecks { get; init; }
+
     public override string ToString() => $"{Name} of {Source}";
 }

@@ -5,8 +5,8 @@ using ActorOrchestrator.DataMigration.Workers.Running;
 
 namespace ActorOrchestrator.DataMigration.MySql.Checking;
 
-/// <summary>Connects to the servers of a task and checks them, as <c>ao task check</c> does. It writes nothing.
-/// </summary>
+/// <summary>Connects to the servers of a task and checks them, as <c>ao task check</c> does. It writes nothing,
+/// unless <see cref="CreatesProbeTable"/> is set.</summary>
 public sealed class MySqlCheck
 {
     /// <summary>Decrypts the passwords of sources that were read from the store.</summary>
@@ -19,6 +19,14 @@ public sealed class MySqlCheck
     /// </summary>
     /// <value>The default is false.</value>
     public bool RemoveMeta { get; init; }
+
+    /// <summary>
+    /// Whether a check that has found no error goes on to try cascades, CHECK constraints and tables without a key on
+    /// the target, as far as the task needs them. It creates and drops the table <c>ao_probe</c> in the meta schema,
+    /// and creates that schema if it is missing. <c>ao task start</c> does this.
+    /// </summary>
+    /// <value>The default is false.</value>
+    public bool CreatesProbeTable { get; init; }
 
     /// <summary>Only these sources are visited; none means all.</summary>
     internal ImmutableArray<string> Only { get; init; } = [];
@@ -149,11 +157,15 @@ public sealed class MySqlCheck
             tables = await SourcesAsync(started).ConfigureAwait(false);
             List<MovedTable> written = task.TaskMode is TaskMode.Dump ? [] : tables;
             target.CheckAccess(written);
-            await target.CheckTablesAsync(written, started.Count is 0, stop).ConfigureAwait(false);
+            MovedTable[] missing =
+                await target.CheckTablesAsync(written, started.Count is 0, stop).ConfigureAwait(false);
             if (started.Count is 0 && task.TaskMode is not TaskMode.Dump)
             {
                 await target.CheckContentsAsync(tables, stop).ConfigureAwait(false);
             }
+
+            await new FeatureCheck(server, task, written, missing, report).RunAsync(CreatesProbeTable, stop)
+                .ConfigureAwait(false);
         }
 
         async Task<List<MovedTable>> SourcesAsync(HashSet<string> started)

@@ -18,7 +18,7 @@ internal static class ShardCheck
                 report.Warn(
                     "AO-CHK-4813", CheckItems.Shards,
                     $"{shards.Length} tables go to {shards[0].Target}, and a DDL on one of them, even DROP TABLE, "
-                    + "affects the rows of all. Write shard-mode: pessimistic, or optimistic.");
+                    + "affects the rows of all. Set shard-mode: pessimistic, or optimistic.");
             }
         }
     }
@@ -84,7 +84,7 @@ internal static class ShardCheck
             report.Warn(
                 "AO-CHK-4814", CheckItems.AutoIncrement,
                 $"{counting.Length} tables with an AUTO_INCREMENT key go to {first.Target}, where their numbers can "
-                + "collide. Give each its own range (auto_increment_increment and auto_increment_offset), or write "
+                + "collide. Give each its own range (auto_increment_increment and auto_increment_offset), or set "
                 + "extract-source or extract-table in their route.");
         }
     }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.MySql.CuttingOver;
 using ActorOrchestrator.DataMigration.MySql.Source;
 using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.DataMigration.Schemas;
@@ -39,12 +40,14 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
         var tables = new List<MovedTable>();
         foreach ((TableName name, string[] row) in names.Zip(all))
         {
-            if (source.TargetOf(name) is { } target && await ReadAsync(name, stop).ConfigureAwait(false) is { } schema)
+            if (source.TargetOf(name) is { } target
+                && await ReadAsync(name, stop).ConfigureAwait(false) is var (schema, hasChecks))
             {
                 tables.Add(new MovedTable(config.Source, name, target, schema)
                 {
                     Numbering = (server["auto_increment_increment"], server["auto_increment_offset"]),
                     ForeignKeys = [.. keys.Kept(name, schema.ForeignKeys)],
+                    HasChecks = hasChecks,
                     Shard = ShardColumns.Of(config, name),
                 });
                 CheckTable(tables[^1], row[2]);
@@ -60,7 +63,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
         return tables;
     }
 
-    private async Task<TableSchema?> ReadAsync(TableName name, CancellationToken stop)
+    private async Task<(TableSchema Schema, bool HasChecks)?> ReadAsync(TableName name, CancellationToken stop)
     {
         List<string[]>? shown = await server.TryQueryAsync($"SHOW CREATE TABLE {name}", stop).ConfigureAwait(false);
         if ((Copies || shown is null) && !server.Grants.Has("SELECT", name.Schema, name.Table))
@@ -75,7 +78,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
 
         try
         {
-            return TableSchema.Parse(sql);
+            return (TableSchema.Parse(sql), TableObjects.ChecksOf(sql).Count > 0);
         }
         catch (DdlException wrong)
         {
@@ -158,7 +161,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
             {
                 report.Add(
                     "AO-CHK-4811", isError: value is not "", CheckItems.Tables,
-                    $"{server.Name}: the route of {table.Name} is to add the column {Quoted.Write(column)}, but "
+                    $"{server.Name}: the route of {table.Name} adds the column {Quoted.Write(column)}, but "
                     + (value is "" ? "its expression finds nothing in the name." : "the table has it already."));
             }
         }
@@ -208,7 +211,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
         string[] unlockable =
         [
             .. tables.Select(table => table.Name.Schema).Distinct(StringComparer.Ordinal)
-                .Where(schema => !server.Grants.Has("LOCK TABLES", schema)),
+                .Where(schema => server.Traits.IsStrictCluster || !server.Grants.Has("LOCK TABLES", schema)),
         ];
         if (!Copies || server.IsMariaDb || how is DumpConsistency.None
             || (how is DumpConsistency.Auto && unlockable is []))
@@ -216,7 +219,8 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
             return;
         }
 
-        string grant = how is DumpConsistency.Flush
+        bool needsGlobalLock = how is DumpConsistency.Flush || server.Traits.IsStrictCluster;
+        string grant = needsGlobalLock
             ? server.Grant("RELOAD")
             : server.Grant("LOCK TABLES", unlockable is [var only] ? only : "");
         if (!server.Grants.Has("RELOAD") && !server.Grants.Has("FLUSH_TABLES"))
@@ -234,7 +238,7 @@ internal sealed class TableCheck(CheckedServer server, SubtaskConfig config, boo
                 "AO-CHK-4810", CheckItems.DumpPrivilege,
                 $"{server.Name}: the full copy will lock the whole server, and the account cannot see the long "
                 + "statements of other databases, behind which that lock would make others wait. Run: "
-                + (how is DumpConsistency.Flush ? server.Grant("PROCESS") : grant));
+                + (needsGlobalLock ? server.Grant("PROCESS") : grant));
         }
     }
 

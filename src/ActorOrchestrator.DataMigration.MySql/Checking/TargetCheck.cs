@@ -14,7 +14,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
     private static readonly ImmutableArray<string> SessionPrivileges =
         ["SESSION_VARIABLES_ADMIN", "SYSTEM_VARIABLES_ADMIN", "SUPER"];
 
-    private ServerTraits Traits => new(server["version"], PacketBytes: 0);
+    private ServerTraits Traits => server.Traits;
 
     /// <summary>The sources whose subtasks have a checkpoint there.</summary>
     public async Task<IEnumerable<string>> StartedAsync(CancellationToken stop)
@@ -46,7 +46,8 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
         {
             report.Error(
                 "AO-CHK-4817", CheckItems.TargetPrivilege,
-                $"{server.Name} is read-only. Name its primary, or run: SET GLOBAL read_only = OFF;");
+                $"{server.Name} is read-only. Use its primary instead, or make it writable. "
+                + Traits.AdviseGlobal("read_only", "0"));
         }
 
         if (server["sql_generate_invisible_primary_key"] is "ON"
@@ -57,20 +58,15 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
                 $"{server.Name} has sql_generate_invisible_primary_key, so a table without a primary key gets a column "
                 + $"that its source lacks. To let the task turn that off, run: {server.Grant(SessionPrivileges[0])}");
         }
-
-        if (!Traits.HasNamedLocks)
-        {
-            report.Error(
-                "AO-CHK-4802", CheckItems.Version,
-                $"{server.Name} runs {server["version"]}, which lacks GET_LOCK. Upgrade it to TiDB 6.1 or later.");
-        }
     }
 
     /// <summary>The tables that the target has already, and those that it is to get.</summary>
     /// <param name="tables">All that are written.</param>
     /// <param name="isNew">Whether the task has no checkpoint: then no table there is its own work.</param>
     /// <param name="stop">Gives up.</param>
-    public async Task CheckTablesAsync(IReadOnlyList<MovedTable> tables, bool isNew, CancellationToken stop)
+    /// <returns>The tables that the target lacks.</returns>
+    public async Task<MovedTable[]> CheckTablesAsync(
+        IReadOnlyList<MovedTable> tables, bool isNew, CancellationToken stop)
     {
         foreach (string trigger in await TargetTriggers
             .FindAsync(tables.Select(table => table.Target), sql => server.QueryAsync(sql, stop)).ConfigureAwait(false))
@@ -84,8 +80,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
         ILookup<bool, MovedTable> exists = tables.DistinctBy(table => table.Target)
             .ToLookup(table => there.Contains(new TableName(Stored(table.Target.Schema), Stored(table.Target.Table))));
 
-        // TiDB has no triggers.
-        if (isNew && !Traits.IsTiDb)
+        if (isNew && Traits.HasStoredPrograms)
         {
             CheckTriggersAreVisible(exists[true].Select(table => table.Target));
         }
@@ -97,6 +92,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
 
         List<string[]> collations = await server.QueryAsync(Collations.Query, stop).ConfigureAwait(false);
         CheckCollations(exists[false], Collations.Of(collations, Traits));
+        return [.. exists[false]];
     }
 
     /// <summary>For a task that has no checkpoint.</summary>
@@ -123,7 +119,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
             report.Add(
                 "AO-CHK-4819", copies || task.Instances.Any(one => one.Settings?.Meta is null), CheckItems.MetaPosition,
                 $"{server.Name} has a checkpoint of DM for this task, which is not read. Stop the task in DM, and "
-                + "write task-mode: incremental with the meta values from this query: SELECT id, binlog_name, "
+                + "set task-mode: incremental with the meta values from this query: SELECT id, binlog_name, "
                 + $"binlog_pos, binlog_gtid FROM {ofDm} WHERE is_global;");
         }
     }
@@ -189,7 +185,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
                 report.Add(
                     "AO-CHK-4832", counterpart is null, CheckItems.Tables,
                     $"{server.Name} lacks the collation {users.Key} of {who}. "
-                    + (counterpart is null ? "" : $"It uses {counterpart}, which tells upper case from lower case. ")
+                    + (counterpart is null ? "" : $"It uses {counterpart}, which is case-sensitive. ")
                     + "To choose another one, create the table there before the task starts.");
             }
         }

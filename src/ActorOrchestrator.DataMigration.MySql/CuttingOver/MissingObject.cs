@@ -22,6 +22,9 @@ internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql
     public bool IsHarmless => Kind is ObjectKind.Check or ObjectKind.ForeignKey or ObjectKind.Function
         or ObjectKind.Procedure or ObjectKind.View or ObjectKind.Counter or ObjectKind.Database;
 
+    public bool IsStoredProgram =>
+        Kind is ObjectKind.Function or ObjectKind.Procedure or ObjectKind.Event or ObjectKind.Trigger;
+
     /// <summary>What comes before <see cref="Sql"/>.</summary>
     public IEnumerable<string> Preparation => Kind is ObjectKind.Database
         ? ["SET NAMES utf8mb4"]
@@ -45,6 +48,13 @@ internal sealed record MissingObject(ObjectKind Kind, TableName Name, string Sql
                 .ConfigureAwait(false);
         }
     }
+
+    /// <summary>Reads a constraint back after its creation, because some servers parse one and then drop it. This also
+    /// refreshes the cached description of its table.</summary>
+    public async Task<bool> WasDiscardedAsync(TaskServers servers, CancellationToken stop) =>
+        Kind is ObjectKind.Check or ObjectKind.ForeignKey
+        && await servers.DescribeAsync(Name, stop).ConfigureAwait(false) is { } table
+        && TableObjects.Of(table).Contains(this);
 
     public override string ToString() => Kind switch
     {

@@ -6,17 +6,24 @@ namespace ActorOrchestrator.DataMigration.MySql.CuttingOver;
 /// <summary>Foresees whether the accounts may do what cannot be tried before the outage.</summary>
 internal static class ObjectPrivileges
 {
-    /// <returns>What to do, for each privilege that is missing.</returns>
+    /// <returns>What to do, for each privilege or feature that is missing.</returns>
     public static async Task<ImmutableArray<string>> MissingAsync(
         ComparedServer target, IReadOnlyCollection<MissingObject> objects, CancellationToken stop)
     {
+        if (!target.Traits.HasStoredPrograms && objects.FirstOrDefault(one => one.IsStoredProgram) is { } program)
+        {
+            return
+            [
+                $"The target does not support triggers, events or routines, such as {program}. Move their logic into "
+                    + "the application, create the other objects that ao task objects lists, and add --skip-objects.",
+            ];
+        }
+
         Grants grants = await target.GrantsAsync(stop).ConfigureAwait(false);
-        string[] facts = (await target
-            .QueryAsync("SELECT CURRENT_USER(),@@log_bin AND NOT @@log_bin_trust_function_creators", stop)
-            .ConfigureAwait(false))[0];
-        string account = Grants.AccountOf(facts[0]);
-        int at = facts[0].LastIndexOf('@');
-        string own = $" DEFINER={Quoted.Write(facts[0][..at])}@{Quoted.Write(facts[0][(at + 1)..])} ";
+        string user = (await target.QueryAsync("SELECT CURRENT_USER()", stop).ConfigureAwait(false))[0][0];
+        string account = Grants.AccountOf(user);
+        int at = user.LastIndexOf('@');
+        string own = $" DEFINER={Quoted.Write(user[..at])}@{Quoted.Write(user[(at + 1)..])} ";
         List<string> missing =
         [
             .. from schema in objects.GroupBy(
@@ -30,6 +37,7 @@ internal static class ObjectPrivileges
         string setsDefiners = target.Profile switch
         {
             { IsMariaDb: true } => "SET USER",
+            { IsTiDb: true } => "SUPER",
             { Version: var version } when version >= new Version(8, 2) => "SET_ANY_DEFINER",
             { Version.Major: >= 8 } => "SET_USER_ID",
             _ => "SUPER",
@@ -38,22 +46,22 @@ internal static class ObjectPrivileges
             one.Sql.Contains(" DEFINER=", StringComparison.Ordinal)
             && !one.Sql.Contains(own, StringComparison.Ordinal)))
         {
-            missing.Add("Objects belong to other accounts than the task's. Type at the target: GRANT "
+            missing.Add("Objects belong to accounts other than the task's. Run on the target: GRANT "
                 + $"{setsDefiners} ON *.* TO {account}; or add --own-definer.");
         }
 
         if (!target.Profile.IsMariaDb && target.Profile.Version >= new Version(8, 0, 16) && !grants.Has("SYSTEM_USER")
             && await HasSystemDefinerAsync(target, objects, stop).ConfigureAwait(false))
         {
-            missing.Add($"Objects belong to a system account. Type at the target: GRANT SYSTEM_USER ON *.* TO {account}"
+            missing.Add($"Objects belong to a system account. Run on the target: GRANT SYSTEM_USER ON *.* TO {account}"
                 + "; or add --own-definer.");
         }
 
-        if (facts[1] is "1" && !grants.Has("SUPER")
+        if (target.Traits.RestrictsFunctionCreators && !grants.Has("SUPER")
             && objects.Any(one => one.Kind is ObjectKind.Trigger or ObjectKind.Function))
         {
-            missing.Add("With a binlog, only SUPER may create triggers and functions. Type at the target: SET GLOBAL "
-                + "log_bin_trust_function_creators = 1;");
+            missing.Add("The target has a binlog, so only SUPER may create triggers and functions. "
+                + target.Traits.AdviseGlobal("log_bin_trust_function_creators", "1"));
         }
 
         return [.. missing];

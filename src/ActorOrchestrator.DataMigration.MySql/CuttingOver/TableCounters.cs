@@ -46,11 +46,9 @@ internal sealed class TableCounters
 
     private async Task ReadAsync(ComparedServer server, IEnumerable<TableName> tables, CancellationToken stop)
     {
-        // MySQL 8 answers from a cache that can be a day old.
-        bool hasCache = server.Profile is { IsMariaDb: false, IsTiDb: false, Version.Major: >= 8 };
         IEnumerable<string> schemas = tables.Select(name => Stored(server, name).Schema).Append("");
         List<string[]> rows = await server.QueryAsync(
-            (hasCache ? "SET SESSION information_schema_stats_expiry=0;" : "")
+            (server.Traits.CachesStatistics ? "SET SESSION information_schema_stats_expiry=0;" : "")
             + "SELECT TABLE_SCHEMA,TABLE_NAME,AUTO_INCREMENT FROM information_schema.TABLES WHERE TABLE_TYPE<>'VIEW' "
             + $"AND TABLE_SCHEMA IN ({string.Join(',', schemas.Distinct(StringComparer.Ordinal).Select(Quoted.Text))})",
             stop).ConfigureAwait(false);

@@ -26,6 +26,8 @@ internal static class TableObjects
                 Constraint = name,
                 Problem = check switch
                 {
+                    _ when table.Target.Server.Traits.WhyNoChecks is { } reason =>
+                        $"The target does not enforce CHECK constraints: {reason}.",
                     _ when !shards.All(checks => checks.Exists(one => one.Clause.Is(check.Clause))) =>
                         "Not all shards have it.",
                     _ when isMariaDb && check.Clause.EndsWith("NOT ENFORCED", StringComparison.Ordinal) =>
@@ -46,7 +48,7 @@ internal static class TableObjects
         .First();
 
     /// <summary>MariaDB shows a check that was written beside a column there, and calls it like the column.</summary>
-    private static List<(string Name, string Clause)> ChecksOf(string create)
+    public static List<(string Name, string Clause)> ChecksOf(string create)
     {
         List<(string, string)> checks = [];
         var reader = new DdlReader(create);
@@ -98,6 +100,8 @@ internal static class TableObjects
                 {
                     ({ } why, _) => $"{why[..why.LastIndexOf(". ", StringComparison.Ordinal)]}.",
                     (_, false) => "Not all shards have it.",
+                    _ when table.Target.Server.Traits.WhyNoForeignKeys is { } reason =>
+                        $"The target does not enforce foreign keys: {reason}.",
                     _ => null,
                 },
             };

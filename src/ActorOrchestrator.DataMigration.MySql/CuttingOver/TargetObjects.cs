@@ -64,12 +64,12 @@ internal sealed class TargetObjects(ConnectedTask task, TaskCutover cutover)
                 return new StepOutcome { Rejected = (missing, refusal) };
             }
 
-            _created.Add(missing);
-            if (missing.Kind is ObjectKind.Check or ObjectKind.ForeignKey)
+            if (await missing.WasDiscardedAsync(task.Servers, stop).ConfigureAwait(false))
             {
-                _ = await task.Servers.DescribeAsync(missing.Name, stop).ConfigureAwait(false);
+                return new StepOutcome { Rejected = (missing, "The target accepted the statement, but ignored it.") };
             }
 
+            _created.Add(missing);
             cutover.Report($"   {(missing.Kind is ObjectKind.Counter ? "Raised" : "Created")} {missing}.");
         }
 

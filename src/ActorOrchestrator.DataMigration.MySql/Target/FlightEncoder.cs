@@ -38,6 +38,11 @@ internal sealed class FlightEncoder
         Array.ForEach(work.Fence, one => Next().Write(one));
         foreach (RowStatement statement in new RowStatements(server).Of(work.Groups))
         {
+            if (statement.Cascades && server.WhyNoForeignKeys is { } reason)
+            {
+                throw RowErrors.NoCascade(statement.Row, reason);
+            }
+
             if (SettingsOf(work, statement) is var wanted && !wanted.Is(settings))
             {
                 Next().Write(settings = wanted);

@@ -103,7 +103,7 @@ internal sealed class LaneWriter(CheckpointStore store)
         {
             RowCheck.None => 0,
             _ when found == statement.Expected => 0,
-            RowCheck.Adds => throw RowErrors.Misfit(statement.Row, "the server has left it out"),
+            RowCheck.Adds => throw RowErrors.Misfit(statement.Row, "the server skipped it"),
             _ when found > statement.Expected => throw RowErrors.Ambiguous(statement.Row),
             RowCheck.Finds when batch.IsSafeMode || !statement.Row.Kind.MustExist => statement.Expected - found,
             _ => throw RowErrors.Missing(statement.Row),

@@ -63,9 +63,9 @@ internal static class ServerErrors
 
     public static RunnerException TooLarge(string subject, long bytes, ServerTraits server) => new(
         "AO-TGT-4712",
-        $"{subject} needs {bytes} bytes, but the target takes {server.PacketBytes}. Run SET GLOBAL "
-        + $"max_allowed_packet = {(((bytes + 1) >> 20) + 1) << 20} on the target, raise max-allowed-packet if the "
-        + $"task's file has it, {Resume}");
+        $"{subject} needs {bytes} bytes, but the target accepts only {server.PacketBytes}. "
+        + server.AdviseGlobal("max_allowed_packet", $"{(((bytes + 1) >> 20) + 1) << 20}")
+        + $" Raise max-allowed-packet too if the task file sets it, {Resume}");
 
     public static RunnerException Explain(DatabaseServer server, Exception failure)
     {
@@ -82,7 +82,7 @@ internal static class ServerErrors
                 + "task then continues by itself.", true),
             Trouble.ReadOnly => ("AO-TGT-4705", $"{target} is read-only: {said}. If it is the right server, run SET "
                 + "GLOBAL read_only = 0 there; the task then continues by itself.", true),
-            Trouble.Deadlock or Trouble.Locked => ("AO-TGT-4706", $"{target} has locks in the way: {said}. Retrying. "
+            Trouble.Deadlock or Trouble.Locked => ("AO-TGT-4706", $"{target} has a lock conflict: {said}. Retrying. "
                 + "If this persists, run SHOW PROCESSLIST there to find the session that holds them.", true),
             Trouble.StatementLog => ("AO-TGT-4707", $"{target} logs statements, which is unsafe for these writes. "
                 + $"Run SET GLOBAL binlog_format = 'ROW' there, {Resume}", false),

@@ -2,10 +2,11 @@ using ActorOrchestrator.MySql.Servers;
 
 namespace ActorOrchestrator.DataMigration.MySql.Target;
 
-/// <summary>What differs between target servers.</summary>
-/// <param name="VersionText">What VERSION() answers.</param>
+/// <summary>What a server can do: the one description that check, writer, verify and cutover use (decision 0048).
+/// </summary>
+/// <param name="Profile">Its release and its global variables.</param>
 /// <param name="PacketBytes">The largest packet that may be sent.</param>
-internal sealed record ServerTraits(string VersionText, long PacketBytes)
+internal sealed record ServerTraits(ServerProfile Profile, long PacketBytes = 0)
 {
     /// <summary>Takes what an upstream table can hold: zero dates, 30 February, 0 in an AUTO_INCREMENT column.
     /// </summary>
@@ -22,15 +23,53 @@ internal sealed record ServerTraits(string VersionText, long PacketBytes)
 
     public bool IsTiDb => Profile.IsTiDb;
 
-    /// <summary>Whether it has GET_LOCK, which TiDB has from 6.1 on. Its text is <c>8.0.11-TiDB-v7.5.0</c>.</summary>
-    public bool HasNamedLocks => VersionText.Split('-') is not [_, "TiDB", ['v', .. var own], ..]
-        || !Version.TryParse(own, out Version? version) || version >= new Version(6, 1);
+    /// <summary>Whether it is a TiDB before 7.5, the first long-term release with foreign keys and checks.</summary>
+    public bool IsOldTiDb => IsTiDbBefore(new Version(7, 5));
+
+    /// <summary>Percona XtraDB Cluster in strict mode, which refuses LOCK TABLES and GET_LOCK.</summary>
+    public bool IsStrictCluster => Profile["pxc_strict_mode"] is "ENFORCING" or "MASTER";
+
+    /// <summary>Why it accepts a foreign key without acting on it; null if foreign keys work.</summary>
+    public string? WhyNoForeignKeys => this switch
+    {
+        _ when IsTiDbBefore(new Version(6, 6)) => "TiDB ignores them before 6.6",
+        _ when Profile["tidb_enable_foreign_key"] is "OFF" => "tidb_enable_foreign_key is OFF",
+        _ => null,
+    };
+
+    /// <summary>Why it accepts a CHECK constraint and discards it; null if they work.</summary>
+    public string? WhyNoChecks => this switch
+    {
+        { IsTiDb: true } when Profile["tidb_enable_check_constraint"] is not "ON" =>
+            "tidb_enable_check_constraint is not ON",
+        { IsTiDb: false } when !Profile.IsAtLeast(new Version(8, 0, 16), new Version(10, 2)) =>
+            "they need MySQL 8.0.16 or MariaDB 10.2",
+        _ => null,
+    };
+
+    /// <summary>Whether it has triggers, events, functions and procedures.</summary>
+    public bool HasStoredPrograms => !IsTiDb;
+
+    /// <summary>Whether only SUPER may create triggers and functions.</summary>
+    public bool RestrictsFunctionCreators => Profile.HasLog && Profile["log_bin_trust_function_creators"] is "OFF";
+
+    /// <summary>TiDB never converts latin1: a UTF-8 client reads the bytes that were written.</summary>
+    public bool StoresLatin1AsUtf8 => IsTiDb;
+
+    /// <summary>MariaDB's JSON is another name for LONGTEXT.</summary>
+    public bool HasJsonType => !IsMariaDb;
+
+    /// <summary>Whether a document can hold a DECIMAL. TiDB would round it.</summary>
+    public bool HasJsonDecimals => !IsTiDb;
+
+    /// <summary>Whether information_schema shows counters that can be a day old.</summary>
+    public bool CachesStatistics => Has("information_schema_stats_expiry");
 
     /// <summary>Whether it knows <c>VALUES (…) AS n</c>. Such a server warns about VALUES(column).</summary>
     public bool HasRowAlias => !IsMariaDb && !IsTiDb && Profile.Version >= new Version(8, 0, 19);
 
     /// <summary>Whether it has <c>sql_generate_invisible_primary_key</c>.</summary>
-    public bool CanGenerateKeys => !IsMariaDb && !IsTiDb && Profile.Version >= new Version(8, 0, 30);
+    public bool CanGenerateKeys => Has("sql_generate_invisible_primary_key");
 
     public bool LacksVectors => !IsTiDb && !Profile.IsAtLeast(new Version(9, 0), new Version(11, 7));
 
@@ -60,12 +99,26 @@ internal sealed record ServerTraits(string VersionText, long PacketBytes)
             ? ",explicit_defaults_for_timestamp=1"
             : "")
         + (!IsTiDb && !IsMariaDb && Profile.Version >= new Version(8, 4) ? ",restrict_fk_on_non_standard_key=0" : "")
-        + (IsMariaDb ? ",max_statement_time=0" : ",max_execution_time=0")
+        + NoTimeLimit
         + ";SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
+
+    /// <summary>The end of a SET for sessions that read tables: no time limit, and no hidden key.</summary>
+    public string ReadSettings => NoTimeLimit + SetIfKnown("show_gipk_in_create_table_and_information_schema", "1");
+
+    private string NoTimeLimit => SetIfKnown("max_statement_time", "0") + SetIfKnown("max_execution_time", "0");
 
     private bool HasFractionMode => !IsTiDb && Profile.IsAtLeast(new Version(8, 0), new Version(10, 4));
 
-    private ServerProfile Profile { get; } = ServerProfile.OfVersion(VersionText);
+    /// <summary>SQL for a FLOAT or DOUBLE that keeps all its digits as a text. MySQL 8 would shorten it to 22
+    /// characters, except in JSON.</summary>
+    public string Digits(string real) => HasJsonType && Profile.Version.Major >= 8
+        ? $"TRIM(TRAILING '.0' FROM CAST({real}+0e0 AS JSON))"
+        : $"{real}+0e0";
+
+    /// <summary>A sentence that tells the operator how to change a global variable.</summary>
+    public string AdviseGlobal(string variable, string value) => Profile.IsRds
+        ? $"Set {variable} to {value} in its parameter group."
+        : $"Run there: SET GLOBAL {variable} = {value};";
 
     /// <summary>MariaDB cuts the digits that a time loses, and MySQL rounds them. Newer releases can do both.</summary>
     /// <param name="truncates">What the source did; null if that is not known.</param>
@@ -87,4 +140,13 @@ internal sealed record ServerTraits(string VersionText, long PacketBytes)
     public bool Takes(long bytes) => bytes + 1 < PacketBytes;
 
     public static string LockWaits(int seconds) => $"innodb_lock_wait_timeout={seconds},lock_wait_timeout={seconds}";
+
+    private bool Has(string variable) => Profile[variable] is not "";
+
+    private string SetIfKnown(string variable, string value) => Has(variable) ? $",{variable}={value}" : "";
+
+    // TiDB's version is such as 8.0.11-TiDB-v7.5.0.
+    private bool IsTiDbBefore(Version release) => IsTiDb
+        && Profile["version"].Split('-') is [_, _, ['v', .. var digits], ..]
+        && Version.TryParse(digits, out Version? own) && own < release;
 }

@@ -73,12 +73,12 @@ internal static class TargetCatalogue
         new(
             "AO-TGT-4714",
             "A change matches several rows on the target.",
-            "The table there lacks the upstream key, and the log has only a part of the old row.",
+            "The table there lacks the upstream key, and the binlog has only a part of the old row.",
             "Give the table a unique key on those columns, and set binlog_row_image = FULL upstream."),
         new(
             "AO-TGT-4716",
             "A foreign key of the target refuses a change.",
-            "The target has a child row that the source has not, or lacks a parent row.",
+            "The target has an extra child row, lacks a parent row, or has foreign keys disabled.",
             "Run ao task verify <task> --repair. Or drop the key until the cutover, and run ao task resume <task>."),
         new(
             "AO-TGT-4720",

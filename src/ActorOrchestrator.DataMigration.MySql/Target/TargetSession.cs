@@ -3,6 +3,7 @@ using System.Text;
 using ActorOrchestrator.DataMigration.Connectors;
 using ActorOrchestrator.DataMigration.MySql.Connecting;
 using ActorOrchestrator.MySql;
+using ActorOrchestrator.MySql.Servers;
 using ActorOrchestrator.MySql.Wire;
 
 namespace ActorOrchestrator.DataMigration.MySql.Target;
@@ -12,7 +13,7 @@ internal sealed class TargetSession(FlightChannel channel) : IAsyncDisposable
 {
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(TargetLimits.AnswerSeconds);
 
-    public ServerTraits Server { get; private set; } = new("", int.MaxValue);
+    public ServerTraits Server { get; private set; } = new(new ServerProfile([]), int.MaxValue);
 
     /// <summary>Whether the task asks for them. They are off until a transaction turns them on.</summary>
     public bool WantsForeignKeyChecks { get; private set; }
@@ -35,17 +36,17 @@ internal sealed class TargetSession(FlightChannel channel) : IAsyncDisposable
         var session = new TargetSession(channel);
         try
         {
-            const string Facts =
-                "SELECT VERSION(),@@max_allowed_packet,@@foreign_key_checks+0,@@local_infile+0 LIMIT 1";
+            const string Facts = "SELECT @@max_allowed_packet,@@foreign_key_checks+0,@@local_infile+0 LIMIT 1";
             string[] facts = (await session.QueryAsync(Facts, stop).ConfigureAwait(false))[0];
             long packet = server.MaxAllowedPacket > 0 ? server.MaxAllowedPacket : long.MaxValue;
-            session.Server = new ServerTraits(facts[0], Math.Min(packet, Number(facts[1])))
+            ServerProfile profile = await ServerProfile.ReadAsync(session.QueryAsync, stop).ConfigureAwait(false);
+            session.Server = new ServerTraits(profile, Math.Min(packet, Number(facts[0])))
             {
                 HasBulk = channel.HasBulk,
-                HasLocalInfile = facts[3] is "1",
+                HasLocalInfile = facts[2] is "1",
             };
             bool isChosen = server.Session.Keys.Contains("foreign_key_checks", StringComparer.OrdinalIgnoreCase);
-            session.WantsForeignKeyChecks = isChosen && facts[2] is "1";
+            session.WantsForeignKeyChecks = isChosen && facts[1] is "1";
             await session.ExecuteAsync(session.Server.SessionSql, stop).ConfigureAwait(false);
             if (session.Server.CanGenerateKeys)
             {

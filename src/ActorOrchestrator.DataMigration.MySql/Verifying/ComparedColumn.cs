@@ -1,4 +1,5 @@
 using System.Text;
+using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.DataMigration.MySql.Target.Rows;
 
 namespace ActorOrchestrator.DataMigration.MySql.Verifying;
@@ -14,16 +15,25 @@ internal sealed class ComparedColumn
     private readonly ImmutableArray<ShownColumn?> _sides;
     private readonly ImmutableArray<string> _constants;
     private readonly ColumnType[] _types;
+    private readonly ImmutableArray<ServerTraits> _servers;
+
+    /// <summary>Whether a latin1 column holds UTF-8 on some side, so that neither bytes nor order agree.</summary>
+    private readonly bool _hasLatin1AsUtf8;
 
     /// <param name="sides">Null for a shard, if its route adds the column.</param>
+    /// <param name="servers">The server of each side.</param>
     /// <param name="constants">The values that routes give it, for each shard; none for a column of the source.</param>
     /// <param name="printsAlike">Whether all servers write a document of their own JSON as the same text.</param>
-    public ComparedColumn(ImmutableArray<ShownColumn?> sides, ImmutableArray<string> constants, bool printsAlike)
+    public ComparedColumn(
+        ImmutableArray<ShownColumn?> sides, ImmutableArray<ServerTraits> servers, ImmutableArray<string> constants,
+        bool printsAlike)
     {
-        (_sides, _constants) = (sides, constants);
+        (_sides, _servers, _constants) = (sides, servers, constants);
+        _hasLatin1AsUtf8 =
+            sides.Zip(servers).Any(side => side is ({ Charset: "latin1" }, { StoresLatin1AsUtf8: true }));
         _types = [.. sides.OfType<ShownColumn>().Select(column => column.Type)];
         Kind = IsOfRoute ? ValueForm.Text : KindOf(_types, printsAlike);
-        KeepsBytes = !IsOfRoute && Kind is ValueForm.Text
+        KeepsBytes = !IsOfRoute && !_hasLatin1AsUtf8 && Kind is ValueForm.Text
             && _types.All(type => type.IsText && type.Charset.Name.Is(_types[0].Charset.Name));
     }
 
@@ -52,7 +62,7 @@ internal sealed class ComparedColumn
     public long Bytes => _types.Max(type => Kind is ValueForm.Text or ValueForm.Bytes ? type.Length * 4 : 0);
 
     /// <summary>Whether all sides sort it alike, and a comparison with a value follows that order.</summary>
-    public bool IsOrdered => !IsNullable && Kind switch
+    public bool IsOrdered => !IsNullable && !_hasLatin1AsUtf8 && Kind switch
     {
         ValueForm.Number => _types.All(type => type.Family is not ColumnFamily.Bit),
         ValueForm.Text => _types.All(type => type.Family is ColumnFamily.Text or ColumnFamily.Address
@@ -85,8 +95,8 @@ internal sealed class ComparedColumn
 
             // FLOAT itself shows six digits. A DOUBLE that holds FLOATs has their shortest digits, not their bits.
             ValueForm.Real when type.Name is "DOUBLE" && _types.Any(one => one.Name is "FLOAT") =>
-                ColumnForm.Digits($"CAST({column} AS FLOAT)"),
-            ValueForm.Real => ColumnForm.Digits(column),
+                _servers[side].Digits($"CAST({column} AS FLOAT)"),
+            ValueForm.Real => _servers[side].Digits(column),
             ValueForm.Moment when isAlike => column,
             ValueForm.Moment => $"CAST({column} AS {(type.Name is "TIME" ? "TIME" : "DATETIME")}(6))",
             ValueForm.Bytes => column,
@@ -133,7 +143,7 @@ internal sealed class ComparedColumn
     {
         null => "NULL",
         _ when Target.Type.Family is ColumnFamily.Json =>
-            JsonLiteral.Of(JsonText.Of(Encoding.UTF8.GetString(form)), keepsDecimals: true)
+            JsonLiteral.Of(JsonText.Of(Encoding.UTF8.GetString(form)), _servers[^1].HasJsonDecimals)
             ?? Quoted.Text(Encoding.UTF8.GetString(form)),
         _ when Kind is ValueForm.Bytes || KeepsBytes => $"x'{Convert.ToHexString(form)}'",
         _ when Target.Type.IsText => $"_utf8mb4 x'{Convert.ToHexString(form)}'",

@@ -8,7 +8,6 @@ using ActorOrchestrator.MySql;
 using ActorOrchestrator.MySql.Connecting;
 using ActorOrchestrator.MySql.Positions;
 using ActorOrchestrator.MySql.Servers;
-using ActorOrchestrator.MySql.Sources;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Verifying;
@@ -23,14 +22,18 @@ internal sealed class ComparedServer(string name, MySqlConnection connection) : 
 
     // A server's own defaults could cut a result short, or pad values.
     private const string Session = $"SET SESSION sql_mode = {Mode}, sql_quote_show_create = 1, "
-        + "sql_safe_updates = 0, sql_auto_is_null = 0, autocommit = 1, "
-        + "wait_timeout = 604800 " + SqlSession.FlavorSettings
-        + ";SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
+        + "sql_safe_updates = 0, sql_auto_is_null = 0, autocommit = 1, wait_timeout = 604800";
 
     /// <summary>Such as <c>source east</c>.</summary>
     public string Name => name;
 
-    public ServerProfile Profile { get; private set; } = new([]);
+    public ServerTraits Traits { get; private set; } = new(new ServerProfile([]));
+
+    public ServerProfile Profile => Traits.Profile;
+
+    /// <summary>How it prints one document; empty without a JSON type. MySQL sorts keys by length, and TiDB by bytes.
+    /// MySQL 5.7 prints 1.0 as 1.</summary>
+    public string JsonSample { get; private set; } = "";
 
     /// <summary>MySQL has no SHA1 from 9.6 on, nor in FIPS mode.</summary>
     public bool HasSha1 { get; private set; }
@@ -41,10 +44,7 @@ internal sealed class ComparedServer(string name, MySqlConnection connection) : 
         try
         {
             server = new ComparedServer(name, await Connections.OpenAsync(login, stop).ConfigureAwait(false));
-            await server.QueryAsync(Session, stop).ConfigureAwait(false);
-            server.Profile = await ServerProfile.ReadAsync(server.QueryAsync, stop).ConfigureAwait(false);
-            server.HasSha1 =
-                await server.TryQueryAsync("SELECT SHA1('')", stop).ConfigureAwait(false) is [[['d', 'a', ..]]];
+            await server.PrepareAsync(stop).ConfigureAwait(false);
             return Interlocked.Exchange(ref server, null);
         }
         catch (MySqlException failure)
@@ -154,7 +154,7 @@ internal sealed class ComparedServer(string name, MySqlConnection connection) : 
         catch (BinlogException failure)
         {
             throw new RunnerException(
-                FailureCode, $"The log of the {name} has no end to wait for: {failure.Detail}", cause: failure);
+                FailureCode, $"The binlog position of the {name} cannot be read: {failure.Detail}", cause: failure);
         }
     }
 
@@ -162,4 +162,17 @@ internal sealed class ComparedServer(string name, MySqlConnection connection) : 
         new((await QueryAsync("SHOW GRANTS", stop).ConfigureAwait(false)).Select(row => row[0]));
 
     public ValueTask DisposeAsync() => connection.DisposeAsync();
+
+    private async Task PrepareAsync(CancellationToken stop)
+    {
+        const string Isolation = "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
+        const string Sample = """SELECT CAST('{"b":1.0,"aa":1e20}' AS JSON)""";
+        Traits = new ServerTraits(await ServerProfile.ReadAsync(QueryAsync, stop).ConfigureAwait(false));
+        await QueryAsync($"{Session}{Traits.ReadSettings};{Isolation}", stop).ConfigureAwait(false);
+        HasSha1 = await TryQueryAsync("SELECT SHA1('')", stop).ConfigureAwait(false) is [[['d', 'a', ..]]];
+        if (Traits.HasJsonType && await TryQueryAsync(Sample, stop).ConfigureAwait(false) is [[var printed]])
+        {
+            JsonSample = printed;
+        }
+    }
 }

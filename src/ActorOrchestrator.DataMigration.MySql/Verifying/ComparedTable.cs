@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Configuration;
+using ActorOrchestrator.DataMigration.MySql.Target;
 
 namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 
@@ -10,8 +11,8 @@ internal sealed class ComparedTable
         (Shards, Target) = (shards, target);
         Sides = [.. shards.Select(shard => shard.Table), target];
 
-        // MySQL 5.7 writes 1.0 as 1.
-        bool printsAlike = Sides.DistinctBy(side => side.Server.Profile.Version.Major < 8).Count() is 1;
+        bool printsAlike =
+            Sides.DistinctBy(side => (side.Server.Profile.Version.Major < 8, side.Server.JsonSample)).Count() is 1;
         Columns = [.. target.Columns.Select(column => Pair(column, printsAlike)).OfType<ComparedColumn>()];
 
         ComparedColumn?[] key = [.. Sides[0].Key.Select(Column)];
@@ -54,16 +55,17 @@ internal sealed class ComparedTable
     private ComparedColumn? Pair(ShownColumn target, bool printsAlike)
     {
         ImmutableArray<ShownColumn?> sides = [.. Sides.Select(side => side.Column(target.Name))];
+        ImmutableArray<ServerTraits> servers = [.. Sides.Select(side => side.Server.Traits)];
         if (Shards.Any(shard => shard.ValueOf(target.Name) is not null))
         {
             ImmutableArray<string> constants = [.. Shards.Select(shard => shard.ValueOf(target.Name) ?? "")];
-            return new ComparedColumn(sides, constants, printsAlike);
+            return new ComparedColumn(sides, servers, constants, printsAlike);
         }
 
         // A virtual column stores nothing, and may depend on the time.
         return sides.Contains(null) || sides.All(column => column!.IsVirtual)
             ? null
-            : new ComparedColumn(sides, [], printsAlike);
+            : new ComparedColumn(sides, servers, [], printsAlike);
     }
 
     private ImmutableArray<ComparedColumn> OrderOf(ShownIndex index)

@@ -18,6 +18,7 @@ internal static class CheckItems
     public const string ReplicationPrivilege = "replication_privilege";
     public const string TargetPrivilege = "target_privilege";
     public const string TargetTrigger = "target_trigger";
+    public const string TargetFeature = "target_feature";
     public const string Rules = "table_rules";
     public const string Tables = "table_schema";
     public const string Shards = "schema_of_shard_tables";
@@ -32,7 +33,7 @@ internal static class CheckItems
     [
         Everything, Version, ServerId, BinlogEnable, BinlogFormat, RowImage, BinlogDb, MetaPosition, DumpPrivilege,
         ReplicationPrivilege, TargetPrivilege, Tables, Shards, AutoIncrement, OnlineDdl, ConnectionCount, Cascades,
-        TargetTrigger, Rules,
+        TargetTrigger, Rules, TargetFeature,
     ];
 
     public static ImmutableHashSet<string> Ignored(TaskConfig task) =>

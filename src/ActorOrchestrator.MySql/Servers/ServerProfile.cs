@@ -18,6 +18,9 @@ internal sealed class ServerProfile
         + "'log_bin', 'binlog_format', 'binlog_row_image', 'binlog_row_metadata', 'binlog_checksum', 'gtid_mode', "
         + "'gtid_domain_id', 'gtid_slave_pos', 'log_slave_updates', 'log_replica_updates', 'secure_timestamp', "
         + "'binlog_expire_logs_seconds', 'expire_logs_days', 'innodb_native_foreign_keys', "
+        + "'show_gipk_in_create_table_and_information_schema', 'max_statement_time', 'max_execution_time', "
+        + "'information_schema_stats_expiry', 'log_bin_trust_function_creators', 'pxc_strict_mode', "
+        + "'sql_generate_invisible_primary_key', 'tidb_enable_check_constraint', 'tidb_enable_foreign_key', "
         + "'rpl_semi_sync_master_enabled', 'rpl_semi_sync_source_enabled', 'lower_case_table_names')";
 
     private readonly Dictionary<string, string> _variables = new(StringComparer.OrdinalIgnoreCase);

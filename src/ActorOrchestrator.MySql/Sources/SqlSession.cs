@@ -12,7 +12,7 @@ namespace ActorOrchestrator.MySql.Sources;
 internal sealed class SqlSession : IDisposable
 {
     /// <summary>The end of a SET for sessions that read tables: no time limit, and no hidden key. Each flavor skips the
-    /// other's comments.</summary>
+    /// other's comments. For binlog sources only: a target may be TiDB, which executes them all.</summary>
     public const string FlavorSettings = "/*M!100102 , max_statement_time = 0 */ /*!50708 , max_execution_time = 0 */ "
         + "/*!80030 , show_gipk_in_create_table_and_information_schema = 1 */";
 

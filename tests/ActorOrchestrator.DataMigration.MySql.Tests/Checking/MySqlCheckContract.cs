@@ -144,7 +144,7 @@ public sealed class MySqlCheckContract(CheckedServers servers) : IAsyncLifetime
             await ExpectAsync($"E4807 E4810 E4817 E4817{(TestServers.IsMariaDb ? "" : " W4810")}"))
         {
             await (finding.Item is "target_privilege" ? servers.Target : servers.Source)
-                .ExecuteAsync(finding.Message.Split("Run: ")[1]);
+                .ExecuteAsync(finding.Message.Split(": ")[^1]);
         }
 
         await ExpectAsync("");

@@ -4,6 +4,7 @@ using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 using ActorOrchestrator.DataMigration.MySql.Target.Rows;
 using ActorOrchestrator.DataMigration.MySql.Tests.Target.Support;
+using ActorOrchestrator.MySql.Servers;
 using ActorOrchestrator.MySql.Wire;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
@@ -16,6 +17,8 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
 public sealed class BatchPlannerTests
 {
     private readonly TestTable _t = new(new TableName("d", "t"), "id INT PRIMARY KEY, u INT");
+
+    private static ServerProfile MySql84 => ServerProfile.OfVersion("8.4.2");
 
     [Fact]
     public void Independent_changes_are_merged_or_spread()
@@ -96,7 +99,8 @@ public sealed class BatchPlannerTests
                 "SELECT COUNT(*) FROM `d`.`t` FORCE INDEX (`id`) WHERE `id` IN (1,2)",
                 $"INSERT INTO `d`.`t` (`id`,`u`) VALUES (1,2),(2,NULL){end}",
             ],
-            new RowStatements(new(version, 1 << 20)).Of(lane).Select(statement => SqlOf(statement, version)));
+            new RowStatements(new(ServerProfile.OfVersion(version), 1 << 20)).Of(lane)
+                .Select(statement => SqlOf(statement, version)));
     }
 
     [Fact]
@@ -104,7 +108,7 @@ public sealed class BatchPlannerTests
     {
         List<RowGroup> lane = Plan(Table(), 1, _t.Update("1|1", "1|2"), _t.Update("2|1", "2|null"))[0];
 
-        RowStatement only = Assert.Single(new RowStatements(new("8.4.2", 1 << 20)).Of(lane));
+        RowStatement only = Assert.Single(new RowStatements(new(MySql84, 1 << 20)).Of(lane));
 
         Assert.Equal((RowCheck.Changes, 4), (only.Check, only.Expected));
     }
@@ -114,7 +118,7 @@ public sealed class BatchPlannerTests
     {
         List<RowGroup> lane = Plan(Table(), 1, [.. Enumerable.Range(0, 900).Select(id => _t.Insert($"{id}|1"))])[0];
 
-        RowStatement[] statements = [.. new RowStatements(new("8.4.2", 4096)).Of(lane)];
+        RowStatement[] statements = [.. new RowStatements(new(MySql84, 4096)).Of(lane)];
 
         Assert.InRange(statements.Length, 2, 90);
         Assert.All(statements, statement => Assert.InRange(SqlOf(statement).Length, 1, 4096));
@@ -155,7 +159,7 @@ public sealed class BatchPlannerTests
     private static string SqlOf(RowStatement statement, string version = "8.4.2")
     {
         var sql = new Payload();
-        new RowSql(sql, new ServerTraits(version, 0).HasRowAlias).Write(statement);
+        new RowSql(sql, new ServerTraits(ServerProfile.OfVersion(version)).HasRowAlias).Write(statement);
         return Encoding.UTF8.GetString(sql.Head);
     }
 

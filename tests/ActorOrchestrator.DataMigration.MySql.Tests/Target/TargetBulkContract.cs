@@ -159,7 +159,7 @@ public sealed class TargetBulkContract(TargetBulkContract.WithFiles fixture)
     [InlineData("CHAR(9) NOT NULL COMMENT 'no DEFAULT NULL'", true, false)]
     [InlineData("CHAR(9) UNIQUE", true, false)]
     [InlineData("CHAR(9) CHECK (v IS NOT NULL)", true, false)]
-    [InlineData("CHAR(9) DEFAULT '', g INT AS (v + 1) STORED", true, false)]
+    [InlineData("VARCHAR(9) DEFAULT '', g INT AS (v + 1) STORED", true, false)]
     public async Task Scattered_updates_send_an_unchanged_column_only_if_the_server_needs_it(
         string type, bool isSent, bool isCut)
     {

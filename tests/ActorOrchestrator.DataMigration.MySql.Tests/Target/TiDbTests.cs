@@ -1,6 +1,8 @@
 using ActorOrchestrator.DataMigration.MySql.Target;
 using ActorOrchestrator.DataMigration.MySql.Target.Ddl;
+using ActorOrchestrator.DataMigration.MySql.Target.Rows;
 using ActorOrchestrator.MySql.Connecting;
+using ActorOrchestrator.MySql.Servers;
 
 namespace ActorOrchestrator.DataMigration.MySql.Tests.Target;
 
@@ -22,7 +24,7 @@ public sealed class TiDbTests
     public void A_collation_gets_its_nearest_counterpart(string version, string name, string? found, bool isAlike)
     {
         string[] known = ["ascii_bin", "latin1_bin", "utf8_general_ci", "utf8mb4_bin", "utf8mb4_0900_ai_ci"];
-        var collations = Collations.Of([.. known.Select(one => new[] { one, "" })], new ServerTraits(version, 0));
+        var collations = Collations.Of([.. known.Select(one => new[] { one, "" })], TraitsOf(version));
 
         Assert.Equal((found, isAlike), (collations.CounterpartOf(name, out bool alike), alike));
         Assert.Equal($"COLLATE {found ?? name}", collations.Translate($"COLLATE {name}", out _));
@@ -47,10 +49,24 @@ public sealed class TiDbTests
         Assert.Equal(trouble, $"{ServerErrors.Classify(number, "")}");
 
     [Theory]
-    [InlineData("5.7.25-TiDB-v5.4.3", false)]
-    [InlineData("5.7.25-TiDB-v6.1.0", true)]
-    [InlineData("8.0.11-TiDB-v7.5.2-serverless", true)]
-    [InlineData("5.7.20-log", true)]
-    public void Releases_without_named_locks_are_known(string version, bool has) =>
-        Assert.Equal(has, new ServerTraits(version, 0).HasNamedLocks);
+    [InlineData("5.7.25-TiDB-v7.1.0", true)]
+    [InlineData("8.0.11-TiDB-v7.5.2-serverless", false)]
+    [InlineData("5.7.20-log", false)]
+    public void Releases_that_are_too_old_are_known(string version, bool isOld) =>
+        Assert.Equal(isOld, TraitsOf(version).IsOldTiDb);
+
+    [Theory]
+    [InlineData(" AUTO_INCREMENT=30001")]
+    [InlineData(" /*T![auto_rand_base] AUTO_RANDOM_BASE=30001 */")]
+    [InlineData(" AUTO_INCREMENT=7 /*T![auto_rand_base] AUTO_RANDOM_BASE=9 */")]
+    public void A_counter_that_appears_is_no_change_of_the_table(string counters)
+    {
+        static string Shown(string options) =>
+            $"CREATE TABLE `t` (\n  `id` bigint\n) ENGINE=InnoDB COLLATE=utf8mb4_bin{options} COMMENT='c'";
+
+        Assert.Equal(Shown(""), TableDescription.WithoutCounters(Shown(counters)));
+        Assert.Equal(TableFingerprint.Of(Shown(""), "id"), TableFingerprint.Of(Shown(counters), "id"));
+    }
+
+    private static ServerTraits TraitsOf(string version) => new(ServerProfile.OfVersion(version));
 }

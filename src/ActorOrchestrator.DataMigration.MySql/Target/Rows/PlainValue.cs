@@ -40,6 +40,9 @@ internal static class PlainValue
             case (CellKind.Text, ColumnFamily.Year):
                 value = cell.As(CellKind.Digits);
                 return cell.Length is 4 && !cell.Span.ContainsAnyExceptInRange((byte)'0', (byte)'9');
+            case (CellKind.Encoded, _) when column.TakesLatin1AsUtf8 && column.Form.IsText && cell.Set.Name is "latin1":
+                value = Cell.Of(cell.Set.Decode(cell.Span));
+                return true;
             case (CellKind.Text, ColumnFamily.Json):
                 return !JsonLiteral.MayHaveHardNumber(cell.Span);
             case (CellKind.Text or CellKind.Bytes, ColumnFamily.Bytes):

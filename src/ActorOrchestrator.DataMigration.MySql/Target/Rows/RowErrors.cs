@@ -58,10 +58,15 @@ internal static class RowErrors
         + $"{row.Kind.Target}. Run {Repair}, which repairs the rows that differ and resumes the task. Or copy the "
         + "whole table again with ao task copy <task> <table>.");
 
+    public static RunnerException NoCascade(BatchRow row, string reason) => new(
+        "AO-TGT-4716",
+        $"{Subject(row)} changes child rows, but the target does not cascade foreign keys: {reason}. Enable them "
+        + "there, and copy the parent and its child tables again with ao task copy <task> <table>.");
+
     public static RunnerException Ambiguous(BatchRow row) => new(
         "AO-TGT-4714",
         $"{Subject(row)} matches several rows in {row.Kind.Target} by "
-        + $"{string.Join(", ", row.Kind.KeyNames.Select(Quoted.Write))}, and the log has no other old values. Set "
+        + $"{string.Join(", ", row.Kind.KeyNames.Select(Quoted.Write))}, and the binlog has no other old values. Set "
         + "binlog_row_image = FULL upstream, and copy the table again with ao task copy <task> <table>.");
 
     public static RunnerException NoTable(Exception cause) => new(

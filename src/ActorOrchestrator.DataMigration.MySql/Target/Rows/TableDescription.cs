@@ -1,11 +1,16 @@
+using System.Text.RegularExpressions;
 using ActorOrchestrator.MySql.Wire;
 
 namespace ActorOrchestrator.DataMigration.MySql.Target.Rows;
 
 /// <summary>The queries that tell what a table of the target looks like, and what their answers mean.</summary>
-internal static class TableDescription
+internal static partial class TableDescription
 {
     public const int QueryCount = 4;
+
+    [GeneratedRegex(
+        @" AUTO_INCREMENT=\d+| /\*T!\[auto_rand_base] AUTO_RANDOM_BASE=\d+ \*/", RegexOptions.None, 10_000)]
+    private static partial Regex Counters { get; }
 
     /// <summary>The definition comes first: if the table is altered in between, the next batch notices.</summary>
     public static string[] Queries(TableName name) =>
@@ -17,13 +22,11 @@ internal static class TableDescription
     public static bool HasSideEffects(Answer triggers, TargetSession session) =>
         triggers.Rows[0][0] is not "0" || session.WantsForeignKeyChecks;
 
-    /// <summary>The options at the end have the next AUTO_INCREMENT value, which is left out.</summary>
-    public static string DefinitionIn(Answer shown)
-    {
-        string definition = shown.Rows[0][1];
-        int counter = definition.IndexOf(" AUTO_INCREMENT=", OptionsAt(definition), StringComparison.Ordinal);
-        return counter < 0 ? definition : definition[..counter];
-    }
+    public static string DefinitionIn(Answer shown) => WithoutCounters(shown.Rows[0][1]);
+
+    /// <summary>SHOW CREATE TABLE without the table options that inserts change.</summary>
+    public static string WithoutCounters(string definition) =>
+        Counters.Replace(definition, "", count: -1, OptionsAt(definition));
 
     /// <returns>Empty for a view.</returns>
     public static string EngineOf(TargetTable table) =>
@@ -84,7 +87,8 @@ internal static class TableDescription
             IsUpdateTime = extra.Contains("update", StringComparer.OrdinalIgnoreCase),
             IsRequired = !isNullable && !isGenerated && value is "",
             CanBeOmitted = omissible.Contains(Quoted.Write(shown[0])),
-            KeepsDecimals = !server.IsTiDb,
+            KeepsDecimals = server.HasJsonDecimals,
+            TakesLatin1AsUtf8 = server.StoresLatin1AsUtf8,
         };
     }
 

@@ -37,6 +37,9 @@ internal sealed record TargetColumn(string Name, string Type, string Collation =
     /// <summary>Whether leaving it out of an INSERT can neither fail nor have a side effect.</summary>
     public bool CanBeOmitted { get; init; }
 
+    /// <inheritdoc cref="ServerTraits.StoresLatin1AsUtf8"/>
+    public bool TakesLatin1AsUtf8 { get; init; }
+
     /// <summary>Whether its documents can hold a DECIMAL. TiDB's would round it.</summary>
     public bool KeepsDecimals { get; init; } = true;
 }

@@ -27,6 +27,9 @@ internal sealed class CuttingProxy : IAsyncDisposable
     /// <summary>Decides about each query; the query waits for it.</summary>
     public Func<string, Task<Fate>> OnQuery { get; set; } = _ => Task.FromResult(Fate.Pass);
 
+    /// <summary>Gives the query that the server gets instead of the one that was sent.</summary>
+    public Func<string, string>? Rewrite { get; set; }
+
     /// <summary>Whether a batch was begun more than once.</summary>
     public bool HasRetried => Queries
         .Select(sql => sql.Split(';').FirstOrDefault(one => one.Contains("lane=0 AND epoch", StringComparison.Ordinal)))
@@ -90,6 +93,11 @@ internal sealed class CuttingProxy : IAsyncDisposable
                 string sql = Encoding.UTF8.GetString(packet.AsSpan(5)).TrimStart('\0', '\u0001');
                 Queries.Enqueue(sql);
                 fate = await OnQuery(sql);
+                if (Rewrite?.Invoke(sql) is { } other && !other.Equals(sql, StringComparison.Ordinal))
+                {
+                    byte[] body = [.. packet[4..^Encoding.UTF8.GetByteCount(sql)], .. Encoding.UTF8.GetBytes(other)];
+                    packet = [.. BitConverter.GetBytes(body.Length), .. body];
+                }
             }
 
             if (fate is not Fate.CutBefore)
