@@ -67,7 +67,9 @@ internal static class MigrationFileRoutes
         {
             Sources = [.. source],
         };
-        CheckVerdict verdict = check is false ? Unchecked : await CommandCheck.RunAsync(now, start, call.Aborted());
+        CheckVerdict verdict = check is false
+            ? Unchecked
+            : await CommandCheck.RunAsync(now, start, call.Aborted(), isStarting: dryRun is not true);
         return await AskAsync(call, dryRun, start, Passed($"Task {start.Config.Name}", "started", dryRun, verdict));
     }
 

@@ -61,9 +61,7 @@ internal sealed class TaskServers : IAsyncDisposable
     }
 
     public static async Task<Collations> ReadCollationsAsync(ComparedServer server, CancellationToken stop) =>
-        Collations.Of(
-            await server.QueryAsync(Collations.Query, stop).ConfigureAwait(false),
-            new ServerTraits(server.Profile["version"], PacketBytes: 0));
+        Collations.Of(await server.QueryAsync(Collations.Query, stop).ConfigureAwait(false), server.Traits);
 
     /// <summary>Lists the tables again, and forgets their definitions.</summary>
     /// <param name="stop">Gives up.</param>

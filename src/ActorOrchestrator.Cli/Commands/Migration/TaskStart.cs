@@ -64,8 +64,8 @@ internal sealed class TaskStart : ChangeVerb
         MigrationPicture picture, Call call, Change change, CancellationToken stop) => change.Command switch
         {
             MigrationCommand.StartTask when call.Arguments.GetValue(_unchecked) => [],
-            MigrationCommand.StartTask start =>
-                TaskCheckVerb.Passed(start.Config, await CommandCheck.RunAsync(picture, start, stop)),
+            MigrationCommand.StartTask start => TaskCheckVerb.Passed(
+                start.Config, await CommandCheck.RunAsync(picture, start, stop, isStarting: !call.Settings.DryRun)),
             MigrationCommand.UpdateTask update => TaskCheckVerb.Passed(
                 update.Config,
                 await CommandCheck.RunAsync(picture, update, !call.Arguments.GetValue(_unchecked), stop)),

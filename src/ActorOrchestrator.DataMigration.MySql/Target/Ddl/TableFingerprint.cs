@@ -8,7 +8,7 @@ internal static class TableFingerprint
     /// <param name="createTable">What SHOW CREATE TABLE answers; null if there is no such table.</param>
     /// <param name="statement">The DDL.</param>
     public static string Of(string? createTable, string statement) => SqlText.Digest(
-        from line in (createTable ?? "").Split('\n')
+        from line in Rows.TableDescription.WithoutCounters(createTable ?? "").Split('\n')
         where !line.StartsWith("  ", StringComparison.Ordinal) || line.StartsWith("  PRIMARY", StringComparison.Ordinal)
             || SqlText.Pieces(line).Any(piece => piece is ['`', _, .., '`']
                 && statement.Contains(piece[1..^1], StringComparison.OrdinalIgnoreCase))
