@@ -127,7 +127,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
     private async Task CheckExistingAsync(
         IEnumerable<MovedTable> tables, IEnumerable<TableName> existing, CancellationToken stop)
     {
-        var check = new ExistingTableCheck(new ServerDialect(server.IsMariaDb, Traits.LacksVectors), report);
+        var check = new ExistingTableCheck(Traits.Dialect, report);
         ILookup<TableName, MovedTable> shards = tables.ToLookup(table => table.Target);
         foreach (TableName target in existing)
         {

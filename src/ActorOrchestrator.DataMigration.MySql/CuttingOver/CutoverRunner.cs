@@ -166,7 +166,16 @@ internal sealed class CutoverRunner(
         }
 
         ImmutableArray<TableResult> extra = await ExtraTables.FindAsync(task, _planned, stop).ConfigureAwait(false);
-        return VerifyText.Notes([.. extra, .. _planned.Differences]);
+        List<TableResult> keys = [];
+        foreach (TableName name in Servers.Tables.Select(table => table.Key))
+        {
+            if (await Servers.FindAsync(name, stop).ConfigureAwait(false) is { } table)
+            {
+                keys.Add(ConstraintComparison.Of(table));
+            }
+        }
+
+        return VerifyText.Notes([.. keys, .. extra, .. _planned.Differences]);
     }
 
     /// <summary>Whether the task may have applied rows since the last comparison, while the triggers of an interrupted

@@ -38,7 +38,7 @@ internal static class TableObjects
     }
 
     /// <summary>In MySQL a name is unique in its schema, so those that servers give have their table's.</summary>
-    private static string Routed(string name, ComparedTable table) => table.Shards
+    public static string Routed(string name, ComparedTable table) => table.Shards
         .Select(shard => $"{shard.Table.Name.Table}_chk_")
         .Where(start => name.StartsWith(start, StringComparison.Ordinal))
         .Select(start => $"{table.Target.Name.Table}_chk_{name[start.Length..]}")

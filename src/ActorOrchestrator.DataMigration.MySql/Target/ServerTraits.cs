@@ -73,6 +73,11 @@ internal sealed record ServerTraits(ServerProfile Profile, long PacketBytes = 0)
 
     public bool LacksVectors => !IsTiDb && !Profile.IsAtLeast(new Version(9, 0), new Version(11, 7));
 
+    public ServerDialect Dialect => new(IsMariaDb, LacksVectors)
+    {
+        LacksRenameColumn = !IsTiDb && !Profile.IsAtLeast(new Version(8, 0), new Version(10, 5, 2)),
+    };
+
     /// <summary>Whether it has MariaDB's COM_STMT_BULK_EXECUTE.</summary>
     public bool HasBulk { get; init; }
 

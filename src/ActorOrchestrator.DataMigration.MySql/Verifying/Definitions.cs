@@ -1,6 +1,5 @@
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.MySql.Target.Ddl;
-using ActorOrchestrator.DataMigration.Schemas;
 
 namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 
@@ -24,10 +23,11 @@ internal sealed class Definitions(ComparedTable table, Collations collations)
             {
                 Compare(shard, column);
             }
-
-            CompareIndexes(shard);
-            CompareCascades(shard);
         }
+
+        TableResult keys = ConstraintComparison.Of(table);
+        _mismatches.AddRange(keys.Mismatches);
+        _remarks.AddRange(keys.Remarks);
 
         IEnumerable<string> gaps =
             from column in table.Target.Columns
@@ -119,49 +119,8 @@ internal sealed class Definitions(ComparedTable table, Collations collations)
 
     private bool HasSameCollation(ShownColumn there, ShownColumn column)
     {
-        var dialect = new ServerDialect(table.Target.Server.Profile.IsMariaDb);
-        string own = dialect.Of(column.Type.Charset).Word;
+        string own = table.Target.Server.Traits.Dialect.Of(column.Type.Charset).Word;
         return there.Collation is "" || column.Collation is "" || there.Type.Charset.Word.Is(own)
             || collations.CounterpartOf(own, out _)?.Is(there.Collation) is true;
-    }
-
-    private void CompareIndexes(Shard shard)
-    {
-        IEnumerable<string> Own(ShownIndex index) => index.Columns.Where(name => shard.ValueOf(name) is null);
-        bool Has(ShownTable side, ShownIndex index) => side.Indexes.Any(one => index.IsUnique
-            ? one.IsUnique && Own(one).ToHashSet(StringComparer.Ordinal).SetEquals(Own(index))
-            : Own(one).Take(index.Columns.Length).SequenceEqual(index.Columns, StringComparer.Ordinal));
-
-        foreach (ShownIndex index in shard.Table.Indexes.Where(index => !Has(table.Target, index)))
-        {
-            bool isOfColumns = !index.Columns.Contains("", StringComparer.Ordinal);
-            (index.IsUnique && !IsMerged && isOfColumns ? _mismatches : _remarks).Add(
-                $"The target lacks the {(index.IsUnique ? "unique key" : "index")} {Quoted.Write(index.Name)}.");
-        }
-
-        _remarks.AddRange(
-            from index in table.Target.Indexes
-            where index.IsUnique && !Has(shard.Table, index)
-            select $"Only the target has the unique key {Quoted.Write(index.Name)}.");
-    }
-
-    private void CompareCascades(Shard shard)
-    {
-        var rules = new KeyRules(shard.Source.Config, shard.Source.Tables.TargetOf);
-        ForeignKey[] kept = [.. rules.Kept(shard.Table.Name, shard.Table.ForeignKeys)];
-        _mismatches.AddRange(
-            from key in kept
-            where key.Cascades && !table.Target.ForeignKeys.Any(key.ActsLike)
-            select $"The target lacks {key}.");
-        ForeignKey[] routed =
-        [
-            .. from key in shard.Table.ForeignKeys
-               where rules.WhyNever(shard.Table.Name, key) is null
-               select rules.Routed(shard.Table.Name, key),
-        ];
-        _mismatches.AddRange(
-            from key in table.Target.ForeignKeys
-            where key.Cascades && !routed.Any(key.ActsLike)
-            select $"Only the target has {key}.");
     }
 }

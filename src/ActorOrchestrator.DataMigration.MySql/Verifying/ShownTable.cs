@@ -1,4 +1,5 @@
 using ActorOrchestrator.DataMigration.Connectors;
+using ActorOrchestrator.DataMigration.MySql.Source;
 using MySqlConnector;
 
 namespace ActorOrchestrator.DataMigration.MySql.Verifying;
@@ -27,7 +28,7 @@ internal sealed record ShownTable(
     /// <returns>Null if there is no such table.</returns>
     public static async Task<ShownTable?> ReadAsync(ComparedServer server, TableName name, CancellationToken stop)
     {
-        const int NonUnique = 1, IndexName = 2, ColumnName = 4, Prefix = 7;
+        const int NonUnique = 1, IndexName = 2, ColumnName = 4, Direction = 5, Prefix = 7;
         try
         {
             List<object[]> columns = await server.ReadAsync($"SHOW FULL COLUMNS FROM {name}", stop)
@@ -41,7 +42,10 @@ internal sealed record ShownTable(
                     index.Key,
                     [.. index.Select(part => part[ColumnName].ToLowerInvariant())],
                     IsUnique: index.First()[NonUnique] is "0",
-                    HasPrefix: index.Any(part => part[Prefix] is not ""));
+                    HasPrefix: index.Any(part => part[Prefix] is not ""))
+                {
+                    Parts = [.. index.Select(part => ShownIndex.Part(part[ColumnName], part[Prefix], part[Direction]))],
+                };
             return new ShownTable(server, name, [.. columns.Select(ShownColumn.Of)], [.. indexes], create[0][1]);
         }
         catch (RunnerException gone) when (gone.InnerException is
@@ -67,7 +71,14 @@ internal sealed record ShownTable(
 /// <param name="Columns">In lower case; empty for an expression.</param>
 /// <param name="IsUnique">True for the primary key.</param>
 /// <param name="HasPrefix">Whether only the beginning of a column counts.</param>
-internal sealed record ShownIndex(string Name, ImmutableArray<string> Columns, bool IsUnique, bool HasPrefix);
+internal sealed record ShownIndex(string Name, ImmutableArray<string> Columns, bool IsUnique, bool HasPrefix)
+{
+    /// <summary><see cref="Columns"/>, with their prefixes and directions.</summary>
+    public ImmutableArray<IndexColumn> Parts { get; init; } = [];
+
+    public static IndexColumn Part(string column, string prefix, string direction) =>
+        new(column.ToLowerInvariant(), (int)Queries.Number(prefix)) { IsDescending = direction is "D" };
+}
 
 /// <param name="Name">In lower case.</param>
 /// <param name="Type">With its charset.</param>

@@ -61,15 +61,14 @@ internal sealed record DdlStep(
 
     /// <summary>The statement to execute; null if the target is so already.</summary>
     /// <param name="shown">SHOW CREATE TABLE of the target; null if it does not exist, and for a database.</param>
-    /// <param name="isMariaDb">Whether the target is MariaDB.</param>
+    /// <param name="dialect">Of the target.</param>
     /// <param name="hasRows">Whether the table has any.</param>
-    /// <param name="lacksVectors">See <see cref="ServerDialect.LacksVectors"/>.</param>
     /// <exception cref="RunnerException">AO-WRK-4234 or AO-DDL-5154: it cannot be done to this table.</exception>
-    public string? Plan(string? shown, bool isMariaDb, bool hasRows, bool lacksVectors = false)
+    public string? Plan(string? shown, ServerDialect dialect, bool hasRows)
     {
         try
         {
-            return new DdlPlan(this, new ServerDialect(isMariaDb, lacksVectors), hasRows).For(shown);
+            return new DdlPlan(this, dialect, hasRows).For(shown);
         }
         catch (DdlException wrong)
         {

@@ -29,7 +29,8 @@ internal sealed record IndexSchema(
     /// expressions do not count, because servers rewrite them.</summary>
     public bool Resembles(IndexSchema other) =>
         (IsUnique, IsPrimary, Kind) == (other.IsUnique, other.IsPrimary, other.Kind)
-        && Columns.Select(part => part.Name).SequenceEqual(other.Columns.Select(part => part.Name));
+        && Columns.Select(part => part.Name)
+            .SequenceEqual(other.Columns.Select(part => part.Name), StringComparer.Ordinal);
 
     /// <summary>What is left of it when a column goes.</summary>
     public IndexSchema Without(string column) => Columns.Any(part => part.Name.Is(column))

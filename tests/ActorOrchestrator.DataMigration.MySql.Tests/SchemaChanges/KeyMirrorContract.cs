@@ -156,6 +156,15 @@ public sealed class KeyMirrorContract(SourceServers servers)
         await subtask.AssertMirroredAsync();
     }
 
+    [Fact]
+    public async Task A_table_without_a_primary_key_is_clustered_by_the_same_unique_key()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers, "CREATE TABLE t (a INT NOT NULL, z INT NOT NULL, UNIQUE (z), UNIQUE (a))");
+
+        await subtask.AssertEqualAsync("SHOW COLUMNS FROM t");
+    }
+
     private static Task<string> LastDdlAsync(Subtask subtask) => subtask.ShowAsync(
         subtask.Target,
         $"SELECT statement FROM dm_meta.ao_ddl WHERE table_schema = '{subtask.Name}' ORDER BY id DESC LIMIT 1");

@@ -182,13 +182,19 @@ public sealed class DamageContract(SourceServers servers)
     [InlineData("ALTER TABLE t DROP KEY u", "Differs", "lacks the unique key")]
     [InlineData("ALTER TABLE t MODIFY u CHAR(3) COLLATE utf8mb4_bin", "Differs", "the collation utf8mb4_bin")]
     [InlineData("ALTER TABLE t DROP FOREIGN KEY up", "Differs", "ON DELETE CASCADE")]
+    [InlineData("ALTER TABLE t DROP KEY u, ADD UNIQUE u (u(2))", "Differs", "`u` has another definition")]
+    [InlineData("ALTER TABLE t RENAME KEY u TO w", "Equal", "unique key `u` is called `w`")]
+    [InlineData("ALTER TABLE t ADD KEY (v)", "Equal", "Only the target has the index `v`")]
+    [InlineData("ALTER TABLE t ADD FOREIGN KEY (v) REFERENCES t (id)", "Equal", "Only the target has CONSTRAINT")]
+    [InlineData("ALTER TABLE t ADD CONSTRAINT low CHECK (v <= 9)", "Differs", "check `low` has another text")]
+    [InlineData("ALTER TABLE t ADD CONSTRAINT own CHECK (v > 0)", "Equal", "Only the target has the check `own`")]
     [InlineData("DROP TABLE t", "Differs", "lacks the table")]
     [InlineData("ALTER TABLE t ADD w INT", "Incomplete", "Only the target has the column `w`")]
     [InlineData("ALTER TABLE t MODIFY v DECIMAL(20,2) DEFAULT 1", "Equal", "`v` is DECIMAL")]
     public async Task Definitions_are_compared(string damage, string verdict, string words)
     {
         await using Subtask subtask = await Subtask.OnAsync(servers, """
-            CREATE TABLE t (id INT PRIMARY KEY, v INT DEFAULT 1, u CHAR(3) UNIQUE, p INT,
+            CREATE TABLE t (id INT PRIMARY KEY, v INT DEFAULT 1, u CHAR(3) UNIQUE, p INT, CONSTRAINT low CHECK (v < 9),
                 CONSTRAINT up FOREIGN KEY (p) REFERENCES t (id) ON DELETE CASCADE) CHARSET utf8mb4;
             INSERT t VALUES (1, 2, 'a', NULL)
             """);

@@ -45,6 +45,18 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
     public Task A_random_history_of_another_release_ends_with_equal_rows_and_keys(string release) =>
         Seeds.ForEachAsync(2, seed => DifferentialRun.RunAsync(servers[release], servers.Target, seed), first: 4);
 
+    [Fact]
+    public async Task A_rollback_to_mysql_57_can_rename_a_column()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers["MariaDB"], servers["5.7"], "CREATE TABLE t (id INT PRIMARY KEY, a INT); INSERT t VALUES (1, 2)");
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync("ALTER TABLE t RENAME COLUMN a TO b");
+
+        await subtask.AssertEqualAsync("SELECT b FROM t");
+    }
+
     [Theory]
     [InlineData(1, "ADD FOREIGN KEY k (p)", "c_ibfk_1")]
     [InlineData(0, "ADD FOREIGN KEY k (p)", "k")]

@@ -158,8 +158,8 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
 
         bool hasRows = table is not null
             && await session.NumberAsync($"SELECT 1 FROM {step.Target} LIMIT 1", stop).ConfigureAwait(false) is 1;
-        var dialect = new ServerDialect(session.Server.IsMariaDb, session.Server.LacksVectors);
-        string? sql = step.Plan(table, dialect.IsMariaDb, hasRows, dialect.LacksVectors);
+        ServerDialect dialect = session.Server.Dialect;
+        string? sql = step.Plan(table, dialect, hasRows);
         if (sql is not null)
         {
             bool shortensAlike = session.Server.CanShortenTimes(step.Session?.TruncatesFractions);

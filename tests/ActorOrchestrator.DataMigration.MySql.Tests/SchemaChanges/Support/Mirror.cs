@@ -118,7 +118,7 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
 
     public async Task ExecuteAsync(DdlStep step)
     {
-        if (step.Plan(await ShowAsync(step.Target), TestServers.IsMariaDb, hasRows: false) is { } sql)
+        if (step.Plan(await ShowAsync(step.Target), new(TestServers.IsMariaDb), hasRows: false) is { } sql)
         {
             Exception? refused = await Record.ExceptionAsync(() => QueryAsync(target, sql));
             Assert.True(refused is null, $"{sql}\n{refused?.Message}");
@@ -127,7 +127,7 @@ internal sealed class Mirror(MySqlConnection source, MySqlConnection target) : I
         if (step.Kind is DdlKind.CreateTable)
         {
             // A second shard finds all that it needs.
-            Assert.Null(step.Plan(await ShowAsync(step.Target), TestServers.IsMariaDb, hasRows: true));
+            Assert.Null(step.Plan(await ShowAsync(step.Target), new(TestServers.IsMariaDb), hasRows: true));
         }
     }
 

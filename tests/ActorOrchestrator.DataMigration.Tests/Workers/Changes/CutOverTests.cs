@@ -20,7 +20,7 @@ public sealed class CutOverTests
 
         Assert.Equal(
             "ALTER TABLE `up`.`t1` DROP COLUMN `a`, ADD COLUMN `C` BIGINT DEFAULT 2 FIRST",
-            Assert.Single(log.Steps).Plan(Table, isMariaDb: true, hasRows: true));
+            Assert.Single(log.Steps).Plan(Table, new(IsMariaDb: true), hasRows: true));
         Assert.Equal("c,id", log.Columns("t1"));
         Assert.Empty(log.State.Memory.Runs);
     }

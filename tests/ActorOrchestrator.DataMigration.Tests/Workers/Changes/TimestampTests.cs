@@ -24,7 +24,7 @@ public sealed class TimestampTests
         Assert.EndsWith(
             "ADD COLUMN `y` TIMESTAMP NOT NULL DEFAULT CURRENT_TIMESTAMP ON UPDATE CURRENT_TIMESTAMP COMMENT 'first' "
             + "AFTER `id`, ADD COLUMN `x` TIMESTAMP NOT NULL DEFAULT '0000-00-00 00:00:00' COMMENT 'second' AFTER `a`",
-            log.Steps[0].Plan(Table, isMariaDb: false, hasRows: false),
+            log.Steps[0].Plan(Table, new(IsMariaDb: false), hasRows: false),
             StringComparison.Ordinal);
         Assert.True(log.Schema("up.t1").Column("y")!.IsUpdateTime);
     }

@@ -102,11 +102,11 @@ public sealed class TrackingTests
         var log = new ServerLog(mode);
         log.Run($"alter table t1 add b {column}");
 
-        Exception? stop = Record.Exception(() => log.Steps[0].Plan(Table, true, hasRows: true));
+        Exception? stop = Record.Exception(() => log.Steps[0].Plan(Table, new(IsMariaDb: true), hasRows: true));
 
         Assert.Equal(stops ? "AO-DDL-5154" : null, stop is null ? null : ((RunnerException)stop).Code);
-        Assert.NotNull(log.Steps[0].Plan(Table, true, hasRows: false));
-        Assert.Null(log.Steps[0].Plan($"{Table[..^1]}, b {column})", true, hasRows: true));
+        Assert.NotNull(log.Steps[0].Plan(Table, new(IsMariaDb: true), hasRows: false));
+        Assert.Null(log.Steps[0].Plan($"{Table[..^1]}, b {column})", new(IsMariaDb: true), hasRows: true));
     }
 
     [Theory]

@@ -138,8 +138,10 @@ public sealed class ObjectComparisonTests
         await RealTime.Eventually(async () => Assert.Equal(
             "`shop`.`stale`: Note: Only the target has this table.",
             Assert.Single((await verifier.RunAsync()).Details)));
-        Assert.Contains(
-            "`shop`.`stale`: Only the target has this table.", await cutover.PlanAsync(), StringComparer.Ordinal);
+        await target.ExecuteAsync("ALTER TABLE shop.orders ADD KEY own (id)");
+        string plan = string.Join('\n', await cutover.PlanAsync());
+        Assert.Contains("`shop`.`stale`: Only the target has this table.", plan, StringComparison.Ordinal);
+        Assert.Contains("`shop`.`orders`: Only the target has the index `own`.", plan, StringComparison.Ordinal);
 
         await Assert.ThrowsAsync<IOException>(() => cutover.RunAsync());
         Assert.Equal("6 latin1_bin", await target.ScalarAsync(
