@@ -149,7 +149,8 @@ internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, IProg
             // A key that never stood still has changed since, so the log has it.
             TableResult? found = last.Findings.FirstOrDefault(one => one.Table == table.Key);
             bool isOpen = last.Omitted > 0 || found is { Gaps.IsEmpty: false } or { Verdict: Verdict.Differs };
-            string? why = changes.WhyWhole(table) ?? (retries && isOpen ? "the last verify did not find it equal" : null);
+            string? why = changes.WhyWhole(table)
+                ?? (retries && isOpen ? "the last verify did not find it equal" : null);
             if (why is not null)
             {
                 tell(table.Key, why);

@@ -131,9 +131,9 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
     private RunnerException Unlogged(ColumnSchema column) => new(
         "AO-DDL-5154",
         $"The statement at {step.Position} adds the column {Quoted.Write(column.Spelled)}. The values that the source "
-        + "gave its rows there are not in the log, and the target would compute different ones. To accept that, type "
-        + $"at the target: ALTER TABLE {step.Target} ADD COLUMN "
-        + $"{TableText.Of(dialect.Of(column), Charset.None)}{(column.IsAutoIncrement ? " UNIQUE" : "")}; then type ao "
+        + "gave its rows there are not in the binlog, and the target would compute different ones. To accept that, run "
+        + $"on the target: ALTER TABLE {step.Target} ADD COLUMN "
+        + $"{TableText.Of(dialect.Of(column), Charset.None)}{(column.IsAutoIncrement ? " UNIQUE" : "")}; then run ao "
         + "dm task resume <task>. For the source's values, copy the table again: ao task copy <task> <table>.")
     {
         Statement = step.Position,

@@ -78,7 +78,7 @@ internal sealed record DdlStep(
                     ? $"{Target} in the target cannot take the rows of its source: {wrong.Reason} Alter or drop it "
                         + "there, and run ao dm task resume <task>."
                     : $"{string.Join("; ", Sql)} at {Position} cannot be executed: {wrong.Reason} Change the "
-                        + "downstream table and run ao dm task resume <task>, or replace or skip the statement: "
+                        + "target table and run ao dm task resume <task>, or replace or skip the statement: "
                         + "ao dm statement replace|skip <task> -s <source>.",
                 cause: wrong)
             {

@@ -14,8 +14,8 @@ internal sealed class KeyRules(SubtaskConfig config, Func<TableName, TableName?>
             "Only a server gets foreign keys. Exclude the table",
         _ when WhyNever(table, key) is { } never => never,
         _ when config.ShardMode is not ShardMode.None =>
-            "With shard-mode a table can wait for a DDL while its parent goes on. If these tables are not merged, give "
-            + "them a task without shard-mode. Otherwise let the application change the child rows itself",
+            "With shard-mode a table can wait for a DDL while its parent continues. If these tables are not merged, "
+            + "give them a task without shard-mode. Otherwise let the application change the child rows itself",
         _ => null,
     };
 

@@ -5,12 +5,12 @@ internal static class SchemaCatalogue
 {
     public static ImmutableArray<AoError> Lines { get; } =
     [
-        new("AO-DDL-5150", "An online schema change has reached its cut-over, but online-ddl is off.",
+        new("AO-DDL-5150", "An online schema change has reached its cutover, but online-ddl is off.",
             "gh-ost or pt-online-schema-change has replaced a migrated table by its altered copy.",
             "Set online-ddl: true, and run ao dm task update <file>, then ao dm task resume <task>."),
-        new("AO-DDL-5151", "The cut-over of an online schema change cannot be followed.",
+        new("AO-DDL-5151", "The cutover of an online schema change cannot be followed.",
             "The task began after the tool did, or the ghost table is not the real table with the tool's changes.",
-            "Replace the cut-over with the tool's ALTER TABLE: ao dm statement replace <task> -s <source>."),
+            "Replace the cutover with the tool's ALTER TABLE: ao dm statement replace <task> -s <source>."),
         new("AO-DDL-5152", "A table is dropped during its online schema change.",
             "pt-online-schema-change does this with drop_swap, and the rows then live on in the ghost table.",
             "For drop_swap run ao dm statement skip <task> -s <source>; else replace the statement with itself."),

@@ -36,13 +36,13 @@ public readonly record struct TableName(string Schema, string Table) : IComparab
         string schema = Quoted.Read(text, ref at);
         if (at >= text.Length || text[at++] is not '.')
         {
-            throw new FormatException($"\"{text}\" is not a table name. Type `schema`.`table`.");
+            throw new FormatException($"\"{text}\" is not a table name. Use `schema`.`table`.");
         }
 
         string table = Quoted.Read(text, ref at);
         return at == text.Length && schema.Length > 0 && table.Length > 0
             ? new TableName(schema, table)
-            : throw new FormatException($"\"{text}\" is not a table name. Type `schema`.`table`.");
+            : throw new FormatException($"\"{text}\" is not a table name. Use `schema`.`table`.");
     }
 
     /// <inheritdoc/>

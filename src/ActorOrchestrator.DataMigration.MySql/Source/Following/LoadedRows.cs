@@ -54,7 +54,7 @@ internal sealed class LoadedRows(SourceScope scope) : IAsyncDisposable
         !table.Names.Except([.. row.Names, .. table.GeneratedNames], StringComparer.Ordinal).Any();
 
     private static RunnerException Incomplete(LogEvent.Row run) =>
-        CopyJob.Restart($"the log has only a part of a row of {run.Table}", spoiled: run.Table);
+        CopyJob.Restart($"the binlog has only a part of a row of {run.Table}", spoiled: run.Table);
 
     private async ValueTask<bool[]> CompareAsync(TableName table, KeyBound bound, Cell[][] keys, CancellationToken stop)
     {

@@ -269,7 +269,7 @@ internal sealed class LogFollower : IAsyncDisposable
         Place = new BinlogCheckpoint(commit.Checkpoint.Position, null);
         if (_cursor.Position.Transaction == _end.Transaction && Place.Position != _end.Place)
         {
-            throw CopyJob.Restart("two readings of the log had different transactions");
+            throw CopyJob.Restart("two reads of the binlog had different transactions");
         }
 
         _hasMoved = true;

@@ -71,7 +71,7 @@ internal sealed class RowDecoder
         {
             throw new RunnerException(
                 "AO-SRC-4614",
-                $"The value of {Table}.{Quoted.Write(_columns[at].Name)} at {position} cannot be moved exactly. "
+                $"The value of {Table}.{Quoted.Write(_columns[at].Name)} at {position} cannot be migrated exactly. "
                 + $"{wrong.Message} Exclude the table, or fix the cause and {_scope.StartOver}",
                 cause: wrong);
         }

@@ -57,7 +57,7 @@ internal sealed class RowDecoders(SourceScope scope, bool isMariaDb)
                 "AO-SRC-4613",
                 $"The rows of {table} at {cursor.Position} {difference}. A DDL was skipped or not logged. Copy "
                 + "the table again with ao task copy <task> <table>. Or alter the "
-                + $"target's table, give the upstream definition with ao dm schema set, and {scope.Resume}")
+                + $"target's table, give the source's definition with ao dm schema set, and {scope.Resume}")
             {
                 Redefined = table,
             }

@@ -68,7 +68,7 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
         {
             throw new RunnerException(
                 "AO-SRC-4616",
-                $"{problem} Position {position}. If no moved table is affected, run ao dm statement skip "
+                $"{problem} Position {position}. If no migrated table is affected, run ao dm statement skip "
                 + $"{scope.Arguments}. Otherwise {scope.StartOver}")
             {
                 Statement = position.ToString(),
@@ -83,7 +83,7 @@ internal sealed class StatementGate(SourceScope scope, ServerProfile server)
     {
         if (query.ErrorCode is not 0 || !query.IsSqlExact)
         {
-            string problem = query.IsSqlExact ? "failed halfway upstream" : "has bytes that are not text";
+            string problem = query.IsSqlExact ? "failed partway on the source" : "has bytes that are not text";
             throw new RunnerException(
                 "AO-SRC-4618",
                 $"The statement about {statement.Tables[0]} at {end} {problem}. Replace it with its actual effect, or "

@@ -50,6 +50,6 @@ internal sealed record CutOver(TableName Real, TableName? Ghost, GhostRun? Run)
         : throw ddl.Refused(
             "AO-DDL-5151",
             $"The online schema change of {Real} cannot be followed: {flaw}. " + (Ghost is null
-                ? "If this is a step of a cut-over, skip it."
-                : $"Replace the cut-over with an ALTER TABLE {Real} that has the tool's changes."));
+                ? "If this is a step of a cutover, skip it."
+                : $"Replace the cutover with an ALTER TABLE {Real} that has the tool's changes."));
 }

@@ -41,7 +41,7 @@ internal sealed class DdlRecorder(OnlineTables online, Func<string, bool> moves)
 
     private static DdlMemory Altered(DdlMemory memory, LoggedDdl ddl, TableName table) => Open(memory, run =>
         run.Real == table && ddl.ReadableParts().Any(part => part is AlterTable and not SetOptions)
-            ? run with { Flaw = $"{table} was altered during the run, and the cut-over undoes that" }
+            ? run with { Flaw = $"{table} was altered during the run, and the cutover undoes that" }
         : run.Ghost != table || ddl.ReadableParts() is [RenameTable] ? run
         : run.Statements.Length >= Limits.GhostStatements
             ? run with { Flaw = $"it was altered more than {Limits.GhostStatements} times" }

@@ -126,7 +126,7 @@ public sealed class DdlParserTests
         "AO-DDL-5203  The type MONEY is not supported (character 21 of the statement).")]
     [InlineData("ALTER TABLE t DROP PARTITION p",
         "AO-DDL-5203  DROP PARTITION changes rows without logging them, and cannot be repeated here. Make the same "
-        + "change downstream if you need it there.")]
+        + "change in the target if you need it there.")]
     [InlineData("CREATE TABLE t (a INT) AS SELECT 1",
         "AO-DDL-5203  CREATE TABLE with AS is not supported (character 24 of the statement).")]
     [InlineData("ALTER TABLE t ENABLE ALL",
