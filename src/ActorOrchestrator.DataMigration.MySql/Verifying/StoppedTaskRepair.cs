@@ -14,7 +14,7 @@ internal sealed class StoppedTaskRepair(
     private static readonly TimeSpan ResumeTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
-    private readonly RepairWindow _window = new(task.Servers, task.Progress, task.WhyShared);
+    private readonly RepairPermits _permits = new(task.Servers, task.Progress, task.WhyShared);
     private bool _isOpen;
 
     private string Name => ShellWord.Of(task.View.Name);
@@ -22,8 +22,8 @@ internal sealed class StoppedTaskRepair(
     public static bool IsStoppedByDamage(SubtaskView subtask) =>
         subtask.Stage is Stage.Paused && RowErrors.IsDamage(subtask.Code);
 
-    /// <inheritdoc cref="RepairWindow.SkipsConflicts"/>
-    public bool SkipsConflicts(TableName table) => _window.SkipsConflicts(table);
+    /// <inheritdoc cref="RepairPermits.SkipsConflicts"/>
+    public bool SkipsConflicts(TableName table) => _permits.SkipsConflicts(table);
 
     /// <summary>Does nothing unless damage has stopped the task, or an earlier repair has not finished.</summary>
     /// <param name="chosen">The target tables to repair; empty for all.</param>
@@ -32,7 +32,7 @@ internal sealed class StoppedTaskRepair(
     {
         SubtaskView[] stopped = [.. task.View.Subtasks.Where(IsStoppedByDamage)];
         if (!task.View.Subtasks.All(TaskGoals.IsLoaded)
-            || (stopped is [] && (await _window.SkippedAsync(stop).ConfigureAwait(false)).Count is 0))
+            || (stopped is [] && (await _permits.SkippedAsync(stop).ConfigureAwait(false)).Count is 0))
         {
             return;
         }
@@ -45,7 +45,7 @@ internal sealed class StoppedTaskRepair(
 
         // Skipped changes invalidate what an interrupted run has found.
         await task.StoreAsync(task.Record with { Unfinished = null }, stop).ConfigureAwait(false);
-        await _window.OpenAsync(chosen, stop).ConfigureAwait(false);
+        await _permits.OpenAsync(chosen, stop).ConfigureAwait(false);
         _isOpen = true;
         if (stopped is not [])
         {
@@ -54,7 +54,7 @@ internal sealed class StoppedTaskRepair(
         }
 
         await CatchUpAsync(stop).ConfigureAwait(false);
-        await _window.BeginComparisonAsync(stop).ConfigureAwait(false);
+        await _permits.BeginComparisonAsync(stop).ConfigureAwait(false);
     }
 
     /// <returns>The job's result, with the tables that had to be repaired again.</returns>
@@ -65,7 +65,7 @@ internal sealed class StoppedTaskRepair(
             return result;
         }
 
-        TableName[] unrepaired = await _window.CloseAsync(job.Tables, RepairAgainAsync, stop).ConfigureAwait(false);
+        TableName[] unrepaired = await _permits.CloseAsync(job.Tables, RepairAgainAsync, stop).ConfigureAwait(false);
         SubtaskView[] subtasks = await ReadAsync(stop).ConfigureAwait(false);
         if (subtasks.Any(IsStoppedByDamage))
         {

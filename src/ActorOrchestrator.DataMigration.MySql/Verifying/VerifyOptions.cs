@@ -10,7 +10,7 @@ internal sealed record VerifyOptions
 
     public bool Repairs { get; init; }
 
-    /// <inheritdoc cref="RepairWindow.SkipsConflicts"/>
+    /// <inheritdoc cref="RepairPermits.SkipsConflicts"/>
     public Func<TableName, bool> SkipsConflicts { get; init; } = _ => false;
 
     /// <summary>Whether the samples have the values that differ, and not only the keys.</summary>

@@ -129,7 +129,7 @@ internal sealed class DdlPlan(DdlStep step, ServerDialect dialect, bool hasRows)
             && (Calls(text, Unrepeatable, table) || (step.Origin is { IsSpread: true } && Calls(text, Clocks, table))));
 
     private RunnerException Unlogged(ColumnSchema column) => new(
-        "AO-DDL-5154",
+        DdlStep.UnloggedValuesCode,
         $"The statement at {step.Position} adds the column {Quoted.Write(column.Spelled)}. The values that the source "
         + "gave its rows there are not in the binlog, and the target would compute different ones. To accept that, run "
         + $"on the target: ALTER TABLE {step.Target} ADD COLUMN "

@@ -12,6 +12,9 @@ namespace ActorOrchestrator.DataMigration.Schemas;
 internal sealed record DdlStep(
     TableName Target, DdlKind Kind, string Position, long Time, ImmutableArray<string> Sql, DdlOrigin? Origin)
 {
+    public const string MisfitCode = "AO-WRK-4234";
+    public const string UnloggedValuesCode = "AO-DDL-5154";
+
     /// <summary>Of the source; null if it is not a server.</summary>
     public DdlSession? Session => Origin?.Statements[0].Session;
 
@@ -73,7 +76,7 @@ internal sealed record DdlStep(
         catch (DdlException wrong)
         {
             throw new RunnerException(
-                "AO-WRK-4234",
+                MisfitCode,
                 Statement is ""
                     ? $"{Target} in the target cannot take the rows of its source: {wrong.Reason} Alter or drop it "
                         + "there, and run ao dm task resume <task>."

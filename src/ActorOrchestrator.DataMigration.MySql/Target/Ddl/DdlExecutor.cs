@@ -11,6 +11,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Target.Ddl;
 internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore store)
 {
     private const int TableAccessDenied = 1142;
+    private const string RefusedCode = "AO-TGT-4720";
 
     private readonly IntentLog _log = new(store);
     private Collations? _collations;
@@ -58,7 +59,7 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
                 await ExecuteAsync(session, step, id, batch.Follows, stop).ConfigureAwait(false);
             }
             catch (RunnerException refused)
-                when (step.Origin is { IsCorrection: true } && refused.Code is "AO-TGT-4720" or "AO-WRK-4234")
+                when (step.Origin is { IsCorrection: true } && refused.Code is RefusedCode or DdlStep.MisfitCode)
             {
                 // There is no statement that an operator could skip, and the rows do not depend on it.
                 Warning = $"The keys of {step.Target} differ from the source's, and the target has refused to correct "
@@ -218,7 +219,7 @@ internal sealed class DdlExecutor(ConnectorContext context, CheckpointStore stor
         {
             // What the operator does to the table next must not be taken for the effect of this statement.
             await session.ExecuteAsync(_log.ForgetSql(intent), stop).ConfigureAwait(false);
-            throw Refused("AO-TGT-4720", step, sql, ServerErrors.TextOf(failure), failure);
+            throw Refused(RefusedCode, step, sql, ServerErrors.TextOf(failure), failure);
         }
 
         await session.ExecuteAsync($"SET timestamp=DEFAULT,time_zone='+00:00';{_log.DoneSql(intent)}", stop)

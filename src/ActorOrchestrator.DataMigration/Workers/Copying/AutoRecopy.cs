@@ -83,7 +83,7 @@ internal static class AutoRecopy
     {
         DdlException unreadable => unreadable.ChangesUnloggedRows,
         BinlogException rejected => Enum.IsDefined((RowError)rejected.ServerError),
-        _ => failure.Code is "AO-DDL-5154",
+        _ => failure.Code is Schemas.DdlStep.UnloggedValuesCode,
     };
 
     private static IEnumerable<long> RecentCopies(SyncTable table, long now) =>

@@ -10,7 +10,7 @@ namespace ActorOrchestrator.DataMigration.MySql.Tests.Verifying;
 /// </summary>
 [Collection(nameof(Verifiers))]
 [Trait(Tier.Name, Tier.Slow)]
-public sealed class RepairWindowContract(SourceServers servers)
+public sealed class RepairPermitsContract(SourceServers servers)
 {
     private const string Missing = "AO-WRK-4237";
     private const string Cascade = "ON DELETE CASCADE ON UPDATE CASCADE";
@@ -107,7 +107,7 @@ public sealed class RepairWindowContract(SourceServers servers)
         await subtask.WriteAsync("UPDATE t SET v = 1");
         await using (Comparison interrupted = await Comparison.OfAsync(subtask, runs: false))
         {
-            await WindowOf(interrupted).OpenAsync([], default);
+            await PermitsOf(interrupted).OpenAsync([], default);
             await subtask.CatchUpAsync();
         }
 
@@ -130,7 +130,7 @@ public sealed class RepairWindowContract(SourceServers servers)
         await using Subtask subtask = await DamagedAsync(Family, "UPDATE t SET id = 200 WHERE id = 1");
         subtask.Config = subtask.Config with { EventFilters = [new EventFilter("*", table) { Events = [filtered] }] };
         await using Comparison comparison = await Comparison.OfAsync(subtask, runs: false);
-        await WindowOf(comparison).OpenAsync([], default);
+        await PermitsOf(comparison).OpenAsync([], default);
         await subtask.WriteAsync(sql);
 
         await subtask.FailsAsync(code, "");
@@ -166,7 +166,7 @@ public sealed class RepairWindowContract(SourceServers servers)
         }
     });
 
-    private static RepairWindow WindowOf(Comparison comparison) =>
+    private static RepairPermits PermitsOf(Comparison comparison) =>
         new(comparison.Servers, comparison.Progress, _ => null);
 
     /// <summary>A new runner asks the target at once.</summary>
@@ -180,15 +180,15 @@ public sealed class RepairWindowContract(SourceServers servers)
     private static async Task<TableName[]> RepairAsync(Subtask subtask, Func<Comparison, Task>? afterFirstPass = null)
     {
         await using Comparison comparison = await Comparison.OfAsync(subtask, runs: false);
-        RepairWindow window = WindowOf(comparison);
-        var options = new VerifyOptions { Repairs = true, SkipsConflicts = window.SkipsConflicts };
-        await window.OpenAsync([], default);
+        RepairPermits permits = PermitsOf(comparison);
+        var options = new VerifyOptions { Repairs = true, SkipsConflicts = permits.SkipsConflicts };
+        await permits.OpenAsync([], default);
         comparison.Resume();
         Assert.Null(await comparison.Progress.WaitAsync(default));
-        await window.BeginComparisonAsync(default);
+        await permits.BeginComparisonAsync(default);
         List<TableResult> results = await comparison.AllAsync(options);
         await (afterFirstPass?.Invoke(comparison) ?? Task.CompletedTask);
-        return await window.CloseAsync(
+        return await permits.CloseAsync(
             results, name => comparison.VerifierOf(options).CompareAsync(name, begun: null, default), default);
     }
 

@@ -6,11 +6,11 @@ using ActorOrchestrator.DataMigration.MySql.Target.Meta;
 
 namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 
-/// <summary>The time in which a task skips the changes that a damaged target rejects (decision 0047).</summary>
+/// <summary>Lets a task skip, for a while, the changes that a damaged target rejects (decision 0047).</summary>
 /// <remarks>A skipped change can leave wrong rows in its table and in the tables that its cascades reach. So a table
 /// gets a permit only if the repair can fix all of those, and its mark is cleared only after all of them were
 /// compared, by a comparison that began after the last skipped change.</remarks>
-internal sealed class RepairWindow(TaskServers servers, TaskProgress progress, Func<TableName, string?> whyShared)
+internal sealed class RepairPermits(TaskServers servers, TaskProgress progress, Func<TableName, string?> whyShared)
 {
     /// <summary>A pass is repeated only for tables whose damaged rows were changed again during it.</summary>
     private const int MaxRepeats = 5;
