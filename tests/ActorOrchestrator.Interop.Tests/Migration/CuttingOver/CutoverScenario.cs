@@ -16,12 +16,13 @@ internal sealed class CutoverScenario(
     ITestOutputHelper output)
 {
     // With random keys, a trigger or an event that fires on both sides leaves extra rows, and stops no task.
+    // The trigger's definer is privileged, or else read_only would refuse the privileged account's orders too.
     private const string Schema = """
         CREATE DATABASE shop; USE shop;
         CREATE TABLE orders (id INT PRIMARY KEY AUTO_INCREMENT);
         CREATE TABLE ledger (id CHAR(36) PRIMARY KEY);
         CREATE TABLE ticks (id CHAR(36) PRIMARY KEY);
-        CREATE DEFINER = app TRIGGER book AFTER INSERT ON orders FOR EACH ROW INSERT ledger VALUES (UUID());
+        CREATE DEFINER = boss TRIGGER book AFTER INSERT ON orders FOR EACH ROW INSERT ledger VALUES (UUID());
         CREATE DEFINER = app EVENT tick ON SCHEDULE EVERY 1 SECOND DO INSERT ticks VALUES (UUID())
         """;
 
