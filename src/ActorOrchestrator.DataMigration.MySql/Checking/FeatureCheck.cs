@@ -43,7 +43,8 @@ internal sealed class FeatureCheck(
         await QueryAsync(stop).ConfigureAwait(false);
 
         // Only a check of the privileges shows that the server is writable, and that the table can be dropped again.
-        if (mayWrite && !ignored.Contains(CheckItems.TargetPrivilege) && !report.Findings.Any(one => one.IsError))
+        if (mayWrite && server["read_only"] is not "ON"
+            && !ignored.Contains(CheckItems.TargetPrivilege) && !report.Findings.Any(one => one.IsError))
         {
             await ProbeTablesAsync(stop).ConfigureAwait(false);
         }

@@ -156,7 +156,7 @@ public sealed class MySqlCheck
 
             tables = await SourcesAsync(started).ConfigureAwait(false);
             List<MovedTable> written = task.TaskMode is TaskMode.Dump ? [] : tables;
-            target.CheckAccess(written);
+            target.CheckAccess(written, started.Count is 0);
             MovedTable[] missing =
                 await target.CheckTablesAsync(written, started.Count is 0, stop).ConfigureAwait(false);
             if (started.Count is 0 && task.TaskMode is not TaskMode.Dump)

@@ -26,7 +26,7 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
         return (rows ?? []).Where(row => row[0].Is(task.Name)).Select(row => row[1]);
     }
 
-    public void CheckAccess(IReadOnlyList<MovedTable> tables)
+    public void CheckAccess(IReadOnlyList<MovedTable> tables, bool isNew)
     {
         IEnumerable<TableName> written = tables.Select(table => table.Target).Append(new(task.MetaSchema, ""));
         foreach (IGrouping<string, TableName> schema in written.GroupBy(name => name.Schema, StringComparer.Ordinal))
@@ -44,8 +44,9 @@ internal sealed class TargetCheck(CheckedServer server, TaskConfig task, CheckRe
         CheckReferences(tables);
         if (server["read_only"] is "ON" && !report.IsRollback)
         {
-            report.Error(
-                "AO-CHK-4817", CheckItems.TargetPrivilege,
+            // A rollback task writes through read_only by privilege, and must remain updatable.
+            report.Add(
+                "AO-CHK-4817", isError: isNew, CheckItems.TargetPrivilege,
                 $"{server.Name} is read-only. Use its primary instead, or make it writable. "
                 + Traits.AdviseGlobal("read_only", "0"));
         }

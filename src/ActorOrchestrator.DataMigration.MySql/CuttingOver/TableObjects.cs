@@ -17,6 +17,9 @@ internal static class TableObjects
             from check in shards.SelectMany(checks => checks).DistinctBy(one => one.Clause, StringComparer.Ordinal)
             let name = Routed(check.Name, table)
             where !there.Exists(one => one.Name.Is(name) || one.Clause.Is(check.Clause))
+
+            // On a rollback, MariaDB still has the check whose name got the table's in front for MySQL.
+            where !(isMariaDb && there.Exists(one => check.Name.Is($"{table.Shards[0].Table.Name.Table}_{one.Name}")))
             select new MissingObject(
                 ObjectKind.Check, table.Target.Name,
                 $"ALTER TABLE {table.Target.Name} ADD CONSTRAINT {Quoted.Write(name)} {check.Clause}")

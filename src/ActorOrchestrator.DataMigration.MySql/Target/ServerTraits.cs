@@ -75,6 +75,7 @@ internal sealed record ServerTraits(ServerProfile Profile, long PacketBytes = 0)
 
     public ServerDialect Dialect => new(IsMariaDb, LacksVectors)
     {
+        DropsImpliedIndexes = !IsTiDb,
         LacksRenameColumn = !IsTiDb && !Profile.IsAtLeast(new Version(8, 0), new Version(10, 5, 2)),
     };
 

@@ -73,6 +73,14 @@ internal sealed class StoppedTaskRepair(
                 + "not named, that have row filters or other tasks' rows, or that cascade to such tables.");
         }
 
+        // A DDL in the backlog meets the damaged rows before they can be compared.
+        foreach (SubtaskView failed in subtasks.Where(
+            one => one is { Stage: Stage.Paused, Code: not "" } && !IsStoppedByDamage(one)))
+        {
+            Report($"The repair is incomplete, because the task has failed with {failed.Code}: {failed.Reason}");
+            Report($"If the target's rows reject a DDL, run `ao task copy {Name} TABLE --wait`. Then repair again.");
+        }
+
         // If two source rows really collide, later changes of one would be applied to the other.
         SubtaskView[] running = [.. subtasks.Where(one => one.Stage is not Stage.Paused)];
         if (unrepaired is not [] && result.Verdict is not Verdict.Equal && running is not [])

@@ -95,6 +95,11 @@ public sealed class TaskVerifier
         {
             await repair.BeginAsync(targetTables, stop).ConfigureAwait(false);
         }
+        else if (task.View.Subtasks.Any(StoppedTaskRepair.IsStoppedByDamage))
+        {
+            Progress?.Report(new MigrationProgress(
+                "The task is stopped, so rows that differ stay undecided. A repair resumes it and decides them."));
+        }
 
         var options = new VerifyOptions
         {

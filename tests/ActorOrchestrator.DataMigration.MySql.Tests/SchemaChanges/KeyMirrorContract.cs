@@ -156,6 +156,20 @@ public sealed class KeyMirrorContract(SourceServers servers)
         await subtask.AssertMirroredAsync();
     }
 
+    [Theory]
+    [InlineData("ADD KEY (p, n)")]
+    [InlineData($"ADD CONSTRAINT new {Cascade}")]
+    public async Task An_index_that_only_the_target_has_implied_stays_as_in_a_rollback(string change)
+    {
+        await using Subtask subtask = await CopyAsync(Declared);
+        await subtask.Target.ExecuteAsync(
+            $"USE {subtask.Name}; ALTER TABLE c DROP FOREIGN KEY c_ibfk_1, DROP KEY p; ALTER TABLE c ADD {Cascade}");
+
+        await subtask.WriteAsync($"ALTER TABLE c {change}");
+
+        await subtask.AssertMirroredAsync();
+    }
+
     [Fact]
     public async Task A_table_without_a_primary_key_is_clustered_by_the_same_unique_key()
     {

@@ -32,6 +32,14 @@ public sealed class StoppedTaskRepairTests
         Assert.Equal((true, 2), (repaired.IsEqual, repaired.RepairedRows));
         Assert.Equal("1=1,2=20,3=3", await target.ScalarAsync(Rows));
 
+        // A unique key in the backlog meets a damaged row, which only a new copy removes in time.
+        await target.ExecuteAsync("DELETE FROM shop.t WHERE id = 2; INSERT shop.t VALUES (9, 3)");
+        await StopByAsync(
+            "UPDATE shop.t SET v = 2 WHERE id = 2; UPDATE shop.t SET v = 20 WHERE id = 2;"
+            + "ALTER TABLE shop.t ADD UNIQUE u (v); ALTER TABLE shop.t DROP KEY u",
+            "AO-WRK-4237");
+        Assert.True((await verifier.RunAsync()).IsEqual);
+
         // The task runs again, and has the option from its file.
         await source.ExecuteAsync("ALTER TABLE shop.t ADD n INT AUTO_INCREMENT UNIQUE");
         await verifier.WaitUntilCaughtUpAsync();

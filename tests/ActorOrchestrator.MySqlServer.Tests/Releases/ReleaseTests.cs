@@ -1,7 +1,9 @@
 using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Tests.Support;
+using ActorOrchestrator.DataMigration.MySql.CuttingOver;
 using ActorOrchestrator.DataMigration.MySql.Tests.Differential;
 using ActorOrchestrator.DataMigration.MySql.Tests.Source;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
 
 namespace ActorOrchestrator.MySqlServer.Tests.Releases;
 
@@ -44,6 +46,21 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
     [InlineData("MariaDB")]
     public Task A_random_history_of_another_release_ends_with_equal_rows_and_keys(string release) =>
         Seeds.ForEachAsync(2, seed => DifferentialRun.RunAsync(servers[release], servers.Target, seed), first: 4);
+
+    [Fact]
+    public async Task A_rollback_to_mariadb_recognizes_the_check_that_the_cutover_has_renamed()
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers.Target, servers["MariaDB"], "CREATE TABLE t (id INT, CONSTRAINT t_CONSTRAINT_1 CHECK (id > 0))");
+        await subtask.CatchUpAsync();
+        await subtask.Target.ExecuteAsync($"ALTER TABLE {subtask.Name}.t ADD CHECK (id > 0)");
+
+        await using TaskServers both = await TaskServers.OpenAsync([subtask.Config], default);
+        ComparedTable table = (await both.FindAsync(new(subtask.Name, "t"), default))!;
+
+        Assert.Empty(TableObjects.Of(table));
+        Assert.Empty(ConstraintComparison.Of(table).Remarks);
+    }
 
     [Fact]
     public async Task A_rollback_to_mysql_57_can_rename_a_column()

@@ -55,8 +55,8 @@ internal static class RowErrors
     public static RunnerException Missing(BatchRow row) => new(
         MissingCode,
         $"{Subject(row)} is to be {(row.Kind.Names.IsEmpty ? "deleted" : "changed")}, but it is not in "
-        + $"{row.Kind.Target}. Run {Repair}, which repairs the rows that differ and resumes the task. Or copy the "
-        + "whole table again with ao task copy <task> <table>.");
+        + $"{row.Kind.Target} on the target. Run {Repair}, which repairs the rows that differ and resumes the task. "
+        + "Or copy the whole table again with ao task copy <task> <table>.");
 
     public static RunnerException NoCascade(BatchRow row, string reason) => new(
         "AO-TGT-4716",

@@ -92,6 +92,7 @@ internal static class AlterText
 
         List<IndexSchema> added = [.. draft.After.Indexes];
         List<IndexSchema> removed = [];
+        List<IndexSchema> unchanged = [];
         foreach (IndexSchema old in draft.Before.Indexes)
         {
             // An index that loses a column is like none that is left, and is made again.
@@ -103,7 +104,11 @@ internal static class AlterText
                 index, kept with { Details = old.Details with { Hidden = index.Details.Hidden } })) is { } same)
             {
                 _ = added.Remove(same);
-                if (!IsSame(same, kept))
+                if (IsSame(same, kept))
+                {
+                    unchanged.Add(same);
+                }
+                else
                 {
                     string shown = draft.Dialect.IsMariaDb ? "NOT IGNORED" : "VISIBLE";
                     yield return $"ALTER INDEX {TableText.Name(old)} {same.Details.Hidden ?? shown}";
@@ -132,11 +137,23 @@ internal static class AlterText
             }
         }
 
+        // Declaring it again keeps an index that the target's server once implied. For any other it changes nothing.
+        foreach (IndexSchema index in unchanged.FindAll(index => MayBeSuperseded(index, added, draft)))
+        {
+            added.Add(index);
+            yield return $"DROP INDEX {TableText.Name(index)}";
+        }
+
         foreach (IndexSchema index in added.OrderBy(index => index.Order))
         {
             yield return $"ADD {TableText.Of(draft.Shards.Extend(index), draft.After)}";
         }
     }
+
+    private static bool MayBeSuperseded(IndexSchema index, List<IndexSchema> added, TableDraft draft) =>
+        draft.Dialect.DropsImpliedIndexes && !index.IsUnique && draft.After.ForeignKeys.Any(
+            key => key.Columns.Length == index.Columns.Length && key.IsServedBy(index)
+                && (added.Exists(key.IsServedBy) || draft.AddedKeys.Any(other => other.IsServedBy(index))));
 
     private static IndexSchema Renamed(IndexSchema index, IndexSchema like) =>
         index with { Name = like.Name, Details = index.Details with { Spelled = like.Details.Spelled } };

@@ -10,6 +10,9 @@ internal readonly record struct ServerDialect(bool IsMariaDb, bool LacksVectors 
     /// <summary>Whether a column can be renamed only by CHANGE COLUMN.</summary>
     public bool LacksRenameColumn { get; init; }
 
+    /// <summary>Whether a new index replaces one that the server has created for a foreign key.</summary>
+    public bool DropsImpliedIndexes { get; init; }
+
     /// <returns>Null for what the server has nothing like, and no row depends on.</returns>
     public DdlStatement? Of(DdlStatement statement) => statement switch
     {

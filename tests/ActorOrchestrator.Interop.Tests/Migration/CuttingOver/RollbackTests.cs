@@ -1,6 +1,8 @@
 using System.Text.RegularExpressions;
 using ActorOrchestrator.Cli.LocalServers;
 using ActorOrchestrator.DataMigration;
+using ActorOrchestrator.DataMigration.Commands;
+using ActorOrchestrator.DataMigration.MySql.Checking;
 using ActorOrchestrator.DataMigration.MySql.CuttingOver;
 
 namespace ActorOrchestrator.Interop.Tests.Migration.CuttingOver;
@@ -94,6 +96,12 @@ public sealed partial class RollbackTests
         Assert.Empty(report.RollbackFindings);
         Assert.Null(await source.ScalarAsync("SHOW TABLES FROM shop LIKE 'other'"));
         Assert.Null(await source.ScalarAsync("SHOW EVENTS FROM shop"));
+
+        MigrationPicture cluster = await migration.Client.ReadAsync(default);
+        Assert.DoesNotContain(
+            await new MySqlCheck().RunAsync(
+                cluster.RequireTask("shop-back").Record.Config, [cluster.View.Source("shop-target")!.Config]),
+            finding => finding.IsError);
 
         var back = new TaskCutover(migration.Client, "shop-back") { SetReadOnly = true };
         await FollowAdviceAsync(back, source);
