@@ -131,6 +131,7 @@ public sealed class MySqlCheck
 
     private async Task CheckAsync(TaskConfig task, SubtaskConfig[] subtasks, CheckReport report, CancellationToken stop)
     {
+        var restart = new RestartCheck(report);
         List<MovedTable>? tables = null;
         if (subtasks[0].To.Server is { } login)
         {
@@ -154,6 +155,9 @@ public sealed class MySqlCheck
                     + $"server than before, copy the tables and {Quoted.Write(task.MetaSchema)} to it first.");
             }
 
+            IEnumerable<SubtaskConfig> restarted =
+                subtasks.Where(one => started.Contains(one.Source) && !Running.Any(one.Source.Is));
+            await restart.ReadTargetAsync(server, restarted, stop).ConfigureAwait(false);
             tables = await SourcesAsync(started).ConfigureAwait(false);
             List<MovedTable> written = task.TaskMode is TaskMode.Dump ? [] : tables;
             target.CheckAccess(written, started.Count is 0);
@@ -178,8 +182,12 @@ public sealed class MySqlCheck
                     bool isNew = !started.Contains(one.Source);
                     await CheckedServer.VisitAsync(
                         $"Source {one.Source}", source, report,
-                        async server => all.AddRange(
-                            await CheckSourceAsync(server, one, isNew, report, stop).ConfigureAwait(false)),
+                        async server =>
+                        {
+                            await restart.CheckSourceAsync(server, one, stop).ConfigureAwait(false);
+                            all.AddRange(
+                                await CheckSourceAsync(server, one, isNew, report, stop).ConfigureAwait(false));
+                        },
                         stop).ConfigureAwait(false);
                 }
             }

@@ -262,6 +262,7 @@ internal sealed class CutoverRunner(
     {
         var job = new VerifyJob(task, Comparison, cutover.Progress);
         VerifyResult result = await job.AllAsync(job.Interrupted, stop).ConfigureAwait(false);
+        cutover.Report($"   All tables compared: {VerifyText.Count(result.Rows, "row")}. Comparing new changes.");
         return new StepOutcome { Tables = [.. job.Tables, .. result.Findings] };
     }
 

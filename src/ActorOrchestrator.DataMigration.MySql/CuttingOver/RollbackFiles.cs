@@ -44,6 +44,9 @@ internal sealed class RollbackFiles(
 
     private string SourceId => $"{string.Concat(First.Task.EnumerateRunes().Take(12))}-target";
 
+    /// <summary>The name of a task's rollback task. With several sources, a number follows.</summary>
+    public static string NameOf(string task) => $"{string.Concat(task.EnumerateRunes().Take(24))}-back";
+
     /// <summary>The task that writes to a former source, with its secrets in plaintext.</summary>
     public TaskConfig TaskOf(ComparedSource source)
     {
@@ -114,7 +117,7 @@ internal sealed class RollbackFiles(
 
         string[] routes =
             [.. moves.Where(move => move.From != move.To).Select((move, number) => $"r{number}: {Route(move)}")];
-        string name = $"{string.Concat(First.Task.EnumerateRunes().Take(24))}-back{NumberOf(source, '-')}";
+        string name = NameOf(First.Task) + NumberOf(source, '-');
         return $$"""
             name: {{JsonText.Of(name)}}
             task-mode: incremental

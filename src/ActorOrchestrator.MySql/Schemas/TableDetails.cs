@@ -7,6 +7,9 @@ internal readonly record struct TableDetails(
     /// <summary>In the order in which they were added.</summary>
     public ImmutableArray<ForeignKey> ForeignKeys { get => field.IsDefault ? [] : field; init; }
 
+    /// <summary>Whether it is known to have an engine without foreign keys, such as MyISAM.</summary>
+    public bool IgnoresForeignKeys { get; init; }
+
     /// <summary>All but the partitions and the foreign keys.</summary>
     public IEnumerable<string> Options => new[] { Counter, RowFormat, Comment }.OfType<string>();
 
@@ -16,5 +19,6 @@ internal readonly record struct TableDetails(
         later.Partitions ?? Partitions)
     {
         ForeignKeys = ForeignKeys.IsEmpty ? default : ForeignKeys,
+        IgnoresForeignKeys = IgnoresForeignKeys,
     };
 }

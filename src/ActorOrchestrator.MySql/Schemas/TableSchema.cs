@@ -74,6 +74,10 @@ internal sealed class TableSchema : IEquatable<TableSchema>
 
     public TableSchema With(TableDetails details) => new(Columns, Indexes, Charset, details);
 
+    /// <summary>See <see cref="TableDetails.IgnoresForeignKeys"/>.</summary>
+    public TableSchema IgnoringForeignKeys(bool ignores) =>
+        ignores == Details.IgnoresForeignKeys ? this : With(Details with { IgnoresForeignKeys = ignores });
+
     /// <returns>Itself if it has these already.</returns>
     public TableSchema WithForeignKeys(IEnumerable<ForeignKey> keys)
     {

@@ -12,5 +12,8 @@ public sealed class DifferentialContract(SourceServers servers)
 {
     [Fact]
     public Task A_random_history_ends_with_equal_rows_and_keys() =>
-        Seeds.ForEachAsync(3, seed => DifferentialRun.RunAsync(servers.Upstream, servers.Target, seed));
+        Seeds.ForEachAsync(
+            2,
+            seed => DifferentialRun.RunAsync(servers.Upstream, servers.Target, seed),
+            regressions: [109]); // A foreign key had the name of a unique key.
 }

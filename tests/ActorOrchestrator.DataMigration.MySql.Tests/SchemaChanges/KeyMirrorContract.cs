@@ -171,6 +171,24 @@ public sealed class KeyMirrorContract(SourceServers servers)
     }
 
     [Fact]
+    public async Task A_foreign_key_counts_only_if_the_engine_of_its_time_has_kept_it()
+    {
+        await using Subtask subtask = await CopyAsync("KEY (p)");
+        await subtask.WriteAsync(
+            "CREATE TABLE m (p INT) ENGINE = MyISAM; INSERT m VALUES (1), (2); ALTER TABLE c ENGINE = MyISAM");
+        await subtask.CatchUpAsync();
+        await subtask.PauseAsync();
+
+        await subtask.WriteAsync($"""
+            ALTER TABLE c ADD {Cascade}; ALTER TABLE m ADD {Cascade}; DELETE FROM p WHERE id = 1;
+            SET foreign_key_checks = 0; ALTER TABLE c ENGINE = InnoDB; ALTER TABLE m ENGINE = InnoDB, ADD {Named};
+            ALTER TABLE c ADD {Cascade}; SET foreign_key_checks = 1; DELETE FROM p
+            """);
+
+        await subtask.AssertMirroredAsync();
+    }
+
+    [Fact]
     public async Task A_table_without_a_primary_key_is_clustered_by_the_same_unique_key()
     {
         await using Subtask subtask = await Subtask.OnAsync(

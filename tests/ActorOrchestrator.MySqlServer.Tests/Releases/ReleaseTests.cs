@@ -62,6 +62,20 @@ public sealed class ReleaseTests(ReleaseServers servers) : IClassFixture<Release
         Assert.Empty(ConstraintComparison.Of(table).Remarks);
     }
 
+    [Theory]
+    [InlineData("ADD KEY (a), ADD KEY (b), ADD KEY (c)")]
+    [InlineData("ADD FULLTEXT (a), ADD FULLTEXT (b)")]
+    public async Task Indexes_that_only_mariadb_accepts_as_written_arrive(string indexes)
+    {
+        await using Subtask subtask = await Subtask.OnAsync(
+            servers["MariaDB"], servers.Target, "CREATE TABLE t (a TEXT, b VARCHAR(900), c TINYBLOB) CHARSET utf8mb4");
+        await subtask.CatchUpAsync();
+
+        await subtask.WriteAsync($"ALTER TABLE t {indexes}");
+
+        await subtask.AssertMirroredAsync();
+    }
+
     [Fact]
     public async Task A_rollback_to_mysql_57_can_rename_a_column()
     {

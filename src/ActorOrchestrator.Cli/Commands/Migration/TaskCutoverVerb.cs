@@ -163,7 +163,8 @@ internal sealed class TaskCutoverVerb : MigrationVerb
         if (!result.RollbackTasks.IsEmpty)
         {
             return result.RollbackTasks.Select(
-                name => $"The rollback task is running. To roll back, run `ao task cutover {ShellWord.Of(name)}`.");
+                name => $"The rollback task is running. To roll back, run "
+                    + $"`ao task cutover {ShellWord.Of(name)} --set-read-only`.");
         }
 
         return

@@ -24,6 +24,11 @@ internal static class CutoverMarks
     public static string ReadStatement(SubtaskConfig subtask, long startRevision) =>
         $"SELECT cut_over_at FROM {RowOf(subtask)} AND start_revision>={startRevision}";
 
+    /// <summary>Selects a row if the subtask was cut over, and has not been started with --remove-meta since.</summary>
+    public static string FinishedStatement(SubtaskConfig subtask) =>
+        $"SELECT 1 FROM {RowOf(subtask)} AND start_revision>="
+        + $"(SELECT life FROM {new MetaTables(subtask.MetaSchema).Owner} WHERE subtask={IdOf(subtask)})";
+
     public static string DeleteStatement(SubtaskConfig subtask) => $"DELETE FROM {RowOf(subtask)}";
 
     /// <exception cref="RunnerException">AO-TGT-4709: this start of the subtask was cut over.</exception>

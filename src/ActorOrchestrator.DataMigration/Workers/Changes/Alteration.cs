@@ -65,8 +65,13 @@ internal sealed record Alteration(
 
     private static TableSchema Resolve(WrittenDdl written, TableSchema before, List<DdlStatement> counted)
     {
-        AlterTable[] parts = [.. written.Read().OfType<AlterTable>().Where(part => !part.IsIdleIn(before))];
+        var parser = new DdlParser(written);
+        AlterTable[] parts = [.. parser.Statement().OfType<AlterTable>().Where(part => !part.IsIdleIn(before))];
+
+        // The session knows only the present engine, which a later statement of a backlog may have chosen.
+        bool ignoresKeys = parser.NamesOtherEngine ?? before.Details.IgnoresForeignKeys;
         parts = [.. ForeignKeyNames.AsExecuted(written, parts, before)];
+        parts = [.. parts.Where(part => !(ignoresKeys && part is AddForeignKey))];
         HashSet<string> defined =
         [
             .. parts.OfType<AddColumn>().Select(add => add.Column).Where(IsNew),
@@ -77,7 +82,7 @@ internal sealed record Alteration(
             before,
             written.Session!);
         counted.AddRange(resolved);
-        return after;
+        return after.IgnoringForeignKeys(ignoresKeys);
 
         bool IsNew(string column) => before.Column(column) is null || parts.Any(part => part switch
         {

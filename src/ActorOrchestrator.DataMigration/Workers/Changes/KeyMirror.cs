@@ -124,7 +124,7 @@ internal sealed class KeyMirror(SubtaskConfig config, KeyRules rules, LogFilter 
             ? key
             : tracked.ForeignKeys.FirstOrDefault(known => known.Name.TrimStart('_').Is(key.Name.TrimStart('_')), key);
 
-        return tracked.With([.. shown.Indexes.Select(WithOrigin)])
+        return tracked.With([.. shown.Indexes.Select(WithOrigin)]).IgnoringForeignKeys(shown.Details.IgnoresForeignKeys)
             .WithForeignKeys(KeyTracking.Complete(state, name, shown).ForeignKeys.Select(WithTrackedParent));
     }
 

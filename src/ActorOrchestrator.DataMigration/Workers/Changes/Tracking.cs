@@ -42,9 +42,16 @@ internal static class Tracking
             return state;
         }
 
-        SyncState altered = parts.OfType<AlterTable>().FirstOrDefault() is { } alter
-            ? Follow(state, alter.Table, [ddl.Written], ddl.Position, isMirrored)
-            : state;
+        QualifiedName? subject = parts.OfType<AlterTable>().FirstOrDefault()?.Table;
+        if (isMirrored && ddl.Head is { Kind: DdlKind.AlterTable, Tables: [var named, ..] }
+            && !ddl.ReadableParts().Any(part => part is AlterTable))
+        {
+            // A new engine has no part for the target, but decides whether later foreign keys count.
+            subject = named;
+        }
+
+        SyncState altered =
+            subject is { } table ? Follow(state, table, [ddl.Written], ddl.Position, isMirrored) : state;
         SyncState after = parts.Aggregate(altered, (before, part) => part switch
         {
             DropTable when CutOver.RunOf(state.Memory, part.Table, ddl.Position) is not null => before,

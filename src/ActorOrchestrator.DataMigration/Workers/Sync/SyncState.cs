@@ -143,6 +143,13 @@ internal sealed record SyncTable(TableName Target, TableSchema Schema)
     /// <summary>Whether a statement was replaced, skipped or filtered, so that a difference may be intended.</summary>
     public bool IsCustomized { get; init; }
 
+    /// <summary>For its note, because the text of <see cref="Schema"/> always names InnoDB.</summary>
+    public bool IgnoresForeignKeys
+    {
+        get => Schema.Details.IgnoresForeignKeys;
+        init => Schema = Schema.IgnoringForeignKeys(value);
+    }
+
     /// <summary>For its note, because the text of <see cref="Schema"/> lacks them; null if none is known.</summary>
     public IReadOnlyDictionary<string, IndexOrigin>? IndexOrigins
     {

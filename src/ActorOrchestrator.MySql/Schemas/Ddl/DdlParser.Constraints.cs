@@ -7,7 +7,8 @@ internal sealed partial class DdlParser
     /// <summary>The foreign keys of the statement, each with the name of the index that it would get.</summary>
     private readonly List<(ForeignKey Key, string Index, string WrittenIndex, int Mark)> _foreignKeys = [];
 
-    private bool _namesOtherEngine;
+    /// <summary>Whether the statement that was read names another engine than InnoDB; null if it names none.</summary>
+    public bool? NamesOtherEngine { get; private set; }
 
     private bool IsConstraint() => _reader.Is("FOREIGN") || _reader.Is("CHECK")
         || (_reader.Is("PERIOD") && _reader.Is("FOR", 1));
@@ -95,7 +96,7 @@ internal sealed partial class DdlParser
     /// Only servers imply them; SHOW CREATE TABLE names them all.</summary>
     private IEnumerable<AlterTable> ForeignKeyParts(QualifiedName table)
     {
-        bool isIgnored = _namesOtherEngine || ddl.Session is { IgnoresForeignKeys: true };
+        bool isIgnored = NamesOtherEngine is true || ddl.Session is { IgnoresForeignKeys: true };
         return
         [
             .. from one in _foreignKeys

@@ -83,7 +83,11 @@ internal sealed partial class DdlParser
     private bool TableOption()
     {
         Token value = _reader.Peek(_reader.Is("=", 1) ? 2 : 1);
-        _namesOtherEngine |= _reader.Is("ENGINE") && !value.Text.Equals("InnoDB", StringComparison.OrdinalIgnoreCase);
+        if (_reader.Is("ENGINE"))
+        {
+            NamesOtherEngine = !value.Text.Equals("InnoDB", StringComparison.OrdinalIgnoreCase);
+        }
+
         _details = _details.Then((_reader.Next.Text.ToUpperInvariant(), value.Text.ToUpperInvariant()) switch
         {
             ("COMMENT", _) => new TableDetails(Comment: $"COMMENT={Quoted.Text(value.Text)}"),

@@ -52,12 +52,15 @@ internal sealed partial class DdlParser
             throw new DdlException("AO-DDL-5205", $"The table {Quoted.Write(table.Table)} {wrong}.");
         }
 
-        var bare = new TableSchema([.. columns.Select(column => column.Column)], [], charset, _details);
+        TableDetails details = _details with { IgnoresForeignKeys = NamesOtherEngine is true };
+        var bare = new TableSchema([.. columns.Select(column => column.Column)], [], charset, details);
         IEnumerable<IndexSchema> indexes = parts.Select(part => part.Index).OfType<IndexSchema>();
         DdlResult built = AddIndex.To(bare, columns.SelectMany(column => column.Keys()).Concat(indexes), null);
         TableSchema schema = built.Schema
             ?? throw new DdlException("AO-DDL-5205", $"The table {Quoted.Write(table.Table)}: {built.Reason}");
-        return ForeignKeyParts(table).Aggregate(schema, (before, part) => part.Apply(before)!);
+
+        // An implied index can have a taken name only if the server has replaced it with a later one.
+        return ForeignKeyParts(table).Aggregate(schema, (before, part) => part.Try(before).Schema!);
     }
 
     /// <summary>A column, an index, or neither: another constraint.</summary>

@@ -148,6 +148,12 @@ internal static class AlterText
         {
             yield return $"ADD {TableText.Of(draft.Shards.Extend(index), draft.After)}";
         }
+
+        // In place, MySQL builds only one of them at a time, and does not fall back by itself.
+        if (!draft.Dialect.IsMariaDb && added.Count(index => index.Kind is "FULLTEXT") > 1)
+        {
+            yield return "ALGORITHM=COPY";
+        }
     }
 
     private static bool MayBeSuperseded(IndexSchema index, List<IndexSchema> added, TableDraft draft) =>

@@ -42,8 +42,10 @@ internal sealed class IndexDraft(TableSchema target, TableSchema source)
         IndexSchema index = add.Index;
         if (add.HasGeneratedName)
         {
-            bool Replaces(IndexSchema spare) =>
-                add.ImpliedBy?.IsServedBy(spare) ?? spare.Equals(index with { Name = spare.Name });
+            // Under the same name, an operator may have chosen a prefix that the target accepts.
+            bool Replaces(IndexSchema spare) => add.ImpliedBy?.IsServedBy(spare)
+                ?? (spare.Equals(index with { Name = spare.Name })
+                    || (spare.Name.Is(index.Name) && spare.Resembles(index)));
             if (table.Indexes.Any(other => _spare.Contains(other.Name) && Replaces(other)))
             {
                 return table;

@@ -173,11 +173,29 @@ internal sealed class KeyResolver
         Index = add.Index with
         {
             Origin = add.ImpliedBy is null ? IndexOrigin.Declared : IndexOrigin.Implied,
-            Columns = _session.IgnoresDescending
-                ? [.. add.Index.Columns.Select(part => part with { IsDescending = false })]
-                : add.Index.Columns,
+            Columns = [.. add.Index.Columns.Select(part => AsStored(part, add.Index))],
         },
     };
+
+    /// <summary>MariaDB gives a prefix to a plain index on a column that is too long, where MySQL refuses the index.
+    /// </summary>
+    private IndexColumn AsStored(IndexColumn part, IndexSchema index)
+    {
+        const int MaxKeyBytes = 3072;
+        if (_session.Flavor is ServerFlavor.MariaDb && index is { IsUnique: false, Kind: "" } && part.Length is 0
+            && _table.Column(part.Name)?.Type is { Family: ColumnFamily.Text or ColumnFamily.Bytes } type)
+        {
+            bool isLob = type.Name.EndsWith("TEXT", StringComparison.Ordinal)
+                || type.Name.EndsWith("BLOB", StringComparison.Ordinal);
+            long bytes = isLob ? type.Length : type.Length * type.Charset.BytesMost;
+            if (isLob || bytes > MaxKeyBytes)
+            {
+                part = part with { Length = (int)Math.Min(bytes, MaxKeyBytes) / type.Charset.BytesMost };
+            }
+        }
+
+        return part with { IsDescending = part.IsDescending && !_session.IgnoresDescending };
+    }
 
     private void Add(AddIndex add)
     {

@@ -70,16 +70,40 @@ internal sealed class RandomHistory(MySqlConnection connection, Random random) :
     private async Task ChangeKeysAsync()
     {
         RandomTable table = random.Pick(_tables);
-        string[] lines = (await connection.RunAsync($"SHOW CREATE TABLE {table.Name}", default))[0][1].Split('\n');
-        string[] Names(string start) =>
-            [.. lines.Where(line => line.Contains(start, StringComparison.Ordinal)).Select(line => line.Split('`')[1])];
+        string[] lines = await ShowAsync(table);
+        string[] Names(string start) => [.. lines.Where(line => line.Contains(start)).Select(NameIn)];
 
         string sql = KeysOf(table).Statement(Names("KEY `"), Names("CONSTRAINT `"));
 
         // Without the checks, older servers let a foreign key lose its index, and then no longer enforce it.
         bool skipsChecks = random.Chance(30) && !sql.Replace("DROP FOREIGN", "").Contains("DROP ");
-        await DdlAsync(skipsChecks ? $"SET foreign_key_checks = 0; {sql}" : sql);
+        if (!await DdlAsync(skipsChecks ? $"SET foreign_key_checks = 0; {sql}" : sql))
+        {
+            await LogLostKeysAsync(table, lines.Except(await ShowAsync(table)));
+        }
+
         await connection.RunAsync("SET foreign_key_checks = 1", default);
+    }
+
+    /// <summary>MariaDB and MySQL 5.7 can drop a foreign key in a statement that they then refuse and do not log.
+    /// </summary>
+    private async Task LogLostKeysAsync(RandomTable table, IEnumerable<string> lost)
+    {
+        foreach (string key in lost)
+        {
+            await connection.RunAsync(
+                $"SET sql_log_bin = 0, foreign_key_checks = 0; ALTER TABLE {table.Name} ADD {key}; SET sql_log_bin = 1",
+                default);
+            Assert.True(await DdlAsync($"ALTER TABLE {table.Name} DROP FOREIGN KEY {NameIn(key)}"));
+        }
+    }
+
+    private static string NameIn(string line) => line.Split('`')[1];
+
+    private async Task<string[]> ShowAsync(RandomTable table)
+    {
+        List<string[]> shown = await connection.RunAsync($"SHOW CREATE TABLE {table.Name}", default);
+        return [.. shown[0][1].Split('\n').Select(line => line.TrimEnd(','))];
     }
 
     private async Task TransactAsync()

@@ -42,7 +42,8 @@ public sealed class TrackingTests
     {
         var log = new ServerLog(ShardMode.Pessimistic, $"{Table} PARTITION BY HASH (id)");
 
-        Assert.DoesNotContain("PARTITION", log.Steps[^1].Plan(null, true, false), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "PARTITION", log.Steps[^1].Plan(null, new(IsMariaDb: true), false), StringComparison.Ordinal);
         log.Run("alter table t1 add partition partitions 2", "alter table t2 add partition partitions 2");
         Assert.Empty(log.Steps);
         Assert.Equal("AO-DDL-5203", log.Stop("alter table t1 truncate partition p0").Code);
@@ -114,7 +115,7 @@ public sealed class TrackingTests
     [InlineData("(id smallint primary key comment 'c')",
         "ALTER TABLE `up`.`t2` CHANGE COLUMN `id` `id` INT NOT NULL COMMENT 'c', ADD COLUMN `a` INT AFTER `id`")]
     public void A_table_that_exists_is_only_widened(string there, string? expected) =>
-        Assert.Equal(expected, new ServerLog().Steps[^1].Plan($"CREATE TABLE t {there}", true, true));
+        Assert.Equal(expected, new ServerLog().Steps[^1].Plan($"CREATE TABLE t {there}", new(IsMariaDb: true), true));
 
     [Theory]
     [InlineData("(id int primary key, a int unique)", "create table n (id int primary key, a int)")]
@@ -127,6 +128,6 @@ public sealed class TrackingTests
         log.Run(sql);
 
         Assert.Equal("AO-WRK-4234", Assert.Throws<RunnerException>(
-            () => log.Steps[0].Plan($"CREATE TABLE t {there}", true, true)).Code);
+            () => log.Steps[0].Plan($"CREATE TABLE t {there}", new(IsMariaDb: true), true)).Code);
     }
 }

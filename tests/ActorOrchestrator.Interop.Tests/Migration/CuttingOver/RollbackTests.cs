@@ -109,6 +109,9 @@ public sealed partial class RollbackTests
         Assert.EndsWith("read_only = OFF;", Assert.Single(returned.ManualSteps), StringComparison.Ordinal);
         await source.ExecuteAsync("INSERT shop.orders VALUES (2, 2)");
         Assert.Equal("1,2", await source.ScalarAsync(Ledger));
+        Assert.Contains(
+            await EmbeddedMigration.CheckAsync((sourceFile, taskFile)),
+            finding => finding.IsError && finding.Message.Contains("the writes of shop-back"));
     }
 
     private static async Task FollowAdviceAsync(TaskCutover cutover, LocalServer server)
