@@ -126,7 +126,7 @@ public sealed class HistoryContract(TargetServer target) : IClassFixture<TargetS
         await FailOverAsync(readers, first, second);
         await readers.InsertAsync(101, writes);
 
-        await readers.AssertStoppedAsync(TaskCode, FeedCode, "(taken over|other transactions)");
+        await readers.AssertStoppedAsync(TaskCode, FeedCode, "(was promoted|other transactions)");
     }
 
     [Fact]
