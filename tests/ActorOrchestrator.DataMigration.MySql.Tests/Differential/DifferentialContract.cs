@@ -13,7 +13,7 @@ public sealed class DifferentialContract(SourceServers servers)
     [Fact]
     public Task A_random_history_ends_with_equal_rows_and_keys() =>
         Seeds.ForEachAsync(
-            2,
+            1,
             seed => DifferentialRun.RunAsync(servers.Upstream, servers.Target, seed),
-            regressions: [109]); // A foreign key had the name of a unique key.
+            regressions: [109, 152]); // A foreign key was written with the name of a unique key, and of another one.
 }

@@ -37,10 +37,14 @@ internal static class ForeignKeyNames
         }
 
         bool isCopy = AsksForCopy(written) || parts.Any(part => NeedsCopy(part, before, written.Session));
+        ForeignKey InPlace(ForeignKey key) =>
+            parts.OfType<AddForeignKey>().FirstOrDefault(add => ReferenceEquals(add.Key, key))
+                is { IndexName: not "" and var name } ? key with { Name = name } : key;
+
         return parts.Select(part => part switch
         {
-            AddForeignKey { IndexName: not "" } add when !isCopy =>
-                add with { Key = add.Key with { Name = add.IndexName } },
+            AddForeignKey add when !isCopy => add with { Key = InPlace(add.Key) },
+            AddIndex { ImpliedBy: { } key } index when !isCopy => index with { ImpliedBy = InPlace(key) },
 
             // InnoDB's parser knows only DROP FOREIGN KEY, so the key stays.
             DropForeignKey { IsConstraint: true } when isCopy => null,
