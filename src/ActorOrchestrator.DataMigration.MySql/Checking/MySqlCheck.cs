@@ -21,7 +21,7 @@ public sealed class MySqlCheck
     public bool RemoveMeta { get; init; }
 
     /// <summary>
-    /// Whether a check that has found no error goes on to try cascades, CHECK constraints and tables without a key on
+    /// Whether a check that has found no error also tries cascades, CHECK constraints and tables without a key on
     /// the target, as far as the task needs them. It creates and drops the table <c>ao_probe</c> in the meta schema,
     /// and creates that schema if it is missing. <c>ao task start</c> does this.
     /// </summary>
