@@ -28,6 +28,7 @@ public sealed class ConnectorImportTests
     [InlineData(New + Apicurio + "key.converter.apicurio.registry.as-confluent=true", "", "r/apis/ccompat", "Apicurio")]
     [InlineData(New + "topic.creation.default.cleanup.policy=compact,delete", "", "create-topics", "cleanup.policy")]
     [InlineData(New + "value.converter=io.debezium.converters.ByteBufferConverter", "", "ByteBufferConverter", "3306")]
+    [InlineData(New + "producer.override.max.request.size=5242880", "", "message.max.bytes: 5242880", "Renamed")]
     [InlineData(New + @"name=\u5e97", "", "^name: new", "set source.tls: off")]
     [InlineData(@"! c\|" + New + @"table.include.list : a\\.b,\|  a.\u00e4 ", "", @"list: a\\\\.b,a.ä\n", "3306")]
     [InlineData(Server + "http|debezium.sink.http.url=http://h/x", "", "url: http://h/x", "adapt the receiver")]
@@ -46,6 +47,7 @@ public sealed class ConnectorImportTests
     [Theory]
     [InlineData(New + Apicurio, "key.converter")]
     [InlineData(New + "source.struct.version=v1", "source.struct.version")]
+    [InlineData(New + "snapshot.mode=never", "Use no_data, and set start")]
     [InlineData(New + @"name=\u12", "line 2")]
     [InlineData(Server + "kafka|debezium.format.value=protobuf", "protobuf is not supported")]
     public void What_has_no_equivalent_is_refused(string lines, string why) => Assert.Contains(

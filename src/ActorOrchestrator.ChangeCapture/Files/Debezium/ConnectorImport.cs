@@ -13,6 +13,10 @@ internal sealed partial class ConnectorImport
 {
     private const string Section = "debezium.";
 
+    // The range of librdkafka's message.max.bytes.
+    private const int MinMessageBytes = 1_000;
+    private const int MaxMessageBytes = 1_000_000_000;
+
     private static readonly JsonSerializerOptions Quoting = new() { Encoder = OutputBuffer.Encoder };
 
     private readonly ConnectorSettings _settings;
@@ -197,7 +201,18 @@ internal sealed partial class ConnectorImport
         string brokers = Take("producer.override.bootstrap.servers")
             ?? Take("schema.history.internal.kafka.bootstrap.servers")
             ?? Take("database.history.kafka.bootstrap.servers") ?? "${}";
-        return $"  type: kafka\n  brokers: {Quote(Resolvable("sink.brokers", brokers, "KAFKA_BROKERS"))}\n{Creation()}";
+        string lines = $"  type: kafka\n  brokers: {Quote(Resolvable("sink.brokers", brokers, "KAFKA_BROKERS"))}\n";
+
+        // Without it, the feed would fail at the first large row that the connector could send.
+        const string RequestSize = "producer.override.max.request.size";
+        if (int.TryParse(_settings[RequestSize], CultureInfo.InvariantCulture, out int bytes))
+        {
+            _ = Take(RequestSize);
+            _settings.Notes.Add($"Renamed {RequestSize} to sink.message.max.bytes.");
+            lines += $"  message.max.bytes: {Math.Clamp(bytes, MinMessageBytes, MaxMessageBytes)}\n";
+        }
+
+        return lines + Creation();
     }
 
     private string Creation()

@@ -37,8 +37,7 @@ internal static partial class DebeziumReader
             Connector = fields.Word<string?>("connector.class", null, ConnectorOf),
             Tables = Tables(fields),
             ListsTables = fields.Peek("table.include.list") is not "",
-            HasSnapshot = fields.Choice("snapshot.mode", "initial", "when_needed", "no_data", "schema_only", "recovery",
-                "schema_only_recovery") is "initial" or "when_needed",
+            HasSnapshot = HasSnapshot(fields),
             Columns = Columns(fields) with { Declared = declaredTypes is null ? [] : Declared(declaredTypes) },
             KeyColumns = fields.Word("message.key.columns", [], KeyColumns),
             Skipped = fields.Word("skipped.operations", [ChangeKind.Truncate], Operations),
@@ -56,6 +55,21 @@ internal static partial class DebeziumReader
         };
         OtherSettings.Judge(fields);
         return spec;
+    }
+
+    private static bool HasSnapshot(Fields fields)
+    {
+        const string Mode = "snapshot.mode";
+        if (fields.Word(Mode).Equals("never", StringComparison.OrdinalIgnoreCase))
+        {
+            fields.Refuse(
+                Mode, "'never' begins at the oldest binlog. Use no_data, and set start to the connector's offset.");
+            return false;
+        }
+
+        return fields.Choice(
+            Mode, "initial", "when_needed", "no_data", "schema_only", "recovery", "schema_only_recovery")
+            is "initial" or "when_needed";
     }
 
     public static NameAdjustment Names(Fields fields, string name) =>
