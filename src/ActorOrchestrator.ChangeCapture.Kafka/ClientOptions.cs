@@ -15,7 +15,6 @@ internal sealed class ClientOptions
     {
         // Keys go to the partitions that Java's producer, and so Debezium, chooses.
         ["partitioner"] = "murmur2",
-        ["linger.ms"] = "2",
     };
 
     public ClientOptions(SinkContext context)
@@ -49,26 +48,30 @@ internal sealed class ClientOptions
 
         _all["bootstrap.servers"] = context.Options["brokers"];
         (_all["acks"], _all["enable.idempotence"]) = ("all", "true");
-        _all["dotnet.producer.delivery.report.fields"] = "none";
         _all["message.timeout.ms"] = Milliseconds(Expiry);
-        _all["dotnet.producer.enable.background.poll"] = "false";
 
         // Messages without a key must share a partition. The _random partitioners treat all others the same way.
         string partitioner = _all.Remove("topic.partitioner", out string? alias) ? alias : _all["partitioner"];
         _all["partitioner"] = partitioner.Replace("_random", "", StringComparison.Ordinal);
         _all["sticky.partitioning.linger.ms"] = "0";
-        if (!HasFence)
+
+        // The flush at the end of a round sends the batches. After a partial one, the rest would wait for its answer.
+        _all.Remove("queue.buffering.max.ms");
+        _all["linger.ms"] = Milliseconds(Linger);
+
+        // A request then refers to larger values instead of copying them. With TLS or on Windows, each reference
+        // would be a separate write.
+        string protocol = _all.GetValueOrDefault("security.protocol", "");
+        if (!protocol.Contains("ssl", StringComparison.OrdinalIgnoreCase) && !OperatingSystem.IsWindows())
         {
-            // Only the flush at the end of a round may send a batch.
-            _all.Remove("queue.buffering.max.ms");
-            _all["linger.ms"] = Milliseconds(Linger);
+            _all.TryAdd("message.copy.max.bytes", "1024");
         }
     }
 
     /// <summary>After this time a message is given up.</summary>
     public TimeSpan Expiry { get; }
 
-    /// <summary>How long messages wait for a flush if there is no fence. It must be less than the expiry.</summary>
+    /// <summary>How long messages wait for a flush. It must be less than the expiry.</summary>
     public TimeSpan Linger => Expiry / 2 < Limits.Connect ? Expiry / 2 : Limits.Connect;
 
     /// <summary>The bytes of records that librdkafka is certain to put into one batch.</summary>
@@ -79,7 +82,13 @@ internal sealed class ClientOptions
 
     public bool HasPartitionRules { get; }
 
-    public bool HasJavaPartitioner => _all["partitioner"] is "murmur2";
+    /// <summary>Whether the sink supplies the partitioner. That callback is also how it learns the partition counts
+    /// that librdkafka uses.</summary>
+    public bool ChoosesPartitions => HasPartitionRules || _all["partitioner"] is "murmur2";
+
+    /// <summary>Confluent.Kafka implements these options itself. The first can make it fetch tokens from AWS.</summary>
+    public bool NeedsConfluentClient => _all.ContainsKey("sasl.oauthbearer.metadata.authentication.type")
+        || _all.Keys.Any(name => name.StartsWith("dotnet.", StringComparison.Ordinal));
 
     public bool HasFence => _all.ContainsKey(Fence);
 

@@ -16,21 +16,20 @@ internal sealed class ParcelMaker(FeedSpec spec)
     private readonly List<Message> _made = [];
     private (ImmutableArray<(string, string?)> Headers, int Bytes) _measured;
 
-    public List<Parcel> ParcelsOf(ReadOnlySpan<Change> batch, DateTimeOffset now)
+    public List<Parcel> ParcelsOf(ReadOnlySpan<Change> batch, DateTimeOffset now, ByteArena? values = null)
     {
+        _messages.Arena = values;
         List<Parcel> parcels = new(batch.Length);
         foreach (Change change in batch)
         {
             int? hash = !change.Table.Partition.IsEmpty && _messages.PartitionOf(change) is { } part
                 ? Murmur2.Of(BrokerKeys.AsConnectWrites(part))
                 : null;
-            foreach (Message message in MessagesOf(change, now))
+            foreach (ref Message message in MessagesOf(change, now))
             {
-                parcels.Add(new Parcel(message, change)
+                parcels.Add(new Parcel(message, change, BytesOf(message.Headers))
                 {
                     Hash = message.Key is null ? null : hash,
-                    KeyHash = Murmur2.Of(message.Key),
-                    HeaderBytes = BytesOf(message.Headers),
                 });
             }
         }
@@ -44,20 +43,21 @@ internal sealed class ParcelMaker(FeedSpec spec)
     {
         (Change change, ChangeTable old) = (parcel.Change, parcel.Change.Table);
         if (spec.Sink.Options["too-large"] is not "key-only" || parcel.IsCut || old.Key.IsEmpty
-            || parcel.Message.ValueTail is null)
+            || parcel.Message.IsTombstone)
         {
             return false;
         }
 
+        // The last arena may belong to another batch.
+        _messages.Arena = null;
         ChangeTable table = old.Only(old.Key);
         ChangeRow? Cut(ChangeRow? row) => row is null ? null : new([.. old.Key.Select(at => row.Cells[at])], table);
         ChangeDetail? detail = change.Detail is RowDetail row ? row with { Partner = Cut(row.Partner) } : change.Detail;
         Message cut = MessagesOf(
             change with { Table = table, Before = Cut(change.Before), After = Cut(change.After), Detail = detail },
             now)[0];
-        (parcel.Message, parcel.IsCut) = (cut with { Headers = cut.Headers.Add(("too-large", "true")) }, true);
-        parcel.HeaderBytes = BytesOf(parcel.Message.Headers);
-        parcel.KeyHash = Murmur2.Of(cut.Key);
+        cut = cut with { Headers = cut.Headers.Add(("too-large", "true")) };
+        parcel.CutTo(cut, BytesOf(cut.Headers));
         return true;
     }
 
@@ -73,7 +73,7 @@ internal sealed class ParcelMaker(FeedSpec spec)
     }
 
     /// <returns>Valid until the next call.</returns>
-    private List<Message> MessagesOf(Change change, DateTimeOffset now)
+    private Span<Message> MessagesOf(Change change, DateTimeOffset now)
     {
         _made.Clear();
         _messages.AddMessages(change, now, _made);
@@ -82,6 +82,6 @@ internal sealed class ParcelMaker(FeedSpec spec)
             message = BrokerKeys.Normalize(message);
         }
 
-        return _made;
+        return CollectionsMarshal.AsSpan(_made);
     }
 }

@@ -42,7 +42,7 @@ internal sealed class PartitionBatches(long maxBytes, int maxMessages)
             }
 
             // A message that does not fit counts too, so that no smaller one overtakes it.
-            int partition = (parcel.Message.Partition ?? parcel.Hash ?? parcel.KeyHash) % partitions;
+            int partition = parcel.PartitionAmong(partitions);
             ref (long Bytes, int Messages) batch =
                 ref CollectionsMarshal.GetValueRefOrAddDefault(batches, partition, out bool hasOthers);
             batch = (batch.Bytes + parcel.Size, batch.Messages + 1);
@@ -50,6 +50,39 @@ internal sealed class PartitionBatches(long maxBytes, int maxMessages)
             {
                 yield return parcel;
             }
+        }
+    }
+
+    /// <summary>Puts the messages of each partition next to each other, in their order. librdkafka then allocates,
+    /// reads and frees adjacent memory.</summary>
+    /// <remarks>A round that exceeds a batch stays as it is. Its partitions should all begin early, and what precedes
+    /// an oversized message should be delivered before the feed fails.</remarks>
+    public void Group(List<Parcel> round)
+    {
+        Dictionary<int, (List<Parcel> Parcels, long Bytes)> groups = [];
+        (string? topic, int partitions) = (null, 1);
+        foreach (Parcel parcel in round)
+        {
+            if (!ReferenceEquals(topic, parcel.Topic))
+            {
+                topic = parcel.Topic;
+                partitions = _partitionCounts.GetValueOrDefault(topic, 1);
+            }
+
+            ref (List<Parcel> Parcels, long Bytes) group =
+                ref CollectionsMarshal.GetValueRefOrAddDefault(groups, parcel.PartitionAmong(partitions), out _);
+            (group.Parcels ??= []).Add(parcel);
+            group.Bytes += parcel.Size;
+            if (group.Bytes > maxBytes)
+            {
+                return;
+            }
+        }
+
+        round.Clear();
+        foreach ((List<Parcel> parcels, _) in groups.Values)
+        {
+            round.AddRange(parcels);
         }
     }
 
@@ -62,7 +95,7 @@ internal sealed class PartitionBatches(long maxBytes, int maxMessages)
             _partitionCounts.Clear();
         }
 
-        _confirmedTopics.UnionWith(round.Select(one => one.Topic));
+        _confirmedTopics.UnionWith(Parcel.FirstOfEachRun(round).Select(one => one.Topic));
         _confirmedTopics.ExceptWith(
             round.Where(one => one.Failure is not null && !Refusals.IsTooLarge(one.Failure)).Select(one => one.Topic));
     }

@@ -1,43 +1,32 @@
-using System.Collections.Concurrent;
 using Confluent.Kafka;
 
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
 /// <summary>One producer of librdkafka. When it gives a request up, it raises its epoch, so that a broker which reads
-/// that request late refuses it. With a fence, each round is a transaction.</summary>
+/// that request late refuses it. With a fence, each round is part of a transaction.</summary>
 internal sealed class Producer : IDisposable
 {
-    private readonly IProducer<byte[]?, byte[]?> _producer;
+    private readonly IProducerClient _client;
     private readonly ProducerThread _thread;
     private readonly TimeProvider _time;
-    private readonly RecordBuffer _record = new();
-
-    // Of the round's keys. librdkafka asks for a partition only by topic and key, perhaps later on its own thread.
-    private readonly ConcurrentDictionary<(string Topic, string Key), int> _hashes = new();
     private bool _hasFenced;
-    private int _unreported;
+    private bool _isInTransaction;
 
     /// <exception cref="SinkException">An option is invalid.</exception>
     public Producer(ClientOptions options, TimeProvider time)
     {
         (Options, Log, _time) = (options, new ClientLog(options), time);
-        Batches = options.HasFence ? null : new PartitionBatches(options.BatchBytes, options.BatchMessages);
-        ProducerBuilder<byte[]?, byte[]?> builder = new ProducerBuilder<byte[]?, byte[]?>(options.ForProducer)
-            .SetErrorHandler((_, error) => Log.Take(error))
-            .SetLogHandler((_, line) => Log.Take(line));
-
-        // The callback is also how the producer learns the partition counts that librdkafka uses.
-        bool choosesPartitions = options.HasPartitionRules || (Batches is not null && options.HasJavaPartitioner);
-        _producer = ClientLog.Build((choosesPartitions ? builder.SetDefaultPartitioner(Choose) : builder).Build);
-        _thread = new ProducerThread(() => _producer.Poll(TimeSpan.Zero));
+        Batches = new PartitionBatches(options.BatchBytes, options.BatchMessages);
+        _client = NativeClient.TryCreate(options, Log, Batches)
+            ?? (IProducerClient)new ConfluentClient(options, Log, Batches);
+        _thread = new ProducerThread(_client.Poll);
     }
 
     public ClientOptions Options { get; }
 
     public ClientLog Log { get; }
 
-    /// <summary>Null with a fence, where a failure aborts the whole round.</summary>
-    public PartitionBatches? Batches { get; }
+    public PartitionBatches Batches { get; }
 
     /// <summary>Sends as much of a round as its queue takes, and waits for the outcome of each message.</summary>
     /// <param name="round">What was not sent is removed from it.</param>
@@ -45,16 +34,64 @@ internal sealed class Producer : IDisposable
     /// <param name="cancel">Leaves messages on their way.</param>
     /// <exception cref="KafkaException">The transaction has failed, and with it the producer.</exception>
     /// <exception cref="SinkException">The session has ended, or transactions could not be initialized.</exception>
-    public Task SendAsync(List<Parcel> round, Action requireSession, CancellationToken cancel) => _thread.RunAsync(() =>
+    public Task SendAsync(List<Parcel> round, Action requireSession, CancellationToken cancel) =>
+        RunAsync(() => Send(round, requireSession, cancel));
+
+    /// <summary>Commits the rounds that were sent since the last commit.</summary>
+    /// <inheritdoc cref="SendAsync" path="/exception"/>
+    public Task CommitAsync(Action requireSession) => RunAsync(() =>
+    {
+        requireSession();
+        _client.CommitTransaction(Options.Expiry);
+        _isInTransaction = false;
+    });
+
+    /// <summary>The partitions of each topic. The producer asks itself, so that it knows all that it is told to use.
+    /// </summary>
+    /// <exception cref="KafkaException">No broker answers.</exception>
+    public async Task<Dictionary<string, int>> PartitionsAsync()
+    {
+        Dictionary<string, int> counts = [];
+        await _thread.RunAsync(() => counts = _client.ReadPartitionCounts(Limits.SlowSink)).ConfigureAwait(false);
+        return counts;
+    }
+
+    /// <summary>Frees consumers that wait behind an open transaction, and disposes the producer. It blocks.</summary>
+    public void Abort()
+    {
+        // Polling ends first, so that an error of the abort does not replace the cause in the log.
+        _thread.Dispose();
+        try
+        {
+            _client.AbortTransaction(Limits.StatusInterval);
+        }
+        catch (KafkaException)
+        {
+            // The next producer aborts it, or the transaction's time-out.
+        }
+        finally
+        {
+            _client.Dispose();
+        }
+    }
+
+    /// <summary>Drops what is still queued.</summary>
+    public void Dispose()
+    {
+        _thread.Dispose();
+        _client.Dispose();
+    }
+
+    private Task RunAsync(Action call) => _thread.RunAsync(() =>
     {
         try
         {
-            Send(round, requireSession, cancel);
+            call();
         }
         catch (KafkaException failure)
         {
             // The log gets the errors that explain the failure.
-            _producer.Poll(TimeSpan.Zero);
+            _client.Poll();
             if (Options.HasFence && !_hasFenced)
             {
                 throw Refusals.OfFence(failure.Error, Log);
@@ -64,66 +101,27 @@ internal sealed class Producer : IDisposable
         }
     });
 
-    /// <summary>The partitions of each topic. The producer asks itself, so that it knows all that it is told to use.
-    /// </summary>
-    /// <exception cref="KafkaException">No broker answers.</exception>
-    public Task<Dictionary<string, int>> PartitionsAsync() => Blocking.RunAsync(() =>
-    {
-        using IAdminClient admin = new DependentAdminClientBuilder(_producer.Handle).Build();
-        return admin.GetMetadata(Limits.SlowSink).Topics.Where(topic => topic.Partitions.Count > 0)
-            .ToDictionary(topic => topic.Topic, topic => topic.Partitions.Count, StringComparer.Ordinal);
-    });
-
-    /// <summary>Frees consumers that wait behind an open transaction. It blocks.</summary>
-    public void Abort()
-    {
-        try
-        {
-            _producer.AbortTransaction(Limits.StatusInterval);
-        }
-        catch (KafkaException)
-        {
-            // The next producer aborts it, or the transaction's time-out.
-        }
-    }
-
-    /// <summary>Drops what is still queued.</summary>
-    public void Dispose()
-    {
-        _thread.Dispose();
-        _producer.Dispose();
-    }
-
-    private Partition Choose(string topic, int partitions, ReadOnlySpan<byte> key, bool isNull)
-    {
-        Batches?.SetPartitionCount(topic, partitions);
-        return Options.HasPartitionRules && _hashes.TryGetValue((topic, Convert.ToBase64String(key)), out int hash)
-            ? hash % partitions
-            : Murmur2.Of(key) % partitions;
-    }
-
     private void Send(List<Parcel> round, Action requireSession, CancellationToken cancel)
     {
-        if (Options.HasFence)
+        if (Options.HasFence && !_isInTransaction)
         {
+            // Not grouped: partitions that get their first message late would join in a further round trip.
             Begin(requireSession);
+        }
+        else
+        {
+            Batches.Group(round);
         }
 
         int sent = QueueAll(round, requireSession);
         round.RemoveRange(sent, round.Count - sent);
-        _record.Release();
-        while (_unreported > 0)
+        do
         {
             cancel.ThrowIfCancellationRequested();
-            _producer.Flush(ProducerThread.PollInterval);
         }
+        while (!_client.Flush(ProducerThread.PollInterval));
 
-        Batches?.Settle(round);
-        if (Options.HasFence && round.TrueForAll(one => one.Failure is null))
-        {
-            requireSession();
-            _producer.CommitTransaction(Options.Expiry);
-        }
+        Batches.Settle(round);
     }
 
     private void Begin(Action requireSession)
@@ -131,17 +129,17 @@ internal sealed class Producer : IDisposable
         if (!_hasFenced)
         {
             requireSession();
-            _producer.InitTransactions(Limits.Connect);
+            _client.InitTransactions(Limits.Connect);
             _hasFenced = true;
         }
 
-        _producer.BeginTransaction();
+        _client.BeginTransaction();
+        _isInTransaction = true;
     }
 
     /// <returns>How many messages were queued or refused; at least one.</returns>
     private int QueueAll(List<Parcel> round, Action requireSession)
     {
-        _hashes.Clear();
         Dictionary<string, Error> refusedTopics = new(StringComparer.Ordinal);
         (long began, TimeSpan limit) = (_time.GetTimestamp(), Options.Linger / 2);
         for (int at = 0; at < round.Count; at++)
@@ -155,7 +153,7 @@ internal sealed class Producer : IDisposable
 
             // A topic can become available at any moment, and this message must not overtake a refused one.
             Parcel parcel = round[at];
-            parcel.Failure = refusedTopics.GetValueOrDefault(parcel.Topic) ?? Queue(parcel);
+            parcel.Failure = refusedTopics.GetValueOrDefault(parcel.Topic) ?? _client.Queue(parcel);
             if (parcel.Failure?.Code is ErrorCode.Local_QueueFull || Refusals.IsTooLarge(parcel.Failure))
             {
                 // It begins the next round, where the queue is empty and the refusal can only be its own.
@@ -169,30 +167,5 @@ internal sealed class Producer : IDisposable
         }
 
         return round.Count;
-    }
-
-    /// <returns>Null if it is queued. Its report then comes on this thread, during the flush.</returns>
-    private Error? Queue(Parcel parcel)
-    {
-        if (parcel.Hash is { } hash)
-        {
-            _hashes[(parcel.Topic, Convert.ToBase64String(parcel.Message.Key!))] = hash;
-        }
-
-        try
-        {
-            var partition = new TopicPartition(parcel.Topic, parcel.Message.Partition ?? Partition.Any);
-            _producer.Produce(partition, _record.Fill(parcel.Message), report =>
-            {
-                parcel.Failure = report.Error.IsError ? report.Error : null;
-                _unreported--;
-            });
-            _unreported++;
-            return null;
-        }
-        catch (KafkaException refused)
-        {
-            return refused.Error;
-        }
     }
 }

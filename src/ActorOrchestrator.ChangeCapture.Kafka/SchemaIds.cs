@@ -57,8 +57,7 @@ internal sealed class SchemaIds : IDisposable
         foreach (Parcel parcel in parcels)
         {
             Message message = parcel.Message;
-            if ((_isKey ? (message.Key, message.KeyIs) : (message.ValueTail, message.ValueIs))
-                is not ({ } bytes, AvroSchema schema))
+            if ((_isKey ? message.KeyIs : message.ValueIs) is not AvroSchema schema)
             {
                 continue;
             }
@@ -74,10 +73,10 @@ internal sealed class SchemaIds : IDisposable
                 _ids[(schema, message.Topic)] = id;
             }
 
-            AvroConverter.SetId(bytes, id);
+            AvroConverter.SetId(_isKey ? message.Key! : message.ValueTail, id);
             if (_isKey)
             {
-                parcel.KeyHash = Murmur2.Of(bytes);
+                parcel.KeyHash = Murmur2.Of(message.Key);
             }
         }
     }

@@ -9,19 +9,32 @@ internal sealed class SendQueue(bool areRoundsAtomic)
     private readonly Dictionary<string, long> _caps = new(StringComparer.Ordinal);
     private List<Parcel> _waiting = [];
 
+    // The next batch, which fills the room that the last rounds of this one leave.
+    private List<Parcel> _following = [];
+
     // While it is refused, it is tried alone, or each aborted round would repeat the messages of the others.
     private string? _suspect;
 
     public bool IsEmpty => _waiting is [];
 
-    public void Begin(List<Parcel> batch) => (_waiting, _suspect) = (batch, null);
+    public int Count => _waiting.Count;
+
+    public bool HasFollowers => _following is not [];
+
+    /// <summary>What the brokers confirm is removed from the list.</summary>
+    public void Begin(List<Parcel> batch) => (_waiting, _following, _suspect) = (batch, [], null);
+
+    /// <summary>Lets rounds continue into the next batch until one fails. The list keeps what is left for
+    /// <see cref="Begin"/>.</summary>
+    public void Follow(List<Parcel> next) => _following = next;
 
     /// <summary>At least one message, and for each partition its next ones.</summary>
     /// <param name="window">Their bytes.</param>
     /// <param name="batches">Null if a partition may get several record batches.</param>
     public List<Parcel> NextRound(long window, PartitionBatches? batches)
     {
-        IEnumerable<Parcel> candidates = _suspect is null ? _waiting : _waiting.Where(one => Is(one, _suspect));
+        IEnumerable<Parcel> candidates =
+            _suspect is null ? _waiting.Concat(_following) : _waiting.Where(one => Is(one, _suspect));
         List<Parcel> round = [];
         Dictionary<string, long> used = new(StringComparer.Ordinal);
         long bytes = 0;
@@ -68,6 +81,8 @@ internal sealed class SendQueue(bool areRoundsAtomic)
         }
 
         _suspect = areRoundsAtomic ? blamed?.Topic : null;
+        _following.RemoveAll(one => one.IsDone);
+        _following = blamed is null ? _following : [];
         return _waiting.RemoveAll(one => one.IsDone) > 0;
     }
 

@@ -91,7 +91,7 @@ internal sealed class TopicKeeper : IAsyncDisposable
     public void Confirmed(List<Parcel> round)
     {
         bool isNew = false;
-        foreach (Parcel one in round.Where(one => one.Failure is null)
+        foreach (Parcel one in Parcel.FirstOfEachRun(round).Where(one => one.Failure is null)
             .DistinctBy(one => one.Topic, StringComparer.Ordinal))
         {
             isNew |= !_written.ContainsKey(one.Topic) && _written.Count < Limits.WatchedTopics

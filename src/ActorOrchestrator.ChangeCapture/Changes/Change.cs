@@ -31,7 +31,7 @@ public sealed record Change(
     internal ChangeDetail? Detail { get; init; }
 
     /// <summary>Whether it tells how far the feed is, and nothing of a table.</summary>
-    internal bool IsSignal => Detail is Signal;
+    internal bool IsSignal => Kind is ChangeKind.Ddl && Detail is Signal;
 
     internal bool IsOfSnapshot => Kind is ChangeKind.Snapshot || Detail is SchemaChange { IsOfSnapshot: true };
 

@@ -21,13 +21,6 @@ internal sealed class CellArrays
         return _arrays[_taken++];
     }
 
-    public Cell List(params ReadOnlySpan<Cell> items)
-    {
-        Cell[] array = Take(items.Length);
-        items.CopyTo(array);
-        return Cell.List(array);
-    }
-
     /// <summary>Clears them, so that they do not keep a large row in memory.</summary>
     public void ReturnAll()
     {

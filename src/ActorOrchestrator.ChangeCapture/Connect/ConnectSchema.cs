@@ -109,7 +109,7 @@ internal readonly record struct Datum(ConnectSchema? Schema, Cell Value)
 }
 
 /// <summary>A message before its converters.</summary>
-internal sealed record ConnectRecord(
+internal readonly record struct ConnectRecord(
     string Topic, Datum Key, Datum Value, ImmutableArray<(string Name, Datum Value)> Headers)
 {
     /// <summary>Whether its value is that of <see cref="Envelopes.Of"/>.</summary>

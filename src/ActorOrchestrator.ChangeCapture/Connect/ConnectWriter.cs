@@ -63,12 +63,7 @@ internal sealed class ConnectWriter : MessageWriter
     {
         ConnectRecord record = change.Detail switch
         {
-            Signal.Heartbeat => new(
-                _settings.HeartbeatTopic, new(Envelopes.HeartbeatKey, Cell.List(_prefix)),
-                new(Envelopes.HeartbeatValue, Cell.List(Cell.Of(now.ToUnixTimeMilliseconds()))), [])
-            {
-                Partition = 0,
-            },
+            Signal.Heartbeat => HeartbeatOf(now),
             Signal mark => MarkOf(change, mark as Signal.End),
             SchemaChange detail => SchemaChangeOf(change, detail, RunOf(change, now), now),
             _ => EnvelopeOf(change, RunOf(change, now), now),
@@ -109,11 +104,15 @@ internal sealed class ConnectWriter : MessageWriter
             : default;
         Cell place = change.Kind is ChangeKind.Snapshot ? Places[(int)(detail?.Place ?? default)] : _noSnapshot;
         long microseconds = MicrosecondsOf(now);
-        Cell value = _arrays.List(
-            table.ValueOf(change.Before, _arrays), table.ValueOf(change.After, _arrays),
-            _source.Of(change, run.ConnectorName, place, table.Schema, table.Name),
-            block, Ops[(int)change.Kind], Cell.Of(microseconds / 1000), Cell.Of(microseconds),
-            Cell.Of(microseconds * 1000));
+        Cell[] value = _arrays.Take(table.Envelope.Fields.Length);
+        value[Envelopes.Before] = table.ValueOf(change.Before, _arrays);
+        value[Envelopes.After] = table.ValueOf(change.After, _arrays);
+        value[Envelopes.Source] = _source.Of(change, run.ConnectorName, place, table.Schema, table.Name);
+        value[Envelopes.Transaction] = block;
+        value[Envelopes.Op] = Ops[(int)change.Kind];
+        value[^3] = Cell.Of(microseconds / 1000);
+        value[^2] = Cell.Of(microseconds);
+        value[^1] = Cell.Of(microseconds * 1000);
         ImmutableArray<(string, Datum)> headers = run.Headers;
         if (detail?.Partner is { } partner)
         {
@@ -122,7 +121,7 @@ internal sealed class ConnectWriter : MessageWriter
         }
 
         Datum key = table.KeyOf(change.Row, _arrays);
-        return new(table.Topic, key, new(table.Envelope, value), headers) { IsEnvelope = true };
+        return new(table.Topic, key, new(table.Envelope, Cell.List(value)), headers) { IsEnvelope = true };
     }
 
     private ConnectRecord SchemaChangeOf(Change change, SchemaChange detail, Run run, DateTimeOffset now)
@@ -143,6 +142,13 @@ internal sealed class ConnectWriter : MessageWriter
         };
     }
 
+    private ConnectRecord HeartbeatOf(DateTimeOffset now) => new(
+        _settings.HeartbeatTopic, new(Envelopes.HeartbeatKey, Cell.List(_prefix)),
+        new(Envelopes.HeartbeatValue, Cell.List(Cell.Of(now.ToUnixTimeMilliseconds()))), [])
+    {
+        Partition = 0,
+    };
+
     private ConnectRecord MarkOf(Change change, Signal.End? end)
     {
         Cell id = _source.TransactionOf(change);
@@ -157,20 +163,40 @@ internal sealed class ConnectWriter : MessageWriter
             new(Envelopes.TransactionValue, value), []);
     }
 
-    private void Add(ConnectRecord? record, Change change, Target target)
+    private void Add(in ConnectRecord record, Change change, Target target)
     {
-        for (int at = 0; at < _transforms.Length && record is not null; at++)
+        if (_transforms is [])
         {
-            record =
-                _settings.Transforms[at].Predicate?.Holds(record) is false ? record : _transforms[at](record, change);
+            Encode(record, record.Topic, change, target);
+        }
+        else
+        {
+            Transform(record, change, target);
+        }
+    }
+
+    private void Transform(ConnectRecord record, Change change, Target target)
+    {
+        for (int at = 0; at < _transforms.Length; at++)
+        {
+            if (_settings.Transforms[at].Predicate?.Holds(record) is false)
+            {
+                continue;
+            }
+
+            if (_transforms[at](record, change) is not { } result)
+            {
+                return;
+            }
+
+            record = result;
         }
 
-        if (record is null)
-        {
-            return;
-        }
+        Encode(record, _topics[record.Topic], change, target);
+    }
 
-        string topic = _transforms is [] ? record.Topic : _topics[record.Topic];
+    private void Encode(in ConnectRecord record, string topic, Change change, Target target)
+    {
         if (target.Lines is { } lines)
         {
             lines.Write(LineStart(topic));
@@ -194,7 +220,7 @@ internal sealed class ConnectWriter : MessageWriter
     }
 
     /// <summary>The context headers come first, and are converted only once.</summary>
-    private ImmutableArray<(string, string?)> HeadersOf(ConnectRecord record, Change change)
+    private ImmutableArray<(string, string?)> HeadersOf(in ConnectRecord record, Change change)
     {
         if (change.IsSignal)
         {

@@ -12,7 +12,7 @@ internal sealed class CanalWriter(FeedSpec spec) : MessageWriter(spec)
 
     protected override void Make(Change change, DateTimeOffset now, List<Message> messages)
     {
-        byte[] value = Buffer.ToArray(
+        ArraySegment<byte> value = Buffer.ToSegment(
             (Writer: this, Change: change, Now: now), static (json, it) => it.Writer.Value(json, it.Change, it.Now));
         if (change.Detail is Signal.Watermark watermark)
         {

@@ -2,7 +2,7 @@ namespace ActorOrchestrator.ChangeCapture.Messages;
 
 /// <summary>A change as a broker takes it.</summary>
 internal readonly record struct Message(
-    string Topic, byte[]? Key, byte[]? ValueTail, ImmutableArray<(string Name, string? Value)> Headers)
+    string Topic, byte[]? Key, ArraySegment<byte> ValueTail, ImmutableArray<(string Name, string? Value)> Headers)
 {
     /// <summary>For <see cref="Partition"/>: a copy goes to each one, if the topic exists.</summary>
     public const int AllPartitions = -1;
@@ -10,10 +10,12 @@ internal readonly record struct Message(
     /// <summary>The bytes of the value before <see cref="ValueTail"/>: its schema, which messages share.</summary>
     public byte[] ValueHead { get; init; } = [];
 
-    /// <summary>Null for a tombstone. If the value has a head, each call makes a new array.</summary>
-    public byte[]? Value => ValueHead is [] ? ValueTail : [.. ValueHead, .. ValueTail!];
+    public bool IsTombstone => ValueTail.Array is null;
 
-    public long ValueLength => ValueHead.LongLength + (ValueTail?.LongLength ?? 0);
+    /// <summary>Null for a tombstone. Each call may make a new array.</summary>
+    public byte[]? Value => Join(ValueHead, ValueTail);
+
+    public long ValueLength => ValueHead.LongLength + ValueTail.Count;
 
     /// <summary>Null if the key chooses it.</summary>
     public int? Partition { get; init; }
@@ -26,6 +28,10 @@ internal readonly record struct Message(
 
     /// <summary>Null for JSON.</summary>
     public Encoded? ValueIs { get; init; }
+
+    /// <returns>Null if the tail has no array. Never an array of a <see cref="ByteArena"/>.</returns>
+    public static byte[]? Join(ReadOnlySpan<byte> head, ArraySegment<byte> tail) =>
+        head.IsEmpty && tail.Count == (tail.Array?.Length ?? 0) ? tail.Array : [.. head, .. tail.AsSpan()];
 }
 
 /// <summary>What a key or a value is, if it is not JSON.</summary>

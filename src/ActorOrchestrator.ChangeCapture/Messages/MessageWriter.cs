@@ -18,6 +18,13 @@ internal abstract class MessageWriter(FeedSpec spec)
     private (string? Topic, byte[] Json) _lineStart = (null, []);
     private (ImmutableArray<(string, string?)> Headers, byte[] Json) _lineEnd = (default, []);
 
+    /// <summary>Takes the values of the messages that are made from now on; null for an array each.</summary>
+    public ByteArena? Arena
+    {
+        get => Buffer.Arena;
+        set => Buffer.Arena = value;
+    }
+
     protected FeedSpec Spec => spec;
 
     protected OutputBuffer Buffer { get; } = new();
@@ -85,7 +92,7 @@ internal abstract class MessageWriter(FeedSpec spec)
             WritePart(lines, message.Key, message.KeyIs, mayBeJson: false);
             lines.Write(",\"value\":"u8);
             lines.Write(message.ValueHead);
-            WritePart(lines, message.ValueTail, message.ValueIs, mayBeJson: true);
+            WritePart(lines, Message.Join([], message.ValueTail), message.ValueIs, mayBeJson: true);
             lines.Write(LineEnd(message.Headers));
         }
 

@@ -32,6 +32,9 @@ internal sealed class OutputBuffer(int capacity = 64 << 10)
     /// <summary>Messages are not HTML, so only what JSON requires is escaped, and control characters.</summary>
     public static JavaScriptEncoder Encoder => JavaScriptEncoder.UnsafeRelaxedJsonEscaping;
 
+    /// <summary>Where <see cref="ToSegment"/> puts its results; null for an array each.</summary>
+    public ByteArena? Arena { get; set; }
+
     private Drain Count => field ??= bytes => _drained += bytes.Length;
 
     /// <summary>For what is small and written once.</summary>
@@ -51,13 +54,13 @@ internal sealed class OutputBuffer(int capacity = 64 << 10)
     /// <summary>What does not fit is written twice, first to learn its size: an array that grows by doubling would
     /// need three times as much.</summary>
     /// <exception cref="OutOfMemoryException">It has more than 2 GiB.</exception>
-    public byte[] ToArray<T>(T subject, Action<OutputBuffer, T> write)
-    {
-        Begin(Count);
-        _drained = 0;
-        write(this, subject);
-        return _drained is 0 ? _bytes[.._length] : WriteAgain(subject, write);
-    }
+    public byte[] ToArray<T>(T subject, Action<OutputBuffer, T> write) =>
+        TryWriteAll(subject, write) ? _bytes[.._length] : WriteAgain(subject, write);
+
+    /// <summary>Like <see cref="ToArray"/>, for bytes that are not needed after their batch.</summary>
+    public ArraySegment<byte> ToSegment<T>(T subject, Action<OutputBuffer, T> write) => TryWriteAll(subject, write)
+        ? Arena?.Copy(_bytes.AsSpan(0, _length)) ?? _bytes[.._length]
+        : WriteAgain(subject, write);
 
     public void Write(char ascii)
     {
@@ -162,6 +165,14 @@ internal sealed class OutputBuffer(int capacity = 64 << 10)
         }
 
         return _bytes.AsSpan(_length);
+    }
+
+    private bool TryWriteAll<T>(T subject, Action<OutputBuffer, T> write)
+    {
+        Begin(Count);
+        _drained = 0;
+        write(this, subject);
+        return _drained is 0;
     }
 
     private byte[] WriteAgain<T>(T subject, Action<OutputBuffer, T> write)

@@ -26,7 +26,7 @@ internal sealed class PlainWriter(FeedSpec spec) : MessageWriter(spec)
             // Compaction needs a message without a value.
             if (change.Kind is ChangeKind.Delete && message.Key is not null)
             {
-                messages.Add(message with { ValueTail = null });
+                messages.Add(message with { ValueTail = default });
             }
 
             return;
@@ -35,7 +35,7 @@ internal sealed class PlainWriter(FeedSpec spec) : MessageWriter(spec)
         (string, string) ts = ("ts", change.Ts.ToString(CultureInfo.InvariantCulture));
         if (Spec.Format is MessageFormat.Row)
         {
-            byte[]? value = change.After is null ? null : Buffer.ToArray(row, ValueJson.WriteRow);
+            ArraySegment<byte> value = change.After is null ? default : Buffer.ToSegment(row, ValueJson.WriteRow);
             messages.Add(
                 new(_topics[change.Table], KeyOf(change), value, [("op", DebeziumJson.OpOf(change.Kind)), ts]));
         }
@@ -46,7 +46,7 @@ internal sealed class PlainWriter(FeedSpec spec) : MessageWriter(spec)
             messages.Add(new Message(
                 TopicName.Allowed($"outbox.event.{OutboxColumns.TextAt(row, at.AggregateType)}"),
                 KeyOf(change),
-                OutboxColumns.BytesAt(row, at.Payload),
+                OutboxColumns.BytesAt(row, at.Payload) ?? default(ArraySegment<byte>),
                 [("id", OutboxColumns.TextAt(row, at.Id)), ("type", OutboxColumns.TextAt(row, at.Type)), ts])
             {
                 KeyIs = Encoded.Raw,
@@ -68,7 +68,7 @@ internal sealed class PlainWriter(FeedSpec spec) : MessageWriter(spec)
         }
     }
 
-    private byte[] Envelope(Change change, DateTimeOffset now) => Buffer.ToArray(
+    private ArraySegment<byte> Envelope(Change change, DateTimeOffset now) => Buffer.ToSegment(
         (Envelopes: _envelopes, Change: change, Now: now.ToUnixTimeMilliseconds()),
         static (json, it) => it.Envelopes.Write(json, it.Change, it.Now));
 

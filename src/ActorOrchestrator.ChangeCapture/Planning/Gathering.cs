@@ -19,6 +19,10 @@ internal sealed class Gathering
     /// <summary>A sink is slow for each change or for each byte, so a change counts once for each KiB begun.</summary>
     public static long WeightOf(Change change) => (change.SizeBytes + Limits.WeightBytes - 1) / Limits.WeightBytes;
 
+    /// <summary>These must neither overtake a row nor be overtaken, and a sink may send a batch side by side.</summary>
+    public static bool IsAlone(Change change) => change.Kind is ChangeKind.Truncate
+        || change is { Kind: ChangeKind.Ddl, Detail: SchemaChange { IsOfSnapshot: false } };
+
     /// <param name="changes">Of one piece.</param>
     /// <param name="after">Where to continue once they are durable.</param>
     /// <param name="time">When they happened.</param>
@@ -102,11 +106,6 @@ internal sealed class Gathering
             Weight -= moved;
             return moved;
         }
-
-        /// <summary>These must neither overtake a row nor be overtaken, and a sink may send a batch side by side.
-        /// </summary>
-        private static bool IsAlone(Change change) => change.Kind is ChangeKind.Truncate
-            || change is { Kind: ChangeKind.Ddl, Detail: SchemaChange { IsOfSnapshot: false } };
 
         private static bool IsSame(Change one, Change other) => (one.Ts, one.Number) == (other.Ts, other.Number);
     }

@@ -40,7 +40,7 @@ internal sealed class SinkWriter
     /// <summary>A class of an application keeps getting small transactions whole.</summary>
     public bool CutsTransactions => _sink is IBuiltInSink;
 
-    public bool Commits => _sink is ICommittingSink;
+    public bool Commits => _sink is ICommittingSink { NeedsCommit: true };
 
     /// <summary>Null for any other sink.</summary>
     public HandlerSink? Handlers => _sink as HandlerSink;
@@ -69,6 +69,7 @@ internal sealed class SinkWriter
         _board.Writing(Elapsed, _uncommitted?.Oldest ?? batch.Oldest, Pace.Target);
         for (bool isFirst = true; ; isFirst = false)
         {
+            bool takesBack = Commits;
             try
             {
                 _feed.RequireSession();
@@ -79,7 +80,7 @@ internal sealed class SinkWriter
             catch (Exception failure) when (!cut.IsCancellationRequested)
             {
                 await PauseAfterAsync(failure, ending).ConfigureAwait(false);
-                if (Commits)
+                if (takesBack)
                 {
                     return false;
                 }
@@ -143,13 +144,14 @@ internal sealed class SinkWriter
         }
 
         var progress = new Progress(batch.After, SentMark.Of(_file, batch.Changes), changes - _answered);
+        progress = _uncommitted?.Progress.Then(progress) ?? progress;
         if (!Commits)
         {
             Durable(progress);
             return;
         }
 
-        _uncommitted = (_uncommitted?.Progress.Then(progress) ?? progress, _uncommitted?.Oldest ?? batch.Oldest);
+        _uncommitted = (progress, _uncommitted?.Oldest ?? batch.Oldest);
         _board.Taken();
     }
 

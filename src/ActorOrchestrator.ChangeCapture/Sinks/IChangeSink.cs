@@ -48,7 +48,10 @@ internal interface IBuiltInSink : IChangeSink
 /// <summary>A sink that can encode its next batch while it writes the current one.</summary>
 internal interface IPreparingSink : IChangeSink
 {
-    /// <summary>Returns at once, and sends nothing. A failure is thrown when the batch is written.</summary>
+    /// <summary>Whether the last write may also have sent a part of the prepared batch.</summary>
+    bool HasBegunNext { get; }
+
+    /// <summary>Returns at once. A failure is thrown when the batch is written.</summary>
     void Prepare(ReadOnlyMemory<Change> batch);
 }
 
@@ -56,6 +59,10 @@ internal interface IPreparingSink : IChangeSink
 /// has not committed; a final one only its batch.</summary>
 internal interface ICommittingSink : IChangeSink
 {
+    /// <summary>False while all that it has written is durable. It then counts as an ordinary sink, whose failed batch
+    /// is repeated. Any thread may read it.</summary>
+    bool NeedsCommit => true;
+
     Task CommitAsync(CancellationToken cancel);
 }
 

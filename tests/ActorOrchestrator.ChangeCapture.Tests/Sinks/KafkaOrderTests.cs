@@ -113,21 +113,6 @@ public sealed class KafkaOrderTests
         Assert.Single(rig.Broker.Records.DistinctBy(one => one.Partition));
     }
 
-    [Fact]
-    public async Task A_prepared_batch_is_sent_only_when_it_is_written()
-    {
-        await using var rig = new KafkaRig();
-        var sink = (IPreparingSink)rig.Open();
-        Change[] next = [Row(1, "b")];
-
-        sink.Prepare(next);
-        await RepeatAsync(sink, Row(1, "a"));
-        Assert.Equal(["1=a"], rig.Story);
-        await RepeatAsync(sink, next);
-
-        Assert.Equal(["1=a", "1=b"], rig.Story);
-    }
-
     [Theory]
     [InlineData("", 1)]
     [InlineData(Fence, 2)]

@@ -10,9 +10,11 @@ namespace Benchmarks.MySql;
 /// <summary>Feeds with Debezium's settings in <c>ao node</c>, in turns with the released version.</summary>
 internal static class DebeziumRows
 {
+    // The runtime is still compiling code during the second round, on one of only two cores.
+    private const int WarmUpRounds = 2;
     private const int MeasuredRounds = 3;
     private const int FileRows = 1_000_000;
-    private const int KafkaRows = 300_000;
+    private const int KafkaRows = 600_000;
     private const int RoundTripMilliseconds = 5;
     private const string Topic = "b.shop.orders";
     private const string Released = ReleasedProgram.Version;
@@ -103,11 +105,11 @@ internal static class DebeziumRows
         return start;
     }
 
-    /// <summary>In turns, so that other work on the machine affects all alike. The first round warms up.</summary>
+    /// <summary>In turns, so that other work on the machine affects all alike.</summary>
     private static async Task<double[]> MediansAsync(params Func<Task<double>>[] runs)
     {
         List<double>[] results = [.. runs.Select(_ => new List<double>())];
-        for (int round = 0; round <= MeasuredRounds; round++)
+        for (int round = 0; round < WarmUpRounds + MeasuredRounds; round++)
         {
             foreach ((int at, Func<Task<double>> run) in runs.Index())
             {
@@ -115,7 +117,7 @@ internal static class DebeziumRows
             }
         }
 
-        return [.. results.Select(all => Figure.Median(all.Skip(1)))];
+        return [.. results.Select(all => Figure.Median(all.Skip(WarmUpRounds)))];
     }
 
     /// <summary>By the offsets of a new broker, from the first records to the last, so no sender's start counts.

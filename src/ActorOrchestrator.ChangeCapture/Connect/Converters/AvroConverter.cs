@@ -30,7 +30,8 @@ internal sealed class AvroConverter(OutputBuffer buffer) : Converter
 {
     private readonly TableCache<ConnectSchema, AvroSchema> _schemas = new(schema => new AvroSchema(schema));
 
-    public static void SetId(byte[] message, int id) => BinaryPrimitives.WriteInt32BigEndian(message.AsSpan(1), id);
+    public static void SetId(ArraySegment<byte> message, int id) =>
+        BinaryPrimitives.WriteInt32BigEndian(message.AsSpan(1), id);
 
     public override Converted Convert(Datum datum, Change change)
     {
@@ -45,7 +46,7 @@ internal sealed class AvroConverter(OutputBuffer buffer) : Converter
                 "AO-CAP-8205",
                 $"Avro does not allow the name {name}, of {change.Table}. Set field.name.adjustment.mode: avro and "
                 + "schema.name.adjustment.mode: avro. They do not apply to the fields of an expanded payload.")
-            : new(buffer.ToArray(datum, static (avro, it) =>
+            : new(buffer.ToSegment(datum, static (avro, it) =>
             {
                 avro.Write([0, 0, 0, 0, 0]);
                 Write(avro, it.Schema!, it.Value);

@@ -14,12 +14,12 @@ internal abstract class Converter
 }
 
 /// <summary>The output of a converter.</summary>
-/// <param name="Tail">The bytes after the head; null for a null.</param>
+/// <param name="Tail">The bytes after the head; the default for a null.</param>
 /// <param name="Is">Null for JSON.</param>
 /// <param name="Head">The first bytes, which all values of a schema share.</param>
-internal readonly record struct Converted(byte[]? Tail, Encoded? Is, byte[]? Head = null)
+internal readonly record struct Converted(ArraySegment<byte> Tail, Encoded? Is, byte[]? Head = null)
 {
-    public byte[]? Join() => Head is null or [] ? Tail : [.. Head, .. Tail!];
+    public byte[]? Join() => Message.Join(Head, Tail);
 }
 
 /// <summary>The settings of a converter.</summary>

@@ -34,7 +34,8 @@ internal sealed class JsonConverter : Converter
             return default;
         }
 
-        byte[] tail = _buffer.ToArray((writer, datum.Value), static (json, it) => it.writer.WriteTail(json, it.Value));
+        ArraySegment<byte> tail =
+            _buffer.ToSegment((writer, datum.Value), static (json, it) => it.writer.WriteTail(json, it.Value));
         return new(tail, null, writer.Head);
     }
 

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 using ActorOrchestrator.ChangeCapture.Messages;
 
@@ -27,6 +28,8 @@ internal sealed class JsonValueWriter
             at is 0 ? field.JsonName : [(byte)',', .. field.JsonName], new(field.Schema, spec, scratch), GroupAt(at)))];
     }
 
+    /// <summary>Only the most common kinds are here, so that it is small enough to be inlined.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Write(OutputBuffer json, in Cell value)
     {
         switch (value.Kind)
@@ -34,11 +37,27 @@ internal sealed class JsonValueWriter
             case CellKind.Null:
                 json.Write("null"u8);
                 break;
+            case CellKind.Integer when _schema.Type is not ConnectType.Boolean:
+                json.WriteNumber(value.Number);
+                break;
+            case CellKind.Text:
+                json.WriteString(value.Span);
+                break;
+            case CellKind.List when _items is null:
+                WriteStruct(json, value.Items);
+                break;
+            default:
+                WriteOther(json, value);
+                break;
+        }
+    }
+
+    private void WriteOther(OutputBuffer json, in Cell value)
+    {
+        switch (value.Kind)
+        {
             case CellKind.Integer or CellKind.Unsigned when _schema.Type is ConnectType.Boolean:
                 json.Write(value.Number is 0 ? "false"u8 : "true"u8);
-                break;
-            case CellKind.Integer:
-                json.WriteNumber(value.Number);
                 break;
             case CellKind.Unsigned:
                 json.WriteFormatted((ulong)value.Number);
@@ -54,9 +73,6 @@ internal sealed class JsonValueWriter
                 break;
             case CellKind.Bytes:
                 json.WriteBase64(value.Span);
-                break;
-            case CellKind.List when _items is null:
-                WriteStruct(json, value.Items);
                 break;
             case CellKind.List:
                 WriteArray(json, value.Items);
@@ -90,15 +106,17 @@ internal sealed class JsonValueWriter
     private void WriteStruct(OutputBuffer json, Cell[] values)
     {
         json.Write('{');
-        for (int at = 0; at < values.Length; at += _fields[at].Group?.Count ?? 1)
+        for (int at = 0; at < values.Length;)
         {
-            if (_fields[at].Group is { } group)
+            ref readonly Field field = ref _fields[at];
+            if (field.Group is { } group)
             {
-                json.Write(group.Encode(this, values));
+                json.Write(group.Encode(this, values.AsSpan(at, group.Count)));
+                at += group.Count;
             }
             else
             {
-                _fields[at].Write(json, values[at]);
+                field.Write(json, values[at++]);
             }
         }
 
@@ -121,17 +139,22 @@ internal sealed class JsonValueWriter
 
         public int Count => _last.Length;
 
-        public byte[] Encode(JsonValueWriter owner, Cell[] values)
+        public byte[] Encode(JsonValueWriter owner, ReadOnlySpan<Cell> values)
         {
-            for (int at = 0; at < _last.Length; at++)
+            ReadOnlySpan<Cell> last = _last.AsSpan(0, values.Length);
+            int same = 0;
+            while (same < values.Length && last[same].IsSame(values[same]))
             {
-                if (!_last[at].IsSame(values[first + at]))
-                {
-                    (_last[at], _json) = (values[first + at], null);
-                }
+                same++;
             }
 
-            return _json ??= owner._scratch.ToArray(
+            return same == values.Length && _json is not null ? _json : EncodeAgain(owner, values);
+        }
+
+        private byte[] EncodeAgain(JsonValueWriter owner, ReadOnlySpan<Cell> values)
+        {
+            values.CopyTo(_last);
+            return _json = owner._scratch.ToArray(
                 (Group: this, Fields: owner._fields), static (json, it) => it.Group.Write(json, it.Fields));
         }
 

@@ -1,0 +1,222 @@
+using System.Runtime.InteropServices;
+using Confluent.Kafka;
+
+namespace ActorOrchestrator.ChangeCapture.Kafka;
+
+/// <summary>Calls librdkafka directly, without an object or a GC handle for each message (decision 0056).</summary>
+/// <remarks>A callback must not throw: the exception would end the process.</remarks>
+internal sealed unsafe class NativeClient : IProducerClient
+{
+    private const int ReasonBytes = 512;
+
+    private readonly ClientLog _log;
+    private readonly PartitionBatches _batches;
+    private readonly NativeRecords _records = new();
+
+    // A message's opaque value is its index. The partitioner may run on librdkafka's thread, so the list is only
+    // appended to until all messages are reported.
+    private readonly List<Parcel> _queued = [];
+    private GCHandle<NativeClient> _self;
+    private nint _handle;
+    private int _unreported;
+
+    private NativeClient(ClientLog log, PartitionBatches batches) =>
+        (_log, _batches, _self) = (log, batches, new(this));
+
+    private nint Handle => _handle is 0 ? throw new ObjectDisposedException(nameof(NativeClient)) : _handle;
+
+    /// <returns>Null if the library is not found or rejects the options. <see cref="ConfluentClient"/> then either
+    /// supports them, or reports the cause.</returns>
+    public static NativeClient? TryCreate(ClientOptions options, ClientLog log, PartitionBatches batches)
+    {
+        if (options.NeedsConfluentClient || !Librdkafka.TryLoad())
+        {
+            return null;
+        }
+
+        var client = new NativeClient(log, batches);
+        nint conf = Librdkafka.ConfNew();
+        if (client.TryOpen(conf, options))
+        {
+            return client;
+        }
+
+        Librdkafka.ConfDestroy(conf);
+        client.Dispose();
+        return null;
+    }
+
+    public Error? Queue(Parcel parcel)
+    {
+        _queued.Add(parcel);
+        if (TakeError(_records.Produce(Handle, parcel.Message, _queued.Count - 1)) is { } refusal)
+        {
+            return ErrorOf(Handle, refusal.Code, reason: null);
+        }
+
+        _unreported++;
+        return null;
+    }
+
+    public bool Flush(TimeSpan timeout)
+    {
+        // Its only error is the timeout, which the count shows too.
+        _ = Librdkafka.Flush(Handle, Milliseconds(timeout));
+        if (_unreported > 0)
+        {
+            return false;
+        }
+
+        _queued.Clear();
+        return true;
+    }
+
+    public void Poll() => _ = Librdkafka.Poll(Handle, 0);
+
+    public Dictionary<string, int> ReadPartitionCounts(TimeSpan timeout)
+    {
+        ErrorCode code = Librdkafka.Metadata(Handle, 1, 0, out Librdkafka.ClusterInfo* cluster, Milliseconds(timeout));
+        if (code is not ErrorCode.NoError)
+        {
+            throw new KafkaException(ErrorOf(Handle, code, reason: null));
+        }
+
+        try
+        {
+            return new Span<Librdkafka.TopicInfo>(cluster->Topics, cluster->TopicCount).ToArray()
+                .Where(one => one.PartitionCount > 0)
+                .ToDictionary(one => TextOf(one.Topic), one => one.PartitionCount, StringComparer.Ordinal);
+        }
+        finally
+        {
+            Librdkafka.MetadataDestroy(cluster);
+        }
+    }
+
+    public void InitTransactions(TimeSpan timeout) =>
+        ThrowIfFailed(Librdkafka.InitTransactions(Handle, Milliseconds(timeout)));
+
+    public void BeginTransaction() => ThrowIfFailed(Librdkafka.BeginTransaction(Handle));
+
+    public void CommitTransaction(TimeSpan timeout) =>
+        ThrowIfFailed(Librdkafka.CommitTransaction(Handle, Milliseconds(timeout)));
+
+    public void AbortTransaction(TimeSpan timeout) =>
+        ThrowIfFailed(Librdkafka.AbortTransaction(Handle, Milliseconds(timeout)));
+
+    public void Dispose()
+    {
+        if (_handle is not 0)
+        {
+            // It waits for librdkafka's threads, so no callback follows.
+            Librdkafka.Destroy(_handle);
+            _handle = 0;
+        }
+
+        _self.Dispose();
+    }
+
+    private static int Milliseconds(TimeSpan time) => (int)time.TotalMilliseconds;
+
+    private static string TextOf(nint utf8) => Marshal.PtrToStringUTF8(utf8) ?? "";
+
+    private static NativeClient OwnerOf(nint opaque) => GCHandle<NativeClient>.FromIntPtr(opaque).Target;
+
+    /// <summary>Replaces the generic code of a fatal error with its cause.</summary>
+    private static Error ErrorOf(nint handle, ErrorCode code, string? reason)
+    {
+        if (code is not ErrorCode.Local_Fatal)
+        {
+            return new Error(code, reason);
+        }
+
+        byte* cause = stackalloc byte[ReasonBytes];
+        return new Error(Librdkafka.FatalError(handle, cause, ReasonBytes), TextOf((nint)cause), isFatal: true);
+    }
+
+    /// <summary>Converts and frees an <c>rd_kafka_error_t</c>.</summary>
+    private static Error? TakeError(nint error)
+    {
+        if (error is 0)
+        {
+            return null;
+        }
+
+        bool isFatal = Librdkafka.ErrorIsFatal(error) is not 0;
+        var taken = new Error(Librdkafka.ErrorCodeOf(error), TextOf(Librdkafka.ErrorString(error)), isFatal);
+        Librdkafka.ErrorDestroy(error);
+        return taken;
+    }
+
+    private static void ThrowIfFailed(nint error)
+    {
+        if (TakeError(error) is { } failure)
+        {
+            throw new KafkaException(failure);
+        }
+    }
+
+    [UnmanagedCallersOnly]
+    private static void OnReport(nint handle, Librdkafka.Report* report, nint opaque)
+    {
+        NativeClient owner = OwnerOf(opaque);
+        owner._unreported--;
+        if (report->Error is not ErrorCode.NoError)
+        {
+            owner._queued[(int)report->MessageOpaque].Failure = ErrorOf(handle, report->Error, reason: null);
+        }
+    }
+
+    [UnmanagedCallersOnly]
+    private static void OnError(nint handle, int code, nint reason, nint opaque) =>
+        OwnerOf(opaque)._log.Take(ErrorOf(handle, (ErrorCode)code, TextOf(reason)));
+
+    [UnmanagedCallersOnly]
+    private static void OnLog(nint handle, int level, nint facility, nint text)
+    {
+        // The lines about loading plugins come before there is a client.
+        if (handle is not 0)
+        {
+            OwnerOf(Librdkafka.Opaque(handle))._log
+                .Take(new LogMessage("", (SyslogLevel)level, TextOf(facility), TextOf(text)));
+        }
+    }
+
+    [UnmanagedCallersOnly]
+    private static int ChoosePartition(nint topic, nint key, nint keyBytes, int partitions, nint opaque, nint index)
+    {
+        NativeClient owner = OwnerOf(opaque);
+        Parcel parcel = owner._queued[(int)index];
+        owner._batches.SetPartitionCount(parcel.Topic, partitions);
+        return parcel.PartitionAmong(partitions);
+    }
+
+    /// <summary>On success, librdkafka owns the configuration.</summary>
+    private bool TryOpen(nint conf, ClientOptions options)
+    {
+        byte* reason = stackalloc byte[ReasonBytes];
+        foreach ((string name, string value) in options.ForProducer)
+        {
+            if (Librdkafka.ConfSet(conf, name, value, reason, ReasonBytes) is not 0)
+            {
+                return false;
+            }
+        }
+
+        nint self = GCHandle<NativeClient>.ToIntPtr(_self);
+        Librdkafka.ConfSetOpaque(conf, self);
+        Librdkafka.ConfSetDrMsgCb(conf, &OnReport);
+        Librdkafka.ConfSetErrorCb(conf, &OnError);
+        Librdkafka.ConfSetLogCb(conf, &OnLog);
+        if (options.ChoosesPartitions)
+        {
+            // It exists, because acks is an option of topics.
+            nint topicConf = Librdkafka.ConfGetDefaultTopicConf(conf);
+            Librdkafka.TopicConfSetOpaque(topicConf, self);
+            Librdkafka.TopicConfSetPartitionerCb(topicConf, &ChoosePartition);
+        }
+
+        _handle = Librdkafka.New(Librdkafka.ProducerType, conf, reason, ReasonBytes);
+        return _handle is not 0;
+    }
+}
