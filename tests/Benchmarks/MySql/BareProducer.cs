@@ -3,8 +3,8 @@ using Confluent.Kafka;
 
 namespace Benchmarks.MySql;
 
-/// <summary>The peer of the Kafka sink: the same client and durability, but its records are finished, and it waits only
-/// for a full queue or a commit.</summary>
+/// <summary>The peer of the Kafka sink: the same librdkafka and durability, but its records are finished, and it waits
+/// only for a full queue or a commit.</summary>
 internal static class BareProducer
 {
     /// <summary>The default of Kafka Streams with transactions.</summary>
