@@ -68,8 +68,9 @@ public sealed class KafkaOrderTests
     {
         await using var rig = new KafkaRig();
         rig.Broker.With(state => state.Create("f.shop.t", partitions));
-        int requests = 0;
-        rig.Broker.Before = _ => Task.FromResult<ErrorCode?>(++requests is 1 or 4 or 13 ? ErrorCode.Unknown : null);
+        (int requests, int full) = (0, 0);
+        rig.Broker.Before = size => Task.FromResult<ErrorCode?>(
+            ++requests is 1 or 4 or 13 || (size > 900_000 && ++full is 1) ? ErrorCode.Unknown : null);
         Change[] batch =
             [.. Enumerable.Range(100, 400).Select(at => Row(at % 11, $"{at}{new string('x', at % 3 * bytes)}"))];
 
