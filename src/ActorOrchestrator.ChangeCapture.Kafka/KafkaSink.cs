@@ -28,6 +28,8 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
 
     public int LeastChanges => Limits.FirstChunkRows;
 
+    public bool HasPartitions => true;
+
     public Task Preparing => _next?.Encoding ?? Task.CompletedTask;
 
     public bool HasBegunNext => _next?.Unsent is not null;

@@ -30,7 +30,7 @@ internal sealed class RoundSender : IAsyncDisposable
     {
         (_context, _options, _shelf, _tryCut) = (context, options, shelf, tryCut);
         (Queue, _broadcasts) = (new SendQueue(options.HasFence), new Broadcasts(context.Time));
-        _window = new Pace(LeastWindowBytes, FirstWindowBytes, MostWindowBytes, _options.Expiry);
+        _window = new Pace(LeastWindowBytes, FirstWindowBytes, MostWindowBytes, _options.Expiry, new FixedCost());
 
         // What an earlier sink has sent can be lost while this one has nothing to send.
         _topics = context.Ids is null ? null : new TopicKeeper(context, _options);

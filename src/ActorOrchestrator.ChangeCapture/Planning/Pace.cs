@@ -7,7 +7,8 @@ namespace ActorOrchestrator.ChangeCapture.Planning;
 /// <param name="first">The amount before the first answer.</param>
 /// <param name="most">The largest amount.</param>
 /// <param name="deadline">After this time an answer is no longer waited for.</param>
-internal sealed class Pace(long least, long first, long most, TimeSpan deadline)
+/// <param name="fixedCost">Null for a receiver whose fastest answer shows all of that cost.</param>
+internal sealed class Pace(long least, long first, long most, TimeSpan deadline, FixedCost? fixedCost = null)
 {
     private const int Growth = 4;
 
@@ -18,20 +19,30 @@ internal sealed class Pace(long least, long first, long most, TimeSpan deadline)
     public long Amount => Volatile.Read(ref _amount);
 
     /// <summary>How long an answer should take.</summary>
-    public TimeSpan Target => _fastest.GetValueOrDefault() is var fastest && fastest >= deadline
+    public TimeSpan Target => LeastTime is var fastest && fastest >= deadline
         ? 2 * fastest
         : TimeSpan.FromTicks(Math.Min(
             Math.Max(Limits.StatusInterval.Ticks, 3 * fastest.Ticks), (fastest + deadline).Ticks / 2));
 
+    // An estimate can be wrong, so it never moves the target close to the deadline.
+    private TimeSpan LeastTime => TimeSpan.FromTicks(Math.Max(
+        _fastest.GetValueOrDefault().Ticks, Math.Min(fixedCost?.Estimate.Ticks ?? 0, deadline.Ticks / 3)));
+
     public void Answered(long amount, TimeSpan time)
     {
+        fixedCost?.Answered(amount, time);
+
         // The least amount shows what the way costs today, which may be more than it once did.
         _fastest = amount <= least || !(time >= _fastest) ? time : _fastest;
         long fits = (long)(amount * (time * Growth <= Target ? Growth : Target / time));
         Set(time > Target ? Math.Min(Amount, fits) : Math.Max(Amount, fits));
     }
 
-    public void TimedOut(long amount) => Set(Math.Min(Amount, amount) / Growth);
+    public void TimedOut(long amount)
+    {
+        fixedCost?.Reset();
+        Set(Math.Min(Amount, amount) / Growth);
+    }
 
     private void Set(long amount) => Volatile.Write(ref _amount, Math.Clamp(amount, least, most));
 }

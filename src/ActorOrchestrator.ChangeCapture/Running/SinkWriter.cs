@@ -25,7 +25,8 @@ internal sealed class SinkWriter
     {
         (_scope, _feed, _sink, _board, _file) = (scope, feed, sink, board, file);
         int least = (sink as IBuiltInSink)?.LeastChanges ?? Limits.FirstChunkRows;
-        Pace = new Pace(least, least, Limits.BatchChanges, Limits.LastWrite);
+        FixedCost? fixedCost = sink is IBuiltInSink { HasPartitions: true } ? new() : null;
+        Pace = new Pace(least, least, Limits.BatchChanges, Limits.LastWrite, fixedCost);
         board.SinkWaitsFor = () => Handlers?.WaitsFor;
         feed.Answered = changes =>
         {

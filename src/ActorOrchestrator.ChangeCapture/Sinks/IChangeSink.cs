@@ -38,6 +38,9 @@ internal interface IBuiltInSink : IChangeSink
     /// <summary>A batch of fewer changes is not answered sooner.</summary>
     int LeastChanges { get; }
 
+    /// <summary>Whether a batch takes a request for each partition that it touches, however small it is.</summary>
+    bool HasPartitions => false;
+
     /// <summary>Tells whether it would work, without sending a change.</summary>
     /// <param name="tables">Those of the feed, as far as they are known.</param>
     /// <param name="cancel">Gives up.</param>

@@ -1,0 +1,41 @@
+using ActorOrchestrator.ChangeCapture.Planning;
+
+namespace ActorOrchestrator.ChangeCapture.Tests.Planning;
+
+/// <summary>Goal: rounds shrink for a slow link, but not for slow requests. Method: a model of a broker's answer times,
+/// in which a fast round of one message follows each full one.</summary>
+public sealed class FixedCostTests
+{
+    private const int Most = 4_096;
+
+    private readonly Pace _pace = new(4, 64, Most, TimeSpan.FromSeconds(5), new FixedCost());
+
+    [Theory]
+    [InlineData(0.96)]
+    [InlineData(1.2)]
+    [InlineData(2.4)]
+    public void Rounds_grow_if_their_time_does_not_depend_on_their_size(double seconds)
+    {
+        Play(amount => seconds * Math.Min(1, amount / 12.0));
+
+        Assert.Equal(Most, _pace.Amount);
+    }
+
+    [Fact]
+    public void Rounds_shrink_to_a_second_when_the_link_becomes_the_limit()
+    {
+        Play(amount => 1.2 * Math.Min(1, amount / 12.0));
+        Play(amount => amount / 200.0);
+
+        Assert.InRange(_pace.Amount, 150, 200);
+    }
+
+    private void Play(Func<long, double> seconds)
+    {
+        for (int round = 0; round < 30; round++)
+        {
+            _pace.Answered(1, TimeSpan.FromSeconds(seconds(1)));
+            _pace.Answered(_pace.Amount, TimeSpan.FromSeconds(seconds(_pace.Amount)));
+        }
+    }
+}
