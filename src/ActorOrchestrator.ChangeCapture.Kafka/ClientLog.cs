@@ -7,6 +7,10 @@ internal sealed class ClientLog(ClientOptions options)
 {
     private volatile string _last = "";
     private volatile Error? _fatal;
+    private volatile bool _hasLostTopic;
+
+    /// <summary>Whether a topic that had partitions is gone, or no longer visible.</summary>
+    public bool HasLostTopic => _hasLostTopic;
 
     /// <summary>After which the client sends nothing any more.</summary>
     public Error? Fatal => _fatal;
@@ -51,6 +55,10 @@ internal sealed class ClientLog(ClientOptions options)
         {
             // Without the name of the thread.
             _last = line.Message.Split("]: ", 2)[^1];
+        }
+        else if (line.Facility is "PARTCNT" && line.Message.EndsWith(" to 0", StringComparison.Ordinal))
+        {
+            _hasLostTopic = true;
         }
     }
 

@@ -55,7 +55,7 @@ internal sealed class ClientOptions
         _all["partitioner"] = partitioner.Replace("_random", "", StringComparison.Ordinal);
         _all["sticky.partitioning.linger.ms"] = "0";
 
-        // The flush at the end of a round sends the batches. After a partial one, the rest would wait for its answer.
+        // The sink decides when a record batch leaves, since a partial one could be overtaken by its rest.
         _all.Remove("queue.buffering.max.ms");
         _all["linger.ms"] = Milliseconds(Linger);
 
@@ -77,6 +77,10 @@ internal sealed class ClientOptions
     /// <summary>The bytes of records that librdkafka is certain to put into one batch.</summary>
     public int BatchBytes => Math.Min(Number("batch.size", 1_000_000), Number("message.max.bytes", 1_000_000))
         - RequestHeaderBytes - Encoding.UTF8.GetByteCount(_all["client.id"]);
+
+    /// <summary>librdkafka may reject a larger message.</summary>
+    public long MessageBytes =>
+        Math.Min(Number("message.max.bytes", 1_000_000), 1024L * Number("queue.buffering.max.kbytes", 1 << 20));
 
     public int BatchMessages => Number("batch.num.messages", 10_000);
 

@@ -15,13 +15,15 @@ internal sealed class EncodedBatch(ReadOnlyMemory<Change> changes, ByteArena val
 
     public Task<List<Parcel>> Encoding => encoding;
 
+    public TaskCompletionSource NextPrepared { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     /// <summary>The list that the <see cref="SendQueue"/> empties; null until the queue gets it.</summary>
     public List<Parcel>? Unsent { get; set; }
 
     /// <summary>Whether it is the queue's current batch.</summary>
     public bool HasBegun { get; set; }
 
-    /// <summary>Whether it must not share a round with another batch.</summary>
+    /// <summary>Whether it must not overlap another batch.</summary>
     public bool IsBarrier => changes.Span is [var first, ..] && Gathering.IsAlone(first);
 
     /// <summary>After a rollback, the changes are read again. That would restart the snapshot of a table without a key.

@@ -6,7 +6,7 @@ using ActorOrchestrator.MySql.Schemas;
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
 /// <summary>Encodes batches, and has them sent. A batch that is repeated continues with what the brokers do not have.
-/// While the feed has a backlog, rounds and transactions span batches (decision 0056).</summary>
+/// While the feed has a backlog, batches overlap and share transactions (decisions 0056 and 0057).</summary>
 internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink, IComparingSink
 {
     private readonly SinkContext _context;
@@ -43,7 +43,11 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
         return context => new KafkaSink(context, shelf);
     }
 
-    public void Prepare(ReadOnlyMemory<Change> batch) => _next = Encode(batch);
+    public void Prepare(ReadOnlyMemory<Change> batch)
+    {
+        _next = Encode(batch);
+        _current?.NextPrepared.TrySetResult();
+    }
 
     public ValueTask WriteAsync(ReadOnlyMemory<Change> batch, CancellationToken cancel)
     {
@@ -90,13 +94,13 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
         SendQueue queue = _sender.Queue;
         if (!batch.HasBegun)
         {
+            if (batch.Unsent is null)
+            {
+                await _sender.DropAheadAsync().ConfigureAwait(false);
+            }
+
             queue.Begin(batch.Unsent ??= await CompleteAsync(batch, cancel).ConfigureAwait(false));
             batch.HasBegun = true;
-        }
-        else
-        {
-            // The last attempt may have failed for a topic of the next batch.
-            queue.Follow([]);
         }
 
         // Transforms can drop all changes of a batch.
@@ -107,11 +111,8 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
 
         while (!queue.IsEmpty)
         {
-            bool isConfirmed = await _sender.SendRoundAsync(() => StaysOpen(batch), cancel).ConfigureAwait(false);
-            if (isConfirmed && !queue.IsEmpty && FollowerOf(batch) is { } next)
-            {
-                queue.Follow(next.Unsent = await next.Encoding.ConfigureAwait(false));
-            }
+            await _sender.SendRoundAsync(() => StaysOpen(batch), round => FollowerAsync(batch, round), cancel)
+                .ConfigureAwait(false);
         }
 
         if (!HasBegunNext)
@@ -133,7 +134,7 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
         }
         catch (Exception failure) when (NeedsCommit)
         {
-            _current = null;
+            (_current, _next) = (null, null);
             _commits.RolledBack();
             await _sender.RollBackAsync().ConfigureAwait(false);
             throw new SinkException(
@@ -145,13 +146,24 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
     private bool StaysOpen(EncodedBatch batch) => _next is { MayShareTransaction: true } && batch.MayShareTransaction
         && _commits.MayPutOff(_context.Time.GetElapsedTime(0), isFirst: !NeedsCommit);
 
-    /// <summary>The prepared batch, if it is ready and may share the remaining rounds of this one. A transaction needs
-    /// none, since it can hold a whole batch; and what asks a server first could fail this batch.</summary>
-    private EncodedBatch? FollowerOf(EncodedBatch batch) =>
-        _next is { Encoding.IsCompletedSuccessfully: true, Unsent: null, IsBarrier: false } next && !batch.IsBarrier
-        && !_options.HasFence && _registries is [] && !_context.Spec.HasWatermarks
-            ? next
-            : null;
+    /// <summary>The messages of the next batch, if it is encoded before the round ends. It is offered only once, since
+    /// it may have caused a failure; and what asks a server first could fail this batch.</summary>
+    private async Task<List<Parcel>?> FollowerAsync(EncodedBatch batch, Task round)
+    {
+        if (batch.IsBarrier || _registries is not [] || _context.Spec.HasWatermarks)
+        {
+            return null;
+        }
+
+        await Task.WhenAny(batch.NextPrepared.Task, round).ConfigureAwait(false);
+        if (_next is not { Unsent: null, IsBarrier: false } next)
+        {
+            return null;
+        }
+
+        await Task.WhenAny(next.Encoding, round).ConfigureAwait(false);
+        return next.Encoding.IsCompletedSuccessfully ? next.Unsent = await next.Encoding.ConfigureAwait(false) : null;
+    }
 
     private EncodedBatch Encode(ReadOnlyMemory<Change> batch)
     {

@@ -32,6 +32,15 @@ internal sealed class Parcel(in Message message, Change change, int headerBytes 
     /// <summary>Whether only its key is left.</summary>
     public bool IsCut { get; private set; }
 
+    /// <summary>Of its last attempt.</summary>
+    public Round? Round { get; set; }
+
+    /// <summary>Where it waits in that round.</summary>
+    public PartitionQueue? Queue { get; set; }
+
+    /// <summary>Whether that round has passed it to librdkafka.</summary>
+    public bool IsSent { get; set; }
+
     /// <summary>Whether it need not be sent again.</summary>
     public bool IsDone { get; set; }
 
@@ -52,7 +61,7 @@ internal sealed class Parcel(in Message message, Change change, int headerBytes 
         }
     }
 
-    public int PartitionAmong(int partitions) => (Message.Partition ?? Hash ?? KeyHash) % partitions;
+    public int PartitionAmong(int partitions) => Message.Partition ?? ((Hash ?? KeyHash) % partitions);
 
     public void CutTo(Message cut, int cutHeaderBytes) =>
         (_message, Size, KeyHash, IsCut) = (cut, SizeOf(cut, cutHeaderBytes), Murmur2.Of(cut.Key), true);

@@ -1,102 +1,193 @@
-using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
-/// <summary>Limits a round to one record batch for each partition.</summary>
+/// <summary>Splits rounds into record batches, of which each partition has at most one in flight. Pure.</summary>
 /// <remarks>A broker appends a record batch completely or not at all. After a rejection, librdkafka raises its epoch
-/// and sends the partition's next batch, which would overtake the rejected one. So there must be no next batch
+/// and sends the partition's next batch, which would overtake the rejected one. So it must not have a next batch
 /// (decision 0054).</remarks>
-internal sealed class PartitionBatches(long maxBytes, int maxMessages)
+/// <param name="maxBytes">Of a record batch.</param>
+/// <param name="maxMessages">Of a record batch.</param>
+/// <param name="counts">Null if the sink does not supply the partitioner. A topic then has one queue.</param>
+internal sealed class PartitionBatches(long maxBytes, int maxMessages, PartitionCounts? counts)
 {
-    private readonly ConcurrentDictionary<string, int> _partitionCounts = new(StringComparer.Ordinal);
-
     // Any other topic gets a single message. librdkafka holds messages back until it has a topic's metadata, and then
     // moves them to their partitions one by one while it is already sending.
     private readonly HashSet<string> _confirmedTopics = new(StringComparer.Ordinal);
 
-    /// <summary>Any thread may call it. Without a count, a topic is treated as one partition.</summary>
-    public void SetPartitionCount(string topic, int count)
+    // Only queues with messages that wait or are in flight.
+    private readonly Dictionary<string, Dictionary<int, PartitionQueue>> _queues = new(StringComparer.Ordinal);
+    private readonly Queue<PartitionQueue> _ready = [];
+    private readonly List<Round> _rounds = [];
+    private bool _isStopped;
+    private bool _mustSort;
+
+    public int InFlight { get; private set; }
+
+    public void Add(Round round)
     {
-        if (!_partitionCounts.TryGetValue(topic, out int known) || known != count)
+        if (_isStopped && !round.Overlaps)
         {
-            _partitionCounts[topic] = count;
+            _rounds.Clear();
+            (_isStopped, _mustSort) = (false, true);
+        }
+
+        _rounds.Add(round);
+        Sort(round);
+    }
+
+    /// <summary>If it has ended without being confirmed, nothing of any round is in flight.</summary>
+    public bool HasEnded(Round round) => round.IsConfirmed || (_isStopped && InFlight is 0);
+
+    /// <summary>Nothing more is taken until a round is added that does not overlap.</summary>
+    public void Stop() => _isStopped = true;
+
+    /// <summary>Takes back the messages that were taken and not sent.</summary>
+    public void PutBack() => _mustSort = true;
+
+    /// <summary>Fills the <see cref="PartitionQueue.Batch"/> of queues with nothing in flight. The caller must send
+    /// all of these messages, or call <see cref="PutBack"/>.</summary>
+    /// <param name="enoughBytes">After this many, the other queues are left for the next call.</param>
+    public List<PartitionQueue> Take(long enoughBytes)
+    {
+        _mustSort |= counts is { HaveChanged: true } || _confirmedTopics.Count > Limits.CachedTables;
+        if (_isStopped || (_mustSort && InFlight > 0))
+        {
+            return [];
+        }
+
+        if (_mustSort)
+        {
+            SortAgain();
+        }
+
+        List<PartitionQueue> taken = [];
+        for (long bytes = 0; bytes < enoughBytes && _ready.TryDequeue(out PartitionQueue? queue);)
+        {
+            bytes += FillBatch(queue);
+            taken.Add(queue);
+        }
+
+        return taken;
+    }
+
+    public void Sent(Parcel parcel)
+    {
+        parcel.IsSent = true;
+        parcel.Queue!.InFlight++;
+        InFlight++;
+    }
+
+    /// <summary>Takes the outcome of a sent message from its <see cref="Parcel.Failure"/>.</summary>
+    public void Reported(Parcel parcel)
+    {
+        (PartitionQueue queue, Round round) = (parcel.Queue!, parcel.Round!);
+        InFlight--;
+        queue.InFlight--;
+        if (parcel.Failure is not null)
+        {
+            Stop();
+            if (!Refusals.IsTooLarge(parcel.Failure))
+            {
+                _confirmedTopics.Remove(queue.Topic);
+            }
+
+            return;
+        }
+
+        round.Confirmed++;
+        if (round.IsConfirmed)
+        {
+            _rounds.Remove(round);
+        }
+
+        if (queue.InFlight is 0)
+        {
+            BatchEnded(queue);
         }
     }
 
-    /// <summary>For each partition, its first message and those that fit into the same batch.</summary>
-    public IEnumerable<Parcel> FirstOf(IEnumerable<Parcel> waiting)
+    private void BatchEnded(PartitionQueue queue)
     {
-        Dictionary<string, Dictionary<int, (long Bytes, int Messages)>> topics = new(StringComparer.Ordinal);
-        Dictionary<int, (long Bytes, int Messages)> batches = [];
-        (string? topic, int partitions, int messages) = (null, 1, 1);
-        foreach (Parcel parcel in waiting)
+        if (queue.Batch is [_] && queue.Partition is PartitionQueue.WholeTopic)
         {
-            if (!ReferenceEquals(topic, parcel.Topic))
-            {
-                topic = parcel.Topic;
-                batches = CollectionsMarshal.GetValueRefOrAddDefault(topics, topic, out _) ??= [];
-                (partitions, messages) = _confirmedTopics.Contains(topic)
-                    ? (_partitionCounts.GetValueOrDefault(topic, 1), maxMessages)
-                    : (1, 1);
-            }
+            _confirmedTopics.Add(queue.Topic);
+        }
 
-            // A message that does not fit counts too, so that no smaller one overtakes it.
-            int partition = parcel.PartitionAmong(partitions);
-            ref (long Bytes, int Messages) batch =
-                ref CollectionsMarshal.GetValueRefOrAddDefault(batches, partition, out bool hasOthers);
-            batch = (batch.Bytes + parcel.Size, batch.Messages + 1);
-            if (!hasOthers || (batch.Bytes <= maxBytes && batch.Messages <= messages))
-            {
-                yield return parcel;
-            }
+        queue.Batch.Clear();
+        if (queue.Waiting.Count > 0)
+        {
+            _ready.Enqueue(queue);
+        }
+        else if (_queues.TryGetValue(queue.Topic, out Dictionary<int, PartitionQueue>? ofTopic)
+            && ofTopic.Remove(queue.Partition) && ofTopic.Count is 0)
+        {
+            _queues.Remove(queue.Topic);
         }
     }
 
-    /// <summary>Puts the messages of each partition next to each other, in their order. librdkafka then allocates,
-    /// reads and frees adjacent memory.</summary>
-    /// <remarks>A round that exceeds a batch stays as it is. Its partitions should all begin early, and what precedes
-    /// an oversized message should be delivered before the feed fails.</remarks>
-    public void Group(List<Parcel> round)
+    private long FillBatch(PartitionQueue queue)
     {
-        Dictionary<int, (List<Parcel> Parcels, long Bytes)> groups = [];
-        (string? topic, int partitions) = (null, 1);
-        foreach (Parcel parcel in round)
+        int messages = _confirmedTopics.Contains(queue.Topic) ? maxMessages : 1;
+        bool lacksCount = counts is not null && queue.Partition is PartitionQueue.WholeTopic;
+        long bytes = 0;
+        while (queue.Batch.Count < messages && queue.Waiting.TryPeek(out Parcel? next))
         {
-            if (!ReferenceEquals(topic, parcel.Topic))
+            // An unknown partition cannot be paused, so such a message is sent alone. That reveals the count.
+            bool isAlone = lacksCount && next.Message.Partition is null;
+            if (queue.Batch.Count > 0 && (isAlone || bytes + next.Size > maxBytes))
             {
-                topic = parcel.Topic;
-                partitions = _partitionCounts.GetValueOrDefault(topic, 1);
+                break;
             }
 
-            ref (List<Parcel> Parcels, long Bytes) group =
-                ref CollectionsMarshal.GetValueRefOrAddDefault(groups, parcel.PartitionAmong(partitions), out _);
-            (group.Parcels ??= []).Add(parcel);
-            group.Bytes += parcel.Size;
-            if (group.Bytes > maxBytes)
-            {
-                return;
-            }
+            queue.Batch.Add(queue.Waiting.Dequeue());
+            bytes += next.Size;
+            messages = isAlone ? 1 : messages;
         }
 
-        round.Clear();
-        foreach ((List<Parcel> parcels, _) in groups.Values)
-        {
-            round.AddRange(parcels);
-        }
+        return bytes;
     }
 
-    /// <summary>Takes the outcome of a round.</summary>
-    public void Settle(List<Parcel> round)
+    private void SortAgain()
     {
         if (_confirmedTopics.Count > Limits.CachedTables)
         {
             _confirmedTopics.Clear();
-            _partitionCounts.Clear();
         }
 
-        _confirmedTopics.UnionWith(Parcel.FirstOfEachRun(round).Select(one => one.Topic));
-        _confirmedTopics.ExceptWith(
-            round.Where(one => one.Failure is not null && !Refusals.IsTooLarge(one.Failure)).Select(one => one.Topic));
+        counts?.Update(_confirmedTopics);
+        _queues.Clear();
+        _ready.Clear();
+        _rounds.ForEach(Sort);
+        _mustSort = false;
+    }
+
+    private void Sort(Round round)
+    {
+        Dictionary<int, PartitionQueue> ofTopic = [];
+        (string? topic, int count) = (null, 0);
+        foreach (Parcel parcel in round.Parcels)
+        {
+            if (parcel.IsSent)
+            {
+                continue;
+            }
+
+            if (!ReferenceEquals(topic, parcel.Topic))
+            {
+                topic = parcel.Topic;
+                ofTopic = CollectionsMarshal.GetValueRefOrAddDefault(_queues, topic, out _) ??= [];
+                count = counts?.Of(topic) ?? 0;
+            }
+
+            int partition = count is 0 ? PartitionQueue.WholeTopic : parcel.PartitionAmong(count);
+            if (!ofTopic.TryGetValue(partition, out PartitionQueue? queue))
+            {
+                _ready.Enqueue(ofTopic[partition] = queue = new PartitionQueue(topic, partition));
+            }
+
+            parcel.Queue = queue;
+            queue.Waiting.Enqueue(parcel);
+        }
     }
 }

@@ -8,17 +8,23 @@ internal sealed class Producer : IDisposable
 {
     private readonly IProducerClient _client;
     private readonly ProducerThread _thread;
-    private readonly TimeProvider _time;
+    private readonly RoundPump _pump;
     private bool _hasFenced;
     private bool _isInTransaction;
 
     /// <exception cref="SinkException">An option is invalid.</exception>
     public Producer(ClientOptions options, TimeProvider time)
     {
-        (Options, Log, _time) = (options, new ClientLog(options), time);
-        Batches = new PartitionBatches(options.BatchBytes, options.BatchMessages);
-        _client = NativeClient.TryCreate(options, Log, Batches)
-            ?? (IProducerClient)new ConfluentClient(options, Log, Batches);
+        (Options, Log) = (options, new ClientLog(options));
+        var counts = new PartitionCounts();
+
+        // A transaction keeps the order by itself, and the limit would apply to a whole topic.
+        PartitionBatches batches = options is { HasFence: true, ChoosesPartitions: false }
+            ? new(long.MaxValue, int.MaxValue, null)
+            : new(options.BatchBytes, options.BatchMessages, options.ChoosesPartitions ? counts : null);
+        _client = NativeClient.TryCreate(options, Log, counts, batches.Reported)
+            ?? (IProducerClient)new ConfluentClient(options, Log, counts, batches.Reported);
+        _pump = new RoundPump(_client, batches, counts, options.Linger, time);
         _thread = new ProducerThread(_client.Poll);
     }
 
@@ -26,16 +32,18 @@ internal sealed class Producer : IDisposable
 
     public ClientLog Log { get; }
 
-    public PartitionBatches Batches { get; }
-
-    /// <summary>Sends as much of a round as its queue takes, and waits for the outcome of each message.</summary>
-    /// <param name="round">What was not sent is removed from it.</param>
+    /// <summary>Sends a round, and waits for the outcomes. It stops early if a message fails or the link is slow.
+    /// </summary>
+    /// <param name="round">It may overlap one earlier round.</param>
     /// <param name="requireSession">Is called before each step that another capture could suffer from.</param>
     /// <param name="cancel">Leaves messages on their way.</param>
     /// <exception cref="KafkaException">The transaction has failed, and with it the producer.</exception>
     /// <exception cref="SinkException">The session has ended, or transactions could not be initialized.</exception>
-    public Task SendAsync(List<Parcel> round, Action requireSession, CancellationToken cancel) =>
-        RunAsync(() => Send(round, requireSession, cancel));
+    public Task SendAsync(Round round, Action requireSession, CancellationToken cancel)
+    {
+        _pump.Add(round);
+        return RunAsync(() => Send(round, requireSession, cancel));
+    }
 
     /// <summary>Commits the rounds that were sent since the last commit.</summary>
     /// <inheritdoc cref="SendAsync" path="/exception"/>
@@ -60,6 +68,7 @@ internal sealed class Producer : IDisposable
     public void Abort()
     {
         // Polling ends first, so that an error of the abort does not replace the cause in the log.
+        _pump.Close();
         _thread.Dispose();
         try
         {
@@ -78,6 +87,7 @@ internal sealed class Producer : IDisposable
     /// <summary>Drops what is still queued.</summary>
     public void Dispose()
     {
+        _pump.Close();
         _thread.Dispose();
         _client.Dispose();
     }
@@ -101,27 +111,20 @@ internal sealed class Producer : IDisposable
         }
     });
 
-    private void Send(List<Parcel> round, Action requireSession, CancellationToken cancel)
+    private void Send(Round round, Action requireSession, CancellationToken cancel)
     {
-        if (Options.HasFence && !_isInTransaction)
+        // An overlapping round joins the transaction of the one before it.
+        bool beginsTransaction = Options.HasFence && !_isInTransaction && !round.Overlaps;
+        if (beginsTransaction)
         {
-            // Not grouped: partitions that get their first message late would join in a further round trip.
             Begin(requireSession);
         }
-        else
+        else if (Options.HasFence && !_isInTransaction)
         {
-            Batches.Group(round);
+            throw new SinkException("The Kafka transaction could not begin.");
         }
 
-        int sent = QueueAll(round, requireSession);
-        round.RemoveRange(sent, round.Count - sent);
-        do
-        {
-            cancel.ThrowIfCancellationRequested();
-        }
-        while (!_client.Flush(ProducerThread.PollInterval));
-
-        Batches.Settle(round);
+        _pump.Run(round, beginsTransaction, requireSession, cancel);
     }
 
     private void Begin(Action requireSession)
@@ -135,37 +138,5 @@ internal sealed class Producer : IDisposable
 
         _client.BeginTransaction();
         _isInTransaction = true;
-    }
-
-    /// <returns>How many messages were queued or refused; at least one.</returns>
-    private int QueueAll(List<Parcel> round, Action requireSession)
-    {
-        Dictionary<string, Error> refusedTopics = new(StringComparer.Ordinal);
-        (long began, TimeSpan limit) = (_time.GetTimestamp(), Options.Linger / 2);
-        for (int at = 0; at < round.Count; at++)
-        {
-            requireSession();
-            if (at > 0 && _time.GetElapsedTime(began) > limit)
-            {
-                // The process has stalled, and the first batches may have left without a flush.
-                return at;
-            }
-
-            // A topic can become available at any moment, and this message must not overtake a refused one.
-            Parcel parcel = round[at];
-            parcel.Failure = refusedTopics.GetValueOrDefault(parcel.Topic) ?? _client.Queue(parcel);
-            if (parcel.Failure?.Code is ErrorCode.Local_QueueFull || Refusals.IsTooLarge(parcel.Failure))
-            {
-                // It begins the next round, where the queue is empty and the refusal can only be its own.
-                return Math.Max(at, 1);
-            }
-
-            if (parcel.Failure is not null)
-            {
-                refusedTopics[parcel.Topic] = parcel.Failure;
-            }
-        }
-
-        return round.Count;
     }
 }

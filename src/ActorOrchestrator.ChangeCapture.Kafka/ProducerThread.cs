@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
 /// <summary>Runs the blocking calls of one producer, and serves its callbacks in between. It replaces the client's
-/// polling thread, which would take the delivery reports away from a flush, so that the flush ends late.</summary>
+/// polling thread, which would take the delivery reports away from the call that waits for them.</summary>
 internal sealed class ProducerThread : IDisposable
 {
     public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
@@ -23,7 +23,7 @@ internal sealed class ProducerThread : IDisposable
         }
     });
 
-    /// <summary>One call at a time. It also fails if polling has failed.</summary>
+    /// <summary>Calls run in order. A call also fails if polling has failed.</summary>
     public Task RunAsync(Action call)
     {
         var task = new Task(call, TaskCreationOptions.RunContinuationsAsynchronously);

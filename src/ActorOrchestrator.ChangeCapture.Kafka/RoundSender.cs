@@ -13,6 +13,9 @@ internal sealed class RoundSender : IAsyncDisposable
     /// <summary>Schemas multiply the size of a batch, and each further round costs a round trip.</summary>
     private const int MostWindowBytes = 4 * Limits.BatchBytes;
 
+    /// <summary>Two such rounds still end within the time that one should take.</summary>
+    private static readonly TimeSpan FastRound = Limits.StatusInterval / 2;
+
     private readonly SinkContext _context;
     private readonly ProducerShelf _shelf;
     private readonly ClientOptions _options;
@@ -26,10 +29,15 @@ internal sealed class RoundSender : IAsyncDisposable
     // Whether a request that was given up may still reach a broker before anything has replaced it.
     private bool _isInDoubt;
 
+    // The next round, if it began during the last one. It continues between calls.
+    private Flight? _ahead;
+    private bool _mayOverlap = true;
+    private int _handledRecreations;
+
     public RoundSender(SinkContext context, ClientOptions options, ProducerShelf shelf, Func<Parcel, bool> tryCut)
     {
         (_context, _options, _shelf, _tryCut) = (context, options, shelf, tryCut);
-        (Queue, _broadcasts) = (new SendQueue(options.HasFence), new Broadcasts(context.Time));
+        (Queue, _broadcasts) = (new SendQueue(options.HasFence, options.MessageBytes), new Broadcasts(context.Time));
         _window = new Pace(LeastWindowBytes, FirstWindowBytes, MostWindowBytes, _options.Expiry, new FixedCost());
 
         // What an earlier sink has sent can be lost while this one has nothing to send.
@@ -57,45 +65,81 @@ internal sealed class RoundSender : IAsyncDisposable
 
     /// <param name="staysOpen">With a fence, decides after the last round of the queue whether the commit is put off.
     /// The transaction then stays open until the last round of the next batch.</param>
+    /// <param name="nextBatchAsync">Gives the next batch if it may overlap, and is ready before the task ends.</param>
     /// <param name="cancel">Ends the producer.</param>
-    /// <returns>Whether all of the round was confirmed.</returns>
     /// <exception cref="SinkException">It has brought the queue no further, or has lost earlier batches.</exception>
-    public async Task<bool> SendRoundAsync(Func<bool> staysOpen, CancellationToken cancel)
+    public async Task SendRoundAsync(
+        Func<bool> staysOpen, Func<Task, Task<List<Parcel>?>> nextBatchAsync, CancellationToken cancel)
     {
-        Producer producer = Open();
-        List<Parcel> round = Queue.NextRound(_window.Amount, _options.HasFence ? null : producer.Batches);
         TopicKeeper topics = _topics ??= new TopicKeeper(_context, _options);
-        await topics.PrepareAsync(round, cancel).ConfigureAwait(false);
-        long began = _context.Time.GetTimestamp();
-        await CallAsync(it => it.SendAsync(round, _context.RequireSession, cancel)).ConfigureAwait(false);
-        topics.Confirmed(round);
-        if (Refusals.Blame(round, _context.Time.GetUtcNow()) is { } blamed)
+        Producer producer = await OpenForRoundAsync(topics.Recreations).ConfigureAwait(false);
+
+        // A commit between two calls has included the round that was ahead.
+        bool needsCommit = _options.HasFence && (_ahead is null || _hasUncommitted);
+        (Flight? flight, _ahead) = (_ahead, null);
+        Round round = flight?.Round ?? Queue.NextRound(_window.Amount);
+        if (flight is null)
         {
-            await RecoverAsync(round, blamed, producer.Log, topics, cancel).ConfigureAwait(false);
-            return false;
+            await topics.PrepareAsync(round.Parcels, cancel).ConfigureAwait(false);
+            flight = Start(round, cancel);
         }
 
-        if (_options.HasFence && (round.Count == Queue.Count ? staysOpen() : _hasUncommitted))
+        bool isLast = round.Parcels.Count == Queue.Count;
+        var isCommitPutOff = new Lazy<bool>(() => needsCommit && (isLast ? staysOpen() : _hasUncommitted));
+        if (_mayOverlap && !_isInDoubt
+            && (isLast ? await nextBatchAsync(flight.Sending).ConfigureAwait(false) : []) is { } nextBatch
+            && (!_options.HasFence || isCommitPutOff.Value)
+            && Queue.RoundAfter(round, nextBatch, _window.Amount) is { } next && topics.IsPrepared(next.Parcels))
+        {
+            _ahead = Start(next, cancel);
+        }
+
+        _mayOverlap = false;
+        List<Parcel> sent = await FinishAsync(flight).ConfigureAwait(false);
+        topics.Confirmed(sent);
+        if (!round.IsConfirmed && Refusals.Blame(sent, _context.Time.GetUtcNow()) is { } blamed)
+        {
+            await RecoverAsync(sent, blamed, producer.Log, topics, cancel).ConfigureAwait(false);
+            return;
+        }
+
+        if (round.IsConfirmed ? isCommitPutOff.Value : _hasUncommitted)
         {
             _hasUncommitted = true;
         }
-        else if (_options.HasFence)
+        else if (needsCommit)
         {
             await CommitAsync().ConfigureAwait(false);
         }
 
-        Queue.Settle(round, blamed: null);
-        _window.Answered(round.Sum(one => one.Size), _context.Time.GetElapsedTime(began));
-        producer.Log.Forget();
-        _context.Answered(0);
-        return true;
+        Queue.Settle(sent, blamed: null);
+        Answered(round.IsConfirmed ? round.Bytes : sent.Sum(one => one.Size), flight);
     }
 
+    /// <summary>It includes the round that is ahead, which shares the transaction.</summary>
     public async Task CommitAsync()
     {
+        if (_ahead is { } ahead)
+        {
+            await CallAsync(_ => ahead.Sending).ConfigureAwait(false);
+            if (Refusals.Blame(ahead.Round.Sent, _context.Time.GetUtcNow()) is { } blamed)
+            {
+                throw Refusals.Of(blamed, _context.Spec, Open().Log, _topics!.Written);
+            }
+        }
+
         await CallAsync(it => it.CommitAsync(_context.RequireSession)).ConfigureAwait(false);
         _hasUncommitted = false;
     }
+
+    /// <summary>Call it before a batch begins that is not the one that was announced as the next.</summary>
+    /// <exception cref="SinkException">The open transaction must be rolled back.</exception>
+    public Task DropAheadAsync() => (_ahead, _hasUncommitted) switch
+    {
+        (null, _) => Task.CompletedTask,
+        (_, false) => CloseAsync(),
+        _ => throw new SinkException("The feed has returned to its checkpoint."),
+    };
 
     public Task RollBackAsync()
     {
@@ -119,6 +163,39 @@ internal sealed class RoundSender : IAsyncDisposable
         {
             await _topics.DisposeAsync().ConfigureAwait(false);
         }
+    }
+
+    private Flight Start(Round round, CancellationToken cancel) =>
+        new(round, _context.Time.GetTimestamp(), Open().SendAsync(round, _context.RequireSession, cancel));
+
+    /// <returns>What was sent. If the round has stopped early, that includes the overlapping round, so the caller
+    /// never has to recover with messages in flight.</returns>
+    private async Task<List<Parcel>> FinishAsync(Flight flight)
+    {
+        await CallAsync(_ => flight.Sending).ConfigureAwait(false);
+        if (flight.Round.IsConfirmed || _ahead is not { } ahead)
+        {
+            return flight.Round.Sent;
+        }
+
+        _ahead = null;
+        await CallAsync(_ => ahead.Sending).ConfigureAwait(false);
+        return [.. flight.Round.Sent, .. ahead.Round.Sent];
+    }
+
+    private void Answered(long bytes, Flight flight)
+    {
+        // A round that stopped with the one before it may have sent nothing, which says nothing about the link.
+        if (bytes is 0)
+        {
+            return;
+        }
+
+        TimeSpan time = _context.Time.GetElapsedTime(flight.Began);
+        _window.Answered(bytes, time);
+        _mayOverlap = time < FastRound;
+        Open().Log.Forget();
+        _context.Answered(0);
     }
 
     /// <summary>Returns if the next round should follow at once.</summary>
@@ -167,7 +244,7 @@ internal sealed class RoundSender : IAsyncDisposable
     }
 
     /// <summary>librdkafka expires messages one by one. A broker that returns in the milliseconds between the first
-    /// and the last expiry of a round gets only the rest of its batch.</summary>
+    /// and the last expiry of a record batch gets only its rest.</summary>
     private void NoteOvertaking(List<Parcel> round)
     {
         if (!_options.HasFence && round.Find(one => one is { Failure: null, IsDone: false }) is { } early)
@@ -200,6 +277,23 @@ internal sealed class RoundSender : IAsyncDisposable
         }
     }
 
+    /// <summary>librdkafka ignores the leaders of a recreated topic, because their epochs begin at 0 again, so only a
+    /// new producer can write to it. With a fence, the first failure replaces the producer anyway.</summary>
+    private async Task<Producer> OpenForRoundAsync(int recreations)
+    {
+        if (!_options.HasFence && (Open().Log.HasLostTopic || recreations != _handledRecreations))
+        {
+            _mayOverlap = false;
+            if (_ahead is null)
+            {
+                _handledRecreations = recreations;
+                await CloseAsync().ConfigureAwait(false);
+            }
+        }
+
+        return Open();
+    }
+
     private Producer Open()
     {
         if (_producer is null && _shelf.Take(_context.Feed, _options) is { } kept)
@@ -210,7 +304,17 @@ internal sealed class RoundSender : IAsyncDisposable
         return _producer ??= new Producer(_options, _context.Time);
     }
 
-    private Task CloseAsync(bool aborts = false) => Interlocked.Exchange(ref _producer, null) is { } producer
-        ? Blocking.RunAsync(aborts ? producer.Abort : producer.Dispose)
-        : Task.CompletedTask;
+    private async Task CloseAsync(bool aborts = false)
+    {
+        (Task ahead, _ahead) = (_ahead?.Sending ?? Task.CompletedTask, null);
+        if (Interlocked.Exchange(ref _producer, null) is { } producer)
+        {
+            await Blocking.RunAsync(aborts ? producer.Abort : producer.Dispose).ConfigureAwait(false);
+        }
+
+        // It was not settled, so its messages are sent again.
+        await ahead.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private sealed record Flight(Round Round, long Began, Task Sending);
 }

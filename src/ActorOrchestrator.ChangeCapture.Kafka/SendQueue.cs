@@ -1,15 +1,18 @@
+using System.Runtime.InteropServices;
+
 namespace ActorOrchestrator.ChangeCapture.Kafka;
 
-/// <summary>The messages of a batch that the brokers do not have yet. They leave in rounds, and a round is answered
-/// before the next begins, so that no key can overtake itself. Pure.</summary>
+/// <summary>The messages of a batch that the brokers do not have yet. They leave in rounds. Pure.</summary>
 /// <param name="areRoundsAtomic">Whether a round is a transaction, of which nothing counts if anything fails.</param>
-internal sealed class SendQueue(bool areRoundsAtomic)
+/// <param name="messageBytes">A larger message is a round of its own. If it fails the feed, all that precedes it has
+/// then been delivered, and nothing that follows it.</param>
+internal sealed class SendQueue(bool areRoundsAtomic, long messageBytes)
 {
     // The bytes that a topic takes in one round, since its broker has refused more.
     private readonly Dictionary<string, long> _caps = new(StringComparer.Ordinal);
     private List<Parcel> _waiting = [];
 
-    // The next batch, which fills the room that the last rounds of this one leave.
+    // The next batch, if its first round overlaps the last one of this batch.
     private List<Parcel> _following = [];
 
     // While it is refused, it is tried alone, or each aborted round would repeat the messages of the others.
@@ -24,39 +27,38 @@ internal sealed class SendQueue(bool areRoundsAtomic)
     /// <summary>What the brokers confirm is removed from the list.</summary>
     public void Begin(List<Parcel> batch) => (_waiting, _following, _suspect) = (batch, [], null);
 
-    /// <summary>Lets rounds continue into the next batch until one fails. The list keeps what is left for
-    /// <see cref="Begin"/>.</summary>
-    public void Follow(List<Parcel> next) => _following = next;
-
-    /// <summary>At least one message, and for each partition its next ones.</summary>
+    /// <summary>At least one message.</summary>
     /// <param name="window">Their bytes.</param>
-    /// <param name="batches">Null if a partition may get several record batches.</param>
-    public List<Parcel> NextRound(long window, PartitionBatches? batches)
-    {
-        IEnumerable<Parcel> candidates =
-            _suspect is null ? _waiting.Concat(_following) : _waiting.Where(one => Is(one, _suspect));
-        List<Parcel> round = [];
-        Dictionary<string, long> used = new(StringComparer.Ordinal);
-        long bytes = 0;
-        foreach (Parcel next in batches?.FirstOf(candidates) ?? candidates)
-        {
-            bytes += next.Size;
-            bool isOverCap = _caps.Count > 0 && _caps.TryGetValue(next.Topic, out long cap)
-                && (used[next.Topic] = used.GetValueOrDefault(next.Topic) + next.Size) > cap;
-            if (round is not [] && (bytes > window || isOverCap))
-            {
-                break;
-            }
+    public Round NextRound(long window) => Fill(
+        new Round(),
+        CollectionsMarshal.AsSpan(_suspect is null ? _waiting : _waiting.FindAll(one => Is(one, _suspect))),
+        window);
 
-            round.Add(next);
+    /// <summary>The round that follows one in flight; null if there is none, or if it must wait for the outcome.
+    /// </summary>
+    /// <param name="current">Is not settled yet.</param>
+    /// <param name="next">The next batch, or nothing. The list keeps what is left for <see cref="Begin"/>.</param>
+    /// <param name="window">The bytes of the round.</param>
+    public Round? RoundAfter(Round current, List<Parcel> next, long window)
+    {
+        bool isLast = current.Parcels.Count == _waiting.Count;
+        ReadOnlySpan<Parcel> rest =
+            isLast ? CollectionsMarshal.AsSpan(next) : CollectionsMarshal.AsSpan(_waiting)[current.Parcels.Count..];
+
+        // Two rounds can share a record batch, which would exceed a cap.
+        if (rest is [] || _suspect is not null || IsOversized(current.Parcels[0]) || IsOversized(rest[0])
+            || (_caps.Count > 0 && current.Parcels.Exists(one => _caps.ContainsKey(one.Topic))))
+        {
+            return null;
         }
 
-        return round;
+        _following = isLast ? next : [];
+        return Fill(new Round { Overlaps = true }, rest, window);
     }
 
     /// <summary>Removes what need not be sent again: what was confirmed, unless it follows a failed message of its
     /// key, which would then be the last. Messages without a key count as one key.</summary>
-    /// <param name="sent">The start of a round, with the outcomes.</param>
+    /// <param name="sent">A confirmed round, or all that was sent when rounds stopped, with the outcomes.</param>
     /// <param name="blamed">The message that has failed for a reason of its own; null if none has failed.</param>
     /// <returns>Whether anything was removed.</returns>
     public bool Settle(List<Parcel> sent, Parcel? blamed)
@@ -82,7 +84,7 @@ internal sealed class SendQueue(bool areRoundsAtomic)
 
         _suspect = areRoundsAtomic ? blamed?.Topic : null;
         _following.RemoveAll(one => one.IsDone);
-        _following = blamed is null ? _following : [];
+        _following = [];
         return _waiting.RemoveAll(one => one.IsDone) > 0;
     }
 
@@ -111,6 +113,27 @@ internal sealed class SendQueue(bool areRoundsAtomic)
         _caps[refused.Topic] = same.Sum(one => one.Size) / 2;
         return true;
     }
+
+    private Round Fill(Round round, ReadOnlySpan<Parcel> candidates, long window)
+    {
+        Dictionary<string, long> used = new(StringComparer.Ordinal);
+        foreach (Parcel next in candidates)
+        {
+            bool isOverCap = _caps.Count > 0 && _caps.TryGetValue(next.Topic, out long cap)
+                && (used[next.Topic] = used.GetValueOrDefault(next.Topic) + next.Size) > cap;
+            if (round.Parcels is [var first, ..]
+                && (round.Bytes + next.Size > window || isOverCap || IsOversized(first) || IsOversized(next)))
+            {
+                break;
+            }
+
+            round.Add(next);
+        }
+
+        return round;
+    }
+
+    private bool IsOversized(Parcel parcel) => parcel.Size > messageBytes;
 
     private static bool Is(Parcel parcel, string topic) => parcel.Topic.Equals(topic, StringComparison.Ordinal);
 }

@@ -24,6 +24,7 @@ internal sealed class TopicKeeper : IAsyncDisposable
     private readonly SemaphoreSlim _isNew = new(1);
     private readonly Task _watching;
     private ImmutableSortedDictionary<string, string> _ids;
+    private int _recreations;
 
     public TopicKeeper(SinkContext context, ClientOptions options)
     {
@@ -35,6 +36,13 @@ internal sealed class TopicKeeper : IAsyncDisposable
     /// <summary>Topics that have taken messages, up to a limit.</summary>
     public IEnumerable<string> Written =>
         _ids.Keys.Where(name => name is not Whole).Union(_written.Keys, StringComparer.Ordinal);
+
+    /// <summary>How often a topic or the cluster was found with another id.</summary>
+    public int Recreations => Volatile.Read(ref _recreations);
+
+    /// <summary>Whether <see cref="PrepareAsync"/> has nothing to do.</summary>
+    public bool IsPrepared(List<Parcel> round) =>
+        !_watching.IsFaulted && (_context.Spec.Sink.NewTopics is null || !round.Exists(MayNeedTopic));
 
     /// <summary>A topic whose last attempt has failed is looked for again: it may have been deleted.</summary>
     /// <exception cref="SinkException">One is missing, and cannot be created.</exception>
@@ -50,10 +58,7 @@ internal sealed class TopicKeeper : IAsyncDisposable
             return;
         }
 
-        // A watermark must not bring back the deleted topic of a dropped table.
-        ILookup<string, Parcel> unknown = round
-            .Where(one => !one.IsWatermark && (one.Failure is not null || !_existing.Contains(one.Topic)))
-            .ToLookup(one => one.Topic, StringComparer.Ordinal);
+        ILookup<string, Parcel> unknown = round.Where(MayNeedTopic).ToLookup(one => one.Topic, StringComparer.Ordinal);
         (string Name, Error Error)[] found =
             await _cluster.FindAsync(unknown.Select(topic => topic.Key), cancel).ConfigureAwait(false);
         (string, string?)[] missing =
@@ -114,6 +119,10 @@ internal sealed class TopicKeeper : IAsyncDisposable
         _closing.Dispose();
         _isNew.Dispose();
     }
+
+    /// <summary>A watermark must not bring back the deleted topic of a dropped table.</summary>
+    private bool MayNeedTopic(Parcel parcel) =>
+        !parcel.IsWatermark && (parcel.Failure is not null || !_existing.Contains(parcel.Topic));
 
     private bool IsEvent(Parcel parcel) =>
         parcel.Change.Row is not null && _context.Spec.IsOutboxTable(parcel.Change.Table.Id);
@@ -199,6 +208,7 @@ internal sealed class TopicKeeper : IAsyncDisposable
         bool differs = _ids.TryGetValue(name, out string? former) && former is not ""
             && !former.Equals(id, StringComparison.Ordinal);
         _ids = _ids.SetItem(name, id);
+        Interlocked.Add(ref _recreations, differs ? 1 : 0);
         return differs;
     }
 

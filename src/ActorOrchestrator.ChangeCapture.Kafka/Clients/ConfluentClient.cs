@@ -9,7 +9,8 @@ namespace ActorOrchestrator.ChangeCapture.Kafka;
 internal sealed class ConfluentClient : IProducerClient
 {
     private readonly IProducer<byte[]?, byte[]?> _producer;
-    private readonly PartitionBatches _batches;
+    private readonly PartitionCounts _counts;
+    private readonly Action<Parcel> _report;
 
     // Of the queued keys. The partitioner gets only the topic and the key, perhaps later on librdkafka's thread.
     private readonly ConcurrentDictionary<(string Topic, string Key), int> _hashes = new();
@@ -17,9 +18,9 @@ internal sealed class ConfluentClient : IProducerClient
     private int _unreported;
 
     /// <exception cref="SinkException">An option is invalid.</exception>
-    public ConfluentClient(ClientOptions options, ClientLog log, PartitionBatches batches)
+    public ConfluentClient(ClientOptions options, ClientLog log, PartitionCounts counts, Action<Parcel> report)
     {
-        (_batches, _hasPartitionRules) = (batches, options.HasPartitionRules);
+        (_counts, _report, _hasPartitionRules) = (counts, report, options.HasPartitionRules);
         var config = new ProducerConfig(options.ForProducer.ToDictionary(StringComparer.Ordinal))
         {
             EnableBackgroundPoll = false,
@@ -31,6 +32,11 @@ internal sealed class ConfluentClient : IProducerClient
         _producer =
             ClientLog.Build((options.ChoosesPartitions ? builder.SetDefaultPartitioner(Choose) : builder).Build);
     }
+
+    public bool CanPause => false;
+
+    /// <summary>A long <c>linger.ms</c> holds all partitions until a flush.</summary>
+    public bool TryHold(IEnumerable<(string Topic, int Partition)> partitions) => true;
 
     public Error? Queue(Parcel parcel)
     {
@@ -46,6 +52,7 @@ internal sealed class ConfluentClient : IProducerClient
             {
                 parcel.Failure = report.Error.IsError ? report.Error : null;
                 _unreported--;
+                _report(parcel);
             });
             _unreported++;
             return null;
@@ -56,16 +63,23 @@ internal sealed class ConfluentClient : IProducerClient
         }
     }
 
-    public bool Flush(TimeSpan timeout)
+    public void Release()
+    {
+        // The flush in Wait does it.
+    }
+
+    public void Wait(TimeSpan timeout)
     {
         _producer.Flush(timeout);
-        if (_unreported > 0)
+        if (_unreported is 0)
         {
-            return false;
+            _hashes.Clear();
         }
+    }
 
-        _hashes.Clear();
-        return true;
+    public void EndWait()
+    {
+        // Nothing can be queued before the flush has ended.
     }
 
     public void Poll() => _producer.Poll(TimeSpan.Zero);
@@ -106,9 +120,9 @@ internal sealed class ConfluentClient : IProducerClient
 
     private Partition Choose(string topic, int partitions, ReadOnlySpan<byte> key, bool isNull)
     {
-        _batches.SetPartitionCount(topic, partitions);
-        return _hasPartitionRules && _hashes.TryGetValue((topic, Convert.ToBase64String(key)), out int hash)
-            ? hash % partitions
-            : Murmur2.Of(key) % partitions;
+        int hash = _hasPartitionRules && _hashes.TryGetValue((topic, Convert.ToBase64String(key)), out int ofPart)
+            ? ofPart
+            : Murmur2.Of(key);
+        return _counts.Choose(topic, hash, partitions);
     }
 }

@@ -7,13 +7,27 @@ namespace ActorOrchestrator.ChangeCapture.Kafka;
 /// <remarks>The methods for transactions and metadata throw <see cref="KafkaException"/>.</remarks>
 internal interface IProducerClient : IDisposable
 {
+    /// <summary>Whether it can hold the messages of some partitions while those of others are in flight.</summary>
+    bool CanPause { get; }
+
+    /// <summary>Keeps the messages of these partitions in the queue until <see cref="Release"/>, which must follow
+    /// whatever the result is.</summary>
+    /// <returns>False if one of the topics is unknown.</returns>
+    bool TryHold(IEnumerable<(string Topic, int Partition)> partitions);
+
     /// <summary>Copies a message into the producer's queue.</summary>
-    /// <returns>Null if it is queued. If it fails later, a flush sets its <see cref="Parcel.Failure"/>.</returns>
+    /// <returns>Null if it is queued. A later call then sets its <see cref="Parcel.Failure"/>, and reports it.
+    /// </returns>
     Error? Queue(Parcel parcel);
 
-    /// <summary>Sends what is queued.</summary>
-    /// <returns>Whether the outcome of every queued message is known.</returns>
-    bool Flush(TimeSpan timeout);
+    /// <summary>What is queued leaves during the next <see cref="Wait"/>, or earlier.</summary>
+    void Release();
+
+    /// <summary>Waits for outcomes, and reports them.</summary>
+    void Wait(TimeSpan timeout);
+
+    /// <summary>Ends the current or next <see cref="Wait"/>, if more could be queued. Any thread may call it.</summary>
+    void EndWait();
 
     /// <summary>Serves the callbacks that are waiting.</summary>
     void Poll();

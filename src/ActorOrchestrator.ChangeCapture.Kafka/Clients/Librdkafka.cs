@@ -10,6 +10,7 @@ internal static unsafe partial class Librdkafka
 {
     public const int ProducerType = 0;
     public const int CopyFlag = 2;
+    public const int NonBlockingFlag = 4;
 
     private const string Name = "librdkafka";
 
@@ -87,8 +88,32 @@ internal static unsafe partial class Librdkafka
     [LibraryImport(Name, EntryPoint = "rd_kafka_produceva")]
     public static partial nint Produceva(nint client, Argument* arguments, nint count);
 
-    [LibraryImport(Name, EntryPoint = "rd_kafka_flush")]
-    public static partial ErrorCode Flush(nint client, int milliseconds);
+    [LibraryImport(Name, EntryPoint = "rd_kafka_topic_partition_list_new")]
+    public static partial PartitionList* PartitionListNew(int capacity);
+
+    [LibraryImport(Name, EntryPoint = "rd_kafka_topic_partition_list_add", StringMarshalling = StringMarshalling.Utf8)]
+    public static partial nint PartitionListAdd(PartitionList* list, string topic, int partition);
+
+    [LibraryImport(Name, EntryPoint = "rd_kafka_topic_partition_list_destroy")]
+    public static partial void PartitionListDestroy(PartitionList* list);
+
+    [LibraryImport(Name, EntryPoint = "rd_kafka_pause_partitions")]
+    public static partial ErrorCode PausePartitions(nint client, PartitionList* list);
+
+    [LibraryImport(Name, EntryPoint = "rd_kafka_resume_partitions")]
+    public static partial ErrorCode ResumePartitions(nint client, PartitionList* list);
+
+    [LibraryImport(Name, EntryPoint = "rd_kafka_purge")]
+    public static partial ErrorCode Purge(nint client, int flags);
+
+    [LibraryImport(Name, EntryPoint = "rd_kafka_queue_get_main")]
+    public static partial nint QueueGetMain(nint client);
+
+    [LibraryImport(Name, EntryPoint = "rd_kafka_queue_yield")]
+    public static partial void QueueYield(nint queue);
+
+    [LibraryImport(Name, EntryPoint = "rd_kafka_queue_destroy")]
+    public static partial void QueueDestroy(nint queue);
 
     [LibraryImport(Name, EntryPoint = "rd_kafka_poll")]
     public static partial int Poll(nint client, int milliseconds);
@@ -179,6 +204,25 @@ internal static unsafe partial class Librdkafka
 
         [FieldOffset(64)]
         public readonly nint MessageOpaque;
+    }
+
+    /// <summary><c>rd_kafka_topic_partition_list_t</c>.</summary>
+    [StructLayout(LayoutKind.Explicit)]
+    public readonly struct PartitionList
+    {
+        [FieldOffset(0)]
+        public readonly int Count;
+
+        [FieldOffset(8)]
+        public readonly PartitionElement* Elements;
+    }
+
+    /// <summary><c>rd_kafka_topic_partition_t</c>.</summary>
+    [StructLayout(LayoutKind.Explicit, Size = 64)]
+    public readonly struct PartitionElement
+    {
+        [FieldOffset(48)]
+        public readonly ErrorCode Error;
     }
 
     /// <summary><c>rd_kafka_metadata_t</c>.</summary>

@@ -10,31 +10,36 @@ internal sealed unsafe class NativeClient : IProducerClient
     private const int ReasonBytes = 512;
 
     private readonly ClientLog _log;
-    private readonly PartitionBatches _batches;
+    private readonly PartitionCounts _counts;
+    private readonly Action<Parcel> _report;
     private readonly NativeRecords _records = new();
+    private readonly PausedPartitions _paused = new();
 
-    // A message's opaque value is its index. The partitioner may run on librdkafka's thread, so the list is only
-    // appended to until all messages are reported.
-    private readonly List<Parcel> _queued = [];
+    // A message's opaque value is its index. The partitioner may run on librdkafka's thread, so the list never shrinks.
+    private readonly List<Parcel?> _queued = [];
+    private readonly Stack<int> _freeIndexes = [];
     private GCHandle<NativeClient> _self;
     private nint _handle;
-    private int _unreported;
 
-    private NativeClient(ClientLog log, PartitionBatches batches) =>
-        (_log, _batches, _self) = (log, batches, new(this));
+    private NativeClient(ClientLog log, PartitionCounts counts, Action<Parcel> report) =>
+        (_log, _counts, _report, _self) = (log, counts, report, new(this));
+
+    public bool CanPause => true;
 
     private nint Handle => _handle is 0 ? throw new ObjectDisposedException(nameof(NativeClient)) : _handle;
 
     /// <returns>Null if the library is not found or rejects the options. <see cref="ConfluentClient"/> then either
     /// supports them, or reports the cause.</returns>
-    public static NativeClient? TryCreate(ClientOptions options, ClientLog log, PartitionBatches batches)
+    public static NativeClient? TryCreate(
+        ClientOptions options, ClientLog log, PartitionCounts counts, Action<Parcel> report)
     {
-        if (options.NeedsConfluentClient || !Librdkafka.TryLoad())
+        // With a partitioner of librdkafka, it is not known which partitions to pause.
+        if (options.NeedsConfluentClient || !options.ChoosesPartitions || !Librdkafka.TryLoad())
         {
             return null;
         }
 
-        var client = new NativeClient(log, batches);
+        var client = new NativeClient(log, counts, report);
         nint conf = Librdkafka.ConfNew();
         if (client.TryOpen(conf, options))
         {
@@ -46,29 +51,35 @@ internal sealed unsafe class NativeClient : IProducerClient
         return null;
     }
 
+    public bool TryHold(IEnumerable<(string Topic, int Partition)> partitions) => _paused.TryPause(Handle, partitions);
+
     public Error? Queue(Parcel parcel)
     {
-        _queued.Add(parcel);
-        if (TakeError(_records.Produce(Handle, parcel.Message, _queued.Count - 1)) is { } refusal)
+        if (!_freeIndexes.TryPop(out int index))
         {
-            return ErrorOf(Handle, refusal.Code, reason: null);
+            index = _queued.Count;
+            _queued.Add(null);
         }
 
-        _unreported++;
-        return null;
+        _queued[index] = parcel;
+        if (TakeError(_records.Produce(Handle, parcel.Message, index)) is not { } refusal)
+        {
+            return null;
+        }
+
+        Remove(index);
+        return ErrorOf(Handle, refusal.Code, reason: null);
     }
 
-    public bool Flush(TimeSpan timeout)
-    {
-        // Its only error is the timeout, which the count shows too.
-        _ = Librdkafka.Flush(Handle, Milliseconds(timeout));
-        if (_unreported > 0)
-        {
-            return false;
-        }
+    public void Release() => _paused.Resume(Handle);
 
-        _queued.Clear();
-        return true;
+    public void Wait(TimeSpan timeout) => _ = Librdkafka.Poll(Handle, Milliseconds(timeout));
+
+    public void EndWait()
+    {
+        nint queue = Librdkafka.QueueGetMain(Handle);
+        Librdkafka.QueueYield(queue);
+        Librdkafka.QueueDestroy(queue);
     }
 
     public void Poll() => _ = Librdkafka.Poll(Handle, 0);
@@ -106,6 +117,7 @@ internal sealed unsafe class NativeClient : IProducerClient
 
     public void Dispose()
     {
+        _paused.Dispose();
         if (_handle is not 0)
         {
             // It waits for librdkafka's threads, so no callback follows.
@@ -160,11 +172,9 @@ internal sealed unsafe class NativeClient : IProducerClient
     private static void OnReport(nint handle, Librdkafka.Report* report, nint opaque)
     {
         NativeClient owner = OwnerOf(opaque);
-        owner._unreported--;
-        if (report->Error is not ErrorCode.NoError)
-        {
-            owner._queued[(int)report->MessageOpaque].Failure = ErrorOf(handle, report->Error, reason: null);
-        }
+        Parcel parcel = owner.Remove((int)report->MessageOpaque);
+        parcel.Failure = report->Error is ErrorCode.NoError ? null : ErrorOf(handle, report->Error, reason: null);
+        owner._report(parcel);
     }
 
     [UnmanagedCallersOnly]
@@ -186,16 +196,25 @@ internal sealed unsafe class NativeClient : IProducerClient
     private static int ChoosePartition(nint topic, nint key, nint keyBytes, int partitions, nint opaque, nint index)
     {
         NativeClient owner = OwnerOf(opaque);
-        Parcel parcel = owner._queued[(int)index];
-        owner._batches.SetPartitionCount(parcel.Topic, partitions);
-        return parcel.PartitionAmong(partitions);
+        Parcel parcel = owner._queued[(int)index]!;
+        return owner._counts.Choose(parcel.Topic, parcel.Hash ?? parcel.KeyHash, partitions);
+    }
+
+    private Parcel Remove(int index)
+    {
+        Parcel parcel = _queued[index]!;
+        _queued[index] = null;
+        _freeIndexes.Push(index);
+        return parcel;
     }
 
     /// <summary>On success, librdkafka owns the configuration.</summary>
     private bool TryOpen(nint conf, ClientOptions options)
     {
         byte* reason = stackalloc byte[ReasonBytes];
-        foreach ((string name, string value) in options.ForProducer)
+
+        // Pausing completes the record batches, so nothing needs to linger.
+        foreach ((string name, string value) in options.ForProducer.Append(new("linger.ms", "0")))
         {
             if (Librdkafka.ConfSet(conf, name, value, reason, ReasonBytes) is not 0)
             {
@@ -208,14 +227,11 @@ internal sealed unsafe class NativeClient : IProducerClient
         Librdkafka.ConfSetDrMsgCb(conf, &OnReport);
         Librdkafka.ConfSetErrorCb(conf, &OnError);
         Librdkafka.ConfSetLogCb(conf, &OnLog);
-        if (options.ChoosesPartitions)
-        {
-            // It exists, because acks is an option of topics.
-            nint topicConf = Librdkafka.ConfGetDefaultTopicConf(conf);
-            Librdkafka.TopicConfSetOpaque(topicConf, self);
-            Librdkafka.TopicConfSetPartitionerCb(topicConf, &ChoosePartition);
-        }
 
+        // It exists, because acks is an option of topics.
+        nint topicConf = Librdkafka.ConfGetDefaultTopicConf(conf);
+        Librdkafka.TopicConfSetOpaque(topicConf, self);
+        Librdkafka.TopicConfSetPartitionerCb(topicConf, &ChoosePartition);
         _handle = Librdkafka.New(Librdkafka.ProducerType, conf, reason, ReasonBytes);
         return _handle is not 0;
     }

@@ -132,10 +132,11 @@ internal sealed class Delivery(
         }
     }
 
-    private async Task FinishAsync(Task? write, CancellationToken ending, CancellationToken cut)
+    private async Task FinishAsync(Task<bool>? write, CancellationToken ending, CancellationToken cut)
     {
         await (write ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (write is null or { IsCompletedSuccessfully: true } && _next is { } next && writer.Preparer!.HasBegunNext)
+        bool isWritten = write is null || (write.IsCompletedSuccessfully && await write.ConfigureAwait(false));
+        if (isWritten && _next is { } next && writer.Preparer!.HasBegunNext)
         {
             // Otherwise the next run would send its first part again.
             await writer.WriteAsync(next, ending, cut).ConfigureAwait(false);

@@ -13,6 +13,8 @@ public sealed class KafkaClientTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(50);
 
+    private readonly List<Parcel> _reported = [];
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -91,17 +93,70 @@ public sealed class KafkaClientTests
     [Theory]
     [InlineData("sasl.oauthbearer.metadata.authentication.type: none")]
     [InlineData("dotnet.cancellation.delay.max.ms: 50")]
-    public async Task Options_that_Confluent_Kafka_implements_are_left_to_it(string option)
+    [InlineData("partitioner: fnv1a")]
+    public async Task Some_options_select_the_producer_of_Confluent_Kafka(string option)
     {
         await using var rig = new KafkaRig();
         ClientOptions options = OptionsOf(rig.Broker.Address, option);
-        using var native = NativeClient.TryCreate(options, new(options), new(1, 1));
+        using var native = NativeClient.TryCreate(options, new(options), new(), _reported.Add);
 
         await KafkaRig.RepeatAsync(rig.Open(option), KafkaRig.Row(1, "a"));
 
         Assert.Null(native);
         Assert.Equal(["1=a"], rig.Story);
     }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_paused_partition_sends_nothing_unless_it_is_released(bool isReleased)
+    {
+        await using var broker = new TestBroker();
+        using (IProducerClient client = Open(isNative: true, broker.Address))
+        {
+            Send(client, To(0));
+            Assert.True(client.TryHold([("t", 1)]));
+            Assert.Null(client.Queue(new Parcel(To(1), KafkaRig.Row(1, ""))));
+            Send(client, To(0));
+            Send(client, To(0));
+            if (isReleased)
+            {
+                client.Release();
+                Send(client, To(1));
+            }
+        }
+
+        Assert.Equal(isReleased ? [0, 0, 0, 1, 1] : [0, 0, 0], broker.Records.Select(one => one.Partition));
+    }
+
+    [Fact]
+    public async Task An_unknown_topic_cannot_be_paused_and_leaves_no_other_paused()
+    {
+        await using var broker = new TestBroker();
+        using IProducerClient client = Open(isNative: true, broker.Address);
+        Send(client, To(0));
+
+        Assert.False(client.TryHold([("t", 0), ("unknown", 0), ("t", 1)]));
+        client.Release();
+
+        Assert.Equal([null, null], Send(client, To(0), To(1)));
+    }
+
+    [Fact]
+    public async Task A_wait_without_an_outcome_can_be_ended()
+    {
+        await using var broker = new TestBroker();
+        using IProducerClient client = Open(isNative: true, broker.Address);
+        Task wait = Blocking.RunAsync(() => client.Wait(2 * Patience));
+
+        client.EndWait();
+
+        Exception? timeout = await Record.ExceptionAsync(() => wait.WaitAsync(Patience));
+        await wait;
+        Assert.Null(timeout);
+    }
+
+    private static Message To(int partition) => new("t", null, default, []) { Partition = partition };
 
     private static byte[] BytesOf(string text) => Encoding.UTF8.GetBytes(text);
 
@@ -111,20 +166,23 @@ public sealed class KafkaClientTests
         WrittenLog.SpecOf("", $"{{ type: kafka, brokers: '{brokers}', {options} }}"), 1, () => true,
         TimeProvider.System, 2 * Patience));
 
-    private static IProducerClient Open(bool isNative, string brokers, string more = "")
+    private IProducerClient Open(bool isNative, string brokers, string more = "")
     {
         ClientOptions options = OptionsOf(brokers, more);
-        var batches = new PartitionBatches(options.BatchBytes, options.BatchMessages);
         return isNative
-            ? Assert.IsType<NativeClient>(NativeClient.TryCreate(options, new(options), batches))
-            : new ConfluentClient(options, new(options), batches);
+            ? Assert.IsType<NativeClient>(NativeClient.TryCreate(options, new(options), new(), _reported.Add))
+            : new ConfluentClient(options, new(options), new(), _reported.Add);
     }
 
-    private static ErrorCode?[] Send(IProducerClient client, params Message[] messages)
+    private ErrorCode?[] Send(IProducerClient client, params Message[] messages)
     {
         Parcel[] parcels = [.. messages.Select(message => new Parcel(message, KafkaRig.Row(1, "")))];
         Array.ForEach(parcels, parcel => parcel.Failure = client.Queue(parcel));
-        Assert.True(client.Flush(Patience));
+        while (parcels.Any(parcel => parcel.Failure is null && !_reported.Contains(parcel)))
+        {
+            client.Wait(Patience);
+        }
+
         return [.. parcels.Select(parcel => parcel.Failure?.Code)];
     }
 }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.ChangeCapture.Kafka;
+using ActorOrchestrator.ChangeCapture.Tests.Sinks.Brokers;
 using Confluent.Kafka;
 using static ActorOrchestrator.ChangeCapture.Tests.Sinks.KafkaRig;
 
@@ -63,6 +64,7 @@ public sealed class KafkaOrderTests
     [InlineData("batch.num.messages: 30", 1, 10)]
     [InlineData("batch.size: 4000, linger.ms: 0", 3, 100)]
     [InlineData("message.max.bytes: 9000, partitioner: fnv1a, queue.buffering.max.ms: 0", 3, 100)]
+    [InlineData("batch.size: 4000, dotnet.cancellation.delay.max.ms: 50", 3, 100)]
     [InlineData("", 2, 20_000)]
     public async Task Nothing_overtakes_a_rejected_batch_in_its_partition(string options, int partitions, int bytes)
     {
@@ -82,17 +84,59 @@ public sealed class KafkaOrderTests
             arrivals => Assert.Equal(arrivals.Order(StringComparer.Ordinal), arrivals));
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData(Fence)]
+    [InlineData("dotnet.cancellation.delay.max.ms: 50")]
+    public async Task Added_partitions_are_used_without_a_failure_or_a_duplicate(string options)
+    {
+        await using var rig = new KafkaRig();
+        BrokerTopic topic = rig.Broker.With(state => state.Create("f.shop.t", partitions: 2));
+        IChangeSink sink = rig.Open($"topic.metadata.refresh.interval.ms: 100, {options}", sessionSeconds: 100);
+        int rows = 0;
+        await WriteMoreAsync();
+
+        rig.Broker.With(state => state.Topics["f.shop.t"] = topic with { Partitions = 5 });
+        await RealTime.UntilAsync(WriteMoreAsync, () => "The last partition has no record.");
+
+        Assert.Equal(rows, rig.Story.Length);
+        Assert.All(
+            rig.Broker.Records.Zip(rig.Story).GroupBy(one => one.First.Partition, one => one.Second),
+            arrivals => Assert.Equal(arrivals.Order(StringComparer.Ordinal), arrivals));
+
+        async Task<bool> WriteMoreAsync()
+        {
+            await WriteAsync(sink, [.. Enumerable.Range(0, 50).Select(_ => Row(1_000_000 + rows++, "a"))]);
+            return rig.Broker.Records.Any(one => one.Partition is 4);
+        }
+    }
+
+    [Theory]
+    [InlineData("message.max.bytes: 9000")]
+    [InlineData("queue.buffering.max.kbytes: 9")]
+    [InlineData($"message.max.bytes: 9000, {Fence}")]
+    public async Task An_oversized_message_stops_the_batch_exactly_at_its_position(string options)
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.With(state => state.Create("f.shop.t", partitions: 5));
+        Change[] batch = [.. Enumerable.Range(10, 80).Select(id => Row(id, new('x', id is 50 ? 10_000 : 1)))];
+
+        Assert.True((await RefusedAsync(rig.Open(options, sessionSeconds: 100), batch)).IsTooLarge);
+
+        Assert.Equal(Enumerable.Range(10, 40).Select(id => $"{id}=x"), rig.Story.Order(StringComparer.Ordinal));
+    }
+
     [Fact]
     public void What_follows_an_expired_message_of_its_key_is_sent_again_behind_it()
     {
         Parcel[] sent = [.. "aba"u8.ToArray().Select(key => new Parcel(new("t", [key], [], []), Row(key, "")))];
-        var queue = new SendQueue(areRoundsAtomic: false);
+        var queue = new SendQueue(areRoundsAtomic: false, long.MaxValue);
         queue.Begin([.. sent]);
         sent[0].Failure = ErrorCode.Local_MsgTimedOut;
 
         queue.Settle([.. sent], sent[0]);
 
-        Assert.Equal([sent[0], sent[2]], queue.NextRound(long.MaxValue, null));
+        Assert.Equal([sent[0], sent[2]], queue.NextRound(long.MaxValue).Parcels);
     }
 
     [Theory]

@@ -11,14 +11,14 @@ public sealed class KafkaSpanningTests
     private const string Fence = "transactional.id: f";
 
     [Fact]
-    public async Task The_last_round_of_a_batch_is_filled_from_the_next_one()
+    public async Task The_next_batch_is_sent_before_it_is_written_and_only_once()
     {
         await using var rig = new KafkaRig();
         KafkaSink sink = Open(rig, "batch.num.messages: 3");
         Change[] next = [Row(1, "c"), Row(1, "d"), Row(1, "e")];
 
         await WriteBeforeAsync(rig, sink, next);
-        Assert.Equal(["1=a", "1=b", "1=c", "1=d"], rig.Story);
+        await RealTime.UntilAsync(() => rig.Story.Length >= 5);
         Assert.True(sink.HasBegunNext);
         await WriteAsync(sink, next);
 
@@ -67,22 +67,82 @@ public sealed class KafkaSpanningTests
         await (isRequested ? sink.CommitAsync(default) : WriteAsync(sink, next));
 
         Assert.False(sink.NeedsCommit);
-        Assert.Equal(isRequested ? ["1=a", "1=b"] : ["1=a", "1=b", "1=c"], rig.Story);
+        Assert.Equal(["1=a", "1=b", "1=c"], rig.Story);
     }
 
-    [Theory]
-    [InlineData(ErrorCode.InvalidRecord)]
-    [InlineData(ErrorCode.MsgSizeTooLarge)]
-    public async Task A_failure_that_loses_an_earlier_batch_is_neither_hidden_nor_final(ErrorCode code)
+    [Fact]
+    public async Task A_batch_that_was_committed_early_is_not_sent_or_committed_again()
     {
         await using var rig = new KafkaRig();
         KafkaSink sink = Open(rig, Fence);
-        Change[] next = [Row(1, "c"), Row(1, "d")];
+        Change[] next = [Row(1, "c")];
         await WriteBeforeAsync(rig, sink, next);
-        int requests = 0;
-        rig.Broker.Before = _ => Task.FromResult<ErrorCode?>(++requests is 1 ? code : null);
+        await sink.CommitAsync(default);
 
-        Assert.False((await RefusedAsync(sink, next)).IsFinal);
+        await WriteAsync(sink, next);
+        await WriteAsync(sink, Row(1, "d"));
+
+        Assert.Equal(["1=a", "1=b", "1=c", "1=d"], rig.Story);
+    }
+
+    [Fact]
+    public async Task A_batch_without_messages_commits_the_open_transaction()
+    {
+        await using var rig = new KafkaRig();
+        KafkaSink sink = Open(rig, Fence);
+        Change[] next = [];
+        await WriteBeforeAsync(rig, sink, next);
+        Assert.True(sink.NeedsCommit);
+
+        await WriteAsync(sink, next);
+
+        Assert.Equal(["1=a", "1=b"], rig.Story);
+    }
+
+    [Fact]
+    public async Task Another_batch_than_the_prepared_one_rolls_the_transaction_back()
+    {
+        await using var rig = new KafkaRig();
+        KafkaSink sink = Open(rig, Fence);
+        await WriteBeforeAsync(rig, sink, [Row(1, "c")]);
+
+        Assert.False((await RefusedAsync(sink, Row(1, "a"))).IsFinal);
+        await WriteAsync(sink, Row(1, "a"));
+
+        Assert.Equal(["1=a"], rig.Story);
+    }
+
+    [Fact]
+    public async Task A_topic_is_created_before_the_next_batch_uses_it()
+    {
+        await using var rig = new KafkaRig();
+        KafkaSink sink = Open(rig, "create-topics: { partitions: 3 }, allow.auto.create.topics: true");
+        Change[] next = [Row(2, "c", "u")];
+
+        await WriteBeforeAsync(rig, sink, next);
+        await WriteAsync(sink, next);
+
+        Assert.Equal(3, rig.Broker.With(state => state.Topics["f.shop.u"].Partitions));
+    }
+
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public async Task A_failure_that_loses_an_earlier_batch_is_neither_hidden_nor_final(bool isTooLarge, bool commits)
+    {
+        await using var rig = new KafkaRig();
+        KafkaSink sink = Open(rig, $"{Fence}, batch.num.messages: 1");
+        rig.Broker.With(state => state.Topics["f.shop.t"] = new(1, 1) { IsCompacted = true, MaxBytes = 500 });
+        Change[] next = [isTooLarge ? Row(1, new('c', 600)) : Row(1, "c", hasKey: false), Row(1, "d")];
+        await WriteBeforeAsync(rig, sink, next);
+
+        SinkException failure = await Assert.ThrowsAsync<SinkException>(
+            () => commits ? sink.CommitAsync(default) : WriteAsync(sink, next));
+
+        Assert.False(failure.IsFinal);
+        Assert.Contains("message for f.shop.t", failure.Message, StringComparison.Ordinal);
+        Assert.False(sink.HasBegunNext);
         await Assert.ThrowsAsync<SinkException>(() => sink.CommitAsync(default));
         Assert.Empty(rig.Story);
 
@@ -117,8 +177,7 @@ public sealed class KafkaSpanningTests
         return (KafkaSink)rig.Open(options, sessionSeconds: 100);
     }
 
-    /// <summary>Writes 1=a and 1=b. Without a fence, that takes two rounds, since the topic is new to the producer.
-    /// </summary>
+    /// <summary>Writes 1=a and 1=b.</summary>
     private static async Task WriteBeforeAsync(KafkaRig rig, KafkaSink sink, Change[] next)
     {
         (Task held, Func<Task> releaseAsync) = rig.Broker.HoldNext();

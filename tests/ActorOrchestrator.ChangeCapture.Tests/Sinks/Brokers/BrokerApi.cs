@@ -61,14 +61,14 @@ internal sealed class BrokerApi(BrokerState state, int port, WireReader asked, W
             ErrorCode code = state.Find(name, mayCreate);
             BrokerTopic topic = code is ErrorCode.NoError ? state.Topics[name] : new(0, 0);
             answer.Int16((int)code).CompactText(name).Int64(topic.Id).Int64(topic.Id).Int8(0)
-                .Array([.. Enumerable.Range(0, topic.Partitions)], Partition, isCompact: true)
+                .Array([.. Enumerable.Range(0, topic.Partitions)], at => Partition(topic, at), isCompact: true)
                 .Int32((1 << (int)AclOperation.Describe) | (topic.IsReadOnly ? 0 : 1 << (int)AclOperation.Write))
                 .NoTags();
         }
 
         // Its leader, epoch, replicas, those in sync, and none that is offline.
-        void Partition(int at) =>
-            answer.Int16(0).Int32(at).Int32(1).Int32(0).Int8(2).Int32(1).Int8(2).Int32(1).Int8(1).NoTags();
+        void Partition(BrokerTopic topic, int at) => answer.Int16(0).Int32(at).Int32(topic.Leader)
+            .Int32(topic.LeaderEpoch).Int8(2).Int32(1).Int8(2).Int32(1).Int8(1).NoTags();
     }
 
     private WireWriter DenyFetch()

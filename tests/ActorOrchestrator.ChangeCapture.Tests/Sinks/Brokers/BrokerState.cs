@@ -106,6 +106,11 @@ internal sealed class BrokerState
 
 internal sealed record BrokerTopic(long Id, int Partitions)
 {
+    /// <summary>Of all partitions; -1 for none.</summary>
+    public int Leader { get; init; } = 1;
+
+    public int LeaderEpoch { get; set; }
+
     public int MaxBytes { get; set; } = 1_048_588;
 
     public bool IsCompacted { get; set; }

@@ -1,0 +1,26 @@
+namespace ActorOrchestrator.ChangeCapture.Kafka;
+
+/// <summary>Messages that a producer gets in one call. It owns their state until that call has ended.</summary>
+internal sealed class Round
+{
+    public List<Parcel> Parcels { get; } = [];
+
+    public long Bytes { get; private set; }
+
+    /// <summary>Whether it begins before the previous round has ended, and so must stop if that one stops.</summary>
+    public bool Overlaps { get; init; }
+
+    public int Confirmed { get; set; }
+
+    public bool IsConfirmed => Confirmed == Parcels.Count;
+
+    /// <summary>The messages that have an outcome. In each partition, they precede the others.</summary>
+    public List<Parcel> Sent => IsConfirmed ? Parcels : Parcels.FindAll(one => one.IsSent);
+
+    public void Add(Parcel parcel)
+    {
+        (parcel.Round, parcel.IsSent) = (this, false);
+        Parcels.Add(parcel);
+        Bytes += parcel.Size;
+    }
+}
