@@ -25,8 +25,12 @@ public sealed class KafkaOrderTests
         (Task held, Func<Task> releaseAsync) = rig.Broker.HoldNext();
         Change[] batch = [Row(1, "b")];
 
-        await RefusedAsync(sink, batch);
+        Task refused = RefusedAsync(sink, batch);
         await held;
+
+        // A request can time out just before its message expires, and librdkafka then sends it once more.
+        rig.Broker.Before = _ => Task.FromResult<ErrorCode?>(refused.IsCompleted ? null : ErrorCode.NotEnoughReplicas);
+        await refused;
         if (restarts)
         {
             await rig.CloseAsync(sink);
