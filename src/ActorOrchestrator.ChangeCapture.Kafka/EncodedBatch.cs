@@ -8,6 +8,7 @@ namespace ActorOrchestrator.ChangeCapture.Kafka;
 internal sealed class EncodedBatch(ReadOnlyMemory<Change> changes, ByteArena values, Task<List<Parcel>> encoding)
 {
     private bool? _mayShareTransaction;
+    private int _messages;
 
     public ReadOnlyMemory<Change> Changes => changes;
 
@@ -18,7 +19,9 @@ internal sealed class EncodedBatch(ReadOnlyMemory<Change> changes, ByteArena val
     public TaskCompletionSource NextPrepared { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>The list that the <see cref="SendQueue"/> empties; null until the queue gets it.</summary>
-    public List<Parcel>? Unsent { get; set; }
+    public List<Parcel>? Unsent { get; private set; }
+
+    public bool IsPartlySent => Unsent?.Count < _messages;
 
     /// <summary>Whether it is the queue's current batch.</summary>
     public bool HasBegun { get; set; }
@@ -30,4 +33,10 @@ internal sealed class EncodedBatch(ReadOnlyMemory<Change> changes, ByteArena val
     /// </summary>
     public bool MayShareTransaction => _mayShareTransaction ??=
         !IsBarrier && !MemoryMarshal.ToEnumerable(changes).Any(change => change.IsOfSnapshot);
+
+    public List<Parcel> Complete(List<Parcel> messages)
+    {
+        _messages = messages.Count;
+        return Unsent = messages;
+    }
 }

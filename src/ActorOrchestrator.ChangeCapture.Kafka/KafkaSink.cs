@@ -99,7 +99,7 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
                 await _sender.DropAheadAsync().ConfigureAwait(false);
             }
 
-            queue.Begin(batch.Unsent ??= await CompleteAsync(batch, cancel).ConfigureAwait(false));
+            queue.Begin(batch.Unsent ?? batch.Complete(await CompleteAsync(batch, cancel).ConfigureAwait(false)));
             batch.HasBegun = true;
         }
 
@@ -143,7 +143,9 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
         }
     }
 
+    /// <summary>A rollback repeats whole batches, so one that is partly committed must not risk it.</summary>
     private bool StaysOpen(EncodedBatch batch) => _next is { MayShareTransaction: true } && batch.MayShareTransaction
+        && (NeedsCommit || !batch.IsPartlySent)
         && _commits.MayPutOff(_context.Time.GetElapsedTime(0), isFirst: !NeedsCommit);
 
     /// <summary>The messages of the next batch, if it is encoded before the round ends. It is offered only once, since
@@ -162,7 +164,7 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
         }
 
         await Task.WhenAny(next.Encoding, round).ConfigureAwait(false);
-        return next.Encoding.IsCompletedSuccessfully ? next.Unsent = await next.Encoding.ConfigureAwait(false) : null;
+        return next.Encoding.IsCompletedSuccessfully ? next.Complete(await next.Encoding.ConfigureAwait(false)) : null;
     }
 
     private EncodedBatch Encode(ReadOnlyMemory<Change> batch)

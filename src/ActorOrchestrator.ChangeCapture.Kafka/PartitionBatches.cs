@@ -24,6 +24,9 @@ internal sealed class PartitionBatches(long maxBytes, int maxMessages, Partition
 
     public int InFlight { get; private set; }
 
+    public IEnumerable<PartitionQueue> QueuesInFlight =>
+        _queues.Values.SelectMany(ofTopic => ofTopic.Values).Where(queue => queue.InFlight > 0);
+
     public void Add(Round round)
     {
         if (_isStopped && !round.Overlaps)
@@ -130,12 +133,13 @@ internal sealed class PartitionBatches(long maxBytes, int maxMessages, Partition
     {
         int messages = _confirmedTopics.Contains(queue.Topic) ? maxMessages : 1;
         bool lacksCount = counts is not null && queue.Partition is PartitionQueue.WholeTopic;
-        long bytes = 0;
+        long cap = queue.Waiting.Peek().Round!.Caps?.GetValueOrDefault(queue.Topic, maxBytes) ?? maxBytes;
+        (long bytes, long limit) = (0, Math.Min(cap, maxBytes));
         while (queue.Batch.Count < messages && queue.Waiting.TryPeek(out Parcel? next))
         {
             // An unknown partition cannot be paused, so such a message is sent alone. That reveals the count.
             bool isAlone = lacksCount && next.Message.Partition is null;
-            if (queue.Batch.Count > 0 && (isAlone || bytes + next.Size > maxBytes))
+            if (queue.Batch.Count > 0 && (isAlone || bytes + next.Size > limit))
             {
                 break;
             }

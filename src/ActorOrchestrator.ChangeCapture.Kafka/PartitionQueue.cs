@@ -17,10 +17,10 @@ internal sealed class PartitionQueue(string topic, int partition)
     public int InFlight { get; set; }
 
     /// <summary>The partitions in which librdkafka could send a part of the batch before it has the rest.</summary>
-    public IEnumerable<int> PartitionsToPause => (Batch.Count, partition) switch
+    public IEnumerable<(string Topic, int Partition)> PartitionsToPause => (Batch.Count, partition) switch
     {
         (1, _) => [],
-        (_, WholeTopic) => Batch.Select(one => one.Message.Partition).OfType<int>().Distinct(),
-        _ => [partition],
+        (_, WholeTopic) => Batch.Select(one => one.Message.Partition).OfType<int>().Distinct().Select(at => (topic, at)),
+        _ => [(topic, partition)],
     };
 }

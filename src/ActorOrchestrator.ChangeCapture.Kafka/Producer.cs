@@ -24,7 +24,7 @@ internal sealed class Producer : IDisposable
             : new(options.BatchBytes, options.BatchMessages, options.ChoosesPartitions ? counts : null);
         _client = NativeClient.TryCreate(options, Log, counts, batches.Reported)
             ?? (IProducerClient)new ConfluentClient(options, Log, counts, batches.Reported);
-        _pump = new RoundPump(_client, batches, counts, options.Linger, time);
+        _pump = new RoundPump(_client, batches, counts, options, time);
         _thread = new ProducerThread(_client.Poll);
     }
 

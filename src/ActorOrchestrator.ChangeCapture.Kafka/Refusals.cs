@@ -84,6 +84,8 @@ internal static class Refusals
                     $"Kafka rejected the {message}, or another in its batch: {error.Reason}. The broker's log has the "
                     + $"cause; correct the topic's settings.{skip}",
                     isFinal: true),
+            ErrorCode.Local_UnknownPartition when parcel.Message.Partition is > 0 and var partition =>
+                new SinkException($"The {message} waits. The topic has no partition {partition}; add it.{skip}"),
             _ when IsMissing(error) => new SinkException($"The {message} waits. {Missing(parcel.Topic, topics)}"),
             ErrorCode.TopicAuthorizationFailed or ErrorCode.ClusterAuthorizationFailed =>
                 new SinkException($"The {message} waits. {Denied(parcel.Topic)}"),

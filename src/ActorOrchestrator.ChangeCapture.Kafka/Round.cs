@@ -10,6 +10,12 @@ internal sealed class Round
     /// <summary>Whether it begins before the previous round has ended, and so must stop if that one stops.</summary>
     public bool Overlaps { get; init; }
 
+    /// <summary>The bytes of a record batch, for the topics that take less than the producer allows.</summary>
+    public ImmutableDictionary<string, long>? Caps { get; init; }
+
+    /// <summary>A timestamp from before its first message was queued.</summary>
+    public long Began { get; set; }
+
     public int Confirmed { get; set; }
 
     public bool IsConfirmed => Confirmed == Parcels.Count;

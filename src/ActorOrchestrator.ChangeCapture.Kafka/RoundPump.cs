@@ -7,12 +7,13 @@ namespace ActorOrchestrator.ChangeCapture.Kafka;
 /// <summary>Passes a partition's next record batch to librdkafka as soon as its last one is confirmed, so the work for
 /// one partition overlaps the round trips of the others (decision 0057).</summary>
 internal sealed class RoundPump(
-    IProducerClient client, PartitionBatches batches, PartitionCounts counts, TimeSpan linger, TimeProvider time)
+    IProducerClient client, PartitionBatches batches, PartitionCounts counts, ClientOptions options, TimeProvider time)
 {
     /// <summary>Pausing and resuming wait for another thread, so small record batches share these calls.</summary>
     private const int BytesForEachPause = 256 << 10;
 
     private readonly ConcurrentQueue<Round> _added = [];
+    private readonly ExpiryGuard _guard = new(client, batches, options.Expiry, time);
     private volatile bool _isClosed;
 
     /// <summary>Any thread may call it. A <see cref="Run"/> that is in progress begins to send this round too.
@@ -46,15 +47,16 @@ internal sealed class RoundPump(
 
     private void Pump(Round round, bool takesAll, Action requireSession, CancellationToken cancel)
     {
-        long began = time.GetTimestamp();
         while (true)
         {
             ObjectDisposedException.ThrowIf(_isClosed, this);
             while (_added.TryDequeue(out Round? added))
             {
+                added.Began = time.GetTimestamp();
                 batches.Add(added);
             }
 
+            _guard.Check(round);
             if (batches.HasEnded(round))
             {
                 return;
@@ -69,11 +71,6 @@ internal sealed class RoundPump(
             }
 
             client.Wait(ProducerThread.PollInterval);
-            if (time.GetElapsedTime(began) > linger)
-            {
-                // The link has become slower. The caller adapts the size of rounds before a transaction times out.
-                batches.Stop();
-            }
         }
     }
 
@@ -83,8 +80,7 @@ internal sealed class RoundPump(
 
     private void Send(List<PartitionQueue> queues, Action requireSession)
     {
-        bool areHeld = client.TryHold(
-            from queue in queues from partition in queue.PartitionsToPause select (queue.Topic, partition));
+        bool areHeld = client.TryHold(queues.SelectMany(queue => queue.PartitionsToPause));
         long began = time.GetTimestamp();
 
         // A partition's first message adds it to a transaction, and a late one would cost a further round trip. If a
@@ -104,7 +100,7 @@ internal sealed class RoundPump(
     /// <returns>False if the rest must wait until nothing is in flight.</returns>
     private bool TryQueue(ReadOnlySpan<Parcel> parcels, long began, Action requireSession)
     {
-        TimeSpan limit = linger / 2;
+        TimeSpan limit = options.Linger / 2;
         foreach (Parcel parcel in parcels)
         {
             requireSession();

@@ -46,7 +46,7 @@ internal sealed class RoundSender : IAsyncDisposable
 
     public SendQueue Queue { get; }
 
-    /// <summary>Whether the open transaction holds earlier batches. A failure loses them, and the caller must then
+    /// <summary>Whether the open transaction holds earlier rounds. A failure loses them, and the caller must then
     /// call <see cref="RollBackAsync"/>.</summary>
     public bool HasUncommitted => _hasUncommitted;
 
@@ -63,8 +63,8 @@ internal sealed class RoundSender : IAsyncDisposable
         }
     }
 
-    /// <param name="staysOpen">With a fence, decides after the last round of the queue whether the commit is put off.
-    /// The transaction then stays open until the last round of the next batch.</param>
+    /// <param name="staysOpen">With a fence, decides whether the commit is put off. The transaction then stays open
+    /// until a later round ends a batch.</param>
     /// <param name="nextBatchAsync">Gives the next batch if it may overlap, and is ready before the task ends.</param>
     /// <param name="cancel">Ends the producer.</param>
     /// <exception cref="SinkException">It has brought the queue no further, or has lost earlier batches.</exception>
@@ -85,10 +85,10 @@ internal sealed class RoundSender : IAsyncDisposable
         }
 
         bool isLast = round.Parcels.Count == Queue.Count;
-        var isCommitPutOff = new Lazy<bool>(() => needsCommit && (isLast ? staysOpen() : _hasUncommitted));
+        var isCommitPutOff = new Lazy<bool>(() => needsCommit && ((_hasUncommitted && !isLast) || staysOpen()));
         if (_mayOverlap && !_isInDoubt
             && (isLast ? await nextBatchAsync(flight.Sending).ConfigureAwait(false) : []) is { } nextBatch
-            && (!_options.HasFence || isCommitPutOff.Value)
+            && (!_options.HasFence || ((isLast || _hasUncommitted) && isCommitPutOff.Value))
             && Queue.RoundAfter(round, nextBatch, _window.Amount) is { } next && topics.IsPrepared(next.Parcels))
         {
             _ahead = Start(next, cancel);
@@ -243,8 +243,8 @@ internal sealed class RoundSender : IAsyncDisposable
         }
     }
 
-    /// <summary>librdkafka expires messages one by one. A broker that returns in the milliseconds between the first
-    /// and the last expiry of a record batch gets only its rest.</summary>
+    /// <summary>Reports what <see cref="ExpiryGuard"/> could not prevent, because the process had stalled or the client
+    /// cannot pause.</summary>
     private void NoteOvertaking(List<Parcel> round)
     {
         if (!_options.HasFence && round.Find(one => one is { Failure: null, IsDone: false }) is { } early)

@@ -8,8 +8,8 @@ namespace ActorOrchestrator.ChangeCapture.Kafka;
 /// then been delivered, and nothing that follows it.</param>
 internal sealed class SendQueue(bool areRoundsAtomic, long messageBytes)
 {
-    // The bytes that a topic takes in one round, since its broker has refused more.
-    private readonly Dictionary<string, long> _caps = new(StringComparer.Ordinal);
+    // The bytes that a topic takes in one record batch, since its broker has refused more.
+    private ImmutableDictionary<string, long> _caps = ImmutableDictionary.Create<string, long>(StringComparer.Ordinal);
     private List<Parcel> _waiting = [];
 
     // The next batch, if its first round overlaps the last one of this batch.
@@ -30,7 +30,7 @@ internal sealed class SendQueue(bool areRoundsAtomic, long messageBytes)
     /// <summary>At least one message.</summary>
     /// <param name="window">Their bytes.</param>
     public Round NextRound(long window) => Fill(
-        new Round(),
+        new Round { Caps = _caps },
         CollectionsMarshal.AsSpan(_suspect is null ? _waiting : _waiting.FindAll(one => Is(one, _suspect))),
         window);
 
@@ -44,16 +44,13 @@ internal sealed class SendQueue(bool areRoundsAtomic, long messageBytes)
         bool isLast = current.Parcels.Count == _waiting.Count;
         ReadOnlySpan<Parcel> rest =
             isLast ? CollectionsMarshal.AsSpan(next) : CollectionsMarshal.AsSpan(_waiting)[current.Parcels.Count..];
-
-        // Two rounds can share a record batch, which would exceed a cap.
-        if (rest is [] || _suspect is not null || IsOversized(current.Parcels[0]) || IsOversized(rest[0])
-            || (_caps.Count > 0 && current.Parcels.Exists(one => _caps.ContainsKey(one.Topic))))
+        if (rest is [] || _suspect is not null || IsOversized(current.Parcels[0]) || IsOversized(rest[0]))
         {
             return null;
         }
 
         _following = isLast ? next : [];
-        return Fill(new Round { Overlaps = true }, rest, window);
+        return Fill(new Round { Caps = _caps, Overlaps = true }, rest, window);
     }
 
     /// <summary>Removes what need not be sent again: what was confirmed, unless it follows a failed message of its
@@ -95,34 +92,26 @@ internal sealed class SendQueue(bool areRoundsAtomic, long messageBytes)
         _suspect = null;
     }
 
-    /// <summary>A broker holds all that it gets for a partition at once against the topic's limit.</summary>
+    /// <summary>A broker applies the topic's limit to a whole record batch.</summary>
     /// <returns>False if the refused message was alone, and so is too large itself.</returns>
     public bool Narrow(List<Parcel> sent, Parcel refused)
     {
-        Parcel[] same = [.. sent.Where(one => Is(one, refused.Topic))];
-        if (same is [_])
+        if (sent is [_])
         {
             return false;
         }
 
-        if (_caps.Count >= Limits.CachedTables)
-        {
-            _caps.Clear();
-        }
-
-        _caps[refused.Topic] = same.Sum(one => one.Size) / 2;
+        long bytes = sent.Where(one => one.Queue == refused.Queue && one.Failure is not null).Sum(one => one.Size);
+        _caps = (_caps.Count < Limits.CachedTables ? _caps : _caps.Clear()).SetItem(refused.Topic, bytes / 2);
         return true;
     }
 
     private Round Fill(Round round, ReadOnlySpan<Parcel> candidates, long window)
     {
-        Dictionary<string, long> used = new(StringComparer.Ordinal);
         foreach (Parcel next in candidates)
         {
-            bool isOverCap = _caps.Count > 0 && _caps.TryGetValue(next.Topic, out long cap)
-                && (used[next.Topic] = used.GetValueOrDefault(next.Topic) + next.Size) > cap;
             if (round.Parcels is [var first, ..]
-                && (round.Bytes + next.Size > window || isOverCap || IsOversized(first) || IsOversized(next)))
+                && (round.Bytes + next.Size > window || IsOversized(first) || IsOversized(next)))
             {
                 break;
             }
@@ -133,7 +122,8 @@ internal sealed class SendQueue(bool areRoundsAtomic, long messageBytes)
         return round;
     }
 
-    private bool IsOversized(Parcel parcel) => parcel.Size > messageBytes;
+    private bool IsOversized(Parcel parcel) => parcel.Size > messageBytes
+        || (!_caps.IsEmpty && _caps.TryGetValue(parcel.Topic, out long cap) && parcel.Size > cap);
 
     private static bool Is(Parcel parcel, string topic) => parcel.Topic.Equals(topic, StringComparison.Ordinal);
 }

@@ -115,6 +115,9 @@ internal static unsafe partial class Librdkafka
     [LibraryImport(Name, EntryPoint = "rd_kafka_queue_destroy")]
     public static partial void QueueDestroy(nint queue);
 
+    [LibraryImport(Name, EntryPoint = "rd_kafka_flush")]
+    public static partial ErrorCode Flush(nint client, int milliseconds);
+
     [LibraryImport(Name, EntryPoint = "rd_kafka_poll")]
     public static partial int Poll(nint client, int milliseconds);
 

@@ -73,7 +73,14 @@ internal sealed unsafe class NativeClient : IProducerClient
 
     public void Release() => _paused.Resume(Handle);
 
-    public void Wait(TimeSpan timeout) => _ = Librdkafka.Poll(Handle, Milliseconds(timeout));
+    public void Wait(TimeSpan timeout)
+    {
+        if (Librdkafka.Poll(Handle, Milliseconds(timeout)) is 0)
+        {
+            // This makes the broker threads look for expired messages, which they otherwise do only once a second.
+            _ = Librdkafka.Flush(Handle, 0);
+        }
+    }
 
     public void EndWait()
     {

@@ -61,6 +61,22 @@ public sealed class KafkaCauseTests
     }
 
     [Fact]
+    public void A_missing_partition_is_not_reported_as_a_missing_topic()
+    {
+        var context = new SinkContext(
+            WrittenLog.SpecOf("", "{ type: kafka, brokers: k }"), 1, () => true, TimeProvider.System, TimeSpan.Zero);
+        var parcel = new Parcel(new("t", null, [], []) { Partition = 7 }, Row(1, "a"))
+        {
+            Failure = ErrorCode.Local_UnknownPartition,
+        };
+
+        SinkException refusal = Refusals.Of(parcel, context.Spec, new ClientLog(new ClientOptions(context)), []);
+
+        Assert.EndsWith("The topic has no partition 7; add it.", refusal.Message, StringComparison.Ordinal);
+        Assert.False(refusal.IsFinal);
+    }
+
+    [Fact]
     public void A_rejected_timestamp_is_blamed_on_the_event_in_the_future()
     {
         var context = new SinkContext(

@@ -1,5 +1,6 @@
 using ActorOrchestrator.ChangeCapture.Kafka;
 using ActorOrchestrator.ChangeCapture.Tests.Sinks.Brokers;
+using ActorOrchestrator.Testing;
 using Confluent.Kafka;
 using static ActorOrchestrator.ChangeCapture.Tests.Sinks.KafkaRig;
 
@@ -202,6 +203,26 @@ public sealed class KafkaOrderTests
         Assert.Equal(
             Enumerable.Range(0, 300).Select(id => id is 150 ? "150=" : $"{id}=xxx").Order(StringComparer.Ordinal),
             rig.Story.Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_small_limit_of_a_topic_applies_to_each_partition_separately()
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.With(state => state.Create("f.shop.t", partitions: 16).MaxBytes = 20_000);
+        IChangeSink sink = rig.Open(sessionSeconds: 100, time: new HandClock());
+        await WriteAsync(sink, [.. Enumerable.Range(0, 500).Select(_ => Row(1, new('x', 500)))]);
+        int requests = 0;
+        rig.Broker.Before = _ =>
+        {
+            requests++;
+            return Task.FromResult<ErrorCode?>(null);
+        };
+
+        await WriteAsync(sink, [.. Enumerable.Range(0, 2_000).Select(id => Row(id, new('x', 500)))]);
+
+        Assert.Equal(2_500, rig.Story.Length);
+        Assert.InRange(requests, 50, 200);
     }
 
     [Fact]

@@ -56,11 +56,13 @@ internal sealed class KafkaRig : IAsyncDisposable
     public static Task<SinkException> RefusedAsync(IChangeSink sink, params Change[] batch) =>
         Assert.ThrowsAsync<SinkException>(() => WriteAsync(sink, batch));
 
-    public IChangeSink Open(string options = "", string file = "format: row", int sessionSeconds = 4)
+    public IChangeSink Open(
+        string options = "", string file = "format: row", int sessionSeconds = 4, TimeProvider? time = null)
     {
         string sink = $"{{ type: kafka, brokers: '{Broker.Address}', {options} }}";
         _sinks.Add(_make(new SinkContext(
-            WrittenLog.SpecOf(file, sink), 1, () => true, TimeProvider.System, TimeSpan.FromSeconds(sessionSeconds))
+            WrittenLog.SpecOf(file, sink), 1, () => true, time ?? TimeProvider.System,
+            TimeSpan.FromSeconds(sessionSeconds))
         {
             Ids = _ids,
             Remember = ids => _ids = ids,

@@ -1,4 +1,5 @@
 using ActorOrchestrator.ChangeCapture.Kafka;
+using ActorOrchestrator.Testing;
 using Confluent.Kafka;
 using static ActorOrchestrator.ChangeCapture.Tests.Sinks.KafkaRig;
 
@@ -83,6 +84,31 @@ public sealed class KafkaSpanningTests
         await WriteAsync(sink, Row(1, "d"));
 
         Assert.Equal(["1=a", "1=b", "1=c", "1=d"], rig.Story);
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public async Task A_batch_of_several_rounds_stays_open_only_as_a_whole(int preparedInRound, bool staysOpen)
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.With(state => state.Create("f.shop.t", partitions: 1));
+        var sink = (KafkaSink)rig.Open(Fence, sessionSeconds: 100, time: new HandClock());
+        int requests = 0;
+        rig.Broker.Before = _ =>
+        {
+            if (++requests == preparedInRound)
+            {
+                sink.Prepare(new[] { Row(1, "c") });
+            }
+
+            return Task.FromResult<ErrorCode?>(null);
+        };
+
+        await WriteAsync(sink, Row(1, new('a', 50_000)), Row(1, new('b', 50_000)));
+
+        Assert.Equal(staysOpen, sink.NeedsCommit);
+        Assert.Equal(staysOpen ? [] : ["1=aaa", "1=bbb"], rig.Story);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using ActorOrchestrator.ChangeCapture.Kafka;
 using ActorOrchestrator.ChangeCapture.Tests.Sinks.Brokers;
+using ActorOrchestrator.ChangeCapture.Tests.Sources;
 using ActorOrchestrator.Testing;
 using Confluent.Kafka;
 
@@ -12,7 +13,10 @@ public sealed class RoundPumpTests
     private const int BatchBytes = 400;
     private const int BatchMessages = 4;
 
-    private static readonly TimeSpan Linger = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Expiry = TimeSpan.FromSeconds(5);
+    private static readonly ClientOptions Options = new(new SinkContext(
+        WrittenLog.SpecOf("", "{ type: kafka, brokers: k }"), 1, () => true, TimeProvider.System, 2 * Expiry));
+
     private static readonly Change AnyChange = KafkaRig.Row(1, "");
 
     private readonly HandClock _time = new();
@@ -41,7 +45,7 @@ public sealed class RoundPumpTests
         Round round = Add(pump, new int[20]);
         client.OnWait = () =>
         {
-            _time.Advance(Linger * 0.6);
+            _time.Advance(Expiry * 0.3);
             client.Answer(client.InFlight[0]);
         };
 
@@ -51,13 +55,54 @@ public sealed class RoundPumpTests
     }
 
     [Fact]
+    public void A_batch_is_paused_while_it_expires()
+    {
+        (RoundPump pump, SimulatedClient client) = Open();
+        Run(pump, Add(pump, [0]));
+        List<bool> paused = [];
+        client.OnWait = () =>
+        {
+            paused.Add(client.Held.Contains(("t", 1)));
+            _time.Advance(Expiry * 0.3);
+            if (paused.Count is 4)
+            {
+                client.Answer(client.InFlight[0], new Error(ErrorCode.Local_MsgTimedOut));
+            }
+        };
+
+        Run(pump, Add(pump, [1, 1]));
+
+        Assert.Equal([false, false, false, true], paused);
+        Assert.Empty(client.Held);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_message_that_is_never_reported_fails_the_round(bool canPause)
+    {
+        (RoundPump pump, SimulatedClient client) = Open(canPause);
+        int waits = 0;
+        client.OnWait = () =>
+        {
+            Assert.InRange(++waits, 1, 10);
+            _time.Advance(Expiry);
+        };
+
+        SinkException failure = Assert.Throws<SinkException>(() => Run(pump, Add(pump, [0])));
+
+        Assert.False(failure.IsFinal);
+        Assert.StartsWith("The messages for t were neither", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_stall_ends_the_record_batch()
     {
         (RoundPump pump, SimulatedClient client) = Open();
         Round round = Add(pump, new int[5]);
         client.Refuse = parcel =>
         {
-            _time.Advance(parcel == round.Parcels[2] ? Linger * 0.6 : TimeSpan.Zero);
+            _time.Advance(parcel == round.Parcels[2] ? Expiry * 0.3 : TimeSpan.Zero);
             return null;
         };
 
@@ -197,6 +242,6 @@ public sealed class RoundPumpTests
         var counts = new PartitionCounts();
         var batches = new PartitionBatches(BatchBytes, BatchMessages, counts);
         var client = new SimulatedClient(counts, batches.Reported) { CanPause = canPause };
-        return (new RoundPump(client, batches, counts, Linger, _time), client);
+        return (new RoundPump(client, batches, counts, Options, _time), client);
     }
 }

@@ -7,7 +7,7 @@ namespace ActorOrchestrator.ChangeCapture.Tests.Sinks.Brokers;
 /// before the first is reported.</summary>
 internal sealed class SimulatedClient(PartitionCounts counts, Action<Parcel> report) : IProducerClient
 {
-    private readonly HashSet<(string Topic, int Partition)> _held = [];
+    public HashSet<(string Topic, int Partition)> Held { get; } = [];
 
     public bool CanPause { get; init; } = true;
 
@@ -28,7 +28,7 @@ internal sealed class SimulatedClient(PartitionCounts counts, Action<Parcel> rep
     {
         Assert.True(CanPause || InFlight is []);
         bool holds = !CanPause || !FailsToPause();
-        _held.UnionWith(holds ? partitions : []);
+        Held.UnionWith(holds ? partitions : []);
         return holds;
     }
 
@@ -47,19 +47,19 @@ internal sealed class SimulatedClient(PartitionCounts counts, Action<Parcel> rep
 
         Assert.False(batch.HasLeft, $"{batch.Target} has a second record batch.");
         batch.Parcels.Add(parcel);
-        batch.HasLeft = !_held.Contains(batch.Target);
+        batch.HasLeft = !Held.Contains(batch.Target);
         return null;
     }
 
     public void Release()
     {
-        _held.Clear();
+        Held.Clear();
         InFlight.ForEach(batch => batch.HasLeft = true);
     }
 
     public void Wait(TimeSpan timeout)
     {
-        Assert.Empty(_held);
+        Assert.All(InFlight, batch => Assert.True(batch.HasLeft));
         Assert.NotEmpty(InFlight);
         (OnWait ?? (() => Answer(InFlight[0])))();
     }
