@@ -20,7 +20,8 @@ internal sealed class PartitionQueue(string topic, int partition)
     public IEnumerable<(string Topic, int Partition)> PartitionsToPause => (Batch.Count, partition) switch
     {
         (1, _) => [],
-        (_, WholeTopic) => Batch.Select(one => one.Message.Partition).OfType<int>().Distinct().Select(at => (topic, at)),
+        (_, WholeTopic) =>
+            Batch.Select(one => one.Message.Partition).OfType<int>().Distinct().Select(at => (topic, at)),
         _ => [(topic, partition)],
     };
 }

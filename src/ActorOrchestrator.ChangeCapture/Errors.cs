@@ -232,7 +232,8 @@ internal static class Errors
         new(
             "AO-CAP-8217",
             "A message may have overtaken an earlier one with the same key.",
-            "A broker became available while a batch was expiring. The feed has sent both again, in order.",
+            "A batch expired in part, which needs a stalled process, AWS IAM, another partitioner or a dotnet option. "
+                + "The feed has sent both again, in order.",
             "Check consumers that deduplicate by id. Set sink.transactional.id to prevent it."),
         new(
             "AO-CAP-8301",
