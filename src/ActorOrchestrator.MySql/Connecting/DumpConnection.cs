@@ -85,7 +85,8 @@ internal sealed class DumpConnection(
 
         // A server that accepts the start sends the file's name and its format.
         var connection = new DumpConnection(channel, options, server, start, end);
-        await connection.ReceiveAsync(cancellation).ConfigureAwait(false);
+        Task first = connection.ReceiveAsync(cancellation).AsTask();
+        await (profile.IsMariaDb ? StalledDumps.WaitAsync(first, options) : first).ConfigureAwait(false);
         await connection.ReceiveAsync(cancellation).ConfigureAwait(false);
         return connection;
     }

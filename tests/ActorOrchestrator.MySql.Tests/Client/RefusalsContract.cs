@@ -82,6 +82,30 @@ public sealed class RefusalsContract(BinlogServer fixture) : BinlogRig(fixture)
     }
 
     [Fact]
+    public async Task A_client_that_has_stopped_reading_is_replaced_and_another_one_is_left_alone()
+    {
+        BinlogOptions options = Following() with { ReconnectsMax = 0 };
+        await RunAsync("CREATE TABLE wide (v LONGTEXT)");
+        await using BinlogClient frozen = await BinlogClient.ConnectAsync(options);
+        await using BinlogClient slow =
+            await BinlogClient.ConnectAsync(options with { ServerId = options.ServerId + 1_000 });
+
+        // More than the sockets hold, so that the server blocks.
+        const int Rows = 24;
+        await RunAsync(string.Concat(Enumerable.Repeat("INSERT wide VALUES (REPEAT('x', 1000000));", Rows)));
+        await using BinlogClient successor = await BinlogClient.ConnectAsync(options);
+        await RunAsync("INSERT t VALUES (1)");
+
+        await UntilAsync<CommitEvent>(successor);
+        for (int commit = 0; commit <= Rows; commit++)
+        {
+            await UntilAsync<CommitEvent>(slow);
+        }
+
+        Assert.Equal(successor.Checkpoint.Position, slow.Checkpoint.Position);
+    }
+
+    [Fact]
     public async Task A_client_whose_id_is_taken_stops_instead_of_fighting()
     {
         BinlogOptions options = Following();
