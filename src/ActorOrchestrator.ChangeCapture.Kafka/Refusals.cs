@@ -81,8 +81,8 @@ internal static class Refusals
                 + "more than message.timestamp.after.max.ms or message.timestamp.before.max.ms. Correct the clock."),
             ErrorCode.TopicException or ErrorCode.InvalidRecord or ErrorCode.UnsupportedForMessageFormat =>
                 new SinkException(
-                    $"Kafka rejected the {message}, or another in its batch: {error.Reason}. The broker's log has the "
-                    + $"cause; correct the topic's settings.{skip}",
+                    $"Kafka rejected the {message}: {error.Reason}. The broker's log has the cause; "
+                    + $"correct the topic's settings.{skip}",
                     isFinal: true),
             ErrorCode.Local_UnknownPartition when parcel.Message.Partition is > 0 and var partition =>
                 new SinkException($"The {message} waits. The topic has no partition {partition}; add it.{skip}"),

@@ -235,6 +235,7 @@ internal sealed class RoundSender : IAsyncDisposable
             // The cause may lie in the next batch, which must not fail this one. The next round leaves it out.
             { IsFinal: true } when hadFollowers => true,
             { IsTooLarge: true } => Queue.Narrow(round, blamed) || _tryCut(blamed),
+            _ when blamed.Failure?.Code is ErrorCode.InvalidRecord => Queue.Isolate(round),
             _ => hasAdvanced && !refusal.IsFinal,
         };
         if (!continues)

@@ -18,6 +18,9 @@ internal sealed class SendQueue(bool areRoundsAtomic, long messageBytes)
     // While it is refused, it is tried alone, or each aborted round would repeat the messages of the others.
     private string? _suspect;
 
+    // Of a round, while an invalid message of this batch is searched for.
+    private int? _mostMessages;
+
     public bool IsEmpty => _waiting is [];
 
     public int Count => _waiting.Count;
@@ -25,7 +28,7 @@ internal sealed class SendQueue(bool areRoundsAtomic, long messageBytes)
     public bool HasFollowers => _following is not [];
 
     /// <summary>What the brokers confirm is removed from the list.</summary>
-    public void Begin(List<Parcel> batch) => (_waiting, _following, _suspect) = (batch, [], null);
+    public void Begin(List<Parcel> batch) => (_waiting, _following, _suspect, _mostMessages) = (batch, [], null, null);
 
     /// <summary>At least one message.</summary>
     /// <param name="window">Their bytes.</param>
@@ -44,7 +47,8 @@ internal sealed class SendQueue(bool areRoundsAtomic, long messageBytes)
         bool isLast = current.Parcels.Count == _waiting.Count;
         ReadOnlySpan<Parcel> rest =
             isLast ? CollectionsMarshal.AsSpan(next) : CollectionsMarshal.AsSpan(_waiting)[current.Parcels.Count..];
-        if (rest is [] || _suspect is not null || IsOversized(current.Parcels[0]) || IsOversized(rest[0]))
+        if (rest is [] || _suspect is not null || _mostMessages is not null
+            || IsOversized(current.Parcels[0]) || IsOversized(rest[0]))
         {
             return null;
         }
@@ -106,9 +110,18 @@ internal sealed class SendQueue(bool areRoundsAtomic, long messageBytes)
         return true;
     }
 
+    /// <summary>Halves the rounds of this batch. A broker rejects a whole record batch for one invalid message, and
+    /// the operator must not be told to skip another one.</summary>
+    /// <returns>False if the rejected message was alone.</returns>
+    public bool Isolate(List<Parcel> sent)
+    {
+        _mostMessages = Math.Max(1, sent.Count / 2);
+        return sent.Count > 1;
+    }
+
     private Round Fill(Round round, ReadOnlySpan<Parcel> candidates, long window)
     {
-        foreach (Parcel next in candidates)
+        foreach (Parcel next in candidates[..Math.Min(candidates.Length, _mostMessages ?? int.MaxValue)])
         {
             if (round.Parcels is [var first, ..]
                 && (round.Bytes + next.Size > window || IsOversized(first) || IsOversized(next)))

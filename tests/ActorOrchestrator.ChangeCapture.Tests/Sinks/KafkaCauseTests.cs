@@ -60,6 +60,25 @@ public sealed class KafkaCauseTests
             one => Assert.Matches("state.log.replication.factor .* transaction.state.log.min.isr", one.Message));
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("transactional.id: f")]
+    public async Task The_transaction_to_skip_is_that_of_the_invalid_record(string options)
+    {
+        await using var rig = new KafkaRig();
+        rig.Broker.With(state => state.Create("f.shop.t", partitions: 1).IsInvalid = one => one.Key is """{"id":13}""");
+        Change[] batch =
+        [
+            .. Enumerable.Range(0, 20)
+                .Select(id => Row(id, "a") with { Origin = new(1, default) { Gtid = $"0-1-{id}" } }),
+        ];
+
+        SinkException refusal = await RefusedAsync(rig.Open(options, sessionSeconds: 100), batch);
+
+        Assert.EndsWith("--skip 0-1-13`.", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(Enumerable.Range(0, 13).Select(id => $"{id}=a"), rig.Story);
+    }
+
     [Fact]
     public void A_missing_partition_is_not_reported_as_a_missing_topic()
     {

@@ -81,6 +81,7 @@ internal sealed class BrokerState
             : Topics[name].IsReadOnly ? ErrorCode.TopicAuthorizationFailed
             : bytes.Length > Topics[name].MaxBytes ? ErrorCode.MsgSizeTooLarge
             : Topics[name].IsCompacted && records.Any(one => one.Key is null) ? ErrorCode.InvalidRecord
+            : records.Any(Topics[name].IsInvalid) ? ErrorCode.InvalidRecord
             : IsFenced(id, epoch) || epoch < last.Epoch ? ErrorCode.InvalidProducerEpoch
             : isKnown && sequence > (epoch == last.Epoch ? last.Next : 0) ? ErrorCode.OutOfOrderSequenceNumber
             : ErrorCode.NoError;
@@ -112,6 +113,9 @@ internal sealed record BrokerTopic(long Id, int Partitions)
     public int LeaderEpoch { get; set; }
 
     public int MaxBytes { get; set; } = 1_048_588;
+
+    /// <summary>A validation on the broker, as of schemas.</summary>
+    public Func<BrokerRecord, bool> IsInvalid { get; set; } = _ => false;
 
     public bool IsCompacted { get; set; }
 
