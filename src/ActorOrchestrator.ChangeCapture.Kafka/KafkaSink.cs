@@ -30,6 +30,8 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
 
     public bool HasPartitions => true;
 
+    public bool WasSparse => _sender.HadSparseRound;
+
     public Task Preparing => _next?.Encoding ?? Task.CompletedTask;
 
     public bool HasBegunNext => _next?.Unsent is not null;
@@ -101,6 +103,7 @@ internal sealed class KafkaSink : IBuiltInSink, IPreparingSink, ICommittingSink,
 
             queue.Begin(batch.Unsent ?? batch.Complete(await CompleteAsync(batch, cancel).ConfigureAwait(false)));
             batch.HasBegun = true;
+            _sender.HadSparseRound = false;
         }
 
         // Transforms can drop all changes of a batch.

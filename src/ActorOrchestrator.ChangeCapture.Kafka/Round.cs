@@ -3,6 +3,9 @@ namespace ActorOrchestrator.ChangeCapture.Kafka;
 /// <summary>Messages that a producer gets in one call. It owns their state until that call has ended.</summary>
 internal sealed class Round
 {
+    private const int ManyPartitions = 16;
+    private const int FewMessages = 8;
+
     public List<Parcel> Parcels { get; } = [];
 
     public long Bytes { get; private set; }
@@ -22,6 +25,13 @@ internal sealed class Round
 
     /// <summary>The messages that have an outcome. In each partition, they precede the others.</summary>
     public List<Parcel> Sent => IsConfirmed ? Parcels : Parcels.FindAll(one => one.IsSent);
+
+    /// <summary>Whether it has few messages for each of many partitions, each of which costs a request.</summary>
+    public bool IsSparse()
+    {
+        int partitions = Parcels.DistinctBy(one => one.Queue).Count();
+        return partitions >= ManyPartitions && Parcels.Count < FewMessages * partitions;
+    }
 
     public void Add(Parcel parcel)
     {

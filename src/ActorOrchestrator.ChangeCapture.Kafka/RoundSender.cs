@@ -50,6 +50,9 @@ internal sealed class RoundSender : IAsyncDisposable
     /// call <see cref="RollBackAsync"/>.</summary>
     public bool HasUncommitted => _hasUncommitted;
 
+    /// <summary>Is set by a slow round that <see cref="Round.IsSparse"/>, and reset by the caller.</summary>
+    public bool HadSparseRound { get; set; }
+
     /// <summary>Replaces each watermark with a copy for each partition.</summary>
     public async Task<List<Parcel>> SpreadAsync(List<Parcel> parcels)
     {
@@ -192,7 +195,9 @@ internal sealed class RoundSender : IAsyncDisposable
         }
 
         TimeSpan time = _context.Time.GetElapsedTime(flight.Began);
-        _window.Answered(bytes, time);
+        bool isSparse = time >= FastRound && flight.Round.IsSparse();
+        HadSparseRound |= isSparse;
+        _window.Answered(bytes, time, isSparse);
         _mayOverlap = time < FastRound;
         Open().Log.Forget();
         _context.Answered(0);

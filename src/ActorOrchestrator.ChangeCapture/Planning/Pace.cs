@@ -14,6 +14,7 @@ internal sealed class Pace(long least, long first, long most, TimeSpan deadline,
 
     private TimeSpan? _fastest;
     private long _amount = first;
+    private bool _wasSparse;
 
     /// <summary>Any thread may read it.</summary>
     public long Amount => Volatile.Read(ref _amount);
@@ -22,14 +23,22 @@ internal sealed class Pace(long least, long first, long most, TimeSpan deadline,
     public TimeSpan Target => LeastTime is var fastest && fastest >= deadline
         ? 2 * fastest
         : TimeSpan.FromTicks(Math.Min(
-            Math.Max(Limits.StatusInterval.Ticks, 3 * fastest.Ticks), (fastest + deadline).Ticks / 2));
+            Math.Max(LeastTarget.Ticks, 3 * fastest.Ticks), (fastest + deadline).Ticks / 2));
+
+    private TimeSpan LeastTarget =>
+        _wasSparse && deadline / 2 > Limits.StatusInterval ? deadline / 2 : Limits.StatusInterval;
 
     // An estimate can be wrong, so it never moves the target close to the deadline.
     private TimeSpan LeastTime => TimeSpan.FromTicks(Math.Max(
         _fastest.GetValueOrDefault().Ticks, Math.Min(fixedCost?.Estimate.Ticks ?? 0, deadline.Ticks / 3)));
 
-    public void Answered(long amount, TimeSpan time)
+    /// <param name="amount">What was handed over.</param>
+    /// <param name="time">How long the answer took.</param>
+    /// <param name="wasSparse">Whether it took many requests that were almost empty. The time then grows with the
+    /// amount, as on a slow link, but only until each partition has a request.</param>
+    public void Answered(long amount, TimeSpan time, bool wasSparse = false)
     {
+        _wasSparse = wasSparse;
         fixedCost?.Answered(amount, time);
 
         // The least amount shows what the way costs today, which may be more than it once did.

@@ -141,7 +141,7 @@ internal sealed class SinkWriter
         _scope.Meters?.Written(_feed.Feed, changes, time);
         if (isFirstAttempt)
         {
-            Pace.Answered(batch.Weight, time);
+            Pace.Answered(batch.Weight, time, _sink is IBuiltInSink { WasSparse: true });
         }
 
         var progress = new Progress(batch.After, SentMark.Of(_file, batch.Changes), changes - _answered);

@@ -41,6 +41,9 @@ internal interface IBuiltInSink : IChangeSink
     /// <summary>Whether a batch takes a request for each partition that it touches, however small it is.</summary>
     bool HasPartitions => false;
 
+    /// <summary>Whether the last write was slow, and took many requests that were almost empty.</summary>
+    bool WasSparse => false;
+
     /// <summary>Tells whether it would work, without sending a change.</summary>
     /// <param name="tables">Those of the feed, as far as they are known.</param>
     /// <param name="cancel">Gives up.</param>

@@ -30,12 +30,35 @@ public sealed class FixedCostTests
         Assert.InRange(_pace.Amount, 150, 200);
     }
 
-    private void Play(Func<long, double> seconds)
+    [Theory]
+    [InlineData(1.6)]
+    [InlineData(2.0)]
+    [InlineData(2.4)]
+    public void Sparse_rounds_grow_until_their_requests_fill(double secondsForAllPartitions)
+    {
+        const double Partitions = 300;
+
+        Play(amount => secondsForAllPartitions * (1 - Math.Exp(-amount / Partitions)), sparseBelow: 2_400);
+
+        Assert.Equal(Most, _pace.Amount);
+    }
+
+    [Fact]
+    public void On_a_slow_link_rounds_take_half_the_deadline_only_while_they_are_sparse()
+    {
+        Play(amount => amount / 200.0, sparseBelow: Most);
+        Assert.InRange(_pace.Amount, 450, 500);
+
+        Play(amount => amount / 200.0);
+        Assert.InRange(_pace.Amount, 150, 200);
+    }
+
+    private void Play(Func<long, double> seconds, int sparseBelow = 0)
     {
         for (int round = 0; round < 30; round++)
         {
             _pace.Answered(1, TimeSpan.FromSeconds(seconds(1)));
-            _pace.Answered(_pace.Amount, TimeSpan.FromSeconds(seconds(_pace.Amount)));
+            _pace.Answered(_pace.Amount, TimeSpan.FromSeconds(seconds(_pace.Amount)), _pace.Amount < sparseBelow);
         }
     }
 }
