@@ -212,6 +212,13 @@ internal sealed partial class ConnectorImport
             lines += $"  message.max.bytes: {Math.Clamp(bytes, MinMessageBytes, MaxMessageBytes)}\n";
         }
 
+        const string Compression = "producer.override.compression.type";
+        if (_settings[Compression] is "none" or "gzip" or "snappy" or "lz4" or "zstd")
+        {
+            _settings.Notes.Add($"Renamed {Compression} to sink.compression.type.");
+            lines += $"  compression.type: {Take(Compression)}\n";
+        }
+
         return lines + Creation();
     }
 
