@@ -28,4 +28,8 @@ internal static partial class CaptureLog
 
     [LoggerMessage(8010, LogLevel.Warning, "Feed {Feed} could not deliver a batch to the application.")]
     public static partial void HandlerFailed(this ILogger log, string feed, Exception failure);
+
+    [LoggerMessage(
+        8011, LogLevel.Warning, "Feed {Feed} stops after waiting {Seconds} s for its sink. It may repeat that write.")]
+    public static partial void WriteAbandoned(this ILogger log, string feed, double seconds);
 }

@@ -124,6 +124,11 @@ internal sealed class Delivery(
             CaptureScope.Cancel(ending);
             Task last = FinishAsync(write, ending.Token, cut.Token);
             await Task.WhenAny(last, scope.PauseAsync(Limits.LastWrite, cut.Token)).ConfigureAwait(false);
+            if (!last.IsCompleted && !abort.IsCancellationRequested)
+            {
+                scope.Log.WriteAbandoned(spec.Name, Limits.LastWrite.TotalSeconds);
+            }
+
             CaptureScope.Cancel(cut);
 
             // What they throw now has the cause that ends the loop, or comes again with the next run.

@@ -77,6 +77,24 @@ public sealed class CaptureSimulationTests
         }
     }
 
+    [Theory]
+    [InlineData(8, 0)]
+    [InlineData(20, 1)]
+    public async Task A_pause_logs_a_write_that_it_abandons(int writeSeconds, int warnings)
+    {
+        TestCluster cluster = await TestCluster.StartAsync(0);
+        await using var world = new World(cluster);
+        await world.StartAsync();
+        world.Consumer.Before = _ => Task.Delay(TimeSpan.FromSeconds(writeSeconds), cluster.Time);
+        world.Write("a");
+        world.Advance(1);
+
+        cluster.Time.Run(() => world.Feeds.PauseAsync("shop"));
+        world.Advance(30);
+
+        Assert.Equal(warnings, world.Log.All.Count(line => line.Contains("waiting 10 s", StringComparison.Ordinal)));
+    }
+
     private sealed class World(TestCluster cluster) : IAsyncDisposable
     {
         private static readonly FeedDefinition Definition =
@@ -90,11 +108,13 @@ public sealed class CaptureSimulationTests
 
         public Consumer Consumer { get; } = new();
 
+        public ReferenceTests.Lines Log { get; } = new();
+
         public long Revision => cluster.Etcd.Revision;
 
         public FeedView Feed => cluster.Time.Run(() => Feeds.GetAsync("shop"));
 
-        private FeedClient Feeds => new(_etcd, time: cluster.Time);
+        public FeedClient Feeds => new(_etcd, time: cluster.Time);
 
         public void Advance(double seconds) => cluster.Time.Advance(TimeSpan.FromSeconds(seconds));
 
@@ -107,7 +127,7 @@ public sealed class CaptureSimulationTests
             for (int count = 0; count < 3; count++)
             {
                 await SimulatedCapture.AddAsync(
-                    cluster, (_, context, time) => new ProcessSink(this, context, time), _meters);
+                    cluster, (_, context, time) => new ProcessSink(this, context, time), _meters, log: Log);
             }
 
             cluster.Time.Run(() => Feeds.ApplyAsync(Definition));

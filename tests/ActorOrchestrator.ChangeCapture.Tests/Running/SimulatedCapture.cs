@@ -2,6 +2,8 @@ using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
 using ActorOrchestrator.ChangeCapture.Running;
 using ActorOrchestrator.Testing.Clusters;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Running;
 
@@ -12,9 +14,10 @@ internal static class SimulatedCapture
     /// <param name="createSink">Gets the capture's name, the feed's context and the capture's clock.</param>
     /// <param name="meters">Null for none.</param>
     /// <param name="supportsHandover">False announces it as release 0.3.0 does.</param>
+    /// <param name="log">Null for none.</param>
     public static async Task<TestMember> AddAsync(
         TestCluster cluster, Func<string, SinkContext, TimeProvider, IChangeSink> createSink,
-        FeedMeters? meters = null, bool supportsHandover = true)
+        FeedMeters? meters = null, bool supportsHandover = true, ILogger? log = null)
     {
         var keys = new FeedKeys("default");
         var offer = new CaptureRecord(["memory"]) { SupportsHandover = supportsHandover };
@@ -33,6 +36,7 @@ internal static class SimulatedCapture
                 processors ??= new ProcessorSet(new CaptureScope(keys, process.Etcd, process.Setting.Time)
                 {
                     Meters = meters,
+                    Log = log ?? NullLogger.Instance,
                     Sinks = CaptureScope.BuiltIn.Add(
                         "memory", context => createSink(member.Name, context, process.Setting.Time)),
                 });
