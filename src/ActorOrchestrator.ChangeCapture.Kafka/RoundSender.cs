@@ -7,20 +7,11 @@ namespace ActorOrchestrator.ChangeCapture.Kafka;
 /// </summary>
 internal sealed class RoundSender : IAsyncDisposable
 {
-    private const int LeastWindowBytes = 4 << 10;
-    private const int FirstWindowBytes = 64 << 10;
-
-    /// <summary>Schemas multiply the size of a batch, and each further round costs a round trip.</summary>
-    private const int MostWindowBytes = 4 * Limits.BatchBytes;
-
-    /// <summary>Two such rounds still end within the time that one should take.</summary>
-    private static readonly TimeSpan FastRound = Limits.StatusInterval / 2;
-
     private readonly SinkContext _context;
     private readonly ProducerShelf _shelf;
     private readonly ClientOptions _options;
     private readonly Func<Parcel, bool> _tryCut;
-    private readonly Pace _window;
+    private readonly RoundPace _pace;
     private readonly Broadcasts _broadcasts;
     private Producer? _producer;
     private TopicKeeper? _topics;
@@ -38,7 +29,7 @@ internal sealed class RoundSender : IAsyncDisposable
     {
         (_context, _options, _shelf, _tryCut) = (context, options, shelf, tryCut);
         (Queue, _broadcasts) = (new SendQueue(options.HasFence, options.MessageBytes), new Broadcasts(context.Time));
-        _window = new Pace(LeastWindowBytes, FirstWindowBytes, MostWindowBytes, _options.Expiry, new FixedCost());
+        _pace = new RoundPace(options.Expiry);
 
         // What an earlier sink has sent can be lost while this one has nothing to send.
         _topics = context.Ids is null ? null : new TopicKeeper(context, _options);
@@ -50,7 +41,7 @@ internal sealed class RoundSender : IAsyncDisposable
     /// call <see cref="RollBackAsync"/>.</summary>
     public bool HasUncommitted => _hasUncommitted;
 
-    /// <summary>Is set by a slow round that <see cref="Round.IsSparse"/>, and reset by the caller.</summary>
+    /// <summary>Is set when sparse rounds ask for larger batches, and reset by the caller.</summary>
     public bool HadSparseRound { get; set; }
 
     /// <summary>Replaces each watermark with a copy for each partition.</summary>
@@ -80,7 +71,7 @@ internal sealed class RoundSender : IAsyncDisposable
         // A commit between two calls has included the round that was ahead.
         bool needsCommit = _options.HasFence && (_ahead is null || _hasUncommitted);
         (Flight? flight, _ahead) = (_ahead, null);
-        Round round = flight?.Round ?? Queue.NextRound(_window.Amount);
+        Round round = flight?.Round ?? Queue.NextRound(_pace.Bytes);
         if (flight is null)
         {
             await topics.PrepareAsync(round.Parcels, cancel).ConfigureAwait(false);
@@ -92,12 +83,13 @@ internal sealed class RoundSender : IAsyncDisposable
         if (_mayOverlap && !_isInDoubt
             && (isLast ? await nextBatchAsync(flight.Sending).ConfigureAwait(false) : []) is { } nextBatch
             && (!_options.HasFence || ((isLast || _hasUncommitted) && isCommitPutOff.Value))
-            && Queue.RoundAfter(round, nextBatch, _window.Amount) is { } next && topics.IsPrepared(next.Parcels))
+            && Queue.RoundAfter(round, nextBatch, _pace.Bytes) is { } next && topics.IsPrepared(next.Parcels))
         {
             _ahead = Start(next, cancel);
         }
 
         _mayOverlap = false;
+        bool hadFollower = _ahead is not null;
         List<Parcel> sent = await FinishAsync(flight).ConfigureAwait(false);
         topics.Confirmed(sent);
         if (!round.IsConfirmed && Refusals.Blame(sent, _context.Time.GetUtcNow()) is { } blamed)
@@ -116,7 +108,7 @@ internal sealed class RoundSender : IAsyncDisposable
         }
 
         Queue.Settle(sent, blamed: null);
-        Answered(round.IsConfirmed ? round.Bytes : sent.Sum(one => one.Size), flight);
+        Answered(round.IsConfirmed ? round.Bytes : sent.Sum(one => one.Size), flight, hadFollower);
     }
 
     /// <summary>It includes the round that is ahead, which shares the transaction.</summary>
@@ -186,7 +178,7 @@ internal sealed class RoundSender : IAsyncDisposable
         return [.. flight.Round.Sent, .. ahead.Round.Sent];
     }
 
-    private void Answered(long bytes, Flight flight)
+    private void Answered(long bytes, Flight flight, bool hadFollower)
     {
         // A round that stopped with the one before it may have sent nothing, which says nothing about the link.
         if (bytes is 0)
@@ -195,10 +187,8 @@ internal sealed class RoundSender : IAsyncDisposable
         }
 
         TimeSpan time = _context.Time.GetElapsedTime(flight.Began);
-        bool isSparse = time >= FastRound && flight.Round.IsSparse();
-        HadSparseRound |= isSparse;
-        _window.Answered(bytes, time, isSparse);
-        _mayOverlap = time < FastRound;
+        HadSparseRound |= _pace.Answered(flight.Round, bytes, time, hadFollower);
+        _mayOverlap = _pace.IsFast;
         Open().Log.Forget();
         _context.Answered(0);
     }
@@ -212,7 +202,7 @@ internal sealed class RoundSender : IAsyncDisposable
         NoteOvertaking(round);
         if (round.Exists(one => Refusals.IsTimeOut(one.Failure)))
         {
-            _window.TimedOut(round.Sum(one => one.Size));
+            _pace.TimedOut(round.Sum(one => one.Size));
             _isInDoubt = true;
         }
 

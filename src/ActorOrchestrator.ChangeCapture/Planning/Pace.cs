@@ -12,6 +12,9 @@ internal sealed class Pace(long least, long first, long most, TimeSpan deadline,
 {
     private const int Growth = 4;
 
+    /// <summary>A feed that stops still completes such a write if its link has become three times slower.</summary>
+    private static readonly TimeSpan SparseTarget = Limits.LastWrite / 4;
+
     private TimeSpan? _fastest;
     private long _amount = first;
     private bool _wasSparse;
@@ -25,24 +28,27 @@ internal sealed class Pace(long least, long first, long most, TimeSpan deadline,
         : TimeSpan.FromTicks(Math.Min(
             Math.Max(LeastTarget.Ticks, 3 * fastest.Ticks), (fastest + deadline).Ticks / 2));
 
-    private TimeSpan LeastTarget =>
-        _wasSparse && deadline / 2 > Limits.StatusInterval ? deadline / 2 : Limits.StatusInterval;
+    private TimeSpan LeastTarget => _wasSparse ? SparseTarget : Limits.StatusInterval;
 
     // An estimate can be wrong, so it never moves the target close to the deadline.
     private TimeSpan LeastTime => TimeSpan.FromTicks(Math.Max(
         _fastest.GetValueOrDefault().Ticks, Math.Min(fixedCost?.Estimate.Ticks ?? 0, deadline.Ticks / 3)));
 
-    /// <param name="amount">What was handed over.</param>
-    /// <param name="time">How long the answer took.</param>
-    /// <param name="wasSparse">Whether it took many requests that were almost empty. The time then grows with the
-    /// amount, as on a slow link, but only until each partition has a request.</param>
-    public void Answered(long amount, TimeSpan time, bool wasSparse = false)
+    public void Answered(long amount, TimeSpan time, AnswerKind kind = AnswerKind.Plain)
     {
-        _wasSparse = wasSparse;
-        fixedCost?.Answered(amount, time);
+        _wasSparse = kind is AnswerKind.Sparse;
+        if (kind is AnswerKind.Overlapped)
+        {
+            fixedCost?.Reset();
+        }
+        else
+        {
+            fixedCost?.Answered(amount, time);
+        }
 
         // The least amount shows what the way costs today, which may be more than it once did.
-        _fastest = amount <= least || !(time >= _fastest) ? time : _fastest;
+        TimeSpan own = kind is AnswerKind.Overlapped ? time / 2 : time;
+        _fastest = amount <= least || !(own >= _fastest) ? own : _fastest;
         long fits = (long)(amount * (time * Growth <= Target ? Growth : Target / time));
         Set(time > Target ? Math.Min(Amount, fits) : Math.Max(Amount, fits));
     }

@@ -16,6 +16,9 @@ internal sealed class SinkWriter
     private (Progress Progress, DateTimeOffset Oldest)? _uncommitted;
     private int _answered;
 
+    // How long the next batch may have been on its way already; null if the sink has not begun it.
+    private TimeSpan? _headStart;
+
     /// <param name="scope">The capture.</param>
     /// <param name="feed">The sink's; it reports its answers here from now on.</param>
     /// <param name="sink">Stays the caller's.</param>
@@ -139,9 +142,14 @@ internal sealed class SinkWriter
     {
         int changes = batch.Changes.Count(change => !change.IsSignal);
         _scope.Meters?.Written(_feed.Feed, changes, time);
+        TimeSpan? headStart = _headStart;
+        _headStart = Preparer is { HasBegunNext: true } ? time : null;
         if (isFirstAttempt)
         {
-            Pace.Answered(batch.Weight, time, _sink is IBuiltInSink { WasSparse: true });
+            AnswerKind kind = (headStart ?? _headStart) is not null ? AnswerKind.Overlapped
+                : _sink is IBuiltInSink { WasSparse: true } ? AnswerKind.Sparse
+                : AnswerKind.Plain;
+            Pace.Answered(batch.Weight, time + headStart.GetValueOrDefault(), kind);
         }
 
         var progress = new Progress(batch.After, SentMark.Of(_file, batch.Changes), changes - _answered);

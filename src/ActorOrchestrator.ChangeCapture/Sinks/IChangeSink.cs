@@ -41,7 +41,7 @@ internal interface IBuiltInSink : IChangeSink
     /// <summary>Whether a batch takes a request for each partition that it touches, however small it is.</summary>
     bool HasPartitions => false;
 
-    /// <summary>Whether the last write was slow, and took many requests that were almost empty.</summary>
+    /// <summary>Whether the last write took many almost empty requests, so that a larger one is worth a try.</summary>
     bool WasSparse => false;
 
     /// <summary>Tells whether it would work, without sending a change.</summary>

@@ -58,7 +58,8 @@ public sealed class FixedCostTests
         for (int round = 0; round < 30; round++)
         {
             _pace.Answered(1, TimeSpan.FromSeconds(seconds(1)));
-            _pace.Answered(_pace.Amount, TimeSpan.FromSeconds(seconds(_pace.Amount)), _pace.Amount < sparseBelow);
+            AnswerKind kind = _pace.Amount < sparseBelow ? AnswerKind.Sparse : AnswerKind.Plain;
+            _pace.Answered(_pace.Amount, TimeSpan.FromSeconds(seconds(_pace.Amount)), kind);
         }
     }
 }

@@ -17,12 +17,12 @@ public sealed class KafkaPaceTests
     public async Task Requests_fill_although_one_for_each_partition_takes_more_than_a_second(string options)
     {
         await using var rig = new KafkaRig();
-        KafkaSink sink = Open(rig, options, partitions: 300, requestMilliseconds: 30);
+        KafkaSink sink = Open(rig, options, partitions: 300, requestMilliseconds: 7);
 
-        await WriteAsync(sink, Rows(3_000, bytes: 1_500));
+        await WriteAsync(sink, Rows(10_000, bytes: 1_000));
 
-        Assert.Equal(3_000, rig.Story.Length);
-        Assert.InRange(_requests, 300, 1_200);
+        Assert.Equal(10_000, rig.Story.Length);
+        Assert.InRange(_requests, 300, 4_000);
     }
 
     [Theory]
