@@ -7,9 +7,10 @@ namespace ActorOrchestrator.DataMigration.MySql.Verifying;
 /// <summary>One comparison of a task: compares table after table, and stores its progress in etcd.</summary>
 internal sealed class VerifyJob(ConnectedTask task, VerifyOptions options, IProgress<MigrationProgress>? progress)
 {
+    public static readonly TimeSpan StoreInterval = TimeSpan.FromSeconds(4);
+
     /// <summary>What was compared earlier than this is no news any more.</summary>
     private static readonly TimeSpan Validity = TimeSpan.FromDays(1);
-    private static readonly TimeSpan StoreInterval = TimeSpan.FromSeconds(4);
 
     private readonly List<TableResult> _tables = [];
 

@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using ActorOrchestrator.Cli;
 using ActorOrchestrator.Cli.LocalServers;
+using ActorOrchestrator.DataMigration.MySql.Verifying;
 using ActorOrchestrator.Interop.Tests.Cli;
+using MySqlConnector;
 
 namespace ActorOrchestrator.Interop.Tests.Migration.CuttingOver;
 
@@ -159,25 +161,36 @@ public sealed class CutOverTests : IAsyncLifetime
         await AoAsync("task verify shop-back");
     }
 
-    /// <summary>At 4% of its speed, a run has stored how far it is long before its last table.</summary>
+    /// <summary>Table locks make this independent of the machine's speed: the first one holds the run until it is due
+    /// to store its progress, and the second one keeps it from finishing.</summary>
     private async Task ContinueVerifyAsync()
     {
-        await _target.ExecuteAsync(string.Concat(Enumerable.Range(10, 60).Select(
+        await _target.ExecuteAsync(string.Concat(Enumerable.Range(1, 3).Select(
             number => $"CREATE TABLE shop.a{number} (id INT PRIMARY KEY); INSERT shop.a{number} VALUES (1);")));
         await AoAsync("task wait shop-back --caught-up");
-        await using (var etcd = EtcdClient.Connect($"{_etcd.Endpoint}"))
-        await using (ToolProcess slow = Start("task verify shop-back --max-load 4"))
+        await using (MySqlConnection first = await _source.OpenAsync())
+        await using (MySqlConnection second = await _source.OpenAsync())
         {
-            await RealTime.UntilAsync(async () => (await etcd.Kv.GetAsync(KeyRange.Prefix("/"))).Kvs.Any(
-                key => key.Value.Span.IndexOf("\"unfinished\":{"u8) >= 0));
-            await slow.KillAsync();
+            AtStep.Execute(first, "LOCK TABLES shop.a2 WRITE");
+            AtStep.Execute(second, "LOCK TABLES shop.a3 WRITE");
+            await using ToolProcess verify = Start("task verify shop-back --max-load 100");
+            await RealTime.UntilAsync(() => IsQueryWaitingForAsync("a2"), () => verify.Output);
+            await RealTime.DelayAsync(VerifyJob.StoreInterval + TimeSpan.FromMilliseconds(100));
+            AtStep.Execute(first, "UNLOCK TABLES");
+            await RealTime.UntilAsync(() => IsQueryWaitingForAsync("a3"), () => verify.Output);
+            await verify.KillAsync();
+            AtStep.Execute(second, "UNLOCK TABLES");
         }
 
-        await _source.ExecuteAsync("DELETE FROM shop.a10");
+        await _source.ExecuteAsync("DELETE FROM shop.a1");
 
         Assert.Contains("Continuing", await AoAsync("task verify shop-back"), StringComparison.Ordinal);
         await AoAsync("task verify shop-back", ExitCodes.Differs);
     }
+
+    private async Task<bool> IsQueryWaitingForAsync(string table) => await _source.ScalarAsync(
+        "SELECT 1 FROM information_schema.PROCESSLIST "
+        + $"WHERE STATE = 'Waiting for table metadata lock' AND INFO LIKE '%`{table}`%'") is not null;
 
     private async Task StartNodeAsync()
     {
