@@ -206,11 +206,6 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
 
     private void StartJobs(ActorSystem system)
     {
-        if (Setting.Options.LeaderActors.Count > 0)
-        {
-            HandoverWarmup.Begin(Setting.Telemetry.Jobs.WarmupFailed);
-        }
-
         JobRefs refs = Sender.Refs = new JobRefs(system, Setting, Sender);
         foreach (JobKind leader in Setting.Options.LeaderActors)
         {

@@ -1,6 +1,3 @@
-using System.Runtime;
-using System.Runtime.CompilerServices;
-using ActorOrchestrator.Hosting;
 using Akka.Actor;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -9,8 +6,8 @@ using static ActorOrchestrator.OrchestratorProtocol;
 namespace ActorOrchestrator.Tests.Jobs;
 
 /// <summary>
-/// Goal: a leader actor's pause includes neither the end of the leader's reactors nor JIT compilation.
-/// Method: a reactor blocks in its tick while the leader resigns; the runtime counts the methods that it compiles.
+/// Goal: a leader actor's pause does not include the end of the leader's reactors.
+/// Method: a reactor blocks in its tick while the leader resigns.
 /// </summary>
 public sealed class LeaderHandoverTests
 {
@@ -48,56 +45,6 @@ public sealed class LeaderHandoverTests
         Assert.IsType<Resigned>(await resigning);
     }
 
-    [Fact]
-    public void The_code_of_a_handover_can_be_precompiled() =>
-        Assert.All(HandoverWarmup.Types, type => Assert.Null(Record.Exception(() => Precompiler.Compile(type))));
-
-    [Fact]
-    public void A_precompiled_method_needs_no_compilation_when_it_runs()
-    {
-        Precompiler.Compile(typeof(Cold));
-        long before = JitInfo.GetCompiledMethodCount(currentThread: true);
-
-        int doubled = Cold.Double(21);
-        long after = JitInfo.GetCompiledMethodCount(currentThread: true);
-
-        Assert.Equal((42, before), (doubled, after));
-    }
-
-    [Fact]
-    public void A_precompiled_interface_method_needs_no_compilation_when_it_runs()
-    {
-        Precompiler.Compile(typeof(ColdVirtual));
-        ICloneable cold = Opaque(new ColdVirtual());
-        long before = JitInfo.GetCompiledMethodCount(currentThread: true);
-
-        object text = cold.Clone();
-        long after = JitInfo.GetCompiledMethodCount(currentThread: true);
-
-        Assert.Equal(("cold", before), ((string)text, after));
-
-        [MethodImpl(MethodImplOptions.NoInlining)]
-        static ICloneable Opaque(ICloneable value) => value;
-    }
-
-    [Fact]
-    public async Task A_precompiled_asynchronous_method_needs_less_compilation_until_its_first_await()
-    {
-        var gate = new TaskCompletionSource<int>();
-        Precompiler.Compile(typeof(ColdAsync));
-        long before = JitInfo.GetCompiledMethodCount(currentThread: true);
-
-        Task<int> precompiled = ColdAsync.DoubleAsync(gate.Task);
-        long between = JitInfo.GetCompiledMethodCount(currentThread: true);
-        Task<int> plain = PlainAsync.DoubleAsync(gate.Task);
-        long after = JitInfo.GetCompiledMethodCount(currentThread: true);
-        gate.SetResult(21);
-
-        // Two of the saved methods are the application's own; the others are the runtime's generic code.
-        Assert.True(between - before + 2 < after - between, $"{between - before} against {after - between} methods");
-        Assert.Equal(await plain, await precompiled);
-    }
-
     private static Task<JobService> StartAsync(Blocker blocker, TimeSpan resignDrain) =>
         JobService.StartAsync(o =>
         {
@@ -113,30 +60,6 @@ public sealed class LeaderHandoverTests
         Task<IResignReply> resigning = service.Orchestrator().AskAsync(new Resign("test")).AsTask();
         await RealTime.UntilAsync(() => !service.Orchestrator().Leadership.IsLeader);
         return resigning;
-    }
-
-    private static class Cold
-    {
-        [MethodImpl(MethodImplOptions.NoInlining)]
-        public static int Double(int number) => number * 2;
-    }
-
-    private sealed class ColdVirtual : ICloneable
-    {
-        [MethodImpl(MethodImplOptions.NoInlining)]
-        object ICloneable.Clone() => "cold";
-    }
-
-    private static class ColdAsync
-    {
-        [MethodImpl(MethodImplOptions.NoInlining)]
-        public static async Task<int> DoubleAsync(Task<int> number) => await number * 2;
-    }
-
-    private static class PlainAsync
-    {
-        [MethodImpl(MethodImplOptions.NoInlining)]
-        public static async Task<int> DoubleAsync(Task<int> number) => await number * 2;
     }
 
     private sealed class Blocker : IDisposable

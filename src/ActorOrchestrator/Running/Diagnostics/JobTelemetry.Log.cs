@@ -81,12 +81,6 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
     public partial void GivenUp(string code, string job, string reason);
 
     [LoggerMessage(
-        310, LogLevel.Information,
-        "The code for handing over leader actors could not be precompiled, so their first pause is longer.",
-        EventName = "WarmupFailed")]
-    public partial void WarmupFailed(Exception fault);
-
-    [LoggerMessage(
         311, LogLevel.Warning, "{Code} {Message} for {Job} has failed in attempt {Attempt}, and is retried: {Reason}",
         EventName = "DeliveryFailed")]
     public partial void DeliveryFailed(string code, string message, string job, int attempt, string reason);
