@@ -1,0 +1,20 @@
+namespace ActorOrchestrator.Deciding.Jobs;
+
+/// <summary>What a member runs. It writes this under its session.</summary>
+internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining = false)
+{
+    /// <summary>The names of its leader actors. Null for release 0.3.0, as are the members below.</summary>
+    public string[]? LeaderActors { get; init; }
+
+    /// <summary>The names of the application's reactors that it runs as the leader.</summary>
+    public string[]? LeaderReactors { get; init; }
+
+    /// <summary>Whether it takes part in the election, and can place jobs.</summary>
+    public bool? IsCandidate { get; init; }
+
+    /// <summary>Differs between two builds of a program.</summary>
+    public string? Build { get; init; }
+
+    /// <summary>The same in all builds of a program.</summary>
+    public string? Program { get; init; }
+}
