@@ -83,16 +83,18 @@ internal sealed class CalendarView(DateTimeOffset now, DateTimeOffset end)
             AddSchedule(JobKeys.IdOf(job.Path), owner, job.Checkpoint);
         }
 
-        // Later commands wait behind the first one, also while that waits for its retry.
-        if (inbox.FirstOrDefault(entry => entry.Name.StartsWith(InboxKeys.Commands, StringComparison.Ordinal))
-            is { } command)
+        // Later commands and reminders wait behind the first of their kind, also while that waits for its retry.
+        StoredMessage[] commands =
+            [.. inbox.Where(entry => entry.Name.StartsWith(InboxKeys.Commands, StringComparison.Ordinal))];
+        if (commands is [var first, ..])
         {
-            AddEntry(job.Path, command, command.Header?.RetryAt ?? DateTimeOffset.MinValue);
+            AddEntry(job.Path, first, first.NotBefore);
         }
 
-        foreach (StoredMessage reminder in inbox.Where(entry => entry.IsReminder))
+        if (inbox.Where(entry => entry.IsReminder).MinBy(entry => entry.Name, StringComparer.Ordinal) is { } reminder
+            && !Array.Exists(commands, command => command.Precedes(reminder)))
         {
-            AddEntry(job.Path, reminder, InboxKeys.TimeOf(reminder.Name));
+            AddEntry(job.Path, reminder, reminder.NotBefore);
         }
     }
 

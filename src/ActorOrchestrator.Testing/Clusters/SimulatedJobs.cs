@@ -69,6 +69,15 @@ internal sealed class SimulatedJobs<TValue>(IJobs<TValue> jobs, VirtualTime time
     public Task<int> DiscardDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
         Run(() => jobs.DiscardDeadLettersAsync(jobId, key, cancel));
 
+    public Task<int> RetryAllDeadLettersAsync(CancellationToken cancel = default) =>
+        Run(() => jobs.RetryAllDeadLettersAsync(cancel));
+
+    public Task<int> DiscardAllDeadLettersAsync(CancellationToken cancel = default) =>
+        Run(() => jobs.DiscardAllDeadLettersAsync(cancel));
+
+    public Task<int> RetryNowAsync(string? jobId = null, CancellationToken cancel = default) =>
+        Run(() => jobs.RetryNowAsync(jobId, cancel));
+
     private Task Run(Func<Task> call)
     {
         time.Run(call);

@@ -175,9 +175,8 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
 
         process.OnMessage?.Invoke(Loop, next.Message);
         JobMessage? accepted = (next.Message as Delivered)?.Accepted;
-        if (accepted is null || JobMailbox!.TryBegin(accepted))
+        if (accepted is null || (JobMailbox!.TryBegin(accepted) && (accepted.Ticket?.TryEnterHandler() ?? true)))
         {
-            accepted?.Ticket?.OnHandlerEntered();
             Guarded(() => Handle(next.Message, next.From), accepted);
         }
 
@@ -209,6 +208,7 @@ internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer p
         {
             process.Faults.Add(fault);
             accepted?.Reply?.Invoke(MessageFailure.Of(MessageFailure.Threw, fault));
+            accepted?.Ticket?.IsAtFault = true;
             _response = accepted is null ? FailureResponse.RestartWithBackoff : FailureResponse.RestartAtOnce;
             End(fault);
         }

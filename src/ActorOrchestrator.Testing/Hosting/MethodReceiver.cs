@@ -71,7 +71,8 @@ internal sealed class MethodReceiver
             else if (_waiting is not null && _inbox.TryOpen() is { } delivery)
             {
                 _last = DeliveryTicket.Of(delivery);
-                _last.OnHandlerEntered();
+                _last.CancellationToken = _job.Lost;
+                _last.TryEnterHandler();
                 Interlocked.Exchange(ref _waiting, null)?.SetResult(delivery);
             }
         }

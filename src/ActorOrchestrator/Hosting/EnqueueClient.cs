@@ -31,7 +31,7 @@ internal sealed class EnqueueClient(
     /// <param name="options">Of the job's kind.</param>
     /// <param name="revived">The dead letter that it replaces, as it was read; null for a new message.</param>
     /// <param name="cancel">Stops waiting.</param>
-    /// <returns>False if its id was repeated, or the dead letter is gone.</returns>
+    /// <returns>False if its id was repeated, or the dead letter is gone or was replaced.</returns>
     /// <exception cref="JobException">It was refused, or etcd has failed.</exception>
     public Task<bool> SendAsync(
         OutgoingMessage message, JobOptions options, KeyValue? revived, CancellationToken cancel)
@@ -116,9 +116,9 @@ internal sealed class EnqueueClient(
         {
             string path = part.Message.Path;
             part.Tail = await tails[path].ConfigureAwait(false);
-            if (part.Tail is null)
+            if (part.Tail is null or { IsDeleted: true })
             {
-                part.Done.TrySetException(InboxGate.NoSuchJob(path));
+                part.Done.TrySetException(part.Tail is null ? InboxGate.NoSuchJob(path) : InboxGate.BeingDeleted(path));
                 continue;
             }
 
@@ -173,6 +173,8 @@ internal sealed class EnqueueClient(
 
     private string? PointerOf(Part part) =>
         part.Message.Reminder is { } name ? keys.Inbox.ReminderPointer(part.Message.Path, name) : null;
+
+    private string ContestedKeyOf(Part part) => PointerOf(part) ?? part.Revived?.Key.ToStringUtf8() ?? part.SeenKey;
 
     private TxnRequest RequestOf(Part part)
     {
@@ -249,7 +251,13 @@ internal sealed class EnqueueClient(
 
         string? expected = part.Replaced;
         part.Replaced = PointerOf(part) is { } pointer ? found.GetValueOrDefault(pointer)?.Value.ToStringUtf8() : null;
-        if (!part.OnlyLooks)
+        if (part.Revived is { } revived && part.Replaced is { } named
+            && !named.Equals(StoredMessage.Of(keys.Inbox, revived).Name, StringComparison.Ordinal))
+        {
+            // Release 0.4.0 replaces a reminder without removing its dead letter.
+            part.Done.TrySetResult(false);
+        }
+        else if (!part.OnlyLooks)
         {
             bool isExplained = !string.Equals(expected, part.Replaced, StringComparison.Ordinal);
             _gate.OnGuardsFailed([(path, part.Tail!)], found, isExplained);
@@ -284,7 +292,7 @@ internal sealed class EnqueueClient(
     {
         List<Part> parts = [];
 
-        // etcd refuses a request that writes a key twice.
+        // etcd refuses a request that writes a key twice, and checks all guards before it applies any part.
         HashSet<string> written = new(StringComparer.Ordinal);
         long bytes = 0;
         lock (_lock)
@@ -293,7 +301,7 @@ internal sealed class EnqueueClient(
             {
                 bool isCancelled = next.Cancel.IsCancellationRequested;
                 if (!takesAll && !isCancelled
-                    && !(TxnBatch.HasRoomAfter(parts.Count, bytes) && written.Add(PointerOf(next) ?? next.SeenKey)))
+                    && !(TxnBatch.HasRoomAfter(parts.Count, bytes) && written.Add(ContestedKeyOf(next))))
                 {
                     break;
                 }

@@ -13,8 +13,10 @@ internal sealed class InboxClient(
     IEtcdClient etcd, JobKeys keys, TimeProvider time, MessageEncoder encoder, EnqueueClient sender)
 {
     private const int EntriesShown = 50;
-    private const int DeadLettersAtOnce = 50;
     private const int InboxesAtOnce = 25;
+
+    // A page of the largest dead letters from each of them is within what may wait to be stored.
+    private const int ChangesAtOnce = 16;
 
     private static readonly CallOptions Idempotent = new() { Repeat = RepeatRule.Idempotent };
     private static readonly ImmutableArray<(string Group, InboxEntryState State)> Groups =
@@ -22,6 +24,8 @@ internal sealed class InboxClient(
         (InboxKeys.Commands, InboxEntryState.Command), (InboxKeys.Reminders, InboxEntryState.Reminder),
         (InboxKeys.DeadLetters, InboxEntryState.DeadLetter),
     ];
+
+    public InboxRepairClient Repairs { get; } = new(etcd, keys, time, encoder, sender);
 
     public Task<bool> EnqueueAsync(Envelope command, string? id, JobOptions options, CancellationToken cancel)
     {
@@ -53,8 +57,22 @@ internal sealed class InboxClient(
     public async Task<InboxStatus?> GetAsync(string path, CancellationToken cancel)
     {
         var request = new TxnRequest { Success = { ReadsOf(path, isSummary: false) } };
+        request.Success.Add(TxnParts.Read(keys.Claims.At(path).Key));
+        request.Success.Add(TxnParts.Read(keys.Reports.At(path).Key, withValue: true));
         TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
-        return StatusOf(path, [.. read.Responses]);
+        InboxStatus? inbox = StatusOf(path, [.. read.Responses]);
+        long? token = StoredJob.StateOf(read.Responses[^2])?.CreateRevision;
+        var report = StoredJob.StateOf(read.Responses[^1])?.Read(keys.Reports.Form) as Lookup<JobReport>.Found;
+        if (inbox is null || report?.Value.Delivery is not { } running || report.Value.Token != token)
+        {
+            return inbox;
+        }
+
+        return inbox with { Entries = [.. inbox.Entries.Select(WithStart)] };
+
+        InboxEntry WithStart(InboxEntry entry) => entry.Key.Equals(running.Stamp, StringComparison.Ordinal)
+            ? entry with { RunningSince = running.Since }
+            : entry;
     }
 
     public async Task<ImmutableArray<InboxStatus>> ListAsync(string? kind, CancellationToken cancel)
@@ -86,16 +104,31 @@ internal sealed class InboxClient(
         ];
     }
 
-    /// <summary>Makes dead letters the newest commands, in the order in which they were first stored.</summary>
-    public Task<int> RetryAsync(string path, string? key, CancellationToken cancel) =>
-        ForDeadLettersAsync(path, key, RetrySomeAsync, cancel);
-
-    public async Task<int> DiscardAsync(string path, string? key, CancellationToken cancel)
+    /// <summary>Applies a change to those inboxes of a kind that need it, and adds up its results.</summary>
+    public async Task<int> ChangeAllAsync(
+        string kind, Func<InboxStatus, bool> needsChange, Func<string, Task<int>> change, CancellationToken cancel)
     {
-        int discarded = await ForDeadLettersAsync(path, key, DiscardSomeAsync, cancel).ConfigureAwait(false);
-        return discarded == 0 && key is not null
-            ? await DiscardCommandAsync(path, key, cancel).ConfigureAwait(false)
-            : discarded;
+        ArgumentException.ThrowIfNullOrEmpty(kind);
+        ImmutableArray<InboxStatus> inboxes = await ListAsync(kind, cancel).ConfigureAwait(false);
+        int changed = 0;
+        foreach (InboxStatus[] some in inboxes.Where(needsChange).Chunk(ChangesAtOnce))
+        {
+            changed += (await Task.WhenAll(some.Select(ChangeAsync)).ConfigureAwait(false)).Sum();
+        }
+
+        return changed;
+
+        async Task<int> ChangeAsync(InboxStatus inbox)
+        {
+            try
+            {
+                return await change(JobKeys.PathOf(kind, inbox.Id)).ConfigureAwait(false);
+            }
+            catch (JobException gone) when (gone.Code is "AO-JOB-0301")
+            {
+                return 0; // The job was deleted after the list.
+            }
+        }
     }
 
     /// <summary>Removes the inbox that a process of release 0.3.0 has left when it deleted the job.</summary>
@@ -115,13 +148,13 @@ internal sealed class InboxClient(
     private RequestOp[] OwnerReads(string path) =>
         [TxnParts.Read(keys.Specs.At(path).Key), TxnParts.Read(EtcdKey.Of(keys.Inbox.Tail(path)))];
 
-    // A summary needs only one value: that of the oldest command, for its time.
+    // A summary needs only the values of the first command and the first reminder, for their times and errors.
     private IEnumerable<RequestOp> ReadsOf(string path, bool isSummary) =>
     [
         .. OwnerReads(path),
         .. Groups.Select(group => First(
             keys.Inbox.Entries(path, group.Group), isSummary ? 1 : EntriesShown,
-            isKeysOnly: isSummary && group.State is not InboxEntryState.Command)),
+            isKeysOnly: isSummary && group.State is InboxEntryState.DeadLetter)),
     ];
 
     private StoredMessage EntryOf(KeyValue kv) => StoredMessage.Of(keys.Inbox, kv);
@@ -141,82 +174,20 @@ internal sealed class InboxClient(
 
         RangeResponse commands = read[2].ResponseRange, reminders = read[3].ResponseRange, dead = read[4].ResponseRange;
         IEnumerable<KeyValue>[] inOrder = [commands.Kvs.OrderBy(kv => kv.CreateRevision), reminders.Kvs, dead.Kvs];
+        StoredMessage? failing =
+            commands.Kvs.Concat(reminders.Kvs).Select(EntryOf).FirstOrDefault(entry => entry.Header?.Attempts > 0);
         return status with
         {
+            LastError = failing?.Header!.Error,
+            FailingSince = failing?.ReadyAt,
             Commands = commands.Count,
             Reminders = reminders.Count,
             DeadLetters = dead.Count,
             OldestCommandAt = commands.Kvs.Min(kv => EntryOf(kv).Header?.StoredAt),
-            NextReminderAt = reminders.Kvs is [var next, ..] ? InboxKeys.TimeOf(EntryOf(next).Name) : null,
+            NextReminderAt = reminders.Kvs is [var next, ..] ? EntryOf(next).NotBefore : null,
             Entries = [.. inOrder.Zip(Groups).SelectMany(
                 group => group.First.Select(kv => EntryOf(kv).ToEntry(group.Second.State)))],
         };
-    }
-
-    private async Task<int> ForDeadLettersAsync(
-        string path, string? key, Func<string, KeyValue[], CancellationToken, Task<int>> change,
-        CancellationToken cancel)
-    {
-        KeyRange range = key is null
-            ? keys.Inbox.Entries(path, InboxKeys.DeadLetters)
-            : KeyRange.Single(keys.Inbox.Entry(path, InboxKeys.DeadLetterName(key)));
-        var request = new TxnRequest { Success = { OwnerReads(path), First(range, DeadLettersAtOnce) } };
-        int changed = 0;
-        while (true)
-        {
-            TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
-            KeyState spec = StoredJob.StateOf(read.Responses[0]) ?? throw Running.Jobs.InboxGate.NoSuchJob(path);
-            if (!(StoredJob.StateOf(read.Responses[1])?.CreateRevision > spec.CreateRevision))
-            {
-                return changed;
-            }
-
-            // A retried one may die again meanwhile, and must not keep this going.
-            RangeRequest next = request.Success[^1].RequestRange;
-            next.MaxCreateRevision = next.MaxCreateRevision > 0 ? next.MaxCreateRevision : read.Header.Revision;
-            RangeResponse page = read.Responses[2].ResponseRange;
-            changed += page.Kvs.Count == 0 ? 0 : await change(path, [.. page.Kvs], cancel).ConfigureAwait(false);
-            if (!page.More)
-            {
-                return changed;
-            }
-        }
-    }
-
-    private async Task<int> RetrySomeAsync(string path, KeyValue[] dead, CancellationToken cancel)
-    {
-        bool[] retried = await Task.WhenAll(dead.Select(kv => sender.SendAsync(
-            encoder.Revived(path, EntryOf(kv), time.GetUtcNow()), new JobOptions(), kv, cancel))).ConfigureAwait(false);
-        return retried.Count(isRetried => isRetried);
-    }
-
-    private async Task<int> DiscardSomeAsync(string path, KeyValue[] dead, CancellationToken cancel)
-    {
-        var request = new TxnRequest();
-        Array.ForEach(dead, kv => new InboxTxn(keys, request).Remove(path, EntryOf(kv).Name));
-        await SendAsync(request, cancel).ConfigureAwait(false);
-        return dead.Length;
-    }
-
-    // A command that crashes its process never becomes a dead letter.
-    private async Task<int> DiscardCommandAsync(string path, string key, CancellationToken cancel)
-    {
-        RequestOp first = First(keys.Inbox.Entries(path, InboxKeys.Commands), EntriesShown, isKeysOnly: true);
-        TxnResponse read = await SendAsync(new() { Success = { first } }, cancel).ConfigureAwait(false);
-        if (read.Responses[0].ResponseRange.Kvs.Select(EntryOf)
-            .FirstOrDefault(entry => entry.Stamp.Equals(key, StringComparison.Ordinal)) is not { } command)
-        {
-            return 0;
-        }
-
-        // A holder may have the command in memory already.
-        var request = new TxnRequest { Compare = { TxnParts.IsAt(keys.Claims.At(path).Key, modRevision: 0) } };
-        new InboxTxn(keys, request).Remove(path, command.Name);
-        return (await SendAsync(request, cancel).ConfigureAwait(false)).Succeeded
-            ? 1
-            : throw new JobException(
-                "AO-JOB-0304",
-                $"A waiting command can be discarded only while its job is stopped. Pause {path} first.");
     }
 
     private async Task<TxnResponse> SendAsync(TxnRequest request, CancellationToken cancel) =>

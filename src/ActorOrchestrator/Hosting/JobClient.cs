@@ -8,6 +8,7 @@ using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Running.Jobs;
 using Google.Protobuf;
 
@@ -53,6 +54,9 @@ public sealed class JobClient
     /// <summary>An orchestrator passes its own, so that all its kinds share commits and stamps.</summary>
     internal InboxClient Inboxes { get => LazyInitializer.EnsureInitialized(ref field!, MakeInboxClient); init; }
 
+    /// <summary>Null for a tool, which has no log.</summary>
+    internal JobTelemetry? Telemetry { get; init; }
+
     /// <summary>Reads the status of the jobs, without values and checkpoints, in the order of kinds and ids.</summary>
     /// <param name="kind">Null for all kinds.</param>
     /// <param name="cancel">Cancels the read.</param>
@@ -97,15 +101,37 @@ public sealed class JobClient
     /// <inheritdoc cref="IJobs{TValue}.RetryDeadLettersAsync" path="/summary|/returns"/>
     public Task<int> RetryDeadLettersAsync(
         string kind, string id, string? key = null, CancellationToken cancel = default) =>
-        Guarded(mayWrite: true, () => Inboxes.RetryAsync(JobKeys.PathOf(kind, id), key, cancel));
+        Guarded(mayWrite: true, () => Inboxes.Repairs.RetryAsync(JobKeys.PathOf(kind, id), key, cancel));
 
     /// <inheritdoc cref="IJobs{TValue}.DiscardDeadLettersAsync" path="/summary|/returns"/>
     public Task<int> DiscardDeadLettersAsync(
         string kind, string id, string? key = null, CancellationToken cancel = default) =>
-        Guarded(mayWrite: true, () => Inboxes.DiscardAsync(JobKeys.PathOf(kind, id), key, cancel));
+        Guarded(mayWrite: true, () => Inboxes.Repairs.DiscardAsync(JobKeys.PathOf(kind, id), key, cancel));
+
+    /// <inheritdoc cref="IJobs{TValue}.RetryAllDeadLettersAsync"/>
+    public Task<int> RetryAllDeadLettersAsync(string kind, CancellationToken cancel = default) =>
+        Guarded(mayWrite: true, () => Inboxes.ChangeAllAsync(
+            kind, inbox => inbox.DeadLetters > 0, path => Inboxes.Repairs.RetryAsync(path, null, cancel), cancel));
+
+    /// <inheritdoc cref="IJobs{TValue}.DiscardAllDeadLettersAsync"/>
+    public Task<int> DiscardAllDeadLettersAsync(string kind, CancellationToken cancel = default) =>
+        Guarded(mayWrite: true, () => Inboxes.ChangeAllAsync(
+            kind, inbox => inbox.DeadLetters > 0, path => Inboxes.Repairs.DiscardAsync(path, null, cancel), cancel));
+
+    /// <inheritdoc cref="IJobs{TValue}.RetryNowAsync" path="/summary|/returns"/>
+    public Task<int> RetryNowAsync(string kind, string? id = null, CancellationToken cancel = default)
+    {
+        return Guarded(mayWrite: true, () => id is null
+            ? Inboxes.ChangeAllAsync(kind, MayBeFailing, RetryAsync, cancel)
+            : RetryAsync(JobKeys.PathOf(kind, id)));
+
+        Task<int> RetryAsync(string path) => Inboxes.Repairs.RetryNowAsync(path, cancel);
+
+        static bool MayBeFailing(InboxStatus inbox) => inbox.Commands > 0 || inbox.LastError is not null;
+    }
 
     /// <inheritdoc cref="IJobs{TValue}.CancelReminderAsync"/>
-    internal Task<bool> CancelReminderAsync(string kind, string id, string name, CancellationToken cancel) =>
+    public Task<bool> CancelReminderAsync(string kind, string id, string name, CancellationToken cancel = default) =>
         Guarded(mayWrite: true, () => Inboxes.CancelReminderAsync(JobKeys.PathOf(kind, id), name, cancel));
 
     /// <summary>Stores a command that is encoded already, with the default limits.</summary>
@@ -338,7 +364,7 @@ public sealed class JobClient
             {
                 StoredJob job = await ReadAsync(path, cancel).ConfigureAwait(false);
                 if (job.SpecKey?.CreateRevision != created || (job.ClaimKey is null
-                    && (await SendAsync(_txns.Purge(path, 0, job.SpecKey), cancel).ConfigureAwait(false)).Succeeded))
+                    && await TryPurgeAsync(job, cancel).ConfigureAwait(false)))
                 {
                     break;
                 }
@@ -384,6 +410,17 @@ public sealed class JobClient
     private static JobStatus InFullStore(JobStatus job) => job.State is JobState.Running or JobState.Waiting
         ? job with { State = JobState.Waiting, Reason = "etcd is full (NOSPACE), so it cannot start or save" }
         : job;
+
+    private async Task<bool> TryPurgeAsync(StoredJob job, CancellationToken cancel)
+    {
+        TxnResponse purge = await SendAsync(_txns.Purge(job.Path, 0, job.SpecKey!), cancel).ConfigureAwait(false);
+        if (JobTxns.EntriesPurgedBy(purge) is > 0 and var count)
+        {
+            Telemetry?.InboxDeleted("AO-JOB-0334", job.Path, count);
+        }
+
+        return purge.Succeeded;
+    }
 
     private InboxClient MakeInboxClient()
     {

@@ -13,7 +13,7 @@ internal static class JobRules
     {
         foreach (JobKind kind in options.Jobs.Concat(options.LeaderActors))
         {
-            foreach (string fault in FaultsOf(kind))
+            foreach (string fault in FaultsOf(kind).Concat(FaultsOfInbox(kind.Options)))
             {
                 yield return new OptionFault("AO-CFG-0001", $"\"{kind.Name}\": {fault}");
             }
@@ -106,25 +106,10 @@ internal static class JobRules
                 + "Remove one of the two.";
         }
 
-        if (kind.Options is { MaxDeliveries: < 1 } or { InboxLimit: < 1 })
+        if (kind.Options.Lifetime is { } lifetime && (kind.IsActor || !Enum.IsDefined(lifetime)))
         {
-            yield return $"MaxDeliveries = {kind.Options.MaxDeliveries} and InboxLimit = {kind.Options.InboxLimit}. "
-                + "Allowed: 1 or more.";
-        }
-
-        if (kind.Options.RedeliveryDelay is { TotalMilliseconds: < 1 } or { TotalDays: > 1 })
-        {
-            yield return $"RedeliveryDelay = {kind.Options.RedeliveryDelay}. Allowed: 1 millisecond to 1 day.";
-        }
-
-        if (kind.Options.AcknowledgeTimeout is { TotalMilliseconds: < 1 } or { TotalDays: > 7 })
-        {
-            yield return $"AcknowledgeTimeout = {kind.Options.AcknowledgeTimeout}. Allowed: 1 millisecond to 7 days.";
-        }
-
-        if (kind.Options.DuplicateWindow is { TotalSeconds: < 1 } or { TotalDays: > 30 })
-        {
-            yield return $"DuplicateWindow = {kind.Options.DuplicateWindow}. Allowed: 1 second to 30 days.";
+            yield return $"Lifetime = {lifetime}. Allowed: Once or Continuous, for a job that is a method. An actor "
+                + "runs until it calls job.Finish().";
         }
 
         if (kind.Options is { Decider: null } or { StopMessage: null })
@@ -138,6 +123,35 @@ internal static class JobRules
             {
                 yield return $"the declared job {id} cannot be stored. {fault}";
             }
+        }
+    }
+
+    private static IEnumerable<string> FaultsOfInbox(JobOptions options)
+    {
+        if (options is { MaxDeliveries: < 1 } or { InboxLimit: < 1 })
+        {
+            yield return $"MaxDeliveries = {options.MaxDeliveries} and InboxLimit = {options.InboxLimit}. "
+                + "Allowed: 1 or more.";
+        }
+
+        if (options.RedeliveryDelay is { TotalMilliseconds: < 1 } or { TotalDays: > 1 })
+        {
+            yield return $"RedeliveryDelay = {options.RedeliveryDelay}. Allowed: 1 millisecond to 1 day.";
+        }
+
+        if (options.AcknowledgeTimeout is { TotalMilliseconds: < 1 } or { TotalDays: > 7 })
+        {
+            yield return $"AcknowledgeTimeout = {options.AcknowledgeTimeout}. Allowed: 1 millisecond to 7 days.";
+        }
+
+        if (options.DuplicateWindow is { TotalSeconds: < 1 } or { TotalDays: > 30 })
+        {
+            yield return $"DuplicateWindow = {options.DuplicateWindow}. Allowed: 1 second to 30 days.";
+        }
+
+        if (options.DeliveryTimeout is { TotalMilliseconds: < 1 } or { TotalDays: > 7 })
+        {
+            yield return $"DeliveryTimeout = {options.DeliveryTimeout}. Allowed: 1 millisecond to 7 days.";
         }
     }
 

@@ -106,6 +106,15 @@ internal class JobsOfKind<TValue>(
     public Task<int> DiscardDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
         Own.Client.DiscardDeadLettersAsync(Own.Kind, jobId, key, cancel);
 
+    public Task<int> RetryAllDeadLettersAsync(CancellationToken cancel = default) =>
+        Own.Client.RetryAllDeadLettersAsync(Own.Kind, cancel);
+
+    public Task<int> DiscardAllDeadLettersAsync(CancellationToken cancel = default) =>
+        Own.Client.DiscardAllDeadLettersAsync(Own.Kind, cancel);
+
+    public Task<int> RetryNowAsync(string? jobId = null, CancellationToken cancel = default) =>
+        Own.Client.RetryNowAsync(Own.Kind, jobId, cancel);
+
     public IActorRef RefOf(string id) => Own.Sender.Refs?.Of(JobKeys.PathOf(Own.Kind, id))
         ?? throw new NotSupportedException("An IActorRef needs an actor system. Test it with TestHosts.");
 
@@ -163,6 +172,7 @@ internal class JobsOfKind<TValue>(
                    new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations)
                    {
                        Inboxes = started.Sender.Inboxes,
+                       Telemetry = setting.Telemetry.Jobs,
                    }),
         ];
         string type = typeof(TValue).Name;

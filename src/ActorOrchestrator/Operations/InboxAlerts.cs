@@ -5,13 +5,15 @@ namespace ActorOrchestrator.Operations;
 /// <summary>Judges the inboxes of jobs. Pure.</summary>
 internal static class InboxAlerts
 {
+    public const string FailingCode = "AO-JOB-0331";
     public const string DeadLetterCode = "AO-JOB-0332";
     public const string LateCode = "AO-JOB-0333";
 
-    /// <summary>Longer than the four minutes in which a failing command becomes a dead letter by default.</summary>
+    // A shorter failure needs nobody's attention.
+    private static readonly TimeSpan LongFailure = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan LongWait = TimeSpan.FromMinutes(5);
 
-    /// <summary>At most two alerts for each kind, so that a thousand inboxes do not hide all other alerts.</summary>
+    /// <summary>At most three alerts for each kind, so that a thousand inboxes do not hide all other alerts.</summary>
     /// <param name="inboxes">Those that hold something.</param>
     /// <param name="asOf">The last time at which the inboxes are known to have held that.</param>
     /// <param name="shouldRun">Whether the job of an inbox is expected to receive.</param>
@@ -20,9 +22,14 @@ internal static class InboxAlerts
     {
         IEnumerable<Alert> deadLetters = inboxes.Where(inbox => inbox.DeadLetters > 0)
             .GroupBy(inbox => inbox.Kind, StringComparer.Ordinal).Select(kind => DeadLettersOf([.. kind]));
-        IEnumerable<Alert> late = inboxes.Where(inbox => asOf - WaitingSince(inbox) >= LongWait && shouldRun(inbox))
+        IEnumerable<Alert> failing = inboxes.Where(inbox => IsFailing(inbox) && shouldRun(inbox))
+            .GroupBy(inbox => inbox.Kind, StringComparer.Ordinal).Select(kind => FailingOf([.. kind]));
+        IEnumerable<Alert> late = inboxes
+            .Where(inbox => asOf - WaitingSince(inbox) >= LongWait && !IsFailing(inbox) && shouldRun(inbox))
             .GroupBy(inbox => inbox.Kind, StringComparer.Ordinal).Select(kind => LateOf([.. kind]));
-        return deadLetters.Concat(late);
+        return deadLetters.Concat(failing).Concat(late);
+
+        bool IsFailing(InboxStatus inbox) => asOf - inbox.FailingSince >= LongFailure;
     }
 
     /// <summary>A tally for each kind, also without an inbox, so that a gauge returns to zero.</summary>
@@ -58,6 +65,19 @@ internal static class InboxAlerts
             ? $"The job has {letters}. Run `ao inbox show`, then retry or discard."
             : $"{CountOf(inboxes.Length, "job")}, such as {first.Id}, have {letters}. Run `ao inbox list`.";
         return new Alert(Severity.Error, Area.Job, SubjectOf(inboxes), text) { Code = DeadLetterCode };
+    }
+
+    private static Alert FailingOf(InboxStatus[] inboxes)
+    {
+        InboxStatus worst = inboxes.MinBy(inbox => inbox.FailingSince)!;
+        string text = inboxes.Length == 1
+            ? $"A delivery keeps failing, and is retried: {worst.LastError}"
+            : $"Deliveries keep failing in {CountOf(inboxes.Length, "job")}, such as {worst.Id}: {worst.LastError}";
+        return new Alert(Severity.Error, Area.Job, SubjectOf(inboxes), text)
+        {
+            Code = FailingCode,
+            Since = worst.FailingSince,
+        };
     }
 
     private static Alert LateOf(InboxStatus[] inboxes)

@@ -191,29 +191,6 @@ public sealed class CommandTests
     }
 
     [Fact]
-    public async Task A_waiting_command_can_be_discarded_only_while_its_job_is_stopped()
-    {
-        await using Mailroom room = await Mailroom.StartAsync();
-        room.Handle = (job, delivery) =>
-            delivery.Message is Note("bad") ? throw new FormatException() : Mailroom.Count(job, delivery);
-        await room.Jobs.EnqueueAsync("a", new Note("bad"));
-        await room.Jobs.EnqueueAsync("a", new Note("good"));
-        string key = (await room.Jobs.GetInboxAsync("a"))!.Entries[0].Key;
-
-        JobException refused =
-            await Assert.ThrowsAsync<JobException>(() => room.Jobs.DiscardDeadLettersAsync("a", key));
-        await room.PauseAsync("a");
-        int[] discarded =
-            [await room.Jobs.DiscardDeadLettersAsync("a"), await room.Jobs.DiscardDeadLettersAsync("a", key)];
-        await room.Jobs.ResumeAsync("a");
-        await room.WaitAsync(1);
-
-        Assert.Equal("AO-JOB-0304", refused.Code);
-        Assert.Equal([0, 1], discarded);
-        Assert.Equal((1, (0, 0, 0)), (await room.CountedAsync(), await room.SizeAsync()));
-    }
-
-    [Fact]
     public async Task A_command_of_an_unknown_type_waits_for_a_deploy_that_knows_it()
     {
         await using Mailroom room = await Mailroom.StartAsync();

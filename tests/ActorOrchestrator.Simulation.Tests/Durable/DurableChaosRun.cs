@@ -96,6 +96,8 @@ internal sealed class DurableChaosRun
             1 or 2 or 3 => jobs.ResumeAsync(AnyAccount()),
             4 => jobs.MoveAsync(AnyAccount(), AnyProcess().Name),
             5 => jobs.RestartAsync(AnyAccount()),
+            6 or 7 => jobs.RetryNowAsync(),
+            8 => jobs.RetryAllDeadLettersAsync(),
             _ => Task.CompletedTask,
         };
         RepeatUnconfirmed();
@@ -226,7 +228,8 @@ internal sealed class DurableChaosRun
             Assert.True(
                 inbox is { Commands: 0, Reminders: 0 },
                 $"D1 {job with { Checkpoint = null }} has not worked off {inbox}: {inbox.Entries.FirstOrDefault()}");
-            Assert.True(inbox.DeadLetters == poisoned, $"D5 {inbox} should have {poisoned} dead letters");
+            string errors = string.Join(", ", inbox.Entries.Select(entry => $"{entry.Id} {entry.LastError}"));
+            Assert.True(inbox.DeadLetters == poisoned, $"D5 {inbox} should have {poisoned} dead letters: {errors}");
         }
 
         foreach ((string id, Ledger ledger) in ledgers)

@@ -21,4 +21,13 @@ public sealed class DurableChaosTests
             Seeds.AreChosen || (transfers > 3_000 && repetitions > 300),
             $"Too little has happened to show anything: {transfers}, {repetitions}.");
     }
+
+    [Fact]
+    public void An_inbox_follows_its_sequential_model_through_outages_retries_and_cancellations()
+    {
+        int applied = 0;
+        Seeds.ForEach(8, test: seed => applied += new InboxModelRun(seed).RunAsync().GetAwaiter().GetResult());
+
+        Assert.True(Seeds.AreChosen || applied > 100, $"Too little has happened to show anything: {applied}.");
+    }
 }

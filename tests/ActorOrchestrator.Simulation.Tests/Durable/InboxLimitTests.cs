@@ -59,7 +59,7 @@ public sealed class InboxLimitTests
         await Assert.ThrowsAsync<JobException>(() => room.Jobs.ScheduleAsync("a", "s", new Note("y"), room.Now));
         await room.Jobs.ResumeAsync("a");
         await room.WaitAsync(5);
-        Assert.Equal(["new", "x"], room.Texts);
+        Assert.Equal(["x", "new"], room.Texts);
     }
 
     [Fact]

@@ -66,14 +66,15 @@ public sealed class ReminderTests
     }
 
     [Fact]
-    public async Task Overdue_reminders_fire_after_an_outage_and_take_turns_with_commands()
+    public async Task Overdue_reminders_fire_after_an_outage_in_the_order_in_which_they_and_commands_became_ready()
     {
         await using Mailroom room = await Mailroom.StartAsync();
         await room.PauseAsync("a");
         for (int i = 0; i < 3; i++)
         {
-            await room.Jobs.ScheduleAsync("a", $"r{i}", new Note($"r{i}"), room.Now.AddMinutes(1 + i));
+            await room.Jobs.ScheduleAsync("a", $"r{i}", new Note($"r{i}"), room.Now.AddMinutes(1));
             await room.Jobs.EnqueueAsync("a", new Note($"c{i}"));
+            await room.WaitAsync(40);
         }
 
         await room.Cluster.KillAsync(room.Cluster.Members[0]);
@@ -82,7 +83,7 @@ public sealed class ReminderTests
         await room.Jobs.ResumeAsync("a");
         await room.WaitAsync(10);
 
-        Assert.Equal(["r0", "c0", "r1", "c1", "r2", "c2"], room.Texts);
+        Assert.Equal(["c0", "c1", "r0", "c2", "r1", "r2"], room.Texts);
     }
 
     [Fact]
@@ -140,7 +141,7 @@ public sealed class ReminderTests
     }
 
     [Fact]
-    public async Task A_failing_reminder_holds_nothing_up_can_be_cancelled_and_ends_as_a_dead_letter()
+    public async Task A_failing_reminder_holds_up_only_later_reminders_and_can_be_cancelled_even_as_a_dead_letter()
     {
         await using Mailroom room = await Mailroom.StartAsync(
             jobs => (jobs.MaxDeliveries, jobs.RedeliveryDelay) = (2, Mailroom.Second * 10));
@@ -151,18 +152,61 @@ public sealed class ReminderTests
             await room.Jobs.ScheduleAsync("a", name, new Note(name), room.Now);
         }
 
-        await room.WaitAsync(5);
+        await room.Jobs.EnqueueAsync("a", new Note("good"));
+        await room.WaitAsync(12);
         Assert.True(await room.Jobs.CancelReminderAsync("a", "cancelled"));
-        await room.WaitAsync(60);
+        await room.WaitAsync(1);
 
-        Assert.Equal(["dies", "cancelled", "good", "dies"], room.Texts);
+        Assert.Equal(["dies", "good", "dies", "cancelled", "good"], room.Texts);
         InboxEntry dead = Assert.Single((await room.Jobs.GetInboxAsync("a"))!.Entries);
         Assert.Equal((InboxEntryState.DeadLetter, "dies"), (dead.State, dead.Name));
-        Assert.Empty(room.Keys("reminder/"));
+        Assert.True(await room.Jobs.CancelReminderAsync("a", "dies"));
+        Assert.Empty(room.Keys("reminder/").Concat(room.Keys("inbox/")));
+    }
+
+    [Theory]
+    [InlineData(false, "old")]
+    [InlineData(true, "old new")]
+    public async Task A_running_handler_cannot_undo_a_cancellation_or_a_replacement(bool replaces, string fired)
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        room.Handle = async (job, delivery) =>
+        {
+            await Task.Delay(Mailroom.Second, job.Time);
+            await job.SaveAsync(job.LastCheckpoint + 1, new JobChanges()
+                .Acknowledge(delivery).Schedule("x", delivery.Message, room.Now.AddSeconds(30)));
+        };
+        await room.Jobs.ScheduleAsync("a", "x", new Note("old"), room.Now);
+        await room.Cluster.RunUntilAsync(() => room.Attempts.Count == 1);
+
+        await (replaces
+            ? room.Jobs.ScheduleAsync("a", "x", new Note("new"), room.Now.AddSeconds(40))
+            : room.Jobs.CancelReminderAsync("a", "x"));
+        await room.WaitAsync(50);
+
+        Assert.Equal(fired.Split(' '), room.Texts);
+        Assert.Equal(room.Attempts.Count, await room.CountedAsync());
     }
 
     [Fact]
-    public async Task A_cancelled_reminder_does_not_fire_although_the_watch_lags()
+    public async Task A_handler_can_set_its_own_reminder_in_several_saves()
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        room.Handle = async (job, delivery) =>
+        {
+            await job.CommitAsync(new JobChanges().Schedule("x", new Note("provisional"), room.Now.AddSeconds(30)));
+            await job.CommitAsync(
+                new JobChanges().Acknowledge(delivery).Schedule("x", new Note("final"), room.Now.AddSeconds(30)));
+        };
+
+        await room.Jobs.ScheduleAsync("a", "x", new Note("first"), room.Now);
+        await room.WaitAsync(40);
+
+        Assert.Equal(["first", "final"], room.Texts);
+    }
+
+    [Fact]
+    public async Task A_reminder_neither_survives_its_cancellation_nor_overtakes_a_command_although_the_watch_lags()
     {
         FaultPlan faults = new FaultPlan(1, []).With(
             new FaultTrigger.Chance(1), new Fault.WatchDelay(Mailroom.Second * 8),
@@ -173,8 +217,9 @@ public sealed class ReminderTests
         await room.WaitAsync(19.5);
 
         await room.Jobs.CancelReminderAsync("a", "x");
+        await room.Jobs.EnqueueAsync("a", new Note("command"));
         await room.WaitAsync(30);
 
-        Assert.Equal(["y"], room.Texts);
+        Assert.Equal(["command", "y"], room.Texts);
     }
 }

@@ -237,7 +237,7 @@ public sealed class ConfiguredEtcdTests : IAsyncLifetime
         }
     }
 
-    private sealed class Logs(RecordingLog log) : ILoggerProvider
+    internal sealed class Logs(RecordingLog log) : ILoggerProvider
     {
         public ILogger CreateLogger(string categoryName) => log;
 

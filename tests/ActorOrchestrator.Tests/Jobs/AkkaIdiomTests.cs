@@ -25,19 +25,23 @@ public sealed class AkkaIdiomTests
         akka.remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 }
         """;
 
-    // It fails if a class of this assembly that is not an actor tests for StopJob, or uses it as a type argument.
     [Theory]
-    [InlineData(typeof(Machine))]
-    [InlineData(typeof(Untyped))]
-    [InlineData(typeof(Ledger))]
-    public async Task An_actor_that_ignores_the_stop_message_is_stopped_without_its_timeout(Type actor)
+    [InlineData(typeof(Machine), true)]
+    [InlineData(typeof(Untyped), true)]
+    [InlineData(typeof(Ledger), false)]
+    public async Task An_actor_that_drops_the_stop_message_silently_gets_its_timeout_and_a_warning(
+        Type actor, bool isSilent)
     {
-        await using JobService service = await StartAsync(_ => Props.Create(actor));
+        await using JobService service = await JobService.StartAsync(o => o.AddMessage<Add>().AddMessage<Sum>()
+            .AddJobProps<string>(
+                "work", _ => Props.Create(actor), jobs => jobs.StopTimeout = TimeSpan.FromSeconds(isSilent ? 2 : 600)));
+        await service.Jobs().PutAsync("x", "v");
         Assert.Equal(7, (await service.Jobs().AskAsync<Sum>("x", new Add(7))).Total);
 
         await service.Jobs().PauseAsync("x");
 
         Assert.Equal(0, (await service.UntilAsync("x", job => job.State is JobState.Paused)).Restarts);
+        Assert.Equal(isSilent, service.Log.Of(304).Count > 0);
     }
 
     [Theory]

@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
 using ActorOrchestrator.EtcdServer;
+using ActorOrchestrator.Testing;
 using ActorOrchestrator.Tests.Hosting;
 using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Tests.Jobs;
 
@@ -14,6 +16,8 @@ internal sealed class JobService(EmbeddedEtcd etcd, Action<OrchestratorOptions> 
     private readonly Dictionary<string, IHost> _hosts = new(StringComparer.Ordinal);
 
     public Journal Journal { get; } = new();
+
+    public RecordingLog Log { get; } = new();
 
     public IEtcdClient Etcd { get; } = new EtcdClient(
         new EtcdClientOptions { Endpoints = { etcd.Address!.Endpoints[0] } }, etcd.OpenTransport());
@@ -36,6 +40,7 @@ internal sealed class JobService(EmbeddedEtcd etcd, Action<OrchestratorOptions> 
     {
         _hosts[member] = Hosts.Build(services => services
             .AddSingleton(Journal).AddScoped<Connection>()
+            .AddLogging(logs => logs.AddProvider(new ConfiguredEtcdTests.Logs(Log)))
             .AddActorOrchestrator("app", o =>
             {
                 o.UseEtcd(_ => etcd.Address!, null, _ => etcd.OpenTransport()).MemberId = member;

@@ -68,6 +68,24 @@ public sealed class JobSurveyTests
         Assert.Equal(301, (int)(await ReadAsync(afterSeconds: 10)).Inboxes.Single().OldestAge.TotalSeconds);
     });
 
+    [Theory]
+    [InlineData("c")]
+    [InlineData("r")]
+    public void A_delivery_that_has_failed_for_a_minute_is_one_alert_with_its_error(string group) => Run(async () =>
+    {
+        await AddJobAsync("k/a");
+        await AddEntryAsync("k/a", $"{group}/0000000000000001/1-1");
+        await _client.Kv.PutAsync($"{Jobs}inbox/k/a/{group}/0000000000000001/1-1", $$"""
+            {"version":1,"type":"T","storedAt":"{{Now:O}}","attempts":3,"retryAt":"{{Now:O}}","error":"down"}
+            {}
+            """);
+        Assert.Empty((await ReadAsync(afterSeconds: 50)).Alerts);
+
+        Assert.Equal(["Error k/a AO-JOB-0331"], AlertsOf(await ReadAsync(afterSeconds: 11)));
+        Alert later = Assert.Single((await ReadAsync(afterSeconds: 600)).Alerts);
+        Assert.EndsWith(": down", later.Text, StringComparison.Ordinal);
+    });
+
     [Fact]
     public void An_overdue_reminder_is_an_alert_but_not_a_future_one_nor_what_waits_for_a_paused_job() =>
         Run(async () =>

@@ -27,7 +27,7 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0304",
             "The job has not stopped yet.",
-            "Deleting or resetting it, or discarding one of its commands, happens only after its instance has ended.",
+            "Deleting or resetting it happens only after its instance has ended.",
             "Wait until it has ended. If its process has died, that takes until the session expires."),
         new(
             "AO-JOB-0305",
@@ -86,6 +86,12 @@ internal static class JobCatalogue
             "Find out why the processes have died. The jobs start by themselves, and one that causes the crashes is "
                 + "quarantined."),
         new(
+            "AO-JOB-0319",
+            "A declared job has finished during a shutdown.",
+            "Its method returned, perhaps only because the host was stopping, and its kind has no Lifetime.",
+            "If the job should keep running, set JobOptions.Lifetime to Continuous and run ao job resume. Otherwise "
+                + "set it to Once."),
+        new(
             "AO-JOB-0320",
             "A message or a reply has a type that is not registered, or cannot be encoded or decoded.",
             "Only registered types travel, so that a name from etcd never chooses a class.",
@@ -117,22 +123,27 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0331",
             "The delivery of a durable command or a reminder has failed.",
-            "Its handler threw, is missing or did not acknowledge it, its type cannot be decoded, or its save was "
-                + "refused.",
-            "Fix the error that the message names. It is retried with exponential backoff, and later commands of the "
-                + "job wait for it."),
+            "Its handler threw, timed out, is missing or did not acknowledge it, its type cannot be decoded, or its "
+                + "save was refused.",
+            "Fix the error that the message names. It is retried with exponential backoff, and later messages of the "
+                + "job wait for it. To end the wait, run ao inbox retry --now, or ao inbox discard --key."),
         new(
             "AO-JOB-0332",
             "A durable command or a reminder has become a dead letter.",
-            "Its delivery has failed JobOptions.MaxDeliveries times, or the job has saved without acknowledging it. "
-                + "It is kept, and later commands are delivered.",
+            "Its delivery has failed JobOptions.MaxDeliveries times or permanently, or its handler has saved without "
+                + "acknowledging it. It is kept, and later commands are delivered.",
             "Read its error with ao inbox show. Fix the cause and run ao inbox retry, or run ao inbox discard."),
         new(
             "AO-JOB-0333",
             "A durable command has waited, or a reminder has been due, for over five minutes.",
-            "Its job does not run, is too slow, or retries an earlier command. Or the job never receives: it is a "
+            "Its job does not run or is too slow, or a handler hangs. Or the job never receives: it is a "
                 + "method that does not call ReceiveAsync, or its process runs release 0.3.0.",
-            "Look for failed attempts with ao inbox show, and for the job's state and process with ao job show."),
+            "Look for a running delivery with ao inbox show, and for the job's state and process with ao job show."),
+        new(
+            "AO-JOB-0334",
+            "A job was deleted with messages that it had not handled.",
+            "Deleting a job also deletes its commands, reminders and dead letters.",
+            "If they matter, send them again. Before you delete a job, check its inbox with ao inbox show."),
         new(
             "AO-JOB-0340",
             "A run of a schedule has failed.",

@@ -54,7 +54,7 @@ public interface IJobs<in TValue>
 
     /// <summary>Stops a job, and then removes it with its checkpoint and its inbox. Returns when it is gone.</summary>
     /// <remarks>A job must not await its own deletion, which waits for it: see <see cref="IJob{TValue}.Finish"/>.
-    /// </remarks>
+    /// New commands are refused from the start, and a warning counts those that are deleted unhandled.</remarks>
     /// <returns>False if there was no such job.</returns>
     Task<bool> DeleteAsync(string id, CancellationToken cancel = default);
 
@@ -160,7 +160,8 @@ public interface IJobs<in TValue>
         string jobId, string name, object message, DateTimeOffset dueAt, CancellationToken cancel = default) =>
         throw Unsupported();
 
-    /// <summary>Cancels a reminder. If it is due and its delivery has begun, that delivery is not recalled.</summary>
+    /// <summary>Cancels a reminder, also one that is being retried or is a dead letter. A handler that has already
+    /// begun completes, but its save does not set the reminder again.</summary>
     /// <returns>False if the job has no reminder with this name.</returns>
     Task<bool> CancelReminderAsync(string jobId, string name, CancellationToken cancel = default) =>
         throw Unsupported();
@@ -171,19 +172,32 @@ public interface IJobs<in TValue>
 
     /// <summary>Enqueues dead letters again, behind the commands that wait, and resets their attempts.</summary>
     /// <param name="jobId">The job.</param>
-    /// <param name="key">The <see cref="InboxEntry.Key"/> of one; null for all.</param>
+    /// <param name="key">The <see cref="InboxEntry.Key"/> of one; null for all. A retry of all leaves those with
+    /// <see cref="InboxEntry.IsSaved"/> where they are.</param>
     /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
     /// <returns>How many there were.</returns>
     Task<int> RetryDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
         throw Unsupported();
 
-    /// <summary>Deletes dead letters for good. The key may also be that of one of the first 50 waiting commands, if the
-    /// job is paused or has failed.</summary>
-    /// <exception cref="JobException">AO-JOB-0304: the key is that of a command, and the job has not stopped.
-    /// </exception>
+    /// <summary>Deletes dead letters for good. The key may also be that of a waiting command or reminder. If the
+    /// handler of that command is running, its token fires and its save is refused.</summary>
     /// <inheritdoc cref="RetryDeadLettersAsync" path="/param|/returns"/>
     Task<int> DiscardDeadLettersAsync(string jobId, string? key = null, CancellationToken cancel = default) =>
         throw Unsupported();
+
+    /// <summary>Retries the dead letters of all jobs of the kind, except those with <see cref="InboxEntry.IsSaved"/>.
+    /// </summary>
+    /// <returns>How many were retried.</returns>
+    Task<int> RetryAllDeadLettersAsync(CancellationToken cancel = default) => throw Unsupported();
+
+    /// <summary>Deletes the dead letters of all jobs of the kind for good.</summary>
+    /// <returns>How many there were.</returns>
+    Task<int> DiscardAllDeadLettersAsync(CancellationToken cancel = default) => throw Unsupported();
+
+    /// <summary>Ends the backoff of the commands and reminders that wait for a retry: those of one job, or without an
+    /// id, those of all jobs of the kind.</summary>
+    /// <returns>How many were waiting for a retry.</returns>
+    Task<int> RetryNowAsync(string? jobId = null, CancellationToken cancel = default) => throw Unsupported();
 
     /// <summary>An actor reference that follows the job wherever it runs, for <c>Tell</c>, <c>Ask</c>, <c>Forward</c>
     /// and <c>PipeTo</c>. The job need not exist yet.</summary>

@@ -9,8 +9,8 @@ public interface IDelivery
     /// <summary>The command, or the message of the reminder.</summary>
     object Message { get; }
 
-    /// <summary>The id that the sender gave, or a generated one. It is the same in every attempt, so it can serve as an
-    /// idempotency key outside etcd.</summary>
+    /// <summary>The id that the sender gave, or a generated one. It is the same in every attempt, so together with the
+    /// job's id it can serve as an idempotency key outside etcd.</summary>
     string Id { get; }
 
     /// <summary>The name of the reminder; null for a command.</summary>
@@ -28,6 +28,11 @@ public interface IDelivery
 
     /// <summary>Why the previous attempt has failed; null in the first one.</summary>
     string? LastError { get; }
+
+    /// <summary>Fires when the handler should give up: after <see cref="JobOptions.DeliveryTimeout"/>, when an operator
+    /// discards the command, when a stopping job has used half of its <see cref="JobOptions.StopTimeout"/>, and with
+    /// <see cref="IJob.Lost"/>. Pass it to everything that the handler waits for.</summary>
+    CancellationToken CancellationToken => CancellationToken.None;
 }
 
 /// <summary>A durable command or a reminder, as the actor of a job receives it.</summary>
@@ -61,6 +66,9 @@ public sealed class Delivery<T> : IDelivery, ITicketed, IInnerMessage
 
     /// <inheritdoc/>
     public string? LastError => _ticket.LastError;
+
+    /// <inheritdoc/>
+    public CancellationToken CancellationToken => _ticket.CancellationToken;
 
     object IDelivery.Message => Message!;
 

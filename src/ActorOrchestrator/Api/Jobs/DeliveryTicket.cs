@@ -4,6 +4,8 @@ namespace ActorOrchestrator.Api.Jobs;
 /// exactly one of them wins. Thread-safe.</summary>
 internal sealed class DeliveryTicket
 {
+    private static readonly AsyncLocal<DeliveryTicket?> Ambient = new();
+
     private State _state;
     private int _handlers;
 
@@ -14,6 +16,9 @@ internal sealed class DeliveryTicket
         Acknowledged,
         Withdrawn,
     }
+
+    /// <summary>The delivery whose handler has started the running code; null for an actor's other work.</summary>
+    public static DeliveryTicket? OfRunningCode { get => Ambient.Value; set => Ambient.Value = value; }
 
     public required string Id { get; init; }
 
@@ -29,6 +34,11 @@ internal sealed class DeliveryTicket
 
     /// <summary>The instance that may acknowledge it.</summary>
     public IJob? Owner { get; set; }
+
+    public CancellationToken CancellationToken { get; set; }
+
+    /// <summary>Called on any thread when the job's code gets it for the first time.</summary>
+    public Action? OnBegun { get; set; }
 
     /// <summary>Called on any thread when a handler has returned without acknowledging it.</summary>
     public Action? OnLeftOpen { get; set; }
@@ -47,9 +57,11 @@ internal sealed class DeliveryTicket
     /// <summary>Why the attempt has failed; null if it was only interrupted. Set when it is withdrawn.</summary>
     public string? Failure { get; set; }
 
-    /// <summary>Whether the checkpoint may have its effect although it has failed, so that it must not be retried.
-    /// </summary>
-    public bool MayBeApplied { get; set; }
+    /// <summary>Whether the job's code has declared that failure permanent.</summary>
+    public bool IsFailurePermanent { get; set; }
+
+    /// <summary>Whether its own handler, save or timeout ends the instance, and not the job's other work.</summary>
+    public bool IsAtFault { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 
     private State Current => Interlocked.CompareExchange(ref _state, State.Offered, State.Offered);
 
@@ -57,10 +69,16 @@ internal sealed class DeliveryTicket
     public static DeliveryTicket Of(IDelivery delivery) => (delivery as ITicketed)?.Ticket
         ?? throw new ArgumentException("It is not a delivery that a job has received.", nameof(delivery));
 
-    public void OnHandlerEntered()
+    /// <returns>False if it was withdrawn, and the handler must not be called.</returns>
+    public bool TryEnterHandler()
     {
         Interlocked.Increment(ref _handlers);
-        TryChange(State.Offered, State.Begun);
+        if (TryChange(State.Offered, State.Begun))
+        {
+            OnBegun?.Invoke();
+        }
+
+        return !IsWithdrawn;
     }
 
     public void OnHandlerLeft()
@@ -73,9 +91,12 @@ internal sealed class DeliveryTicket
 
     public bool TryAcknowledge() => TryChange(State.Begun, State.Acknowledged);
 
+    /// <summary>Ends the attempt if the job's code has not got it yet.</summary>
+    public bool TryRecall() => TryChange(State.Offered, State.Withdrawn);
+
     /// <summary>Ends the attempt, unless it is acknowledged.</summary>
     /// <returns>Whether the job's code had got it.</returns>
-    public bool Withdraw() => !TryChange(State.Offered, State.Withdrawn) && TryChange(State.Begun, State.Withdrawn);
+    public bool Withdraw() => !TryRecall() && TryChange(State.Begun, State.Withdrawn);
 
     /// <summary>The save that had acknowledged it was not written, and never will be.</summary>
     public void RevokeAcknowledgement() => TryChange(State.Acknowledged, State.Begun);

@@ -22,8 +22,7 @@ public interface IJob
 
     /// <summary>Fires when the instance is asked to end: it may finish its step, and save. Also fires with
     /// <see cref="Lost"/>.</summary>
-    /// <remarks>A method that never reads it cannot stop early: when it returns, the job has finished, and it is not
-    /// moved for balance.</remarks>
+    /// <remarks><see cref="JobOptions.Lifetime"/> says whether a method that then returns has finished.</remarks>
     CancellationToken Stopping { get; }
 
     /// <summary>Fires when the instance must not act any more: at the local deadline of the session, before another
@@ -98,7 +97,8 @@ public interface IJob<out TValue, TCheckpoint> : IJob<TValue>
 
     /// <summary>Stores the progress, and completes when etcd has it. While etcd is away, it waits.</summary>
     /// <remarks>Of saves that wait together, only the last is written. An orderly stop writes those that were not
-    /// awaited, too.</remarks>
+    /// awaited, too. If the handler of a delivery saves and the delivery is then not acknowledged, the message becomes
+    /// a dead letter instead of being applied again.</remarks>
     /// <param name="checkpoint">Up to 256 KiB when it is encoded.</param>
     /// <exception cref="OperationCanceledException">AO-JOB-0310: this instance has lost the job. The next one may or
     /// may not begin with this checkpoint, but no checkpoint of a later owner is overwritten.</exception>

@@ -22,6 +22,12 @@ public sealed record InboxStatus(string Kind, string Id)
     /// <summary>When the next reminder is due, or is retried; null if there is none.</summary>
     public DateTimeOffset? NextReminderAt { get; init; }
 
+    /// <summary>The last error of the first command or reminder, if that is being retried; otherwise null.</summary>
+    public string? LastError { get; init; }
+
+    /// <summary>Since when that entry has been ready.</summary>
+    internal DateTimeOffset? FailingSince { get; init; }
+
     /// <summary>The first 50 commands, reminders and dead letters each. Empty in lists of inboxes.</summary>
     public ImmutableArray<InboxEntry> Entries { get; init; } = [];
 
@@ -31,7 +37,7 @@ public sealed record InboxStatus(string Kind, string Id)
 }
 
 /// <summary>A stored command, reminder or dead letter.</summary>
-/// <param name="Key">Identifies it in its inbox, for retrying or discarding a dead letter.</param>
+/// <param name="Key">Identifies it in its inbox, for retrying or discarding it.</param>
 /// <param name="State">Which of the three it is.</param>
 public sealed record InboxEntry(string Key, InboxEntryState State)
 {
@@ -56,6 +62,14 @@ public sealed record InboxEntry(string Key, InboxEntryState State)
     /// <summary>When it is delivered again after a failure; null if it has not failed, or is a dead letter.</summary>
     public DateTimeOffset? RetryAt { get; init; }
 
+    /// <summary>When its current delivery began; null if there is none. A delivery shows here within 4 seconds.
+    /// </summary>
+    public DateTimeOffset? RunningSince { get; init; }
+
+    /// <summary>Whether its handler has stored a checkpoint or commands without acknowledging it. Another delivery
+    /// could apply it twice, so only a retry that names its key delivers it again.</summary>
+    public bool IsSaved { get; init; }
+
     /// <summary>How many deliveries have failed.</summary>
     public int Attempts { get; init; }
 
@@ -73,7 +87,6 @@ public enum InboxEntryState
     /// <summary>A reminder that waits for its time, or for its acknowledgement.</summary>
     Reminder,
 
-    /// <summary>A command or reminder that has used up its deliveries. It stays until it is retried or discarded.
-    /// </summary>
+    /// <summary>A command or reminder that has failed for good. It stays until it is retried or discarded.</summary>
     DeadLetter,
 }

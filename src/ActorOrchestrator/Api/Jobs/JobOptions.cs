@@ -8,9 +8,20 @@ namespace ActorOrchestrator;
 /// <summary>How this process runs the jobs of one kind.</summary>
 public class JobOptions
 {
+    // Long enough for an outage over a weekend.
+    private static readonly TimeSpan DefaultRetryPeriod = TimeSpan.FromDays(3);
+
+    private int? _maxDeliveries;
+    private TimeSpan? _redeliveryDelay;
+
     internal JobOptions()
     {
     }
+
+    /// <summary>For a job that is a method: whether it runs once or continuously.</summary>
+    /// <value>The default is null: a method that returns has finished, unless it has read <see cref="IJob.Stopping"/>
+    /// and was asked to stop.</value>
+    public JobLifetime? Lifetime { get; set; }
 
     /// <summary>The total weight of the jobs of this kind that this process takes.</summary>
     /// <value>The default is no limit. A process that never runs the kind can use <c>AddJobClient</c>.</value>
@@ -65,17 +76,30 @@ public class JobOptions
     public TimeSpan? KeepFinished { get; set; }
 
     /// <summary>How often the delivery of a durable command or a reminder may fail before it becomes a dead letter.
-    /// Later commands of the job wait until then.</summary>
-    /// <value>The default is 10, which takes about four minutes. At least 1.</value>
-    public int MaxDeliveries { get; set; } = 10;
+    /// A <see cref="PermanentFailureException"/> ends the retries at once.</summary>
+    /// <value>The default is the number of deliveries that take three days. At least 1.</value>
+    public int MaxDeliveries
+    {
+        get => _maxDeliveries ?? Backoff.AttemptsToOutlast(DefaultRetryPeriod, RedeliveryDelay, MaxRedeliveryDelay);
+        set => _maxDeliveries = value;
+    }
 
-    /// <summary>The pause after the first failed delivery. It doubles with each further one, up to a minute or this
-    /// value, whichever is longer.</summary>
+    /// <summary>The first delay of the exponential backoff after a failed delivery. The backoff grows to 10 minutes. If
+    /// this or <see cref="MaxDeliveries"/> is set, it grows to a minute or this value, whichever is longer.</summary>
     /// <value>The default is 1 second; 1 millisecond to 1 day.</value>
-    public TimeSpan RedeliveryDelay { get; set; } = TimeSpan.FromSeconds(1);
+    public TimeSpan RedeliveryDelay
+    {
+        get => _redeliveryDelay ?? TimeSpan.FromSeconds(1);
+        set => _redeliveryDelay = value;
+    }
 
-    /// <summary>How long a delivery may stay unacknowledged after its handler has returned. Then it has failed. A
-    /// handler that is still running has no limit.</summary>
+    /// <summary>How long a delivery may take from the start of its handler to its acknowledgement. Then it has failed:
+    /// <see cref="IDelivery.CancellationToken"/> fires, and the instance can no longer save.</summary>
+    /// <value>The default is null: no limit. 1 millisecond to 7 days.</value>
+    public TimeSpan? DeliveryTimeout { get; set; }
+
+    /// <summary>How long a delivery may stay unacknowledged after its handler has returned. Then it has failed.
+    /// </summary>
     /// <value>The default is 1 minute; 1 millisecond to 7 days.</value>
     public TimeSpan AcknowledgeTimeout { get; set; } = TimeSpan.FromMinutes(1);
 
@@ -88,6 +112,17 @@ public class JobOptions
     /// The saves of jobs may fill twice as much. The value of the sending process counts.</summary>
     /// <value>The default is 10,000. At least 1.</value>
     public int InboxLimit { get; set; } = 10_000;
+
+    /// <summary>Explicit settings were chosen for a backoff of up to a minute, and keep their duration.</summary>
+    internal TimeSpan MaxRedeliveryDelay
+    {
+        get
+        {
+            bool isDefault = _maxDeliveries is null && _redeliveryDelay is null;
+            var limit = TimeSpan.FromMinutes(isDefault ? 10 : 1);
+            return RedeliveryDelay > limit ? RedeliveryDelay : limit;
+        }
+    }
 
     /// <summary>The jobs of <see cref="JobOptions{TValue}.Declare"/>, by id.</summary>
     internal Dictionary<string, object> Declared { get; } = new(StringComparer.Ordinal);

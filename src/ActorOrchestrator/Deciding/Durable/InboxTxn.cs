@@ -16,15 +16,15 @@ internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
         .SelectMany(read => read.ResponseRange.Kvs).DistinctBy(kv => kv.Key)
         .ToDictionary(kv => kv.Key.ToStringUtf8(), StringComparer.Ordinal);
 
-    /// <summary>Requires that the job is the one that was seen, and that its segment is still open. So all commands of
-    /// a segment are committed before those of the next one.</summary>
+    /// <summary>Requires that the job is as it was seen, so its deletion has not begun since, and that its segment is
+    /// still open. So all commands of a segment are committed before those of the next one.</summary>
     /// <param name="tail">As it was seen.</param>
     /// <param name="closesSegment">Whether later commits go to the next segment.</param>
     public void RequireTail(InboxTail tail, bool closesSegment)
     {
         var spec = KeyRange.Single(tail.SpecKey);
         var key = KeyRange.Single(tail.Key);
-        request.Compare.Add(Guard.CreateRevision(spec).EqualTo(tail.SpecCreated));
+        request.Compare.Add(Guard.ModRevision(spec).EqualTo(tail.SpecModified));
         request.Compare.Add(Guard.Version(key).EqualTo(tail.Segment));
         request.Failure.Add(Op.Get(key));
         if (closesSegment)
@@ -120,4 +120,10 @@ internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
 /// <param name="SpecCreated">Tells the job from an earlier or later one with the same id.</param>
 /// <param name="Key">See <see cref="InboxKeys.Tail"/>.</param>
 /// <param name="Segment">The version of that key.</param>
-internal sealed record InboxTail(ByteString SpecKey, long SpecCreated, ByteString Key, long Segment);
+internal sealed record InboxTail(ByteString SpecKey, long SpecCreated, ByteString Key, long Segment)
+{
+    public required long SpecModified { get; init; }
+
+    /// <summary>Whether the job is being deleted, and would never handle a new entry.</summary>
+    public required bool IsDeleted { get; init; }
+}

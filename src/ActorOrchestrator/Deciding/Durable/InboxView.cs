@@ -12,7 +12,10 @@ namespace ActorOrchestrator.Deciding.Durable;
 /// <i>live</i>, and the watch appends new ones. Otherwise the next segments are read when the known ones are done. So
 /// neither memory nor any read grows with the backlog.</para>
 /// <para>A reminder is read immediately before it is delivered. The watch only says when to look, so one that lags
-/// cannot deliver a cancelled reminder.</para>
+/// cannot deliver a cancelled reminder. That read includes the commands if none is known, so the reminder cannot
+/// overtake one that the watch has yet to show.</para>
+/// <para>Only the first command and the first reminder are candidates, and the one that became ready first is next. A
+/// reminder that waits for its retry lets commands pass, because one of them may cancel it.</para>
 /// <para>Nothing is read while a delivery is open, so a read never brings back what is being acknowledged.</para>
 /// </remarks>
 internal sealed class InboxView(InboxKeys keys, string path)
@@ -34,8 +37,11 @@ internal sealed class InboxView(InboxKeys keys, string path)
     private DateTimeOffset? _lookAt;
     private DateTimeOffset? _heardReminderAt;
     private bool _looksBeyondHorizon;
+    private StoredMessage? _firstReminder;
     private StoredMessage? _dueReminder;
-    private bool _wasReminderLast;
+
+    // The answer to a read may arrive after the watch has shown that one of its entries is gone.
+    private HashSet<string>? _removedDuringRead;
 
     /// <summary>Takes the answer to one of its reads, and the revision and the time of that answer.</summary>
     public delegate void ReadAnswered(IList<ResponseOp> responses, long revision, DateTimeOffset now);
@@ -47,11 +53,16 @@ internal sealed class InboxView(InboxKeys keys, string path)
         get
         {
             DateTimeOffset? retryAt = _commands.First?.Value.Header?.RetryAt;
-            return retryAt is null || _lookAt < retryAt ? _lookAt : retryAt;
+            DateTimeOffset? lookAt = IsReminderBehindCommand ? null : _lookAt;
+            return retryAt is null || lookAt < retryAt ? lookAt : retryAt;
         }
     }
 
     private bool NeedsCommands => !_isLive && _commands.Count == 0;
+
+    // Not only the first command counts, because the clock of its sender may be ahead.
+    private bool IsReminderBehindCommand =>
+        _firstReminder is { } reminder && _commands.Any(command => command.Precedes(reminder));
 
     /// <summary>Whether the job has an inbox. Release 0.3.0 deletes a job without its inbox, which a later job of the
     /// same id must not get.</summary>
@@ -85,6 +96,11 @@ internal sealed class InboxView(InboxKeys keys, string path)
         {
             DateTimeOffset dueAt = InboxKeys.TimeOf(entry.Name);
             _heardReminderAt = _heardReminderAt < dueAt ? _heardReminderAt : dueAt;
+            if (string.CompareOrdinal(entry.Name, _firstReminder?.Name) < 0)
+            {
+                _firstReminder = null;
+            }
+
             LookNoLaterThan(dueAt);
             return;
         }
@@ -100,6 +116,32 @@ internal sealed class InboxView(InboxKeys keys, string path)
         }
     }
 
+    /// <summary>The watch has shown that an entry is gone, or a commit has removed it.</summary>
+    /// <returns>Whether the view has changed.</returns>
+    public bool OnRemoved(string name)
+    {
+        _removedDuringRead?.Add(name);
+        if (name.Equals(_firstReminder?.Name, StringComparison.Ordinal))
+        {
+            // Later reminders may have come due while it waited for its retry.
+            _firstReminder = null;
+            LookNoLaterThan(InboxKeys.TimeOf(name));
+            return true;
+        }
+
+        for (LinkedListNode<StoredMessage>? node = _commands.First; node is not null; node = node.Next)
+        {
+            if (node.Value.Name.Equals(name, StringComparison.Ordinal))
+            {
+                _commands.Remove(node);
+                _weight -= InboxKeys.WeightOf(name);
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     public bool NeedsRead(DateTimeOffset now) => _dueReminder is null && (NeedsCommands || NeedsReminder(now));
 
     /// <summary>Adds what must be read to the end of a transaction.</summary>
@@ -112,9 +154,11 @@ internal sealed class InboxView(InboxKeys keys, string path)
             return (responses, revision, _) => TakeCursors(responses[first].ResponseRange.Kvs, specCreated, revision);
         }
 
-        bool readsCommands = NeedsCommands;
+        HashSet<string> removed = _removedDuringRead = new(StringComparer.Ordinal);
+        bool readsCommands = _commands.Count == 0;
         if (readsCommands)
         {
+            _isLive = false;
             request.Success.Add(Op.Get(keys.Tail(path)));
             request.Success.Add(Op.Get(keys.Segments(path, segment, segment + SegmentsPerRead)));
         }
@@ -133,15 +177,29 @@ internal sealed class InboxView(InboxKeys keys, string path)
         int last = request.Success.Count - 1;
         return (responses, revision, answeredAt) =>
         {
+            _removedDuringRead = null;
+            bool hasReachedTail = false;
             if (readsCommands)
             {
                 long tail = responses[first].ResponseRange.Kvs.FirstOrDefault()?.Version ?? FirstSegment;
                 TakeCommands(responses[first + 1].ResponseRange.Kvs, tail, segment + SegmentsPerRead, revision);
+                hasReachedTail = tail < segment + SegmentsPerRead;
             }
 
             if (readsReminder)
             {
-                TakeReminder(responses[last].ResponseRange.Kvs.FirstOrDefault(), horizon, answeredAt);
+                TakeReminder(responses[last].ResponseRange.Kvs.FirstOrDefault(), horizon);
+            }
+
+            foreach (string name in removed)
+            {
+                OnRemoved(name);
+            }
+
+            bool knowsFirstCommand = hasReachedTail || _commands.Count > 0;
+            if (readsReminder && knowsFirstCommand && !IsReminderBehindCommand)
+            {
+                _dueReminder = _firstReminder?.NotBefore <= answeredAt ? _firstReminder : null;
             }
         };
     }
@@ -151,13 +209,11 @@ internal sealed class InboxView(InboxKeys keys, string path)
     {
         if (_dueReminder is { } reminder)
         {
-            (_dueReminder, _wasReminderLast) = (null, true);
+            _dueReminder = null;
             return reminder;
         }
 
-        StoredMessage? command = NeedsReminder(now) ? null : ReadyCommand(now);
-        _wasReminderLast &= command is null;
-        return command;
+        return NeedsReminder(now) ? null : ReadyCommand(now);
     }
 
     /// <summary>The reminder that was just read cannot be delivered now, and may be cancelled before it can.</summary>
@@ -175,21 +231,19 @@ internal sealed class InboxView(InboxKeys keys, string path)
     /// <param name="replacement">What it has become; null if it is gone.</param>
     public void OnSettled(StoredMessage entry, StoredMessage? replacement)
     {
-        if (!ReferenceEquals(_commands.First?.Value, entry))
+        if (!entry.IsReminder && _segment is { } segment)
         {
-            return;
+            _storedHead = InboxKeys.NumberOf(entry.Name);
+            _segment = Math.Max(segment, _storedHead);
         }
 
-        _storedHead = InboxKeys.NumberOf(entry.Name);
-        _segment = Math.Max(_segment!.Value, _storedHead);
-        if (replacement is not null && replacement.Name.Equals(entry.Name, StringComparison.Ordinal))
+        if (replacement is null || Redelivery.IsDeadLetter(replacement))
+        {
+            OnRemoved(entry.Name);
+        }
+        else if (ReferenceEquals(_commands.First?.Value, entry))
         {
             _commands.First!.Value = replacement;
-        }
-        else
-        {
-            _commands.RemoveFirst();
-            _weight -= InboxKeys.WeightOf(entry.Name);
         }
     }
 
@@ -199,9 +253,8 @@ internal sealed class InboxView(InboxKeys keys, string path)
     private StoredMessage? ReadyCommand(DateTimeOffset now) =>
         _commands.First?.Value is { } first && !(first.Header?.RetryAt > now) ? first : null;
 
-    // Reminders and commands take turns, so neither a backlog nor overdue reminders hold the others up.
     private bool NeedsReminder(DateTimeOffset now) =>
-        _segment is not null && _lookAt <= now && !(_wasReminderLast && ReadyCommand(now) is not null);
+        _segment is not null && _lookAt <= now && !IsReminderBehindCommand;
 
     private void Append(StoredMessage command)
     {
@@ -222,16 +275,11 @@ internal sealed class InboxView(InboxKeys keys, string path)
         (_segment, _readRevision) = (Math.Min(tail, end), revision);
     }
 
-    private void TakeReminder(KeyValue? first, DateTimeOffset? horizon, DateTimeOffset now)
+    private void TakeReminder(KeyValue? first, DateTimeOffset? horizon)
     {
-        StoredMessage? reminder = first is null ? null : StoredMessage.Of(keys, first);
-        _lookAt = reminder is null ? horizon : InboxKeys.TimeOf(reminder.Name);
-        _looksBeyondHorizon = reminder is null && horizon is not null;
-        if (reminder is not null && _lookAt <= now)
-        {
-            _dueReminder = reminder;
-        }
-
+        _firstReminder = first is null ? null : StoredMessage.Of(keys, first);
+        _lookAt = _firstReminder?.NotBefore ?? horizon;
+        _looksBeyondHorizon = first is null && horizon is not null;
         if (_heardReminderAt is { } heard)
         {
             LookNoLaterThan(heard);

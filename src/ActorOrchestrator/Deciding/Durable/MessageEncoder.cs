@@ -44,14 +44,22 @@ internal sealed class MessageEncoder(int sender)
             message, new MessageHeader(MessageHeader.Format, message.Type, now) { Reminder = name, DueAt = dueAt });
     }
 
-    /// <summary>A dead letter as a new command. One that cannot be read keeps its bytes.</summary>
+    /// <summary>A dead letter as the newest entry. A reminder stays one, so that it can still be cancelled. An entry
+    /// that cannot be read keeps its bytes.</summary>
     public OutgoingMessage Revived(string path, StoredMessage dead, DateTimeOffset now)
     {
-        ByteString value = dead.Header is { } header
-            ? StoredMessage.Encode(
-                header with { Id = header.Id ?? dead.Stamp, StoredAt = now, Attempts = 0, Error = null }, dead.Body)
-            : dead.Value;
-        return new OutgoingMessage(path, NextStamp(now, InboxKeys.WeightOf(dead.Name)), value);
+        string stamp = NextStamp(now, InboxKeys.WeightOf(dead.Name));
+        if (dead.Header is not { } header)
+        {
+            return new OutgoingMessage(path, stamp, dead.Value);
+        }
+
+        header = header with { Id = header.Id ?? dead.Stamp, StoredAt = now, Attempts = 0, Error = null };
+        return new OutgoingMessage(path, stamp, StoredMessage.Encode(header with { IsSaved = false }, dead.Body))
+        {
+            Reminder = header.Reminder,
+            DueAt = header.DueAt ?? default,
+        };
     }
 
     private OutgoingMessage Encode(Envelope message, MessageHeader header)

@@ -2,20 +2,24 @@ using ActorOrchestrator.Deciding.Jobs;
 
 namespace ActorOrchestrator.Deciding.Durable;
 
-/// <summary>Decides what becomes of an entry whose delivery has failed. Pure.</summary>
+/// <summary>Decides what becomes of an entry that was delivered and is not acknowledged. Pure.</summary>
 internal static class Redelivery
 {
-    private const int MaxErrorLength = 500;
+    public const string Interrupted = "The job stopped before the acknowledgement.";
 
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(1);
+    private const int MaxErrorLength = 500;
+    private const string AlreadySaved = "Its handler had already saved, so a retry could apply it twice.";
 
     public static bool IsDeadLetter(StoredMessage entry) =>
         entry.Name.StartsWith(InboxKeys.DeadLetters, StringComparison.Ordinal);
 
-    /// <summary>A command keeps its place, so that later ones cannot overtake it. A reminder moves to the time of its
-    /// retry, so that it does not hold up others.</summary>
-    public static StoredMessage After(
-        StoredMessage entry, string error, bool mayBeApplied, JobOptions options, DateTimeOffset now)
+    /// <summary>The mark commits with the save, so it also holds after a crash.</summary>
+    public static StoredMessage AfterSave(StoredMessage entry) =>
+        entry.Header is { IsSaved: false } header ? entry.With(header with { IsSaved = true, RetryAt = null }) : entry;
+
+    /// <summary>An entry that is retried keeps its name, and so its place in the order.</summary>
+    public static StoredMessage AfterFailure(
+        StoredMessage entry, string error, bool isPermanent, JobOptions options, DateTimeOffset now)
     {
         string deadName = InboxKeys.DeadLetterName(entry.Stamp);
         if (entry.Header is not { } before)
@@ -26,18 +30,23 @@ internal static class Redelivery
         MessageHeader header = before with
         {
             Attempts = before.Attempts + 1,
-            Error = ExceptionChain.Truncate(error, MaxErrorLength),
+            Error = ExceptionChain.Truncate(before.IsSaved ? $"{AlreadySaved} {error}" : error, MaxErrorLength),
             RetryAt = null,
         };
-        if (mayBeApplied || header.Attempts >= options.MaxDeliveries)
+        if (isPermanent || header.IsSaved || header.Attempts >= options.MaxDeliveries)
         {
             return new StoredMessage(deadName, StoredMessage.Encode(header, entry.Body));
         }
 
-        TimeSpan first = options.RedeliveryDelay;
-        DateTimeOffset retryAt = now + Backoff.Doubled(first, first > MaxDelay ? first : MaxDelay, before.Attempts);
-        return new StoredMessage(
-            entry.IsReminder ? InboxKeys.ReminderName(retryAt, entry.Stamp) : entry.Name,
-            StoredMessage.Encode(header with { RetryAt = retryAt }, entry.Body));
+        TimeSpan delay = Backoff.Doubled(options.RedeliveryDelay, options.MaxRedeliveryDelay, before.Attempts);
+        return entry.With(header with { RetryAt = now + delay });
     }
+
+    /// <returns>Null if the entry does not wait for a retry.</returns>
+    public static StoredMessage? WithoutBackoff(StoredMessage entry) =>
+        entry.Header is { RetryAt: not null } header ? entry.With(header with { RetryAt = null }) : null;
+
+    /// <summary>Whether <see cref="WithoutBackoff"/> has made it. An entry's owner writes all other versions.</summary>
+    public static bool HasLostBackoff(StoredMessage entry) =>
+        entry.Header is { Attempts: > 0, RetryAt: null, IsSaved: false };
 }

@@ -36,6 +36,13 @@ internal sealed class StoredMessage(string name, ByteString value)
         }
     }
 
+    /// <summary>When it could first be delivered, which orders commands and reminders with each other.</summary>
+    public DateTimeOffset ReadyAt =>
+        Header?.DueAt > Header?.StoredAt ? Header.DueAt.Value : Header?.StoredAt ?? default;
+
+    /// <summary>The time before which it is not delivered.</summary>
+    public DateTimeOffset NotBefore => Header?.RetryAt ?? (IsReminder ? InboxKeys.TimeOf(name) : default);
+
     public ReadOnlySpan<byte> Body => Header is null ? value.Span : value.Span[(_headerLength + 1)..];
 
     /// <param name="keys">Of the orchestrator.</param>
@@ -49,6 +56,11 @@ internal sealed class StoredMessage(string name, ByteString value)
         return UnsafeByteOperations.UnsafeWrap((byte[])[.. line, (byte)'\n', .. body]);
     }
 
+    public StoredMessage With(MessageHeader header) => new(name, Encode(header, Body));
+
+    /// <summary>Whether this command must be handled before a reminder.</summary>
+    public bool Precedes(StoredMessage reminder) => ReadyAt <= reminder.ReadyAt;
+
     public InboxEntry ToEntry(InboxEntryState state) => new(Stamp, state)
     {
         Type = Header?.Type ?? "",
@@ -59,6 +71,7 @@ internal sealed class StoredMessage(string name, ByteString value)
         DueAt = Header?.DueAt,
         RetryAt = Header?.RetryAt,
         Attempts = Header?.Attempts ?? 0,
+        IsSaved = Header?.IsSaved ?? false,
         LastError = Header is null ? MessageHeader.Unreadable : Header.Error,
     };
 
@@ -106,6 +119,10 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     public DateTimeOffset? RetryAt { get; init; }
 
     public string? Error { get; init; }
+
+    /// <inheritdoc cref="InboxEntry.IsSaved"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSaved { get; init; }
 }
 
 /// <summary>The stored forms of durable messages.</summary>

@@ -102,7 +102,8 @@ internal sealed class InboxKeys(string root)
     public KeyRange WeightMarkers(int weight, string? path) =>
         KeyRange.Prefix(path is null ? WeightPrefix(weight) : $"{WeightPrefix(weight)}{path}/");
 
-    /// <summary>All keys of a job's inbox, but not <see cref="Committed"/>, which belongs to its claim.</summary>
+    /// <summary>All keys of a job's inbox, beginning with its entries, but not <see cref="Committed"/>, which belongs
+    /// to its claim.</summary>
     public IEnumerable<KeyRange> RangesOf(string path) =>
     [
         Entries(path), Cursors(path), KeyRange.Prefix($"{root}reminder/{path}/"),

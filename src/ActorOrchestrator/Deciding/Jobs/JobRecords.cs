@@ -159,7 +159,13 @@ internal sealed record JobReport(
     /// <summary>The <see cref="JobSpec.Generation"/> of the instance that was started last.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long Generation { get; init; }
+
+    /// <summary>Set while a delivery of this holder takes long.</summary>
+    public RunningDelivery? Delivery { get; init; }
 }
+
+/// <summary>A delivery that has begun, by the stamp of its entry.</summary>
+internal sealed record RunningDelivery(string Stamp, DateTimeOffset Since);
 
 /// <summary>Messages from one session to another.</summary>
 /// <param name="Version">Of the format.</param>

@@ -117,13 +117,17 @@ internal sealed class JobTxns(JobKeys keys)
     {
         TxnRequest purge = Held(path, token);
         purge.Compare.Add(TxnParts.IsAt(spec.Key, spec.ModRevision));
+        purge.Success.AddRange(keys.Inbox.RangesOf(path).Select(range => Op.Delete(range)));
         purge.Success.AddRange(KeysOf(path).Select(TxnParts.Delete));
         purge.Success.Add([TxnParts.Delete(keys.Backlog(path)), TxnParts.Delete(keys.Unreleased(path))]);
         purge.Success.Add(Op.Delete(new FailureKeys(keys, path).Range));
         purge.Success.Add(Op.Delete(keys.Inbox.Committed(path)));
-        purge.Success.AddRange(keys.Inbox.RangesOf(path).Select(range => Op.Delete(range)));
         return purge;
     }
+
+    /// <summary>How many commands, reminders and dead letters a <see cref="Purge"/> has deleted.</summary>
+    public static long EntriesPurgedBy(TxnResponse purge) =>
+        purge.Succeeded ? purge.Responses[0].ResponseDeleteRange.Deleted : 0;
 
     /// <summary>Removes an inbox that has outlived its job, unless another has taken its place.</summary>
     /// <param name="path">The job.</param>

@@ -114,8 +114,9 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
         }
 
         // No handler is running: Akka defers the failure of a child until its parent's handler has returned.
-        bool isOfDelivery = queue.HasOpenDelivery;
-        bool isOfMessage = queue.FailCurrent(cause);
+        DeliveryTicket? delivery = queue.CurrentDelivery;
+        bool isOfDelivery = queue.HasOpenDelivery || (cause is PermanentFailureException && delivery is not null);
+        bool isOfMessage = queue.FailCurrent(cause) || delivery is not null;
         (Directive directive, cause) = AskDecider(cause);
 
         // The handler may have applied the message in memory, and it is going to be delivered again.
@@ -126,6 +127,7 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
             return Directive.Resume;
         }
 
+        delivery?.IsAtFault = true;
         _cause = cause;
         _response = directive switch
         {

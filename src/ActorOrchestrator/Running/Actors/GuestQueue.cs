@@ -1,10 +1,10 @@
 using System.Diagnostics;
+using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Deciding.Jobs;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Dispatch;
 using Akka.Dispatch.MessageQueues;
-using Akka.Event;
 using Envelope = Akka.Actor.Envelope;
 
 namespace ActorOrchestrator.Running.Actors;
@@ -15,10 +15,8 @@ namespace ActorOrchestrator.Running.Actors;
 internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue inner)
     : IMessageQueue, IUnboundedDequeBasedMessageQueueSemantics, IBoundedDequeBasedMessageQueueSemantics
 {
-    // Most actors have stopped by then, and need not be scanned.
-    private static readonly TimeSpan IgnoredStopDelay = TimeSpan.FromSeconds(1);
-
     private readonly Stack<Envelope> _unstashed = new();
+    private readonly DeliveryTracker _deliveries = new();
     private volatile MessageTicket? _current;
     private volatile bool _hasBegun;
     private Activity? _span;
@@ -36,11 +34,18 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
     /// <summary>Whether the running handler has a durable message that it has not acknowledged.</summary>
     public bool HasOpenDelivery => _current?.Message.Ticket is { IsOpen: true };
 
+    /// <summary>The delivery for which the running handler works; null if there is none.</summary>
+    public DeliveryTicket? CurrentDelivery => _deliveries.DeliveryOf(cell.CurrentMessage);
+
     public TimeSpan PushTimeOut => TimeSpan.Zero;
 
     private JobMailbox Mailbox => guest.Job.Mailbox;
 
-    public void Enqueue(IActorRef receiver, Envelope envelope) => inner.Enqueue(receiver, envelope);
+    public void Enqueue(IActorRef receiver, Envelope envelope)
+    {
+        _deliveries.OnEnqueued(envelope.Message);
+        inner.Enqueue(receiver, envelope);
+    }
 
     public void EnqueueFirst(Envelope envelope)
     {
@@ -76,6 +81,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
                 : TryPassOn(envelope);
             if (isDelivered)
             {
+                _deliveries.Enter(envelope.Message, TicketOf(envelope)?.Message.Ticket);
                 return true;
             }
         }
@@ -117,6 +123,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
     private void EndCurrent()
     {
         _span?.Stop();
+        _deliveries.Leave();
         _current?.Message.Ticket?.OnHandlerLeft();
         (_current, _span) = (null, null);
     }
@@ -124,10 +131,9 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
     private bool TryBegin(MessageTicket ticket, ref Envelope envelope)
     {
         ticket.IsQueued = false;
-        if (Mailbox.TryBegin(ticket.Message))
+        if (Mailbox.TryBegin(ticket.Message) && (ticket.Message.Ticket?.TryEnterHandler() ?? true))
         {
             (_current, ticket.Delivered) = (ticket, envelope.Message);
-            ticket.Message.Ticket?.OnHandlerEntered();
             _span = MessageSpans.Start(guest.Job.Activities, ticket.Message.Envelope);
             return true;
         }
@@ -151,32 +157,8 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
             return true;
         }
 
-        // An FSM or an UntypedActor drops an unknown message without calling Unhandled. An actor with a stash may only
-        // have put it aside until its current work is done.
-        if (_stop is null && envelope.Message is StopJob && !guest.OwnProps.Type.IsAssignableTo(typeof(IActorStash)))
-        {
-            cell.System.Scheduler.Advanced.ScheduleOnce(
-                IgnoredStopDelay, () => ThreadPool.UnsafeQueueUserWorkItem(_ => StopIfIgnoring(), state: null));
-        }
-
         _stop = envelope;
         return !_hasRepeatedStop;
-    }
-
-    private void StopIfIgnoring()
-    {
-        try
-        {
-            if (!cell.IsTerminated && !StopJobScanner.MayHandle(guest.OwnProps.Type, cell.GetChildren()))
-            {
-                guest.Deliver(PoisonPill.Instance);
-            }
-        }
-        catch (Exception fault)
-        {
-            // An exception on the thread pool would end the process. The stop timeout still ends the actor.
-            cell.System.Log.Warning(fault, "The code of {0} could not be checked for a StopJob handler.", cell.Self);
-        }
     }
 
     // By name, because this package does not reference Akka.Persistence.

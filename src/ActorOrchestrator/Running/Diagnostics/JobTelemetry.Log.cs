@@ -55,8 +55,9 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
 
     [LoggerMessage(
         304, LogLevel.Warning,
-        "{Code} {Job} has not ended within {Timeout}, and may not act or save any more. Its code is still running "
-            + "or waiting for a save, or it is an actor that has stashed or ignored its JobOptions.StopMessage.",
+        "{Code} {Job} has not ended within {Timeout}, and may not act or save any more. If it is an actor that "
+            + "ignores or stashes StopJob, add a handler that calls Context.Stop(Self), or set JobOptions.StopMessage. "
+            + "Otherwise its code is still running, or is waiting for a save.",
         EventName = "JobStopTimedOut")]
     public partial void StopTimedOut(string code, string job, TimeSpan timeout);
 
@@ -89,6 +90,19 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
         312, LogLevel.Error, "{Code} {Message} for {Job} is a dead letter after attempt {Attempt}: {Reason}",
         EventName = "DeadLettered")]
     public partial void DeadLettered(string code, string message, string job, int attempt, string reason);
+
+    [LoggerMessage(
+        313, LogLevel.Warning,
+        "{Code} {Job} returned during the host's shutdown, so it has finished and does not run again. If it should, "
+            + "set JobOptions.Lifetime to Continuous and run ao job resume. Otherwise set it to Once.",
+        EventName = "JobFinishedByShutdown")]
+    public partial void FinishedByShutdown(string code, string job);
+
+    [LoggerMessage(
+        314, LogLevel.Warning,
+        "{Code} {Job} was deleted with {Count} commands, reminders and dead letters that it had not handled.",
+        EventName = "InboxDeleted")]
+    public partial void InboxDeleted(string code, string job, long count);
 
     private static KeyValuePair<string, object?> Kind(string kind) => new("kind", kind);
 

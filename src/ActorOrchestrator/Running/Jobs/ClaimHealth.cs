@@ -71,8 +71,10 @@ internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fi
 
     public Claim Annotate(Claim claim)
     {
-        bool isImmovable = (_hasRunUnstoppably && runner.Instance is { HasReadStopping: false })
-            || Crash is { Probation: not Probation.None };
+        bool runsToItsEnd = runner.Kind.Options.Lifetime is { } lifetime
+            ? lifetime is JobLifetime.Once
+            : runner.Instance is { HasReadStopping: false };
+        bool isImmovable = (_hasRunUnstoppably && runsToItsEnd) || Crash is { Probation: not Probation.None };
         return (claim.IsFailing, claim.IsImmovable) == (IsFailing, isImmovable)
             ? claim
             : claim with { IsFailing = IsFailing, IsImmovable = isImmovable };

@@ -105,6 +105,23 @@ internal sealed class HeldJob : IDisposable
         _onChanged(this);
     }
 
+    public void OnEntryRewritten(StoredMessage entry)
+    {
+        if (_inbox is not null && Redelivery.HasLostBackoff(entry))
+        {
+            _inbox.Reload();
+            _onChanged(this);
+        }
+    }
+
+    public void OnEntryRemoved(string name)
+    {
+        if (_inbox is not null && _inbox.OnRemoved(name))
+        {
+            _onChanged(this);
+        }
+    }
+
     /// <summary>The watch of the inboxes shows what is created after this revision, and may have missed the rest.
     /// </summary>
     public void OnWatchBegun(long revision)
@@ -455,7 +472,16 @@ internal sealed class HeldJob : IDisposable
     {
         batch.Purge(Path);
         _runner.Discard(_runner.Mailbox.TakeAll(), "the job was deleted");
-        return (Txns.Purge(Path, _token, _stored!.SpecKey!), (_, _) => _isStale = true);
+        return (Txns.Purge(Path, _token, _stored!.SpecKey!), OnPurged);
+
+        void OnPurged(TxnResponse? response, long revision)
+        {
+            _isStale = true;
+            if (response is not null && JobTxns.EntriesPurgedBy(response) is > 0 and var count)
+            {
+                _host.Telemetry.InboxDeleted("AO-JOB-0334", Path, count);
+            }
+        }
     }
 
     private (TxnRequest, TxnBatch.Answered) Release()

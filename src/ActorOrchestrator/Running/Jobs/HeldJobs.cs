@@ -72,7 +72,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
             _unfollow = null;
             if (host.Session is not null && _kinds.Count > 0)
             {
-                _unfollow = host.Follow("inboxes", host.Keys.Inbox.All, OnInboxes, showsOnlyPuts: true)
+                _unfollow = host.Follow("inboxes", host.Keys.Inbox.All, OnInboxes, showsOnlyChanges: true)
                     + host.Follow("assignments", _folder, OnAssignments);
             }
         }
@@ -161,14 +161,26 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
             job.OnWatchBegun(mirrored.Revision);
         }
 
-        // A later version of an entry is its owner's own record of a failure.
         foreach (KeyChange change in mirrored.Changes)
         {
-            if (change.After is { Version: 1 } created && host.Keys.Inbox.Parse($"{change.Key}") is var (path, name)
-                && !name.StartsWith(InboxKeys.DeadLetters, StringComparison.Ordinal)
-                && _jobs.TryGetValue(path, out HeldJob? job))
+            if (host.Keys.Inbox.Parse($"{change.Key}") is not var (path, name)
+                || name.StartsWith(InboxKeys.DeadLetters, StringComparison.Ordinal)
+                || !_jobs.TryGetValue(path, out HeldJob? job))
             {
-                job.OnEntryCreated(new StoredMessage(name, created.Value), created.ModRevision);
+                continue;
+            }
+
+            if (change.After is not { } entry)
+            {
+                job.OnEntryRemoved(name);
+            }
+            else if (entry.Version == 1)
+            {
+                job.OnEntryCreated(new StoredMessage(name, entry.Value), entry.ModRevision);
+            }
+            else
+            {
+                job.OnEntryRewritten(new StoredMessage(name, entry.Value));
             }
         }
     }

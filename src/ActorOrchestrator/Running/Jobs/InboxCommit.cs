@@ -32,6 +32,7 @@ internal sealed class InboxCommit(
     private List<string>? _closed;
     private bool _isReserved;
     private long? _since;
+    private bool _hasFailed;
 
     public enum Outcome
     {
@@ -43,11 +44,14 @@ internal sealed class InboxCommit(
     /// <summary>Null if it records a failed delivery.</summary>
     public JobInstance.PendingSave? Save { get; init; }
 
-    /// <summary>The entry whose delivery it ends; null if it ends none.</summary>
-    public StoredMessage? Delivered { get; init; }
+    /// <summary>The delivery that it ends, or whose handler has made it; null if there is none.</summary>
+    public OpenDelivery? Delivery { get; init; }
 
-    /// <summary>What that entry becomes; null if it is acknowledged.</summary>
+    /// <summary>What the delivery's entry becomes; null if it is acknowledged.</summary>
     public StoredMessage? Replacement { get; init; }
+
+    /// <summary>Whether that entry was found to be discarded, cancelled or replaced.</summary>
+    public bool IsEntryGone { get; private set; }
 
     /// <summary>Whether <see cref="Build"/> may be called.</summary>
     public bool IsReady { get; private set; } = changes.Messages.IsEmpty;
@@ -63,9 +67,23 @@ internal sealed class InboxCommit(
     private int Operations =>
         OwnOperations + (OperationsPerMessage * (changes.Messages.Length + changes.Cancelled.Length));
 
-    // The bare acknowledgement of a command may be applied twice, like a plain save, so it needs no witness.
-    private bool IsIdempotent =>
-        changes.Messages.IsEmpty && changes.Cancelled.IsEmpty && Replacement is null && Delivered?.IsReminder != true;
+    // The bare acknowledgement of a command is the hot path, and its guards almost always hold. If it is applied twice,
+    // the missing entry fails it, so it needs the witness only to find out why it has failed.
+    private bool NeedsWitness => _hasFailed || !IsBare || Delivery is { Entry.IsReminder: true };
+
+    private bool IsBare => changes.Messages.IsEmpty && changes.Cancelled.IsEmpty && Replacement is null;
+
+    /// <summary>The key of the delivered command, if this commit must not be applied after it was discarded.</summary>
+    private string? RequiredEntry => Delivery is { Reminder: null } && !(IsBare && Save?.Checkpoint is null)
+        ? host.Keys.Inbox.Entry(path, Delivery.Entry.Name)
+        : null;
+
+    /// <summary>The delivered reminder, if other code has cancelled or replaced it since. That change counts as the
+    /// later one, so the handler cannot undo it by setting the next occurrence.</summary>
+    private string? SupersededReminder => Delivery?.Reminder is { } name
+        && !string.Equals(reminders.GetValueOrDefault(name), Delivery.ExpectedEntry, StringComparison.Ordinal)
+            ? name
+            : null;
 
     private EtcdKey Witness => Save?.Checkpoint is null
         ? EtcdKey.Of(host.Keys.Inbox.Committed(path))
@@ -75,7 +93,7 @@ internal sealed class InboxCommit(
     /// <param name="onDone">Called on the loop if it is not ready or refused when this returns.</param>
     public void Prepare(Action onDone)
     {
-        if (IsReady)
+        if (IsReady || Refusal is not null)
         {
             return;
         }
@@ -111,9 +129,19 @@ internal sealed class InboxCommit(
     public TxnRequest Build(TxnBatch batch, long token, long answeredAt, long? head)
     {
         TxnRequest request = host.Txns.Save(path, token, Save?.Checkpoint, report: null);
-        if (!IsIdempotent)
+        _since ??= answeredAt;
+        if (NeedsWitness)
         {
-            RequireWitness(request, _since ??= answeredAt);
+            RequireWitness(request, _since.Value);
+        }
+
+        if (RequiredEntry is { } required)
+        {
+            request.Compare.Add(Guard.CreateRevision(KeyRange.Single(required)).NotEqualTo(0));
+            if (NeedsWitness)
+            {
+                request.Failure.Add(TxnParts.Read(EtcdKey.Of(required)));
+            }
         }
 
         if (head is { } segment)
@@ -124,9 +152,9 @@ internal sealed class InboxCommit(
         var txn = new InboxTxn(host.Keys, request);
         _written.Clear();
         AddMessages(txn, batch);
-        if (Delivered is not null)
+        if (Delivery is not null)
         {
-            EndDelivery(txn, Delivered);
+            SettleEntry(txn, Delivery.Entry);
         }
 
         return request;
@@ -136,21 +164,31 @@ internal sealed class InboxCommit(
     {
         if (!response.Succeeded)
         {
-            if (IsIdempotent || StoredJob.StateOf(response.Responses[0])?.CreateRevision != token)
+            if (!NeedsWitness)
+            {
+                _hasFailed = true;
+                return Outcome.Retry;
+            }
+
+            if (StoredJob.StateOf(response.Responses[0])?.CreateRevision != token)
             {
                 return Outcome.ClaimLost;
             }
 
             if (!(StoredJob.StateOf(response.Responses[1])?.ModRevision > _since))
             {
-                Learn(InboxTxn.Found(response));
-                return Outcome.Retry;
+                return OnGuardsFailed(InboxTxn.Found(response));
             }
         }
 
         foreach ((string target, InboxTail tail) in _tails.Where(tail => _closed?.Contains(tail.Path) is true))
         {
             host.Inboxes.OnSegmentClosed(target, tail);
+        }
+
+        if (Delivery?.Reminder is { } name && SupersededReminder is null)
+        {
+            Delivery.ExpectedEntry = _written.Find(one => one.Name.Equals(name, StringComparison.Ordinal)).Entry;
         }
 
         // A job usually sets the same reminders again, and a wrong guess costs only one more attempt.
@@ -161,6 +199,26 @@ internal sealed class InboxCommit(
         }
 
         return Outcome.Committed;
+    }
+
+    private Outcome OnGuardsFailed(Dictionary<string, KeyValue> found)
+    {
+        if (RequiredEntry is not { } required || found.ContainsKey(required))
+        {
+            Learn(found);
+            return Outcome.Retry;
+        }
+
+        IsEntryGone = true;
+        if (Save is null)
+        {
+            return Outcome.Committed; // There is no entry in which to record the failure.
+        }
+
+        IsReady = false;
+        Refusal = new JobException(
+            "AO-JOB-0331", $"The command {Delivery!.Ticket.Id} was discarded, so the save of its handler is refused.");
+        return Outcome.Retry;
     }
 
     private void RequireWitness(TxnRequest request, long since)
@@ -188,16 +246,17 @@ internal sealed class InboxCommit(
             }
         }
 
+        string? superseded = SupersededReminder;
         foreach (OutgoingMessage message in changes.Messages)
         {
-            if (message.Reminder is { } name)
-            {
-                _written.Add((name, txn.SetReminder(message, reminders.GetValueOrDefault(name))));
-            }
-            else
+            if (message.Reminder is not { } name)
             {
                 InboxTail tail = _tails.Find(one => one.Path.Equals(message.Path, StringComparison.Ordinal)).Tail;
                 txn.AddCommand(message, tail.Segment);
+            }
+            else if (!name.Equals(superseded, StringComparison.Ordinal))
+            {
+                _written.Add((name, txn.SetReminder(message, reminders.GetValueOrDefault(name))));
             }
         }
 
@@ -208,7 +267,7 @@ internal sealed class InboxCommit(
         }
     }
 
-    private void EndDelivery(InboxTxn txn, StoredMessage entry)
+    private void SettleEntry(InboxTxn txn, StoredMessage entry)
     {
         StoredMessage? replacement = Replacement;
         if (entry is { IsReminder: true, Header.Reminder: { } name })
@@ -216,6 +275,7 @@ internal sealed class InboxCommit(
             string? current = reminders.GetValueOrDefault(name);
             bool isCurrent = entry.Name.Equals(current, StringComparison.Ordinal);
             bool isChanged = _written.Exists(reminder => reminder.Name.Equals(name, StringComparison.Ordinal));
+            IsEntryGone = isChanged || !isCurrent;
             if (isChanged && isCurrent)
             {
                 return; // Setting or cancelling the reminder has removed the entry.
@@ -224,7 +284,9 @@ internal sealed class InboxCommit(
             if (!isChanged)
             {
                 txn.RequireReminder(path, name, current);
-                string? next = replacement is { IsReminder: true } ? replacement.Name : null;
+
+                // A dead letter keeps the name, so that cancelling or replacing the reminder removes it.
+                string? next = replacement?.Name;
                 _written.Add((name, isCurrent ? next : current));
                 if (isCurrent)
                 {
@@ -240,7 +302,7 @@ internal sealed class InboxCommit(
         {
             txn.Remove(path, entry.Name);
         }
-        else
+        else if (replacement != entry)
         {
             txn.Replace(path, entry, replacement);
         }
@@ -300,6 +362,12 @@ internal sealed class InboxCommit(
         _tails.Clear();
         foreach (((string target, int weight, long limit), InboxTail? tail) in demands.Zip(tails))
         {
+            // A job that is being deleted may finish its last handler, which may set its own next reminder.
+            if (tail is { IsDeleted: true } && !target.Equals(path, StringComparison.Ordinal))
+            {
+                return InboxGate.BeingDeleted(target);
+            }
+
             if ((tail is null ? InboxGate.NoSuchJob(target) : gate.TryReserve(target, weight, limit)) is { } refusal)
             {
                 return refusal;

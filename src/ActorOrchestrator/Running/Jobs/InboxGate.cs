@@ -50,7 +50,7 @@ internal sealed class InboxGate(
         {
             target = TargetOf(path);
             needsCount = weight > 0 && target.Allowance.NeedsCount(weight, limit, Now);
-            if (target.Tail is { } known && !needsCount)
+            if (target.Tail is { IsDeleted: false } known && !needsCount)
             {
                 return known;
             }
@@ -167,7 +167,7 @@ internal sealed class InboxGate(
 
         if (!isExplained)
         {
-            // One of the jobs is gone or is another one, or etcd was restored.
+            // One of the jobs has changed, is gone or is another one, or etcd was restored.
             lock (_lock)
             {
                 required.ForEach(one => TargetOf(one.Path).Tail = null);
@@ -178,6 +178,9 @@ internal sealed class InboxGate(
     public static JobException NoSuchJob(string path) => new(
         "AO-JOB-0301",
         $"There is no job {JobKeys.KindOf(path)}/{JobKeys.IdOf(path)}. Add it with PutAsync or TryAddAsync first.");
+
+    public static JobException BeingDeleted(string path) =>
+        new("AO-JOB-0301", $"The job {JobKeys.KindOf(path)}/{JobKeys.IdOf(path)} is being deleted.");
 
     // Of several that await one task, all but the first continue on the thread pool, and so would leave a simulation.
     private static Task Join(Task shared) => shared.ContinueWith(
@@ -258,7 +261,7 @@ internal sealed class InboxGate(
         var tailKey = EtcdKey.Of(keys.Inbox.Tail(path));
         while (true)
         {
-            var read = new TxnRequest { Success = { TxnParts.Read(specKey), TxnParts.Read(tailKey) } };
+            var read = new TxnRequest { Success = { TxnParts.Read(specKey, withValue: true), TxnParts.Read(tailKey) } };
             read.Success.AddRange(needsCount ? Counts(path) : []);
             TxnResponse found = await _shared.SendAsync(tailKey, read, CancellationToken.None).ConfigureAwait(false);
             KeyState? spec = StoredJob.StateOf(found.Responses[0]), tail = StoredJob.StateOf(found.Responses[1]);
@@ -266,7 +269,11 @@ internal sealed class InboxGate(
             {
                 InboxTail? probed = spec is null
                     ? null
-                    : new InboxTail(specKey.Bytes, spec.CreateRevision, tailKey.Bytes, tail!.Version);
+                    : new InboxTail(specKey.Bytes, spec.CreateRevision, tailKey.Bytes, tail!.Version)
+                    {
+                        SpecModified = spec.ModRevision,
+                        IsDeleted = spec.Read(keys.Specs.Form) is Lookup<JobSpec>.Found { Value.Deleted: true },
+                    };
                 OnProbed(target, probed, needsCount ? WeightOf(found.Responses.Skip(2)) : null);
                 return;
             }

@@ -1,6 +1,5 @@
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Deciding.Jobs;
-using Google.Protobuf;
 
 namespace ActorOrchestrator.Running.Jobs;
 
@@ -12,20 +11,26 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
 {
     private DeliveryTicket? _ticket;
     private JobMessage? _queued;
-    private ByteString? _checkpointAtOffer;
     private bool _hasTimer;
 
     public bool CanOffer => runner.TakesMessages && (runner.Kind.IsActor || runner.Instance!.IsReceiving);
 
     private string Timer => $"#delivery {runner.Address}";
 
+    private string DeadlineTimer => $"#deadline {runner.Address}";
+
     /// <param name="delivery">Made by the library.</param>
     /// <param name="envelope">Has its type and its trace.</param>
     public void Offer(IDelivery delivery, Envelope envelope)
     {
-        StopTimer();
+        EndPrevious();
         DeliveryTicket ticket = _ticket = DeliveryTicket.Of(delivery);
-        (ticket.Owner, _checkpointAtOffer) = (runner.Instance, runner.Instance!.LastCheckpoint);
+        runner.Instance!.Adopt(ticket);
+        if (runner.Kind.Options.DeliveryTimeout is { } limit)
+        {
+            ticket.OnBegun = () => host.Later(() => StartDeadline(ticket, limit, envelope.Type));
+        }
+
         ticket.OnLeftOpen = () =>
         {
             int handlers = ticket.Handlers;
@@ -45,24 +50,32 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
     }
 
     /// <param name="fault">What has ended the instance; null if it has ended well.</param>
+    /// <param name="isOfUnknownOrigin">Whether a method has failed, or an actor has stopped without an exception. That
+    /// cannot be told from a failure of the delivery's handler.</param>
     /// <returns>Whether the fault counts against the delivery.</returns>
-    public bool OnInstanceEnded(Exception? fault)
+    public bool OnInstanceEnded(Exception? fault, bool isOfUnknownOrigin)
     {
         DeliveryTicket? ticket = _ticket;
-        StopTimer();
-        if (_queued is not null)
-        {
-            runner.Mailbox.Remove(_queued);
-            _queued = null;
-        }
-
-        if (ticket?.Withdraw() is not true || fault is null)
+        EndPrevious();
+        if (ticket?.Withdraw() is not true || fault is null || !(ticket.IsAtFault || isOfUnknownOrigin))
         {
             return false;
         }
 
         ticket.Failure = JobFailures.TextOf(fault);
+        ticket.IsFailurePermanent =
+            fault is PermanentFailureException or AggregateException { InnerExceptions: [PermanentFailureException] };
         return true;
+    }
+
+    private void StartDeadline(DeliveryTicket ticket, TimeSpan limit, string type)
+    {
+        if (ReferenceEquals(ticket, _ticket))
+        {
+            _hasTimer = true;
+            host.After(
+                DeadlineTimer, limit, () => Abort(ticket, $"{type} has exceeded its DeliveryTimeout of {limit}."));
+        }
     }
 
     private void StartTimer(DeliveryTicket ticket, int handlers, string type)
@@ -79,23 +92,27 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
             // A stashed delivery may be in a handler again, and a handler may take as long as it needs.
             if (ticket.Handlers == handlers)
             {
-                ticket.MayBeApplied = !ReferenceEquals(runner.Instance!.LastCheckpoint, _checkpointAtOffer);
-                string saved =
-                    ticket.MayBeApplied ? " The job has saved meanwhile, so a retry may apply it twice." : "";
                 Abort(
                     ticket,
                     $"{type} was not acknowledged within {timeout} after its handler had returned. Pass the delivery "
-                    + $"to job.SaveAsync or job.AcknowledgeAsync, or raise JobOptions.AcknowledgeTimeout.{saved}");
+                    + "to job.SaveAsync or job.AcknowledgeAsync, or raise JobOptions.AcknowledgeTimeout.");
             }
         });
     }
 
-    private void StopTimer()
+    private void EndPrevious()
     {
+        if (_queued is not null)
+        {
+            runner.Mailbox.Remove(_queued);
+            _queued = null;
+        }
+
         if (_hasTimer)
         {
             _hasTimer = false;
             host.Forget(Timer);
+            host.Forget(DeadlineTimer);
         }
     }
 
@@ -103,6 +120,7 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
     {
         if (ReferenceEquals(ticket, _ticket) && ticket.IsOpen)
         {
+            ticket.IsAtFault = true;
             runner.Abort(new JobException("AO-JOB-0331", why));
         }
     }

@@ -55,6 +55,7 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     {
         bool isRecent = host.Setting.Time.GetUtcNow() - (stored.NextTry ?? stored.FailedAt) < MaxHandover;
         _inheritedFailingSince = isRecent ? stored.FailingSince : null;
+        stored = stored with { Delivery = null };
         (Report, FinalFailure, _recorder) =
             (stored with { Token = 0, NextTry = null, FailingSince = null, Stuck = Report.Stuck }, null, null);
     }

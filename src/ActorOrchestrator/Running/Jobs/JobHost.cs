@@ -97,12 +97,12 @@ internal sealed class JobHost(ICarrier carrier, OrchestratorSetting setting)
     }
 
     /// <summary>Follows a prefix until the result is called. While that fails, the process is degraded.</summary>
-    public Action Follow(string name, KeyPrefix prefix, Action<Mirrored> onChanges, bool showsOnlyPuts = false)
+    public Action Follow(string name, KeyPrefix prefix, Action<Mirrored> onChanges, bool showsOnlyChanges = false)
     {
         bool isOpen = true;
         var spec = new MirrorSpec(setting, name, prefix, told => Later(() => Take(told)))
         {
-            ShowsOnlyPuts = showsOnlyPuts,
+            ShowsOnlyChanges = showsOnlyChanges,
         };
         IPeer mirror = Start(name, spec, OnEnded);
         return () =>

@@ -12,12 +12,16 @@ namespace ActorOrchestrator.Running.Jobs;
 /// <param name="onChanged">Called when a timer or an answer may have changed one of the properties.</param>
 internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged) : IDisposable
 {
+    // Reporting every delivery would double the writes.
+    private static readonly TimeSpan LongDelivery = TimeSpan.FromSeconds(2);
+
     private readonly Dictionary<string, string?> _reminders = new(StringComparer.Ordinal);
     private InboxView _view = new(host.Keys.Inbox, runner.Address);
-    private (StoredMessage Entry, DeliveryTicket Ticket)? _open;
+    private OpenDelivery? _open;
     private InboxAlarms.Alarm? _alarm;
     private JobInstance? _saver;
     private bool _isReading;
+    private bool _isTimingDelivery;
 
     /// <summary>The transaction that waits or is in flight; null if there is none.</summary>
     public InboxCommit? Commit { get; private set; }
@@ -32,6 +36,24 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         _view.TakeCursors(cursors, specCreated, revision);
 
     public void OnCreated(StoredMessage entry, long revision) => _view.OnCreated(entry, revision);
+
+    /// <returns>Whether anything has changed. Usually the job has removed the entry itself.</returns>
+    public bool OnRemoved(string name)
+    {
+        bool hasChanged = _view.OnRemoved(name);
+        if (_open is not { } open || !open.Entry.Name.Equals(name, StringComparison.Ordinal))
+        {
+            return hasChanged;
+        }
+
+        bool isRecalled = open.Ticket.TryRecall();
+        if (open.Ticket.IsOpen && open.Reminder is null)
+        {
+            runner.Instance!.InterruptDelivery();
+        }
+
+        return isRecalled;
+    }
 
     /// <summary>The watch may have missed entries.</summary>
     public void Reload() => _view = new InboxView(host.Keys.Inbox, runner.Address);
@@ -77,7 +99,7 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
 
     /// <inheritdoc cref="InboxCommit.Build"/>
     public TxnRequest BuildCommit(TxnBatch batch, long token, long answeredAt) =>
-        Commit!.Build(batch, token, answeredAt, Commit.Delivered is { } entry ? _view.HeadAfter(entry) : null);
+        Commit!.Build(batch, token, answeredAt, Commit.Delivery is { } open ? _view.HeadAfter(open.Entry) : null);
 
     /// <returns>False if the claim is gone.</returns>
     public bool OnCommitAnswered(TxnResponse? response, long token)
@@ -104,6 +126,7 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
     public void Dispose()
     {
         SetAlarm(null);
+        _open = null;
         if (Commit is { } commit)
         {
             (commit.IsAbandoned, Commit) = (true, null);
@@ -113,30 +136,24 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
 
     private void BeginCommit()
     {
-        if (Commit is null && _open is var (failed, ticket) && ticket.IsWithdrawn)
+        // Saves come before the record of a failure, because they decide whether the delivery may be repeated.
+        if (Commit is null && runner.Instance is { HasChanges: true } instance)
         {
-            if (ticket.Failure is { } error)
+            _saver = instance;
+            Commit = CommitOf(instance.TakeSave()!);
+            Commit.Prepare(onChanged);
+        }
+
+        if (Commit is null && _open is { Ticket.IsWithdrawn: true })
+        {
+            if (_open.Ticket.Failure is { } error)
             {
-                RecordFailure(failed, error);
+                RecordFailure(error);
             }
             else
             {
-                _open = null;
+                Close();
             }
-        }
-
-        if (Commit is null && runner.Instance is { HasChanges: true } instance)
-        {
-            JobInstance.PendingSave save = instance.TakeSave()!;
-            InboxChanges changes = save.Changes!;
-            bool endsDelivery = changes.Acknowledged is not null && changes.Acknowledged == _open?.Ticket;
-            _saver = instance;
-            Commit = new InboxCommit(host, runner.Address, changes, _reminders)
-            {
-                Save = save,
-                Delivered = endsDelivery ? _open!.Value.Entry : null,
-            };
-            Commit.Prepare(onChanged);
         }
 
         if (Commit is { Refusal: { } refusal, Save: { } refused })
@@ -146,6 +163,26 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
             runner.RefuseSave(refused, refusal);
             BeginCommit();
         }
+    }
+
+    private InboxCommit CommitOf(JobInstance.PendingSave save)
+    {
+        InboxChanges changes = save.Changes ?? InboxChanges.None;
+        OpenDelivery? delivery = save.Delivery == _open?.Ticket ? _open : null;
+        StoredMessage? remaining = null;
+        if (delivery is not null && changes.Acknowledged is null)
+        {
+            // Setting or cancelling reminders again does no harm.
+            bool hasEffects = save.Checkpoint is not null || changes.Messages.Any(message => message.Reminder is null);
+            remaining = hasEffects ? Redelivery.AfterSave(delivery.Entry) : delivery.Entry;
+        }
+
+        return new InboxCommit(host, runner.Address, changes, _reminders)
+        {
+            Save = save,
+            Delivery = delivery,
+            Replacement = remaining,
+        };
     }
 
     private void Deliver(StoredMessage entry, DateTimeOffset now)
@@ -160,16 +197,22 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
             Attempt = (header?.Attempts ?? 0) + 1,
             LastError = header?.Error,
         };
-        _open = (entry, ticket);
+        _open = new OpenDelivery(entry, ticket, now);
         if (header is null)
         {
-            RecordFailure(entry, MessageHeader.Unreadable);
+            RecordFailure(MessageHeader.Unreadable);
             return;
         }
 
         if (entry.IsReminder && header.Reminder is { } name)
         {
             _reminders[name] = entry.Name;
+        }
+
+        if (header.IsSaved)
+        {
+            RecordFailure(Redelivery.Interrupted);
+            return;
         }
 
         var envelope = new Envelope(runner.Address, header.Type, entry.Body.ToArray(), Ask: 0)
@@ -180,24 +223,63 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         object delivery = host.Setting.Envelopes.UnpackDelivery(envelope, ticket);
         if (delivery is JobException unreadable)
         {
-            RecordFailure(entry, unreadable.Message);
+            RecordFailure(unreadable.Message);
             return;
         }
 
         if (header.Attempts == 0)
         {
-            DateTimeOffset readyAt = header.DueAt > header.StoredAt ? header.DueAt.Value : header.StoredAt;
-            host.Telemetry.RecordDelay(Kind, now - readyAt);
+            host.Telemetry.RecordDelay(Kind, now - entry.ReadyAt);
         }
 
+        TimeDelivery();
         runner.Deliveries.Offer((IDelivery)delivery, envelope);
     }
 
-    private void RecordFailure(StoredMessage entry, string error) =>
+    // One timer serves all deliveries of a busy job. A delivery is reported if it is open at both of its ends.
+    private void TimeDelivery()
+    {
+        if (_isTimingDelivery || _open is not { } timed)
+        {
+            return;
+        }
+
+        _isTimingDelivery = true;
+        host.After($"#running {runner.Address}", LongDelivery, () =>
+        {
+            _isTimingDelivery = false;
+            if (timed == _open && timed.Ticket.IsOpen)
+            {
+                ShowRunning(new RunningDelivery(timed.Entry.Stamp, timed.Since));
+                onChanged();
+            }
+            else
+            {
+                TimeDelivery();
+            }
+        });
+    }
+
+    private void ShowRunning(RunningDelivery? delivery)
+    {
+        if (runner.Failures.Report.Delivery != delivery)
+        {
+            runner.Failures.Report = runner.Failures.Report with { Delivery = delivery };
+        }
+    }
+
+    private void Close()
+    {
+        _open = null;
+        ShowRunning(delivery: null);
+    }
+
+    private void RecordFailure(string error) =>
         Commit = new InboxCommit(host, runner.Address, InboxChanges.None, _reminders)
         {
-            Delivered = entry,
-            Replacement = Redelivery.After(entry, error, _open!.Value.Ticket.MayBeApplied, runner.Kind.Options, Now),
+            Delivery = _open,
+            Replacement =
+                Redelivery.AfterFailure(_open!.Entry, error, _open.Ticket.IsFailurePermanent, runner.Kind.Options, Now),
         };
 
     private void OnCommitted(InboxCommit commit)
@@ -208,22 +290,34 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
             host.Telemetry.CountCommand(JobKeys.KindOf(message.Path), "stored");
         }
 
-        if (commit.Delivered is { } entry)
+        if (commit.Delivery is { } open)
         {
-            Report(_open!.Value.Ticket, commit.Replacement);
-            _view.OnSettled(entry, commit.Replacement);
-            _open = null;
+            _view.OnSettled(open.Entry, commit.IsEntryGone ? null : commit.Replacement);
+            if (commit is { Save: not null, Replacement: { } stillOpen })
+            {
+                open.Entry = stillOpen;
+            }
+            else
+            {
+                Report(open.Ticket, commit.Replacement, commit.IsEntryGone);
+                Close();
+            }
         }
 
         _saver?.Settle(commit.Save, isWritten: true);
     }
 
-    private void Report(DeliveryTicket ticket, StoredMessage? replacement)
+    private void Report(DeliveryTicket ticket, StoredMessage? replacement, bool isEntryGone)
     {
         if (replacement is null)
         {
             host.Telemetry.CountCommand(Kind, "acknowledged");
             return;
+        }
+
+        if (isEntryGone)
+        {
+            return; // The job has logged its failure, and there is nothing to retry.
         }
 
         string what = $"{replacement.Header?.Type ?? "The entry"} {ticket.Id}";

@@ -6,6 +6,7 @@ using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Running.Context;
 using Google.Protobuf;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace ActorOrchestrator.Running.Jobs;
 
@@ -21,6 +22,7 @@ internal sealed class JobInstance : IUntypedJob
     private readonly LossSignal _lost;
     private readonly AsyncServiceScope? _scope;
     private readonly CancellationTokenRegistration _onClosed;
+    private readonly CancellationToken _hostStopping;
     private readonly Action _wake;
     private volatile ByteString _value;
     private volatile ByteString _seen;
@@ -34,6 +36,8 @@ internal sealed class JobInstance : IUntypedJob
     private LinkedList<PendingSave>? _later;
     private TaskCompletionSource<IDelivery?>? _receiver;
     private IDelivery? _received;
+    private DeliveryTicket? _offered;
+    private LossSignal? _interruption;
 
     /// <param name="setting">Of the orchestrator.</param>
     /// <param name="gate">Of the session or the tenure.</param>
@@ -45,6 +49,7 @@ internal sealed class JobInstance : IUntypedJob
         (_setting, _gate, _value, _seen, _wake) = (setting, gate, value, value, wake);
         (_stopping, _lost) = (setting.NewSignal(), setting.NewSignal());
         _scope = setting.Services?.GetService<IServiceScopeFactory>()?.CreateAsyncScope();
+        _hostStopping = setting.Services?.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? default;
 
         // At the local deadline, without waiting for an actor: the thread pool may be full.
         _onClosed = gate.Closed.UnsafeRegister(
@@ -98,7 +103,19 @@ internal sealed class JobInstance : IUntypedJob
     public bool HasSave => Volatile.Read(ref _pending) is not null;
 
     /// <summary>Whether the next save changes inboxes.</summary>
-    public bool HasChanges => Volatile.Read(ref _pending)?.Changes is not null;
+    public bool HasChanges
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _pending is { Changes: not null } or { Delivery: not null };
+            }
+        }
+    }
+
+    /// <summary>Whether the application has begun to shut down, which is before its jobs are asked to stop.</summary>
+    public bool IsHostStopping => _hostStopping.IsCancellationRequested;
 
     /// <summary>Whether its method waits for a delivery.</summary>
     public bool IsReceiving => Volatile.Read(ref _receiver) is not null;
@@ -152,13 +169,46 @@ internal sealed class JobInstance : IUntypedJob
         return receiver.Task;
     }
 
+    /// <summary>Makes a delivery the one that this instance may acknowledge.</summary>
+    public void Adopt(DeliveryTicket ticket)
+    {
+        lock (_lock)
+        {
+            _offered = ticket;
+            _interruption ??= _setting.NewSignal();
+            ticket.Owner = this;
+            ticket.CancellationToken = Lost.IsCancellationRequested ? Lost : _interruption.Token;
+            if (ticket.ReminderName is not null)
+            {
+                Array.ForEach([_taken, _pending, .. _later ?? []], RecallChangedReminder);
+            }
+        }
+    }
+
+    /// <summary>Fires the token of the deliveries so far. Later ones get a new token.</summary>
+    public void InterruptDelivery()
+    {
+        LossSignal? interruption;
+        lock (_lock)
+        {
+            interruption = _interruption;
+            _interruption = null;
+        }
+
+        interruption?.Fire(isUrgent: false);
+    }
+
     /// <summary>Ends the wait of its method, if that waits.</summary>
     public void Offer(IDelivery? delivery)
     {
+        if (delivery is not null && !DeliveryTicket.Of(delivery).TryEnterHandler())
+        {
+            return;
+        }
+
         if (Interlocked.Exchange(ref _receiver, null) is { } receiver)
         {
             _received = delivery;
-            (delivery as ITicketed)?.Ticket.OnHandlerEntered();
             receiver.SetResult(delivery);
         }
     }
@@ -234,6 +284,7 @@ internal sealed class JobInstance : IUntypedJob
     public void Lose()
     {
         _lost.Fire(isUrgent: false);
+        InterruptDelivery();
         AskToStop();
     }
 
@@ -243,7 +294,18 @@ internal sealed class JobInstance : IUntypedJob
     public async Task RunAsync(JobKind kind, Action<Exception?> onEnded)
     {
         await _setting.LeaveLoop();
-        onEnded(await CatchAsync(() => kind.Method!(kind.Bind(this))).ConfigureAwait(false));
+        Exception? fault = await CatchAsync(() => kind.Method!(kind.Bind(this))).ConfigureAwait(false);
+        bool isInterrupted = fault is OperationCanceledException
+            || (fault is null && kind.Options.Lifetime is JobLifetime.Continuous);
+        if (isInterrupted && IsHostStopping)
+        {
+            // It has obeyed the host's token. That is no failure, and a new instance would only end again.
+            _stopping.Token.UnsafeRegister(_ => onEnded(fault), state: null);
+        }
+        else
+        {
+            onEnded(fault);
+        }
     }
 
     /// <summary>Cancels what the instance has left running, and disposes of its services.</summary>
@@ -292,6 +354,8 @@ internal sealed class JobInstance : IUntypedJob
             save = isMerged
                 ? new PendingSave(checkpoint ?? last!.Checkpoint, changes ?? last!.Changes, last!.Done)
                 : new PendingSave(checkpoint, changes, new TaskCompletionSource(_setting.Continuations));
+            save.Delivery = changes?.Acknowledged ?? DeliveryOfCaller() ?? (isMerged ? last!.Delivery : null);
+            RecallChangedReminder(save);
             if (isFirst || (isMerged && ReferenceEquals(last, _pending)))
             {
                 _pending = save;
@@ -306,12 +370,31 @@ internal sealed class JobInstance : IUntypedJob
             }
         }
 
-        if (isFirst || changes is not null)
+        if (isFirst || changes is not null || save.Delivery is not null)
         {
             _wake();
         }
 
         return save.Done.Task;
+    }
+
+    // A method is its own handler, so all its saves count while a delivery is open.
+    private DeliveryTicket? DeliveryOfCaller() =>
+        _offered is { IsOpen: true } && (!IsActor || DeliveryTicket.OfRunningCode == _offered) ? _offered : null;
+
+    // The reminder may be in the actor's queue, behind the handler that cancels it.
+    private void RecallChangedReminder(PendingSave? save)
+    {
+        if (_offered?.ReminderName is not { } name || save?.Changes is not { } changes || save.Done.Task.IsCompleted)
+        {
+            return;
+        }
+
+        if (changes.Cancelled.Contains(name, StringComparer.Ordinal)
+            || changes.Messages.Any(message => name.Equals(message.Reminder, StringComparison.Ordinal)))
+        {
+            _offered.TryRecall();
+        }
     }
 
     private void Acknowledge(DeliveryTicket? ticket)
@@ -328,5 +411,9 @@ internal sealed class JobInstance : IUntypedJob
 
     /// <summary>A checkpoint, changes of inboxes or both, and all who wait for it or for one that it has replaced.
     /// </summary>
-    public sealed record PendingSave(ByteString? Checkpoint, InboxChanges? Changes, TaskCompletionSource Done);
+    public sealed record PendingSave(ByteString? Checkpoint, InboxChanges? Changes, TaskCompletionSource Done)
+    {
+        /// <summary>The delivery that it acknowledges, or whose handler has made it; null if there is none.</summary>
+        public DeliveryTicket? Delivery { get; set; }
+    }
 }

@@ -115,6 +115,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         Remind(timeout / 2, () =>
         {
             Mailbox.IsSuspended = true;
+            Instance!.InterruptDelivery();
             Remind(timeout / 4, () =>
             {
                 host.HasStoppedHolding |= host.IsDraining;
@@ -168,11 +169,12 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
             return;
         }
 
+        save.Delivery?.IsAtFault = true;
         Abort(refusal);
         if (_phase is Phase.Idle or Phase.Disposing)
         {
             // The instance has ended without awaiting its saves.
-            _deliveries?.OnInstanceEnded(refusal);
+            _deliveries?.OnInstanceEnded(refusal, isOfUnknownOrigin: false);
             host.Telemetry.Failed(refusal.Code, address, refusal);
         }
 
@@ -328,8 +330,21 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         bool isHeld = instance.IsHeld;
         bool isUnasked = _phase is Phase.Running or Phase.Closing && isHeld && !instance.IsFinished;
 
-        // A method that has never looked at Stopping cannot have returned because of it.
-        bool hasReturned = !kind.IsActor && fault is null && isHeld && (isUnasked || !instance.HasReadStopping);
+        // From here on no save is accepted, which could no longer be attributed to the delivery that ends below.
+        instance.Lose();
+        bool isOfUnknownOrigin = _abortedBy is null && (!kind.IsActor || fault is null);
+        bool hasReturned = !kind.IsActor && fault is null && isHeld && ReturnFinishes(isUnasked);
+        if (hasReturned && !instance.IsFinished)
+        {
+            ReportIfFinishedByShutdown();
+        }
+
+        if (isUnasked && kind.Options.Lifetime is JobLifetime.Continuous)
+        {
+            fault ??= new InvalidOperationException(
+                "The continuous job has returned without being asked to stop. If it is done, call job.Finish().");
+        }
+
         if (isUnasked && kind.IsActor)
         {
             fault ??= new InvalidOperationException(
@@ -346,7 +361,8 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         }
 
         // A delivery has its own backoff, and the job's other work need not wait for it.
-        if (_deliveries?.OnInstanceEnded(fault) is true && (!kind.IsActor || _abortedBy is not null))
+        bool hasDeliveryFailed = _deliveries?.OnInstanceEnded(fault, isOfUnknownOrigin) ?? false;
+        if (hasDeliveryFailed && (!kind.IsActor || _abortedBy is not null))
         {
             response = FailureResponse.RestartAtOnce;
         }
@@ -356,6 +372,24 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         Remind(kind.Options.StopTimeout + Grace, OnStuck);
         _ = instance.EndAsync(thrown => host.Later(
             () => OnDisposed(fault ?? thrown, isHeld, isFinished, isUnasked && !isFinished ? response : null)));
+    }
+
+    private bool ReturnFinishes(bool isUnasked) => kind.Options.Lifetime switch
+    {
+        JobLifetime.Once => true,
+        JobLifetime.Continuous => false,
+
+        // A method that has never looked at Stopping cannot have returned because of it.
+        _ => isUnasked || !Instance!.HasReadStopping,
+    };
+
+    private void ReportIfFinishedByShutdown()
+    {
+        bool isShuttingDown = Instance!.IsHostStopping || host.IsDraining;
+        if (isShuttingDown && kind.Options.Lifetime is null && kind.Options.Declared.ContainsKey(Instance.Id))
+        {
+            host.Telemetry.FinishedByShutdown("AO-JOB-0319", address);
+        }
     }
 
     /// <param name="fault">What the instance or its services have thrown.</param>

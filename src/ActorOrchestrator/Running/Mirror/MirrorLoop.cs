@@ -87,7 +87,7 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
             new WatcherSpec(tree, setting.Etcd, setting.Options.RequestTimeout, carrier.Self)
             {
                 AuditsAfterInterruption = true,
-                ShowsOnlyPuts = spec.ShowsOnlyPuts,
+                ShowsOnlyChanges = spec.ShowsOnlyChanges,
             });
         carrier.Send(watcher, new Start());
     }
@@ -122,12 +122,12 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
         {
             KeyState? now = change.State is { IsHold: false } state ? state : null;
             _keys.Remove(change.Key, out KeyState? old);
-            if (now is not null && !spec.ShowsOnlyPuts)
+            if (now is not null && !spec.ShowsOnlyChanges)
             {
                 _keys[change.Key] = now;
             }
 
-            if ((old ?? now) is not null)
+            if ((old ?? now) is not null || spec.ShowsOnlyChanges)
             {
                 told.Add(new KeyChange(change.Key, old, now, IsInitial: false));
             }
@@ -148,8 +148,8 @@ internal sealed class MirrorLoop(ICarrier carrier, MirrorSpec spec) : Loop
 internal sealed record MirrorSpec(
     OrchestratorSetting Setting, string Name, KeyPrefix Prefix, Action<IInnerMessage> Reader) : LoopSpec
 {
-    /// <inheritdoc cref="WatcherSpec.ShowsOnlyPuts"/>
-    public bool ShowsOnlyPuts { get; init; }
+    /// <inheritdoc cref="WatcherSpec.ShowsOnlyChanges"/>
+    public bool ShowsOnlyChanges { get; init; }
 
     public override Loop Make(ICarrier carrier) => new MirrorLoop(carrier, this);
 }

@@ -15,8 +15,6 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
     private IAsyncEnumerator<WatchBatch>? _batches;
     private bool _isReplacement;
 
-    public bool SkipsDeletes { get; init; }
-
     /// <summary>Whether the watch has gone on over another stream since it was opened after a list.</summary>
     public bool WasInterrupted => _isReplacement || _watcher is EtcdWatcher { WasInterrupted: true };
 
@@ -35,8 +33,7 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
     {
         _isReplacement = _watcher is not null;
         Close();
-        _watcher = etcd.Watch.Open(
-            new WatchSpec(range) { StartRevision = fromRevision, ProgressNotify = true, NoDelete = SkipsDeletes });
+        _watcher = etcd.Watch.Open(new WatchSpec(range) { StartRevision = fromRevision, ProgressNotify = true });
         _batches = _watcher.ReadAllAsync(CancellationToken.None).GetAsyncEnumerator();
     }
 

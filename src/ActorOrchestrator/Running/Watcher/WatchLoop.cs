@@ -49,16 +49,13 @@ internal sealed partial class WatchLoop : Loop
         _state = spec.State;
         _tree = tree;
         _auditsAfterInterruption = spec.AuditsAfterInterruption;
-        _client = new FeedClient(spec.Etcd, tree.Keys.Prefix.Range, spec.Timeout, carrier.Self)
-        {
-            SkipsDeletes = spec.ShowsOnlyPuts,
-        };
+        _client = new FeedClient(spec.Etcd, tree.Keys.Prefix.Range, spec.Timeout, carrier.Self);
         _restore = tree.Options.RestoreGuard is { } guard && tree.Keys.Prefix.Contains(guard.Key)
             ? new RestoreClient(spec.Etcd, guard, tree.Time)
             : null;
 
         // No key begins with a percent sign that escapes nothing.
-        KeyRange listed = spec.ShowsOnlyPuts ? KeyRange.Prefix($"{tree.Keys.Prefix.Text}%/") : tree.Keys.Prefix.Range;
+        KeyRange listed = spec.ShowsOnlyChanges ? KeyRange.Prefix($"{tree.Keys.Prefix.Text}%/") : tree.Keys.Prefix.Range;
         _pages = new PagePlan(listed, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes)
         {
             Skipped = JobKeysBelow(tree.Keys),

@@ -15,9 +15,9 @@ internal sealed record WatcherSpec(TreeContext Tree, IEtcdClient Etcd, TimeSpan 
     /// has caught up meanwhile to a reader that writes nothing.</summary>
     public bool AuditsAfterInterruption { get; init; }
 
-    /// <summary>Whether the lists are empty and only tell their revision, and the watch leaves deletes out. For a
-    /// prefix with too many keys to keep.</summary>
-    public bool ShowsOnlyPuts { get; init; }
+    /// <summary>Whether the lists are empty and only tell their revision. For a prefix with too many keys to keep.
+    /// </summary>
+    public bool ShowsOnlyChanges { get; init; }
 
     public override Loop Make(ICarrier carrier) => new WatchLoop(carrier, this);
 }
