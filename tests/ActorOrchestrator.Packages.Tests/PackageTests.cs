@@ -49,22 +49,26 @@ public sealed class PackageTests(PackedFeed feed)
             string version = (string)package.Attribute("version")!;
             bool isOwn = IdOf(package).StartsWith("ActorOrchestrator", StringComparison.Ordinal);
             Assert.True(
-                isOwn ? version.Equals($"[{feed.Version}]", StringComparison.Ordinal) : char.IsDigit(version[0]),
+                isOwn
+                    ? version.Equals($"[{feed.Version}]", StringComparison.Ordinal)
+                    : char.IsDigit(version[0]) || version is ['[', .., ')'],
                 $"{IdOf(package)} {version}");
         });
     }
 
     // A program that names one of these itself no longer restores (NU1605) once its minimum rises, or a new one comes.
     [Fact]
-    public void The_minimum_versions_of_others_packages_are_those_that_released_programs_meet() => Assert.Equal(
+    public void Dependencies_keep_their_released_minimum_versions_and_their_upper_bounds() => Assert.Equal(
         [
-            "Akka 1.5.75", "Akka.Cluster.Hosting 1.5.75", "Akka.Hosting 1.5.75", "Aspire.Hosting 13.6.5",
-            "BCrypt.Net-Next 4.2.0",
-            "Confluent.Kafka 2.16.0", "Confluent.SchemaRegistry 2.16.0", "Cronos 0.13.0", "Google.Protobuf 3.36.2",
+            "Akka [1.5.75, 1.6.0)", "Akka.Cluster.Hosting [1.5.75, 1.6.0)", "Akka.Hosting [1.5.75, 1.6.0)",
+            "Aspire.Hosting 13.6.5", "BCrypt.Net-Next 4.2.0",
+            "Confluent.Kafka [2.16.0, 2.17.0)", "Confluent.SchemaRegistry [2.16.0, 2.17.0)",
+            "Cronos [0.13.0, 0.14.0)", "Google.Protobuf 3.36.2",
             "Microsoft.Extensions.Diagnostics.HealthChecks 10.0.15",
             "Microsoft.Extensions.Hosting 10.0.0", "Microsoft.Extensions.Hosting.Abstractions 10.0.15",
-            "Microsoft.Extensions.Logging.Abstractions 10.0.15", "MySqlConnector 3.0.0", "System.IO.Hashing 10.0.15",
-            "YamlDotNet 18.1.0", "ZstdSharp.Port 0.8.8", "dotnet-etcd 10.0.0",
+            "Microsoft.Extensions.Logging.Abstractions 10.0.15", "MySqlConnector [3.0.0, 4.0.0)",
+            "System.IO.Hashing 10.0.15", "YamlDotNet [18.1.0, 19.0.0)", "ZstdSharp.Port 0.8.8",
+            "dotnet-etcd [10.0.0, 11.0.0)",
         ],
         Published.Packages.SelectMany(DependenciesOf)
             .Select(package => $"{IdOf(package)} {(string?)package.Attribute("version")}")
