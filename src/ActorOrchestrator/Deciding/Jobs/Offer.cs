@@ -6,6 +6,9 @@ internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining 
     /// <summary>The names of its leader actors. Null for release 0.3.0, as are the members below.</summary>
     public string[]? LeaderActors { get; init; }
 
+    /// <summary>Its leader actors that kept failing when it last led. Null if none did, and before 0.5.0.</summary>
+    public string[]? FailingLeaderActors { get; init; }
+
     /// <summary>The names of the application's reactors that it runs as the leader.</summary>
     public string[]? LeaderReactors { get; init; }
 

@@ -41,7 +41,7 @@ internal sealed class JobHostLoop : Loop
         var backlogs = new Backlogs(_host, _inbox);
         _members = new OtherMembers(_host, () => _jobs!.RenewOffer());
         _jobs = new HeldJobs(_host, backlogs, _members);
-        _leaders = [.. setting.Options.LeaderActors.Select(kind => new LeaderJob(_host, backlogs, kind))];
+        _leaders = [.. setting.Options.LeaderActors.Select(kind => new LeaderJob(_host, backlogs, _members, kind))];
         _post = new Post(_host, _inbox);
         _inbox.Reply = _post.Reply;
         _quota = new QuotaClient(_host);

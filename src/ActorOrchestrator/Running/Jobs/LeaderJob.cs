@@ -19,6 +19,7 @@ internal sealed class LeaderJob
     private readonly JobHost _host;
     private readonly Backlogs _backlogs;
     private readonly JobRunner _runner;
+    private readonly LeaderActorHealth _health;
     private readonly EtcdKey _backlogKey;
 
     // The term in which the actor is to run, and the one in which it has run. The second ends later.
@@ -28,10 +29,11 @@ internal sealed class LeaderJob
     private ByteString? _backlog;
     private bool _isInBatch;
 
-    public LeaderJob(JobHost host, Backlogs backlogs, JobKind kind)
+    public LeaderJob(JobHost host, Backlogs backlogs, OtherMembers members, JobKind kind)
     {
         (_host, _backlogs) = (host, backlogs);
         _runner = new JobRunner(host, kind, kind.Name, Advance);
+        _health = new LeaderActorHealth(host, _runner, members);
         _backlogKey = host.Keys.Backlog(kind.Name);
     }
 
@@ -73,6 +75,11 @@ internal sealed class LeaderJob
 
     private void Advance()
     {
+        if (_term is { Gate.IsOpen: true } && !IsTermOver)
+        {
+            _health.Update();
+        }
+
         if (!_runner.IsIdle || (IsTermOver && !TryEndTerm()))
         {
             return;
@@ -81,8 +88,13 @@ internal sealed class LeaderJob
         if (_wanted is { Gate.IsOpen: true } && !_runner.Failures.IsBackingOff
             && (_work ??= ((ILeaderWorks)_host.Setting.Board).Begin()) is not null)
         {
-            // The actor does not wait for the backlog; only new messages do.
-            _runner.AwaitsBacklog |= _term is null;
+            if (_term is null)
+            {
+                // The actor does not wait for the backlog; only new messages do.
+                _runner.AwaitsBacklog = true;
+                _health.OnTermBegun(Advance);
+            }
+
             _term = _wanted;
             _runner.Start(_term.Gate, _term.Token.CreateRevision, ByteString.Empty, checkpoint: null);
         }
@@ -108,6 +120,7 @@ internal sealed class LeaderJob
         _work?.Dispose();
         (_work, _term, _backlog) = (null, null, null);
         _runner.Failures.Recover();
+        _health.OnTermEnded();
         return true;
     }
 
