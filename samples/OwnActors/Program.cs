@@ -14,7 +14,7 @@ builder.Services.AddSingleton<Database>();
 builder.Services.AddOrchestrators().AddAkka("app", akka => akka.WithOrchestrator("app", o => o
     .UseEtcd(builder.Configuration["etcd"] ?? "http://127.0.0.1:2379")
     .AddJobs<TenantActor, Tenant, Position>("tenants")
-    .AddLeaderActor<BillingActor>("billing")
+    .AddSingleton<BillingActor>("billing")
     .AddMessage<SyncNow>().AddMessage<Synced>().AddMessage<Invoice>().AddMessage<Booked>()));
 
 // Metrics, traces and logs go to the collector that this variable names. Without it nothing is sent.

@@ -69,8 +69,8 @@ public sealed class TemplateTests(PackedFeed feed)
     private static string Order(string address)
     {
         using var http = new HttpClient { BaseAddress = new Uri(address) };
-        Send(HttpMethod.Get, "/leader");
-        Send(HttpMethod.Get, "/leader");
+        Send(HttpMethod.Get, "/singleton");
+        Send(HttpMethod.Get, "/singleton");
         return Send(HttpMethod.Post, "/tenants/t200/orders");
 
         string Send(HttpMethod method, string path)

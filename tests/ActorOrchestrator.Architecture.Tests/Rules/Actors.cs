@@ -31,7 +31,7 @@ internal static class Actors
 
         // The orchestrator makes an application's actors from the container.
         bool isAdded = sources.Any(source => source.Says($"AddJobs<{actor.Name},")
-            || source.Says($"AddLeaderActor<{actor.Name}>") || source.Says($"AddReactorActor<{actor.Name}>"));
+            || source.Says($"AddSingleton<{actor.Name}>") || source.Says($"AddReactorActor<{actor.Name}>"));
         if (props != 1 && !(props == 0 && isAdded))
         {
             yield return $"{actor}: one public static Props Props(...), not {props}.";

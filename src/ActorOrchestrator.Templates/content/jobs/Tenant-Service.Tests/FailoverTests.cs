@@ -22,7 +22,7 @@ public sealed class FailoverTests
         await hosts.KillAsync(await hosts.LeaderAsync());
 
         Assert.Equal("2", await OrderAsync(http));
-        Assert.StartsWith("b leads", await http.GetStringAsync("/leader"));
+        Assert.StartsWith("b runs", await http.GetStringAsync("/singleton"));
         IJobs<Tenant> tenants = hosts["b"].Services.GetRequiredService<IJobs<Tenant>>();
         await hosts.UntilAsync(async () => (await tenants.ListAsync()).Count(job => job.Member == "b") == 200);
     }

@@ -11,7 +11,7 @@ WebApplicationBuilder builder = WebApplication.CreateBuilder(args);
 builder.Services.AddConfiguredEtcd(builder.Environment.IsDevelopment() ? "data" : null);
 builder.Services.AddActorOrchestrator("shop", o => o.UseConfiguredEtcd()
     .AddJobs<TenantActor, Tenant, long>("tenants")
-    .AddLeaderActor<LeaderActor>("leader")
+    .AddSingleton<SetupActor>("setup")
     .AddMessage<Order>().AddMessage<long>().AddMessage<string>());
 builder.Services.AddActorOrchestratorWeb();
 
@@ -20,6 +20,6 @@ WebApplication app = builder.Build();
 app.MapGet("/tenants", (IJobs<Tenant> jobs) => jobs.ListAsync());
 app.MapPut("/tenants/{id}", (string id, Tenant tenant, IJobs<Tenant> jobs) => jobs.PutAsync(id, tenant));
 app.MapPost("/tenants/{id}/orders", (string id, IJobs<Tenant> jobs) => jobs.AskAsync<long>(id, new Order()));
-app.MapGet("/leader", (IRequiredActor<LeaderActor> leader) => leader.ActorRef.Ask<string>("who"));
+app.MapGet("/singleton", (IRequiredActor<SetupActor> setup) => setup.ActorRef.Ask<string>("who"));
 app.MapActorOrchestratorWeb("/ao"); // The dashboard. By default it is read-only, and serves only this machine.
 app.Run();
