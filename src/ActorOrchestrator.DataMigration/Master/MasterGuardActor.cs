@@ -29,7 +29,8 @@ internal sealed class MasterGuardActor : ReceiveActor, IWithTimers
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(TimeSpan limit) => Akka.Actor.Props.Create(() => new MasterGuardActor(limit));
+    public static Props Props(TimeSpan limit) =>
+        Akka.Actor.Props.Create(() => new MasterGuardActor(limit)).WithDeploy(Deploy.Local);
 
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Look), new Look(), Limits.PatienceLook);
 

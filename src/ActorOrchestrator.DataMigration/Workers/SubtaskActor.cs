@@ -46,7 +46,7 @@ internal sealed class SubtaskActor : ReceiveActor, IWithTimers
     public ITimerScheduler Timers { get; set; } = null!;
 
     public static Props Props(SubtaskId id, SubtaskOrder order, ISubtaskRunner runner, TimeProvider time) =>
-        Akka.Actor.Props.Create(() => new SubtaskActor(id, order, runner, time));
+        Akka.Actor.Props.Create(() => new SubtaskActor(id, order, runner, time)).WithDeploy(Deploy.Local);
 
     protected override void PreStart() => Work();
 

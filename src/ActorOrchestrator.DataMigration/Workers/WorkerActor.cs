@@ -64,7 +64,7 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers, ICrewHands
     public ITimerScheduler Timers { get; set; } = null!;
 
     public static Props Props(WorkerDesk desk, Func<SubtaskOrder, ISubtaskRunner> make, TimeProvider time) =>
-        Akka.Actor.Props.Create(() => new WorkerActor(desk, make, time));
+        Akka.Actor.Props.Create(() => new WorkerActor(desk, make, time)).WithDeploy(Deploy.Local);
 
     public void Start(SubtaskId id, SubtaskOrder order) => _children[id] = Context.Watch(Context.ActorOf(
         SubtaskActor.Props(id, order, _make(order), _time), $"subtask-{++_made}"));

@@ -9,7 +9,8 @@ namespace ActorOrchestrator.Hosting;
 /// </remarks>
 internal sealed class LeaderProxyActor(IActorRef target) : UntypedActor
 {
-    public static Props Props(IActorRef target) => Akka.Actor.Props.Create(() => new LeaderProxyActor(target));
+    public static Props Props(IActorRef target) =>
+        Akka.Actor.Props.Create(() => new LeaderProxyActor(target)).WithDeploy(Deploy.Local);
 
     protected override void OnReceive(object message) => target.Forward(message);
 }

@@ -26,7 +26,7 @@ public sealed class LeadingHostTests
         {
             services.AddEmbeddedEtcd();
             services.AddAkka("app", akka => akka
-                .AddHocon("akka.actor { serialize-messages = on, serialize-creators = off }", HoconAddMode.Prepend)
+                .AddHocon("akka.actor { serialize-messages = on, serialize-creators = on }", HoconAddMode.Prepend)
                 .WithActors((system, _) => system.EventStream.Subscribe(
                     ((ExtendedActorSystem)system).SystemActorOf(EarActor.Props(_lost), "ear"), typeof(DeadLetter))));
             services.AddActorOrchestrator("bank", o => o

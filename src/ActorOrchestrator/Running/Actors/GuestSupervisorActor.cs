@@ -16,7 +16,8 @@ internal sealed class GuestSupervisorActor : UntypedActor
     private readonly Dictionary<IActorRef, ActorGuest> _guests = [];
     private long _started;
 
-    public static Props Props() => Akka.Actor.Props.Create(() => new GuestSupervisorActor());
+    public static Props Props() =>
+        Akka.Actor.Props.Create(() => new GuestSupervisorActor()).WithDeploy(Deploy.Local);
 
     protected override void PreStart() => Context.System.EventStream.Subscribe<UnhandledMessage>(Self);
 

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Configuration;
+using Akka.Dispatch;
 
 namespace ActorOrchestrator.Running.Actors;
 
@@ -11,6 +12,7 @@ internal sealed class GuestSystem : IExtension
     // As many as one process waits for. A forwarded message that is never answered leaves its path behind.
     private const int MaxReplyPaths = 100_000;
 
+    private readonly Mailboxes _mailboxes;
     private readonly LinkedList<ActorPath> _replyPaths = [];
 
     private GuestSystem(ExtendedActorSystem system)
@@ -21,6 +23,7 @@ internal sealed class GuestSystem : IExtension
             system.Settings.InjectTopLevelFallback(Config);
         }
 
+        _mailboxes = system.Mailboxes;
         Provider = system.Provider;
         Supervisor = system.ActorOf(GuestSupervisorActor.Props(), "ao.actors");
     }
@@ -33,6 +36,17 @@ internal sealed class GuestSystem : IExtension
     public IActorRef Supervisor { get; }
 
     public static GuestSystem Of(ActorSystem system) => system.WithExtension<GuestSystem, Id>();
+
+    /// <summary>Akka looks up the stash capacity by the name of the mailbox, which ours replaces.</summary>
+    public Deploy DeployOf(Props own)
+    {
+        if (own.Deploy.StashCapacity > 0)
+        {
+            return own.Deploy;
+        }
+
+        return own.Deploy.WithStashCapacity(_mailboxes.StashCapacity(own.Dispatcher, own.Mailbox));
+    }
 
     public LinkedListNode<ActorPath> RegisterReply(IInternalActorRef reply, ActorPath path)
     {

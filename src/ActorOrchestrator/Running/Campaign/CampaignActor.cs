@@ -17,5 +17,6 @@ namespace ActorOrchestrator.Running.Campaign;
 /// </remarks>
 internal sealed class CampaignActor(CampaignSpec spec) : LoopActor(spec)
 {
-    public static Props Props(CampaignSpec spec) => Akka.Actor.Props.Create(() => new CampaignActor(spec));
+    public static Props Props(CampaignSpec spec) =>
+        Akka.Actor.Props.Create(() => new CampaignActor(spec)).WithDeploy(Deploy.Local);
 }

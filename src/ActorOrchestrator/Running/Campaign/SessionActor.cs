@@ -18,5 +18,6 @@ namespace ActorOrchestrator.Running.Campaign;
 /// </remarks>
 internal sealed class SessionActor(SessionSpec spec) : LoopActor(spec)
 {
-    public static Props Props(SessionSpec spec) => Akka.Actor.Props.Create(() => new SessionActor(spec));
+    public static Props Props(SessionSpec spec) =>
+        Akka.Actor.Props.Create(() => new SessionActor(spec)).WithDeploy(Deploy.Local);
 }

@@ -15,5 +15,6 @@ namespace ActorOrchestrator.Running.Jobs;
 /// </remarks>
 internal sealed class JobHostActor(JobHostSpec spec) : LoopActor(spec)
 {
-    public static Props Props(JobHostSpec spec) => Akka.Actor.Props.Create(() => new JobHostActor(spec));
+    public static Props Props(JobHostSpec spec) =>
+        Akka.Actor.Props.Create(() => new JobHostActor(spec)).WithDeploy(Deploy.Local);
 }

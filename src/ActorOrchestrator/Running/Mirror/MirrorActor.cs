@@ -12,5 +12,6 @@ namespace ActorOrchestrator.Running.Mirror;
 /// </remarks>
 internal sealed class MirrorActor(MirrorSpec spec) : LoopActor(spec)
 {
-    public static Props Props(MirrorSpec spec) => Akka.Actor.Props.Create(() => new MirrorActor(spec));
+    public static Props Props(MirrorSpec spec) =>
+        Akka.Actor.Props.Create(() => new MirrorActor(spec)).WithDeploy(Deploy.Local);
 }

@@ -18,5 +18,6 @@ namespace ActorOrchestrator.Running.Reactor;
 /// </remarks>
 internal sealed class ReactorActor(ReactorSpec spec) : LoopActor(spec)
 {
-    public static Props Props(ReactorSpec spec) => Akka.Actor.Props.Create(() => new ReactorActor(spec));
+    public static Props Props(ReactorSpec spec) =>
+        Akka.Actor.Props.Create(() => new ReactorActor(spec)).WithDeploy(Deploy.Local);
 }

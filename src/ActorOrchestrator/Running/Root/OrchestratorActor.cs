@@ -24,5 +24,6 @@ namespace ActorOrchestrator.Running.Root;
 /// </remarks>
 internal sealed class OrchestratorActor(OrchestratorSpec spec) : LoopActor(spec)
 {
-    public static Props Props(OrchestratorSpec spec) => Akka.Actor.Props.Create(() => new OrchestratorActor(spec));
+    public static Props Props(OrchestratorSpec spec) =>
+        Akka.Actor.Props.Create(() => new OrchestratorActor(spec)).WithDeploy(Deploy.Local);
 }

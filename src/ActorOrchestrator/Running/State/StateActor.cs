@@ -21,5 +21,6 @@ namespace ActorOrchestrator.Running.State;
 /// </remarks>
 internal sealed class StateActor(StateSpec spec) : LoopActor(spec)
 {
-    public static Props Props(StateSpec spec) => Akka.Actor.Props.Create(() => new StateActor(spec));
+    public static Props Props(StateSpec spec) =>
+        Akka.Actor.Props.Create(() => new StateActor(spec)).WithDeploy(Deploy.Local);
 }

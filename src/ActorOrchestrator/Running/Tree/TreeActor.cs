@@ -21,5 +21,6 @@ namespace ActorOrchestrator.Running.Tree;
 /// </remarks>
 internal sealed class TreeActor(TreeSpec spec) : LoopActor(spec)
 {
-    public static Props Props(TreeSpec spec) => Akka.Actor.Props.Create(() => new TreeActor(spec));
+    public static Props Props(TreeSpec spec) =>
+        Akka.Actor.Props.Create(() => new TreeActor(spec)).WithDeploy(Deploy.Local);
 }

@@ -18,5 +18,6 @@ namespace ActorOrchestrator.Running.Txn;
 /// </remarks>
 internal sealed class TxnActor(TxnSpec spec) : LoopActor(spec)
 {
-    public static Props Props(TxnSpec spec) => Akka.Actor.Props.Create(() => new TxnActor(spec));
+    public static Props Props(TxnSpec spec) =>
+        Akka.Actor.Props.Create(() => new TxnActor(spec)).WithDeploy(Deploy.Local);
 }

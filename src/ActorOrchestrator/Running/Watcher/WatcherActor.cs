@@ -19,5 +19,6 @@ namespace ActorOrchestrator.Running.Watcher;
 /// </remarks>
 internal sealed class WatcherActor(WatcherSpec spec) : LoopActor(spec)
 {
-    public static Props Props(WatcherSpec spec) => Akka.Actor.Props.Create(() => new WatcherActor(spec));
+    public static Props Props(WatcherSpec spec) =>
+        Akka.Actor.Props.Create(() => new WatcherActor(spec)).WithDeploy(Deploy.Local);
 }
