@@ -24,6 +24,7 @@ public static class EtcdResourceExtensions
         return builder.AddResource(new EtcdResource(name))
             .WithImage("coreos/etcd", "v3.6.17").WithImageRegistry("quay.io")
             .WithHttpEndpoint(port, ClientPort, ClientEndpoint)
+            .WithEndpoint(ClientEndpoint, endpoint => endpoint.Transport = "http2") // An ingress must carry gRPC.
             .WithEnvironment("ETCD_DATA_DIR", ContainerDataDir)
             .WithEnvironment("ETCD_LISTEN_CLIENT_URLS", "http://0.0.0.0:2379")
             .WithEnvironment("ETCD_ADVERTISE_CLIENT_URLS", "http://" + name + ":2379")

@@ -51,6 +51,7 @@ public sealed class AppHostTests : IDisposable
         EndpointAnnotation endpoint = etcd.Annotations.OfType<EndpointAnnotation>().Single();
         Assert.Equal("{etcd.bindings.client.url}", etcd.ConnectionStringExpression.ValueExpression);
         Assert.Equal(12_379, endpoint.Port);
+        Assert.Equal("http2", endpoint.Transport);
         Assert.Equal($"http://0.0.0.0:{endpoint.TargetPort}", context.EnvironmentVariables["ETCD_LISTEN_CLIENT_URLS"]);
         Assert.Equal("5m", context.EnvironmentVariables["ETCD_AUTO_COMPACTION_RETENTION"]);
         Assert.Equal(
