@@ -73,8 +73,8 @@ internal sealed class QuotaClient(JobHost host)
         host.Trouble(
             "AO-JOB-0314", Subject,
             $"etcd uses {usage.UsedBytes / MiB} MiB of {(usage.IsAssumed ? "an assumed" : "its")} quota of "
-            + $"{usage.QuotaBytes / MiB} MiB. Checkpoints and messages stay in its history until it is compacted: set "
-            + "CompactionInterval, or start etcd with --auto-compaction-retention=5m.");
+            + $"{usage.QuotaBytes / MiB} MiB. Checkpoints and messages stay in its history until it is compacted: "
+            + "start etcd with --auto-compaction-retention=5m, or set CompactionInterval, which needs the role root.");
         host.After($"#{Subject}", Interval, Check);
     }
 }
