@@ -35,7 +35,10 @@ internal static class PauseRows
         yield return Pause("  the longest", all => JobPauses(all, false).Max());
         yield return Pause("the leader stops: median pause of a job", all => Figure.Median(JobPauses(all, true)));
         yield return Pause("  the longest", all => JobPauses(all, true).Max());
-        yield return Pause("  longest pause of the leader's actor", all => all.Max(round => round.Leader) ?? 0);
+        yield return new Figure("  longest pause of the leader's actor", LeaderPause(ours), "ms")
+        {
+            Peer = LeaderPause(peers),
+        };
         yield return new Figure("from the signal until all run elsewhere, longest", ours.Max(round => round.All), "s")
         {
             Peer = peers.Max(round => round.All),
@@ -43,6 +46,8 @@ internal static class PauseRows
 
         Figure Pause(string what, Func<List<Round>, double> of) =>
             new Figure(what, 1000 * of(ours), "ms").AtMost(HandOverMilliseconds).AheadOf(1000 * of(peers));
+
+        static double LeaderPause(List<Round> all) => 1000 * (all.Max(round => round.Leader) ?? 0);
 
         static IEnumerable<double> JobPauses(List<Round> all, bool ofLeader) =>
             all.Where(round => round.Leader.HasValue == ofLeader).SelectMany(round => round.Jobs);

@@ -201,8 +201,5 @@ internal sealed partial class CampaignLoop : Loop
 /// <summary>The campaign of one session.</summary>
 internal sealed record CampaignSpec(OrchestratorSetting Setting, SessionStarted Session) : LoopSpec
 {
-    /// <summary>The types that run a campaign, for precompiling them.</summary>
-    public static IEnumerable<Type> Implementation => [typeof(CampaignLoop), typeof(CampaignClient)];
-
     public override Loop Make(ICarrier carrier) => new CampaignLoop(carrier, Setting, Session);
 }
