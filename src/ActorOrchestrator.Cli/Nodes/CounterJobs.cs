@@ -29,7 +29,13 @@ internal static class CounterJobs
     public static OrchestratorOptions AddTo(OrchestratorOptions options, KeyPrefix root)
     {
         options.Root = root;
-        return options.AddJobs<long, long>(Kind, CountAsync, kind => kind.Codec = Codec.Int64, Codec.Int64);
+        return options.AddJobs<long, long>(Kind, CountAsync, Configure, Codec.Int64);
+
+        static void Configure(JobOptions<long> kind)
+        {
+            kind.Codec = Codec.Int64;
+            kind.Lifetime = JobLifetime.Continuous;
+        }
     }
 
     /// <summary>Every member puts all of them: the same value again changes nothing.</summary>

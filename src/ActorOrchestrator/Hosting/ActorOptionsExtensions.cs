@@ -100,8 +100,8 @@ public static class ActorOptionsExtensions
     /// <summary>Adds a kind of jobs that are one method each.</summary>
     /// <param name="options">Of the orchestrator.</param>
     /// <param name="kind">Letters, digits and hyphens; part of the keys.</param>
-    /// <param name="run">Returns when <see cref="IJob.Stopping"/> has fired. If it returns before, or never
-    /// reads that token, the job has finished. If it throws, it is restarted from its checkpoint.</param>
+    /// <param name="run">Ends when <see cref="IJob.Stopping"/> has fired. Set <see cref="JobOptions.Lifetime"/> to
+    /// say whether returning finishes the job. If it throws, it is restarted from its checkpoint.</param>
     /// <param name="configure">Sets capacity, labels, weights and timeouts.</param>
     /// <param name="checkpoints">Encodes a checkpoint; null for JSON.</param>
     public static OrchestratorOptions AddJobs<TValue, TCheckpoint>(

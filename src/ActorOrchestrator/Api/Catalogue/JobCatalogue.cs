@@ -60,7 +60,7 @@ internal static class JobCatalogue
             "AO-JOB-0314",
             "etcd is nearly full.",
             "Each checkpoint and each message stays in its history until that is compacted.",
-            "Set CompactionInterval, or let etcd compact by itself. To free space now, run ao store reclaim."),
+            "Start etcd with --auto-compaction-retention=5m. To free space now, run ao store reclaim."),
         new(
             "AO-JOB-0315",
             "A job is quarantined because it crashes its process.",

@@ -52,7 +52,7 @@ internal static class TxnCatalogue
             "AO-TXN-3009",
             "The store is full.",
             "etcd has reached its quota and takes no writes.",
-            "Run ao store reclaim --cluster. To prevent it, set CompactionInterval, or let etcd compact by itself."),
+            "Run ao store reclaim --cluster. To prevent it, start etcd with --auto-compaction-retention=5m."),
         new(
             "AO-TXN-3010",
             "A group keeps conflicting with other writers.",

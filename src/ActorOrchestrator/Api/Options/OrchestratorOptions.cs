@@ -135,7 +135,8 @@ public sealed partial class OrchestratorOptions
     public TimeSpan DrainDelay { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(5);
 
     /// <summary>How often the leader compacts etcd, each time to the revision of one interval ago. That removes the
-    /// history of all keys, also those of other applications. The embedded etcd does not need it.</summary>
+    /// history of all keys, also those of other applications. The embedded etcd does not need it. With authentication
+    /// it needs the role root, so prefer etcd's own <c>--auto-compaction-retention</c>.</summary>
     /// <value>The default is null: never. 1 second to 24 hours.</value>
     [Allowed("1s", "24h")]
     public TimeSpan? CompactionInterval { get; set => field = Sources.ByCode(value); }

@@ -71,7 +71,7 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
             throw new NotSupportedException("The actor of a job cannot be a router. Start the router as its child.");
         }
 
-        return Props.CreateBy(new Producer(OwnProps), this).WithDeploy(OwnProps.Deploy)
+        return Props.CreateBy(new Producer(OwnProps), this).WithDeploy(system.DeployOf(OwnProps))
             .WithMailbox(GuestSystem.MailboxId).WithSupervisorStrategy(OwnProps.SupervisorStrategy);
     }
 

@@ -287,6 +287,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         return new Offer(kinds, host.IsDraining)
         {
             LeaderActors = [.. options.LeaderActors.Select(kind => kind.Name)],
+            FailingLeaderActors = members.FailingLeaderActors,
             LeaderReactors =
             [
                 .. options.Reactors.Where(reactor => reactor is { Scope: ReactorScope.Owner, IsBuiltIn: false })

@@ -213,8 +213,8 @@ internal sealed class InboxGate(
         return _foundFullAt is null
             ? null
             : "etcd has used four fifths of its quota, and the rest is kept for sessions and checkpoints. Handled "
-                + "commands stay in its history: set CompactionInterval, or run ao store reclaim. If it is older than "
-                + "3.6 and its quota is not 2 GiB, set AssumedQuotaBytes.";
+                + "commands stay in its history: start etcd with --auto-compaction-retention=5m, or run ao store "
+                + "reclaim. If it is older than 3.6 and its quota is not 2 GiB, set AssumedQuotaBytes.";
     }
 
     private Target TargetOf(string path)

@@ -282,22 +282,30 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         Route[] routes = [.. Enumerable.Range(0, Math.Min(_unknown.Count, PostClient.MaxLookups))
             .Select(_ => _unknown.Dequeue())];
         Array.ForEach(routes, route => route.LookedUpFor = route.Waiting.Count);
+        bool isDeclaring = !host.Setting.DeclaredJobsStored.Task.IsCompleted;
         _client.LookUp([.. routes.Select(route => route.Address)], (jobs, failure) =>
         {
             _isLookingUp = false;
             for (int i = 0; i < routes.Length; i++)
             {
-                OnLookedUp(routes[i], jobs?[i], failure);
+                OnLookedUp(routes[i], jobs?[i], failure, isDeclaring);
             }
         });
     }
 
-    private void OnLookedUp(Route route, StoredJob? job, StoreFailure? failure)
+    private bool IsDeclaredHere(string path) => host.Setting.Options.Jobs.Exists(kind =>
+        path.StartsWith($"{kind.Name}/", StringComparison.Ordinal)
+        && kind.Options.Declared.ContainsKey(JobKeys.IdOf(path)));
+
+    private void OnLookedUp(Route route, StoredJob? job, StoreFailure? failure, bool wasDeclaring)
     {
         switch (job)
         {
             case null:
                 Retry(route, $"etcd has failed ({failure!.Text})");
+                return;
+            case { SpecKey: null } when wasDeclaring && IsDeclaredHere(route.Address):
+                Retry(route, "it is not stored yet");
                 return;
             case { SpecKey: null } or { Spec.ShouldRun: false }:
                 Refuse(route, route.LookedUpFor, WhyOff(job.Spec), job.SpecKey is null ? "AO-JOB-0301" : "AO-JOB-0321");
