@@ -49,7 +49,7 @@ groups:
   - name: ao-jobs
     rules:
       - alert: AoJobFailed
-        expr: max by (job, subject, code) (actororchestrator_alerts{area="job", severity="error", code!="AO-JOB-0332"})
+        expr: max by (job, subject, code) (actororchestrator_alerts{area="job", severity="error", code!~"AO-JOB-033[12]"})
         for: 1m
         labels: {severity: error}
         annotations:
@@ -60,6 +60,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Job {{ $labels.subject }} is still retrying or waiting to be scheduled. Run `ao job list`."
+      - alert: AoDeliveriesFail
+        expr: max by (job, subject) (actororchestrator_alerts{code="AO-JOB-0331"})
+        for: 1m
+        labels: {severity: error}
+        annotations:
+          summary: "A command or reminder of job {{ $labels.subject }} keeps failing. `ao status` shows the error."
       - alert: AoDeadLetters
         expr: max by (job, subject) (actororchestrator_alerts{code="AO-JOB-0332"})
         for: 1m
@@ -69,7 +75,7 @@ groups:
       - alert: AoCommandsWait
         expr: >-
           max by (job, subject) (actororchestrator_alerts{code="AO-JOB-0333"})
-          unless on (job, subject) actororchestrator_alerts{area="job", code!~"AO-JOB-033[23]|AO-JOB-0340"}
+          unless on (job, subject) actororchestrator_alerts{area="job", code!~"AO-JOB-033[123]|AO-JOB-0340"}
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -40,7 +40,7 @@ internal static class CommandTree
             JobVerb.Tree(),
             new Command("inbox", "The durable commands, reminders and dead letters of jobs.")
             {
-                new InboxList(), new InboxShow(), DeadLetterVerb.Retry(), DeadLetterVerb.Discard(),
+                new InboxList(), new InboxShow(), InboxRepair.Retry(), InboxRepair.Discard(), new InboxCancel(),
             },
             ScheduleVerb.Tree(),
             MigrationTree.Create(),

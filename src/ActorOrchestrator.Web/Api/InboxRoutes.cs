@@ -4,20 +4,21 @@ using Microsoft.AspNetCore.Routing;
 
 namespace ActorOrchestrator.Dashboard.Api;
 
-/// <summary>The inbox of one job, which is named as in <see cref="JobRoutes"/>.</summary>
+/// <summary>The inbox of one job, which is named as in <see cref="JobRoutes"/>, or those of a kind.</summary>
 internal static class InboxRoutes
 {
     public static void Map(RouteGroupBuilder inbox)
     {
         inbox.MapGet("", ShowAsync).WithSummary("The dead letters, commands and reminders of one job.");
-        inbox.MapPost("/{order}", CommandAsync).WithSummary("Retries or discards one or all dead letters of a job.");
+        inbox.MapPost("/{order}", CommandAsync).WithSummary("Retries or discards entries of a job's inbox.");
+        inbox.MapPost("/all/{order}", CommandAllAsync).WithSummary("Retries or discards for all jobs of a kind.");
     }
 
     private static async Task<InboxInfo> ShowAsync([AsParameters] ClusterCall call, string kind, string id) =>
         InboxInfo.Of(await FindAsync((await call.SubjectAsync()).Jobs(), kind, id, call.Aborted()));
 
     private static async Task<NodeAnswer> CommandAsync(
-        [AsParameters] ClusterCall call, Word<DeadLetterOrder> order, string kind, string id, string? entry,
+        [AsParameters] ClusterCall call, Word<InboxOrder> order, string kind, string id, string? entry,
         bool? dryRun)
     {
         if (entry is "")
@@ -25,8 +26,34 @@ internal static class InboxRoutes
             throw ApiException.Invalid("The parameter entry may not be empty. Leave it out for all dead letters.");
         }
 
+        if (entry is not null && order.Value is InboxOrder.RetryNow)
+        {
+            throw ApiException.Invalid("The order retry-now does not take the parameter entry.");
+        }
+
         JobClient client = (await call.SubjectAsync()).Jobs();
-        var change = new DeadLetterChange(await FindAsync(client, kind, id, call.Aborted()), order.Value, entry);
+        InboxStatus inbox = await FindAsync(client, kind, id, call.Aborted());
+        return await SendAsync(client, new InboxChange(kind, id, [inbox], order.Value, entry), dryRun, call.Aborted());
+    }
+
+    private static async Task<NodeAnswer> CommandAllAsync(
+        [AsParameters] ClusterCall call, Word<InboxOrder> order, string kind, bool? dryRun)
+    {
+        JobClient client = (await call.SubjectAsync()).Jobs();
+        ImmutableArray<InboxStatus> inboxes = await client.ListInboxesAsync(kind, call.Aborted());
+        if (inboxes.IsEmpty && (await client.ListAsync(kind, call.Aborted())).IsEmpty)
+        {
+            throw ApiException.Missing("kind of jobs", kind);
+        }
+
+        var change = new InboxChange(kind, Id: null, inboxes, order.Value, Key: null);
+        return await SendAsync(client, change, dryRun, call.Aborted());
+    }
+
+    private static async Task<NodeAnswer> SendAsync(
+        JobClient client, InboxChange change, bool? dryRun, CancellationToken stop)
+    {
+        string? entry = change.Key;
         if (change.IsKeyUnknown)
         {
             throw ApiException.Missing("dead letter", entry!);
@@ -37,7 +64,7 @@ internal static class InboxRoutes
             return NodeAnswer.Preview(change.Effect);
         }
 
-        int count = await change.SendAsync(client, call.Aborted());
+        int count = await change.SendAsync(client, stop);
         return entry is not null && count == 0
             ? throw ApiException.Missing("dead letter", entry)
             : new NodeAnswer("done", change.OutcomeOf(count));

@@ -36,6 +36,7 @@ internal sealed record InboxEntryInfo(
     [Description("When a reminder is due.")] DateTimeOffset? DueAt,
     [Description("How many deliveries have failed.")] int Attempts,
     [Description("When it is delivered again after a failure.")] DateTimeOffset? RetryAt,
+    [Description("When its current delivery began, if that takes long.")] DateTimeOffset? RunningSince,
     string? LastError,
     [Description("The first 2,000 characters of the message.")] JobText Body)
 {
@@ -44,12 +45,13 @@ internal sealed record InboxEntryInfo(
 
     public static InboxEntryInfo Of(InboxEntry entry) => new(
         entry.Key, entry.State, entry.Type, entry.Id, entry.Name, entry.StoredAt, entry.DueAt, entry.Attempts,
-        entry.RetryAt, entry.LastError, KeyValues.OfJob(entry.Body, MaxBodyLength));
+        entry.RetryAt, entry.RunningSince, entry.LastError, KeyValues.OfJob(entry.Body, MaxBodyLength));
 }
 
-/// <summary>What can be done with dead letters.</summary>
-internal enum DeadLetterOrder
+/// <summary>What can be done with the entries of an inbox.</summary>
+internal enum InboxOrder
 {
     Retry,
     Discard,
+    RetryNow,
 }

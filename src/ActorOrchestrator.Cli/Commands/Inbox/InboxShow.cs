@@ -15,7 +15,10 @@ internal sealed class InboxShow() : OneJobVerb(
     private const int MaxBodyLength = 500;
 
     private static readonly ImmutableArray<Column> Columns =
-        ["key", "state", "type", "id", "name", "storedAt", "dueAt", "attempts", "retryAt", "lastError", "body"];
+    [
+        "key", "state", "type", "id", "name", "storedAt", "dueAt", "attempts", "retryAt", "lastError", "body",
+        "runningSince",
+    ];
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(Call call, IEtcdClient etcd, JobClient jobs, CancellationToken stop)
@@ -54,22 +57,24 @@ internal sealed class InboxShow() : OneJobVerb(
         ("reminders", inbox.Reminders), ("nextReminder", inbox.NextReminderAt),
     ];
 
+    public static string CountsOf(InboxStatus inbox) =>
+        $"{InboxAlerts.CountOf(inbox.DeadLetters, "dead letter")}, {InboxAlerts.CountOf(inbox.Commands, "command")} "
+        + $"and {InboxAlerts.CountOf(inbox.Reminders, "reminder")}";
+
     private static InboxEntry Shortened(InboxEntry entry) => entry.Body.Length > MaxBodyLength
         ? entry with { Body = $"{ExceptionChain.Truncate(entry.Body, MaxBodyLength)} (-o json prints all)" }
         : entry;
 
     private static Row RowOf(InboxEntry entry) => new(
         entry.Key, new StateWord(WordOf(entry.State), Values.Word(entry.State)), entry.Type, entry.Id, entry.Name,
-        entry.StoredAt, entry.DueAt, entry.Attempts, entry.RetryAt, entry.LastError, entry.Body);
+        entry.StoredAt, entry.DueAt, entry.Attempts, entry.RetryAt, entry.LastError, entry.Body, entry.RunningSince);
 
     private static string WordOf(InboxEntryState state) =>
         state is InboxEntryState.DeadLetter ? "dead letter" : Values.Word(state);
 
     private static string SummaryOf(InboxStatus inbox)
     {
-        string summary = $"{inbox.Kind}/{inbox.Id} has {InboxAlerts.CountOf(inbox.DeadLetters, "dead letter")}, "
-            + $"{InboxAlerts.CountOf(inbox.Commands, "command")} and "
-            + $"{InboxAlerts.CountOf(inbox.Reminders, "reminder")}.";
+        string summary = $"{inbox.Kind}/{inbox.Id} has {CountsOf(inbox)}.";
         bool isComplete = inbox.Entries.Length >= inbox.DeadLetters + inbox.Commands + inbox.Reminders;
         return isComplete ? summary : $"{summary} Shown: the first 50 of each.";
     }

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Cli.Commands.Inbox;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Views;
 
@@ -19,11 +20,13 @@ internal sealed class JobDelete : OneJobVerb
     {
         JobStatus job = await FindAsync(call, etcd, jobs, stop);
         string effect = $"{job.Name()} is stopped, and its value, checkpoint and inbox are removed permanently.";
-        if (!await call.ConfirmAsync(ReportOf(job, "preview", effect), stop))
+        if (!await call.ConfirmAsync(ReportOf(job, "preview", effect + await DescribeInboxAsync("has")), stop))
         {
             return ExitCodes.Done;
         }
 
+        // More may have arrived while the operator was being asked.
+        string dropped = await DescribeInboxAsync("had");
         try
         {
             await jobs.DeleteAsync(job.Kind, job.Id, call.Shell.Time, call.Settings.Timeout, stop);
@@ -35,7 +38,12 @@ internal sealed class JobDelete : OneJobVerb
                 "Run `ao job show`, or wait longer with --timeout.", ExitCodes.StillGoing);
         }
 
-        string done = $"{job.Name()} is deleted.";
+        string done = $"{job.Name()} is deleted.{dropped}";
         return call.Print(ReportOf(job, "done", done) with { Sentence = Line(done) });
+
+        async Task<string> DescribeInboxAsync(string verb) =>
+            await jobs.GetInboxAsync(job.Kind, job.Id, stop) is { Entries.IsEmpty: false } inbox
+                ? $" Its inbox {verb} {InboxShow.CountsOf(inbox)}."
+                : "";
     }
 }

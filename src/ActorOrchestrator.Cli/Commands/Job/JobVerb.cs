@@ -131,6 +131,13 @@ internal abstract class OneJobVerb : JobVerb
         return arguments.GetValue(next) is { } extra ? throw Unexpected(extra) : arguments.GetValue(_id);
     }
 
+    /// <returns>Null if the kind is empty, or comes with an id.</returns>
+    protected string? KindAlone(ParseResult arguments)
+    {
+        string kind = arguments.GetRequiredValue(_kind);
+        return kind is "" || IsOneWord(arguments) || arguments.GetValue(_id) is not null ? null : kind;
+    }
+
     private static async Task<CliException> NoSuchJobAsync(
         Call call, IEtcdClient etcd, string kind, string id, CancellationToken stop)
     {
@@ -167,6 +174,6 @@ internal abstract class OneJobVerb : JobVerb
 
     private CliException Unexpected(string word) => Usage($"Unexpected argument '{word}'.");
 
-    private CliException Usage(string message) =>
+    protected CliException Usage(string message) =>
         CliException.Usage("AO-CLI-9003", message, $"For example `{Example}`.");
 }

@@ -35,7 +35,16 @@ const message: EntryColumn = {
 
 const id: EntryColumn = { name: 'Id', value: nameOf }
 const stored = time('Stored', (entry) => entry.storedAt)
-const nextAttempt = time('Next attempt', (entry) => entry.retryAt)
+const nextAttempt: EntryColumn = {
+  name: 'Next attempt',
+  value: (entry) => entry.runningSince ?? entry.retryAt,
+  cell: (entry) => (
+    <>
+      {entry.runningSince && 'running, started '}
+      <When at={entry.runningSince ?? entry.retryAt} />
+    </>
+  ),
+}
 const attempts: EntryColumn = { name: 'Failures', kind: 'figure', value: (entry) => entry.attempts }
 const error: EntryColumn = {
   name: 'Last error',
@@ -50,6 +59,15 @@ const columns: Record<InboxEntryState, EntryColumn[]> = {
   reminder: [{ ...id, name: 'Name' }, message, time('Due', (entry) => entry.dueAt), attempts, nextAttempt, error],
 }
 
+/** The commands for the inboxes of all jobs of a kind. */
+export const KindCommands = ({ kind }: { kind: string }) => (
+  <>
+    <Command label="Retry now" of={kind} route={withQuery('jobs/inbox/all/retry-now', { kind })} />
+    <Command label="Retry dead letters" of={kind} route={withQuery('jobs/inbox/all/retry', { kind })} />
+    <Command label="Discard dead letters" of={kind} isFinal route={withQuery('jobs/inbox/all/discard', { kind })} />
+  </>
+)
+
 /** The dead letters, commands and reminders of a job; nothing if it has none. */
 export function Inbox({ job }: { job: JobInfo }) {
   const name = { kind: job.kind, id: job.id }
@@ -63,6 +81,19 @@ export function Inbox({ job }: { job: JobInfo }) {
         route={withQuery(`jobs/inbox/${label.toLowerCase()}`, { ...name, entry: entry?.key })}
       />
     ))
+  const waitingOrders = (entry: InboxEntryInfo) => (
+    <>
+      {entry.retryAt && (
+        <Command label="Retry now" of={nameOf(entry)} route={withQuery('jobs/inbox/retry-now', name)} />
+      )}
+      <Command
+        label={entry.state === 'reminder' ? 'Cancel reminder' : 'Discard'}
+        of={nameOf(entry)}
+        isFinal
+        route={withQuery('jobs/inbox/discard', { ...name, entry: entry.key })}
+      />
+    </>
+  )
 
   return (
     <Loaded live={useLive<InboxInfo>(withQuery('jobs/inbox', name), 2000)}>
@@ -86,7 +117,7 @@ export function Inbox({ job }: { job: JobInfo }) {
                   id={(entry) => entry.key}
                   empty={null}
                   columns={columns[state]}
-                  commands={isDead ? orders : undefined}
+                  commands={isDead ? orders : waitingOrders}
                 />
               </section>
             )

@@ -9,7 +9,7 @@ import { Stored } from '../parts/Stored'
 import { type Column, Table } from '../parts/Table'
 import { Age, Ago } from '../parts/Time'
 import { linkWith, parameter } from '../shell/route'
-import { Inbox } from './Inbox'
+import { Inbox, KindCommands } from './Inbox'
 
 const tones: Record<JobState, Tone> = {
   waiting: 'warn',
@@ -62,6 +62,7 @@ export function Jobs() {
             </Card>
             <Card
               title={['Jobs', ...Object.values(filter).filter(Boolean)].join(' · ')}
+              actions={filter.kind && inboxes.length > 0 && <KindCommands kind={filter.kind} />}
               note={
                 matches > jobs.length && (
                   <span class="muted">

@@ -81,12 +81,17 @@ function Summary({ info }: { info: ClusterInfo }) {
   )
 }
 
-const codes = { deadLetter: 'AO-JOB-0332', lateCommand: 'AO-JOB-0333', failedRun: 'AO-JOB-0340' }
+const codes = {
+  failingDelivery: 'AO-JOB-0331',
+  deadLetter: 'AO-JOB-0332',
+  lateCommand: 'AO-JOB-0333',
+  failedRun: 'AO-JOB-0340',
+}
 
 function linkOf({ area, subject, code }: Concern) {
   if (area === 'store' || area === 'election') return linkTo(area)
   if (code === codes.failedRun) return linkTo('schedules', { schedule: subject.split('/')[1] })
-  if (code === codes.deadLetter || code === codes.lateCommand) {
+  if (code === codes.deadLetter || code === codes.lateCommand || code === codes.failingDelivery) {
     const inbox = code === codes.deadLetter ? 'dead-letter' : undefined
     return linkTo('jobs', subject.includes('/') ? { job: subject } : { kind: subject, inbox })
   }

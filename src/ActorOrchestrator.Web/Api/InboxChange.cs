@@ -1,0 +1,85 @@
+namespace ActorOrchestrator.Dashboard.Api;
+
+/// <summary>A retry or a discard from the dashboard or from <c>ao inbox</c>, with its texts.</summary>
+/// <param name="Kind">Of the jobs.</param>
+/// <param name="Id">Of one job; null for all of the kind.</param>
+/// <param name="Inboxes">Of those jobs, as they were before.</param>
+/// <param name="Order">What is done.</param>
+/// <param name="Key">Of one entry; null for all dead letters, or for all that waits for a retry.</param>
+internal sealed record InboxChange(
+    string Kind, string? Id, ImmutableArray<InboxStatus> Inboxes, InboxOrder Order, string? Key)
+{
+    /// <summary>Whether the order applies to no entry with the key. That cannot be told if there are more than the
+    /// inbox lists.</summary>
+    public bool IsKeyUnknown
+    {
+        get
+        {
+            if (Entry is { } entry)
+            {
+                return Order is InboxOrder.Retry && entry.State is not InboxEntryState.DeadLetter;
+            }
+
+            return Key is not null
+                && Inboxes.All(inbox => inbox.Entries.Length == inbox.DeadLetters + inbox.Commands + inbox.Reminders);
+        }
+    }
+
+    /// <summary>How many dead letters, or entries with the key, it is expected to affect.</summary>
+    public long Count => Key is null ? Inboxes.Sum(inbox => inbox.DeadLetters) : 1;
+
+    /// <summary>Whether it can lose a message, or apply one twice.</summary>
+    public bool NeedsConfirmation => (Order is InboxOrder.Discard && Count > 0) || Entry is { IsSaved: true };
+
+    /// <summary>What it would do.</summary>
+    public string Effect => Order switch
+    {
+        InboxOrder.RetryNow => $"The messages of {Subject} that wait for a retry will be delivered now.",
+        InboxOrder.Discard => Describe(Count, "will be deleted permanently"),
+        _ when Entry is { IsSaved: true } => Describe(1, "will be applied again, although its handler has saved"),
+        _ => Describe(Count, "will be delivered again, after the commands that are waiting"),
+    };
+
+    private InboxEntry? Entry => Inboxes.SelectMany(inbox => inbox.Entries)
+        .FirstOrDefault(entry => entry.Key.Equals(Key, StringComparison.Ordinal));
+
+    private string Subject => Id is null ? Kind : $"{Kind}/{Id}";
+
+    private string Noun => Entry?.State switch
+    {
+        InboxEntryState.Command => "waiting command",
+        InboxEntryState.Reminder => "reminder",
+        _ => Order is InboxOrder.RetryNow ? "failing message" : "dead letter",
+    };
+
+    /// <summary>What it has done.</summary>
+    public string OutcomeOf(long count)
+    {
+        string verb = count == 1 ? "is" : "are";
+        return Order switch
+        {
+            InboxOrder.RetryNow => Describe(count, $"{verb} retried now"),
+            InboxOrder.Discard => Describe(count, $"{verb} discarded"),
+            _ when count < Count => $"{InboxAlerts.CountOf(count, Noun)} of {Subject} {verb} queued again, out of "
+                + $"{Count}. A dead letter whose handler has saved is retried only by its key.",
+            _ => Describe(count, $"{verb} queued again"),
+        };
+    }
+
+    /// <returns>How many entries it has affected.</returns>
+    public Task<int> SendAsync(JobClient client, CancellationToken stop) => (Order, Id) switch
+    {
+        (InboxOrder.RetryNow, _) => client.RetryNowAsync(Kind, Id, stop),
+
+        // Nobody was asked about a dead letter that has come since the inbox was found to have none.
+        _ when Count == 0 => Task.FromResult(0),
+        (InboxOrder.Retry, null) => client.RetryAllDeadLettersAsync(Kind, stop),
+        (InboxOrder.Retry, { } id) => client.RetryDeadLettersAsync(Kind, id, Key, stop),
+        (_, null) => client.DiscardAllDeadLettersAsync(Kind, stop),
+        (_, { } id) => client.DiscardDeadLettersAsync(Kind, id, Key, stop),
+    };
+
+    private string Describe(long count, string predicate) => count == 0
+        ? $"{Subject} has no {Noun}s, so nothing changes."
+        : $"{InboxAlerts.CountOf(count, Noun)} of {Subject} {predicate}.";
+}
