@@ -159,7 +159,7 @@ public static class ActorOptionsExtensions
         bool namesArguments = typeof(T).IsDefined(typeof(GenericMessageAttribute), inherit: false);
         name ??= namesArguments ? TypeNames.Of(typeof(T)) : typeof(T).Name;
         ArgumentException.ThrowIfNullOrEmpty(name);
-        codec ??= SingletonCodec<T>.TryCreate() ?? (ICodec<T>)new CheckedJson<T> { DetectsRenames = false };
+        codec ??= SingletonCodec<T>.TryCreate() ?? (ICodec<T>)new CheckedJson<T>(isMessage: true);
         options.Messages.Add(InputCodec.Of(name, codec) with { FindFault = FindFault });
         return options;
 

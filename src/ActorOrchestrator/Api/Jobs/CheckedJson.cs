@@ -12,7 +12,8 @@ namespace ActorOrchestrator.Api.Jobs;
 /// <remarks>System.Text.Json silently leaves out fields, and does not fill what has no public setter. A checkpoint
 /// would be saved without an error, and the job would begin at zero. So public fields count, and a value that does not
 /// come back as it was written is refused.</remarks>
-internal sealed class CheckedJson<T> : ICodec<T>
+/// <param name="isMessage">See <see cref="JsonReadCheck"/>.</param>
+internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
 {
     private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)
     {
@@ -23,12 +24,11 @@ internal sealed class CheckedJson<T> : ICodec<T>
     private static readonly bool HasPrivateFields =
         typeof(T).GetFields(BindingFlags.Instance | BindingFlags.NonPublic).Length > 0;
 
-    private readonly ICodec<T> _json = Codec.Json<T>(Options);
-    private readonly Lazy<JsonShape?> _shape =
-        new(() => JsonShape.Of(Options.GetTypeInfo(typeof(T))), LazyThreadSafetyMode.PublicationOnly);
-
-    /// <summary>Whether a stored value is refused if one of its members seems to have been renamed.</summary>
-    public bool DetectsRenames { get; init; } = true;
+    private readonly JsonCodec<T> _json = (JsonCodec<T>)Codec.Json<T>(Options);
+    private readonly JsonReadCheck _readCheck = new(isMessage);
+    private readonly Lazy<JsonShape?> _shape = new(
+        () => JsonShape.Of(Options.GetTypeInfo(Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T))),
+        LazyThreadSafetyMode.PublicationOnly);
 
     /// <summary>Why no value of the type can be encoded and decoded; null if some can.</summary>
     public static string? FindFault()
@@ -79,42 +79,38 @@ internal sealed class CheckedJson<T> : ICodec<T>
         catch (Exception fault) when (fault is JsonException or NotSupportedException or InvalidOperationException
             or FormatException or ArgumentException)
         {
-            throw Refusal(fault.Message[..Math.Min(fault.Message.Length, 200)], fault);
+            // The serializer puts the path at the end of its message.
+            string text = fault.Message;
+            string why = text.Length <= 500 ? text : $"{text[..300]}…{text[^200..]}";
+            throw Refusal(
+                $"{why} Use a record of plain data, without an IActorRef. An interface or an abstract class needs "
+                + "[JsonDerivedType].",
+                fault);
         }
 
-        if (HasPrivateFields && Options.GetTypeInfo(typeof(T)) is { Kind: JsonTypeInfoKind.Object, Properties: [] })
+        JsonLoss? loss = JsonWriteCheck.FindUnwritten(value, typeof(T), _shape.Value, Options);
+        if (loss is null && !written.AsSpan().SequenceEqual(again))
         {
-            throw Refusal("none of its members is public", null);
+            loss = JsonWriteCheck.FindDifference(JsonElement.Parse(written), JsonElement.Parse(again));
         }
 
-        if (!written.AsSpan().SequenceEqual(again)
-            && !JsonElement.DeepEquals(JsonElement.Parse(written), JsonElement.Parse(again)))
+        if (loss is not null)
         {
-            throw Refusal("it comes back with other values", null);
+            throw Refusal(loss.ToString(), cause: null);
         }
 
         to.Write(written);
     }
 
-    public T Read(ReadOnlySpan<byte> from)
-    {
-        T value = _json.Read(from);
-        if (DetectsRenames && RenamedMembers.Find(from, _shape.Value) is var (missing, unknown))
-        {
-            throw new FormatException(
-                $"It lacks {missing} and has the unknown member {unknown}. If the member was renamed, keep its stored "
-                + "name with [JsonPropertyName]. If it is new, give its constructor parameter a default.");
-        }
+    public T Read(ReadOnlySpan<byte> from) =>
+        _readCheck.Find(from, _shape.Value) is { } loss ? throw new FormatException(loss.ToString()) : _json.Read(from);
 
-        return value;
-    }
+    /// <summary>Reads a value as if no member had been renamed.</summary>
+    public T ReadUnchecked(ReadOnlySpan<byte> from) => _json.Read(from);
 
     public ReadOnlySpan<byte> KeepUnknown(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> written) =>
-        _json.KeepUnknown(stored, written);
+        _json.KeepUnknown(stored, written, _shape.Value, listsCarried: true);
 
     private static JobException Refusal(string why, Exception? cause) => new(
-        "AO-JOB-0303",
-        $"{typeof(T).Name} does not survive as JSON: {why}. Use a record of plain data, without private setters or an "
-        + "IActorRef, or pass a codec.",
-        cause: cause);
+        "AO-JOB-0303", $"{TypeNames.Of(typeof(T))} does not survive as JSON: {why} Or pass a codec.", cause: cause);
 }

@@ -48,6 +48,21 @@ internal static class StoredValues
         return normalized == written ? stored : Merge(codec, stored, written);
     }
 
+    /// <summary>Whether a put only spells out the defaults of members that the stored value lacks. If such a put
+    /// replaces a value that was refused as a possible rename, a finished job must not run again.</summary>
+    public static bool OnlyAddsDefaults<T>(ICodec<T> codec, ByteString stored, ByteString written)
+    {
+        try
+        {
+            return codec is CheckedJson<T> json && json.Encode(json.ReadUnchecked(stored.Span)) == written;
+        }
+        catch (Exception)
+        {
+            // A constructor may throw anything. A value that cannot be read at all differs from every other.
+            return false;
+        }
+    }
+
     /// <exception cref="JobException">It is too large.</exception>
     public static void RequireCheckpointSize(string id, ByteString checkpoint)
     {

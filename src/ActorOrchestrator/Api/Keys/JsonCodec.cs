@@ -38,17 +38,21 @@ internal sealed class JsonCodec<T>(JsonTypeInfo<T> contract) : ICodec<T>
         return value;
     }
 
-    public ReadOnlySpan<byte> KeepUnknown(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> written)
+    public ReadOnlySpan<byte> KeepUnknown(ReadOnlySpan<byte> stored, ReadOnlySpan<byte> written) =>
+        KeepUnknown(stored, written, _shape.Value, listsCarried: false);
+
+    public ReadOnlySpan<byte> KeepUnknown(
+        ReadOnlySpan<byte> stored, ReadOnlySpan<byte> written, JsonShape? shape, bool listsCarried)
     {
         var reader = new Utf8JsonReader(stored, Reading);
-        if (_shape.Value is not { } shape || stored.SequenceEqual(written)
+        if (shape is null || stored.SequenceEqual(written)
             || !reader.Read() || !UnknownMembers.MayHave(ref reader, shape))
         {
             return written;
         }
 
         JsonElement before = Parse(stored);
-        ReadOnlySpan<byte> merged = UnknownMembers.Merge(before, Parse(written), shape);
+        ReadOnlySpan<byte> merged = UnknownMembers.Merge(before, Parse(written), shape, listsCarried);
         return JsonElement.DeepEquals(before, Parse(merged)) ? stored : merged;
     }
 

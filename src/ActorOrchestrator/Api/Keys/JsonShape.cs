@@ -38,8 +38,14 @@ internal sealed class JsonShape
     [
         .. from property in Contract.Properties
            where !property.IsExtensionData
-           select new JsonMember(property, property.CustomConverter is null ? Of(property.PropertyType) : null),
+           select new JsonMember(property, property.CustomConverter is null ? Of(property.PropertyType) : null)
+           {
+               IsPopulated = (property.ObjectCreationHandling ?? Contract.PreferredPropertyObjectCreationHandling)
+                   is JsonObjectCreationHandling.Populate,
+           },
     ];
+
+    public JsonMember[] AlwaysStored => field ??= Array.FindAll(Members, member => member.IsAlwaysStored);
 
     /// <summary>The member that tells the elements of a list apart: the one named id, or else the first, if that is a
     /// text, a <see cref="Guid"/>, or has a name such as orderId. Null if there is none.</summary>
@@ -74,6 +80,23 @@ internal sealed class JsonShape
         return Array.Find(Members, member => member.Property.Name.Equals(name, comparison));
     }
 
+    /// <summary>Finds the member with exactly the name at the reader, without allocating.</summary>
+    /// <remarks>Members mostly come in the contract's order, so the search begins behind the last one.</remarks>
+    public JsonMember? Find(ref Utf8JsonReader json, ref int next)
+    {
+        JsonMember[] members = Members;
+        for (int tried = 0; tried < members.Length; tried++)
+        {
+            JsonMember member = members[next++ % members.Length];
+            if (json.ValueTextEquals(member.Utf8Name))
+            {
+                return member;
+            }
+        }
+
+        return null;
+    }
+
     /// <summary>The shape of one object: that of the derived type which it names, or this one.</summary>
     /// <returns>Null if it names a type that this program does not know.</returns>
     public JsonShape? For(JsonElement json)
@@ -84,8 +107,15 @@ internal sealed class JsonShape
             return this;
         }
 
+        return Derived(named);
+    }
+
+    /// <returns>Null if this program knows no derived type with the discriminator.</returns>
+    public JsonShape? Derived(JsonElement discriminator)
+    {
+        string name = discriminator.ToString();
         return Contract.PolymorphismOptions!.DerivedTypes
-            .Where(derived => string.Equals($"{derived.TypeDiscriminator}", $"{named}", StringComparison.Ordinal))
+            .Where(derived => string.Equals($"{derived.TypeDiscriminator}", name, StringComparison.Ordinal))
             .Select(derived => Of(derived.DerivedType)).FirstOrDefault();
     }
 
@@ -102,13 +132,26 @@ internal sealed class JsonMember(JsonPropertyInfo property, JsonShape? shape)
 {
     public JsonPropertyInfo Property => property;
 
-    public JsonShape? Shape => shape;
+    public JsonShape? Shape { get; } = shape;
+
+    /// <summary>Like <see cref="Shape"/>, but it also looks behind an <see cref="IDelegatingConverter"/>.</summary>
+    public JsonShape? StoredShape { get; } = property.CustomConverter is IDelegatingConverter converter
+        ? JsonShape.Of(converter.GetContract(property.PropertyType, property.Options))
+        : shape;
 
     public byte[] Utf8Name { get; } = Encoding.UTF8.GetBytes(property.Name);
 
     /// <summary>Whether its value comes from the JSON, and can be looked at afterwards.</summary>
     public bool IsRead { get; } =
         property.Get is not null && (property.Set is not null || property.AssociatedParameter is not null);
+
+    /// <summary>Whether the serializer is asked to fill the object that the getter returns.</summary>
+    public bool IsPopulated { get; init; }
+
+    public bool IsRestored => IsRead || (IsPopulated && Shape is not null && property.Get is not null);
+
+    /// <summary>Whether it is restored, and has no condition under which it is left out of the JSON.</summary>
+    public bool IsAlwaysStored => IsRestored && property.ShouldSerialize is null;
 
     /// <summary>Whether it is of a value type, and its constructor has no default for it.</summary>
     public bool IsNeededValue { get; } = IsValueParameter(property);

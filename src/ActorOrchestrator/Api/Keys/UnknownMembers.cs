@@ -13,7 +13,8 @@ namespace ActorOrchestrator.Api.Keys;
 /// member or dictionary key; in a list by equal content, or else by <see cref="JsonShape.Identity"/>. Never by position:
 /// members that land in another element are worse than members that are lost.
 /// </remarks>
-internal sealed class UnknownMembers
+/// <param name="listsCarried">Whether each object gets its <see cref="CarriedMembers"/>.</param>
+internal sealed class UnknownMembers(bool listsCarried)
 {
     private readonly ArrayBufferWriter<byte> _to = new();
 
@@ -37,7 +38,7 @@ internal sealed class UnknownMembers
             {
                 if (shape.Kind is JsonTypeInfoKind.Object)
                 {
-                    if (Find(ref json, shape.Members, ref next) is not { } member)
+                    if (shape.Find(ref json, ref next) is not { } member)
                     {
                         return true;
                     }
@@ -57,26 +58,11 @@ internal sealed class UnknownMembers
         return false;
     }
 
-    public static ReadOnlySpan<byte> Merge(JsonElement stored, JsonElement written, JsonShape shape)
+    public static ReadOnlySpan<byte> Merge(JsonElement stored, JsonElement written, JsonShape shape, bool listsCarried)
     {
-        var merge = new UnknownMembers();
+        var merge = new UnknownMembers(listsCarried);
         merge.Write(stored, written, shape);
         return merge._to.WrittenSpan;
-    }
-
-    // Members mostly come in the contract's order, so the search begins behind the last one.
-    private static JsonMember? Find(ref Utf8JsonReader json, JsonMember[] members, ref int next)
-    {
-        for (int tried = 0; tried < members.Length; tried++)
-        {
-            JsonMember member = members[next++ % members.Length];
-            if (json.ValueTextEquals(member.Utf8Name))
-            {
-                return member;
-            }
-        }
-
-        return null;
     }
 
     private static string Normal(JsonElement json, JsonShape shape) => json.ValueKind is JsonValueKind.Null
@@ -143,7 +129,7 @@ internal sealed class UnknownMembers
                 before[known] = one.Value;
                 last = names.Contains(known) ? known : last;
             }
-            else if (!shape.KeepsUnknown)
+            else if (!shape.KeepsUnknown && !(listsCarried && one.NameEquals(CarriedMembers.Name)))
             {
                 kept.Add((last, one));
             }
@@ -161,6 +147,11 @@ internal sealed class UnknownMembers
                 before.GetValueOrDefault(one.Name), one.Value,
                 isDictionary ? shape.Element : shape.Find(one.Name)?.Shape);
             WriteUnknown(one.Name);
+        }
+
+        if (listsCarried && kept.Count > 0)
+        {
+            CarriedMembers.Write(kept.Select(one => one.Member), _to);
         }
 
         _to.Write("}"u8);
