@@ -1,23 +1,25 @@
 using System.Globalization;
 using System.Reflection;
 using ActorOrchestrator.Api.Jobs;
-using ActorOrchestrator.Deciding.Durable;
 
 namespace ActorOrchestrator.Testing.Hosting;
 
 /// <summary>The inbox of a <see cref="TestJob{TValue, TCheckpoint}"/>, and what its saves have committed. One delivery
 /// is open at a time, and one that fails is reported to the test instead of being retried. Thread-safe.</summary>
-internal sealed class RecordedInbox(IJob owner)
+internal sealed class RecordedInbox(IJob owner, JobOptions options)
 {
     private const int MaxCommands = 10_000;
 
     private readonly Lock _lock = new();
+    private readonly RecordedIds _ids = new(owner, options);
     private readonly Queue<Entry> _waiting = [];
     private readonly Queue<(string Kind, string JobId, object Command)> _commands = [];
     private ImmutableDictionary<string, (object Message, DateTimeOffset DueAt)> _reminders = [];
     private DeliveryTicket? _open;
     private bool _isClosed;
     private int _added;
+
+    public TestJobMessages Messages { get; } = new(owner);
 
     /// <summary>Called on any thread when <see cref="TryOpen"/> may have a delivery.</summary>
     public Action? OnChanged { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
@@ -39,6 +41,7 @@ internal sealed class RecordedInbox(IJob owner)
     /// <returns>Completes when the message is acknowledged.</returns>
     public Task AddAsync(object message, string? id, string? reminder, DateTimeOffset? dueAt)
     {
+        bool hasId = id is not null;
         id ??= string.Create(CultureInfo.InvariantCulture, $"test-{Interlocked.Increment(ref _added)}");
         var entry = new Entry(message, id, reminder, dueAt, owner.Time.GetUtcNow());
         lock (_lock)
@@ -46,6 +49,11 @@ internal sealed class RecordedInbox(IJob owner)
             if (_isClosed)
             {
                 return Task.FromException(Ended());
+            }
+
+            if (hasId && _ids.FindOrAdd(id, entry.Done.Task) is { } first)
+            {
+                return first;
             }
 
             _waiting.Enqueue(entry);
@@ -83,16 +91,23 @@ internal sealed class RecordedInbox(IJob owner)
     /// <param name="storeCheckpoint">Called before the test hears of the acknowledgement.</param>
     public void Commit(JobChanges changes, Action storeCheckpoint)
     {
-        InboxChanges.RequireCount(changes, owner.Id);
+        Messages.CheckChanges(changes);
+        (string, string, object)[] commands =
+            [.. changes.Commands.Select(sent => (sent.Kind, sent.JobId, Messages.RoundTrip(sent.Command)))];
+        (string, object?, DateTimeOffset)[] reminders =
+        [
+            .. from set in changes.Reminders
+               select (set.Name, set.Message is null ? null : Messages.RoundTrip(set.Message), set.DueAt),
+        ];
         lock (_lock)
         {
             Entry? acknowledged = changes.Acknowledged is { } delivery ? Acknowledge(delivery) : null;
-            foreach ((string name, object? message, DateTimeOffset dueAt) in changes.Reminders)
+            foreach ((string name, object? message, DateTimeOffset dueAt) in reminders)
             {
                 _reminders = message is null ? _reminders.Remove(name) : _reminders.SetItem(name, (message, dueAt));
             }
 
-            foreach ((string, string, object) command in changes.Commands)
+            foreach ((string, string, object) command in commands)
             {
                 if (_commands.Count == MaxCommands)
                 {

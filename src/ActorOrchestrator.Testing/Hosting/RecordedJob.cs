@@ -19,7 +19,7 @@ internal sealed class RecordedJob(IJob owner, JobOptions options, ByteString val
     private volatile ByteString? _checkpoint = checkpoint;
     private volatile bool _isFinished;
 
-    public RecordedInbox Inbox { get; } = new(owner);
+    public RecordedInbox Inbox { get; } = new(owner, options);
 
     public MethodReceiver Receiver
     {

@@ -5,6 +5,7 @@ using ActorOrchestrator.Deciding.Campaign;
 using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Testing.Hosting;
 using Akka.Actor;
+using Akka.Event;
 
 namespace ActorOrchestrator.Testing;
 
@@ -24,8 +25,9 @@ public static class TestJob
 
 /// <summary>A job without an orchestrator, for the test of one actor or method. Thread-safe.</summary>
 /// <remarks>The actor is started, supervised and stopped by the same code as in production, with the same mailbox.
-/// Values and checkpoints are encoded and decoded as for etcd; messages are not. A save is refused as by a real job: if
-/// it is too large, and after the job was lost.</remarks>
+/// Values and checkpoints are encoded and decoded as for etcd, and so are commands and reminders after
+/// <see cref="WithMessages"/>. A save is refused as by a real job: if it is too large, and after the job was lost.
+/// </remarks>
 /// <typeparam name="TValue">What is put for the job.</typeparam>
 /// <typeparam name="TCheckpoint">Its progress.</typeparam>
 /// <example><code>
@@ -118,6 +120,22 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     /// <summary>Whether <see cref="Finish"/> was called while the job was held.</summary>
     public bool IsFinished => _recorded.IsFinished;
 
+    private TestJobMessages Messages => _recorded.Inbox.Messages;
+
+    /// <summary>Encodes, decodes and refuses commands and reminders as production does. Without this call, they are
+    /// passed on as objects, and an actor's log gets a warning if the default codec would refuse one.</summary>
+    /// <param name="register">Calls <c>AddMessage</c> as the application does. If it also adds kinds of jobs, commands
+    /// for other kinds are refused. All other options are ignored.</param>
+    /// <returns>This job.</returns>
+    public TestJob<TValue, TCheckpoint> WithMessages(Action<OrchestratorOptions> register)
+    {
+        ArgumentNullException.ThrowIfNull(register);
+        var options = new OrchestratorOptions();
+        register(options);
+        Messages.Register(options);
+        return this;
+    }
+
     /// <inheritdoc/>
     public Task SaveAsync(TCheckpoint checkpoint) => _typed.SaveAsync(checkpoint);
 
@@ -181,14 +199,16 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     /// <summary>Delivers a durable command after those before it, and completes when a save has acknowledged it.
     /// </summary>
     /// <param name="command">The actor gets it as a <see cref="Delivery{T}"/> of its type.</param>
-    /// <param name="id">Null for a generated one.</param>
+    /// <param name="id">Null for a generated one. A repetition within <see cref="JobOptions.DuplicateWindow"/> is not
+    /// delivered, unless the first delivery has failed.</param>
     /// <exception cref="JobException">AO-JOB-0331: the handler has thrown, is missing, or has not acknowledged it in
     /// time. The actor is restarted as in production, but the command is not retried. AO-JOB-0321: the job has ended.
-    /// </exception>
+    /// AO-JOB-0302, AO-JOB-0320: production would not store it; see <see cref="WithMessages"/>.</exception>
     public Task DeliverAsync(object command, string? id = null)
     {
         ArgumentNullException.ThrowIfNull(command);
-        return _recorded.Inbox.AddAsync(command, id, reminder: null, dueAt: null);
+        Messages.CheckCommand(command, id);
+        return _recorded.Inbox.AddAsync(Messages.RoundTrip(command), id, reminder: null, dueAt: null);
     }
 
     /// <summary>Delivers one of the <see cref="Reminders"/> now, whenever it is due, and completes when a save has
@@ -208,7 +228,9 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     {
         ArgumentNullException.ThrowIfNull(name);
         ArgumentNullException.ThrowIfNull(message);
-        return _recorded.Inbox.AddAsync(message, id: null, name, Time.GetUtcNow());
+        DateTimeOffset now = Time.GetUtcNow();
+        Messages.CheckChanges(new JobChanges().Schedule(name, message, now));
+        return _recorded.Inbox.AddAsync(Messages.RoundTrip(message), id: null, name, now);
     }
 
     /// <summary>Asks the job to end, as before a hand-over: <see cref="Stopping"/> fires, and the actor gets
@@ -246,6 +268,7 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
                 "This job has had an actor. For the next owner, use new TestJob<…>(job.Value, job.Saves[^1]).");
         }
 
+        Messages.Warn = text => system.EventStream.Publish(new Warning(nameof(TestJob), typeof(TestJob), text));
         var instruments = new Instruments("test");
         var spec = new TestJobSpec(
             TestJobSetting.Of(system, this, instruments), kind, _recorded, _gate, instruments.Dispose);
