@@ -35,7 +35,7 @@ internal static class DeclaredJobs
             {
                 try
                 {
-                    await client.PutAsync(kind.Name, id, JobSpecs.Of(kind, id, value), ended, kind.Options.Reconcile)
+                    await client.PutAsync(kind.Name, id, JobSpecs.Of(kind, id, value), ended, kind.Options)
                         .ConfigureAwait(false);
                     setting.Jobs.Clear(Code, subject);
                     return;

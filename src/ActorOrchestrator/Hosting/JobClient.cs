@@ -230,10 +230,9 @@ public sealed class JobClient
     /// <param name="id">The job.</param>
     /// <param name="wanted">Its value, weight and needs.</param>
     /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
-    /// <param name="reconcile">Makes the bytes to store from the stored ones and the wanted ones.</param>
+    /// <param name="options">Of the kind; they compare the stored value with the wanted one.</param>
     internal Task PutAsync(
-        string kind, string id, JobSpec wanted, CancellationToken cancel,
-        Func<ByteString, ByteString, ByteString>? reconcile = null)
+        string kind, string id, JobSpec wanted, CancellationToken cancel, JobOptions? options = null)
     {
         return UpdateAsync(
             JobKeys.PathOf(kind, id),
@@ -247,8 +246,10 @@ public sealed class JobClient
 
         JobSpec Replace(JobSpec old)
         {
-            ByteString value = reconcile?.Invoke(old.Value, wanted.Value) ?? wanted.Value;
-            JobSpec kept = value == old.Value ? old : old.Reopened();
+            ByteString value = options?.Reconcile(old.Value, wanted.Value) ?? wanted.Value;
+            bool isSame = value == old.Value
+                || (old.Finished && options?.OnlyAddsDefaults(old.Value, wanted.Value) is true);
+            JobSpec kept = isSame ? old : old.Reopened();
             return kept with { Value = value, Weight = wanted.Weight, Needs = wanted.Needs };
         }
     }

@@ -24,7 +24,7 @@ internal class JobsOfKind<TValue>(
     public Task PutAsync(string id, TValue value, CancellationToken cancel = default)
     {
         ArgumentNullException.ThrowIfNull(value);
-        return Own.Client.PutAsync(Own.Kind, id, JobSpecs.Of(Own.Of, id, value), cancel, Own.Options.Reconcile);
+        return Own.Client.PutAsync(Own.Kind, id, JobSpecs.Of(Own.Of, id, value), cancel, Own.Options);
     }
 
     public Task<bool> TryAddAsync(string id, TValue value, CancellationToken cancel = default)

@@ -133,6 +133,9 @@ public class JobOptions
 
     /// <inheritdoc cref="StoredValues.Reconcile"/>
     internal virtual ByteString Reconcile(ByteString stored, ByteString written) => written;
+
+    /// <inheritdoc cref="StoredValues.OnlyAddsDefaults"/>
+    internal virtual bool OnlyAddsDefaults(ByteString stored, ByteString written) => false;
 }
 
 /// <summary>How the jobs of one kind are stored, placed and run.</summary>
@@ -174,4 +177,7 @@ public sealed class JobOptions<TValue> : JobOptions
 
     internal override ByteString Reconcile(ByteString stored, ByteString written) =>
         StoredValues.Reconcile(Codec!, stored, written);
+
+    internal override bool OnlyAddsDefaults(ByteString stored, ByteString written) =>
+        StoredValues.OnlyAddsDefaults(Codec!, stored, written);
 }
