@@ -3,7 +3,7 @@ using ActorOrchestrator.Testing.Clusters;
 namespace ActorOrchestrator.Tests.Jobs;
 
 /// <summary>
-/// Goal: a put that repairs a value repeats a finished job only if it changes the value.
+/// Goal: a put that repairs a value repeats a finished job only if it changes the value; a doubt is logged.
 /// Method: a simulated cluster, with the value of an earlier version.
 /// </summary>
 public sealed class StoredValuePutTests
@@ -31,6 +31,27 @@ public sealed class StoredValuePutTests
         Assert.Equal(expected, runs);
         Assert.Contains("copy", (await deployed.Jobs<Mail>().WaitAsync("x")).Value, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public async Task A_possible_rename_that_a_default_hides_is_named_in_one_warning()
+    {
+        await using TestCluster cluster = await TestCluster.StartAsync(1, configure: o => o
+            .AddJobs<Signed>("mail", _ => Task.CompletedTask));
+        TestMember old = await cluster.AddMemberAsync(o =>
+        {
+            o.Jobs.Clear();
+            o.AddJobClient<OldMail>("mail");
+        });
+
+        await old.Jobs<OldMail>().PutAsync("x", new OldMail("hello", "note"));
+        await old.Jobs<OldMail>().PutAsync("y", new OldMail("hello", "note"));
+        await old.Jobs<OldMail>().WaitAsync("y");
+
+        string warning = $"{Assert.Single(cluster.Log, line => line.EventId == 316)}";
+        Assert.Contains("lacks footer and has the unknown member note", warning, StringComparison.Ordinal);
+    }
+
+    private sealed record Signed(string Subject, string Footer = "");
 
     private sealed record OldMail(string Subject, string Note);
 

@@ -30,6 +30,8 @@ internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
         () => JsonShape.Of(Options.GetTypeInfo(Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T))),
         LazyThreadSafetyMode.PublicationOnly);
 
+    private volatile bool _hasReportedRename;
+
     /// <summary>Why no value of the type can be encoded and decoded; null if some can.</summary>
     public static string? FindFault()
     {
@@ -104,6 +106,20 @@ internal sealed class CheckedJson<T>(bool isMessage = false) : ICodec<T>
 
     public T Read(ReadOnlySpan<byte> from) =>
         _readCheck.Find(from, _shape.Value) is { } loss ? throw new FormatException(loss.ToString()) : _json.Read(from);
+
+    /// <summary>Finds a possible rename that <see cref="Read"/> accepts. It is reported once, not for each job.
+    /// </summary>
+    public JsonLoss? FindUnreportedRename(ReadOnlySpan<byte> from)
+    {
+        var check = new JsonReadCheck(isMessage: false) { SuspectsAll = true };
+        if (_hasReportedRename || check.Find(from, _shape.Value) is not { } rename)
+        {
+            return null;
+        }
+
+        _hasReportedRename = true;
+        return rename;
+    }
 
     /// <summary>Reads a value as if no member had been renamed.</summary>
     public T ReadUnchecked(ReadOnlySpan<byte> from) => _json.Read(from);

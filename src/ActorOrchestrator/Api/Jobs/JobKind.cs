@@ -51,4 +51,9 @@ internal interface IUntypedJob : IJob
     Task SaveAsync(ByteString? checkpoint, JobChanges changes);
 
     Task<IDelivery?> ReceiveAsync();
+
+    /// <summary>A test job has no data of earlier versions, and so nothing to report.</summary>
+    void ReportPossibleRename(string what, JsonLoss rename)
+    {
+    }
 }

@@ -16,6 +16,10 @@ internal sealed class JsonReadCheck(bool isMessage)
         typeof(DateTimeOffset), typeof(DateOnly), typeof(TimeOnly),
     ];
 
+    /// <summary>Whether any unknown member counts as an old name. That is enough for a warning, but not for a refusal.
+    /// </summary>
+    public bool SuspectsAll { get; init; }
+
     public JsonLoss? Find(ReadOnlySpan<byte> json, JsonShape? shape)
     {
         var reader = new Utf8JsonReader(json);
@@ -174,6 +178,11 @@ internal sealed class JsonReadCheck(bool isMessage)
 
     private string? FindOldName(JsonMember missing, JsonProperty[] unknown)
     {
+        if (SuspectsAll)
+        {
+            return unknown.Length > 0 ? unknown[0].Name : null;
+        }
+
         // Released programs declare a member as new by such a default. The unknown member stays in the JSON.
         if (!isMessage && missing.Property.AssociatedParameter is { HasDefaultValue: true })
         {

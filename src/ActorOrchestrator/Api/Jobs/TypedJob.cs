@@ -67,7 +67,18 @@ internal class TypedJob<TValue> : IJob<TValue>
         }
     }
 
-    private Decoded Decode(ByteString bytes) => new(bytes, Read(_values, bytes, "value"));
+    protected static T ReadAndReport<T>(IUntypedJob job, ICodec<T> codec, ByteString bytes, string what)
+    {
+        T value = Read(codec, bytes, what);
+        if ((codec as CheckedJson<T>)?.FindUnreportedRename(bytes.Span) is { } rename)
+        {
+            job.ReportPossibleRename(what, rename);
+        }
+
+        return value;
+    }
+
+    private Decoded Decode(ByteString bytes) => new(bytes, ReadAndReport(Untyped, _values, bytes, "value"));
 
     private sealed record Decoded(ByteString Bytes, TValue Value);
 }
@@ -83,7 +94,7 @@ internal sealed class TypedJob<TValue, TCheckpoint>(
     private ByteString? _previous = job.Checkpoint;
 
     public TCheckpoint? Checkpoint { get; } =
-        job.Checkpoint is { } saved ? Read(checkpoints, saved, "checkpoint") : default;
+        job.Checkpoint is { } saved ? ReadAndReport(job, checkpoints, saved, "checkpoint") : default;
 
     public TCheckpoint? LastCheckpoint =>
         Untyped.LastCheckpoint is { } saved ? Read(checkpoints, saved, "checkpoint") : default;

@@ -104,6 +104,12 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
         EventName = "InboxDeleted")]
     public partial void InboxDeleted(string code, string job, long count);
 
+    [LoggerMessage(
+        316, LogLevel.Warning,
+        "{Code} The {What} of {Job}, and perhaps of other jobs, was read with a default: {Reason}",
+        EventName = "MemberDefaulted")]
+    public partial void MemberDefaulted(string code, string what, string job, string reason);
+
     private static KeyValuePair<string, object?> Kind(string kind) => new("kind", kind);
 
     [LoggerMessage(300, LogLevel.Information, "{Job} starts here, with token {Token}.", EventName = "JobStarted")]

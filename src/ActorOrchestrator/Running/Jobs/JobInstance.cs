@@ -125,6 +125,9 @@ internal sealed class JobInstance : IUntypedJob
 
     public ByteString ReadValue() => _seen = _value;
 
+    public void ReportPossibleRename(string what, JsonLoss rename) =>
+        _setting.Telemetry.Jobs.MemberDefaulted("AO-JOB-0303", what, Address, rename.ToString());
+
     /// <summary>After its end: a change that it has not looked at is still to be worked on.</summary>
     public void ForgetUnseenValue() => _value = _seen;
 
