@@ -85,7 +85,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "The last run of {{ $labels.subject }} has failed. Run `ao schedule show {{ $labels.subject }}`."
+          summary: "A run of {{ $labels.subject }} is failing or has failed. Run `ao schedule show {{ $labels.subject }}`."
       - alert: AoScheduleHangs
         expr: max by (job, subject) (actororchestrator_alerts{code="AO-JOB-0343"})
         for: 1m

@@ -55,6 +55,7 @@ public sealed class BackupTests
         o.AddSchedule<Backup>("backup", "0 3 * * *", "Europe/Berlin", s =>
         {
             s.Missed = MissedRuns.Skip; // Never in the middle of the day.
+            s.MaxAttempts = 3;
             s.Timeout = TimeSpan.FromHours(2);
         });
     }

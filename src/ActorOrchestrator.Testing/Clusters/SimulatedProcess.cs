@@ -39,11 +39,9 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
         ILoggerFactory logs = log is null ? NullLoggerFactory.Instance : new OneLog(log);
         Board = new LeadershipBoard();
         Loops = new SimulatedLoops(etcd.Time, _gate, new Random(seed));
-        options.Program ??= "simulated";
         ScheduleKind.AddTo(options, () => Setting!);
         KeepOnThread(options.Jobs, new JobContext(Loops));
-        JobDefaults.Apply(
-            options, "simulated", () => Setting!, schedule => _ = ScheduleKind.DeleteAsync(Setting!, schedule));
+        JobDefaults.Apply(options, "simulated", () => Setting!, () => new JobCleanupClient(Setting!));
         Setting = new OrchestratorSetting
         {
             Name = "simulated",

@@ -81,7 +81,7 @@ public sealed partial class TestCluster
         var options = new OrchestratorOptions { FindsCrashingJobs = false };
         _configure?.Invoke(options);
         member.Configure?.Invoke(options);
-        string[] faults = [.. ScheduleRules.FaultsOf(options.Schedules).Select(fault => $"{fault.Code}  {fault.Text}")];
+        string[] faults = [.. ScheduleRules.FaultsOf(options).Select(fault => $"{fault.Code}  {fault.Text}")];
         if (faults.Length > 0)
         {
             throw new OptionsValidationException(member.Name, typeof(OrchestratorOptions), faults);

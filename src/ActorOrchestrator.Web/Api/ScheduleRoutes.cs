@@ -1,3 +1,4 @@
+using ActorOrchestrator.Dashboard.Views;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -7,10 +8,14 @@ namespace ActorOrchestrator.Dashboard.Api;
 /// <summary>The cron schedules. They are read on request: a program has few, and a next run must be current.</summary>
 internal static class ScheduleRoutes
 {
+    private static readonly TimeSpan DeleteTimeout = TimeSpan.FromSeconds(45);
+
     public static void Map(RouteGroupBuilder schedules)
     {
         schedules.MapGet("", ListAsync).WithSummary("All schedules, with their next runs and their histories.");
-        schedules.MapPost("/{schedule}/{order}", CommandAsync).WithSummary("Runs, pauses or resumes a schedule.");
+        schedules.MapPost("/{schedule}/{order}", CommandAsync)
+            .WithSummary("Runs, pauses or resumes a schedule, or retries a failed run.");
+        schedules.MapDelete("/{schedule}", DeleteAsync).WithSummary("Deletes a schedule with its history.");
     }
 
     private static async Task<ImmutableArray<ScheduleInfo>> ListAsync([AsParameters] ClusterCall call)
@@ -20,12 +25,18 @@ internal static class ScheduleRoutes
     }
 
     private static async Task<NodeAnswer> CommandAsync(
-        [AsParameters] ClusterCall call, string schedule, Word<ScheduleOrder> order, bool? dryRun)
+        [AsParameters] ClusterCall call, string schedule, Word<ScheduleOrder> order, DateTimeOffset? dueAt,
+        bool? dryRun)
     {
+        if (dueAt is not null && order.Value is not ScheduleOrder.Retry)
+        {
+            throw ApiException.Invalid("Only the order retry takes the parameter dueAt.");
+        }
+
         ScheduleClient client = (await call.SubjectAsync()).Schedules();
         ScheduleStatus found = await client.GetStatusAsync(schedule, call.Aborted())
             ?? throw ApiException.Missing("schedule", schedule);
-        var change = new ScheduleChange(found, order.Value);
+        var change = new ScheduleChange(found, order.Value, dueAt);
         if (change.Refusal is { } why)
         {
             throw new ApiException(ScheduleChange.RefusalCode, why);
@@ -38,5 +49,19 @@ internal static class ScheduleRoutes
 
         await change.SendAsync(client, call.Aborted());
         return new NodeAnswer("done", change.Effect);
+    }
+
+    private static async Task<NodeAnswer> DeleteAsync([AsParameters] ClusterCall call, string schedule, bool? dryRun)
+    {
+        ScheduleClient client = (await call.SubjectAsync()).Schedules();
+        ScheduleStatus found = await client.GetStatusAsync(schedule, call.Aborted())
+            ?? throw ApiException.Missing("schedule", schedule);
+        if (dryRun is true)
+        {
+            return NodeAnswer.Preview(found.Deletion());
+        }
+
+        await client.DeleteAsync(schedule, call.Host.Time, DeleteTimeout, call.Aborted());
+        return new NodeAnswer("done", found.Deletion());
     }
 }

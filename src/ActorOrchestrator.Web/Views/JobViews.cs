@@ -5,7 +5,7 @@ internal static class JobViews
 {
     /// <summary>Whether it does not do what is wanted of it.</summary>
     public static bool NeedsAttention(this JobStatus job) =>
-        !job.IsRemoved && job.State is JobState.Stuck or JobState.Failed or JobState.Retrying or JobState.Waiting;
+        job.State is JobState.Stuck or JobState.Failed or JobState.Retrying or JobState.Waiting;
 
     public static string Name(this JobStatus job) => $"{job.Kind}/{job.Id}";
 
@@ -15,7 +15,7 @@ internal static class JobViews
         {
             JobState.Stuck or JobState.Failed => 0,
             JobState.Retrying => 1,
-            JobState.Waiting when !job.IsRemoved => 2,
+            JobState.Waiting => 2,
             _ => 3,
         });
 

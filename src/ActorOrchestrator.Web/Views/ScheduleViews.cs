@@ -13,7 +13,6 @@ internal static class ScheduleViews
 
     public static SchedulePhase Phase(this ScheduleStatus schedule) => schedule switch
     {
-        { IsRemoved: true } => SchedulePhase.Removed,
         { State: JobState.Running, RunningSince: null } => SchedulePhase.Scheduled,
         { State: JobState.Running } => SchedulePhase.Running,
         { State: JobState.Waiting } => SchedulePhase.Waiting,
@@ -24,14 +23,22 @@ internal static class ScheduleViews
         _ => SchedulePhase.Paused,
     };
 
-    /// <summary>Whether it should run and cannot, or its last run has failed.</summary>
+    /// <summary>Whether it should run and cannot, or a run or its commands fail.</summary>
     public static bool NeedsAttention(this ScheduleStatus schedule) => schedule.Phase() switch
     {
-        SchedulePhase.Scheduled or SchedulePhase.Running =>
-            ScheduleAlerts.LastRunOf(schedule) is { Outcome: ScheduleRunOutcome.Failed },
-        SchedulePhase.Paused or SchedulePhase.Stopping or SchedulePhase.Removed => false,
+        SchedulePhase.Scheduled or SchedulePhase.Running => ScheduleAlerts.FailureOf(schedule) is not null,
+        SchedulePhase.Paused or SchedulePhase.Stopping => false,
         _ => true,
     };
+
+    /// <summary>What deleting it does.</summary>
+    public static string Deletion(this ScheduleStatus schedule)
+    {
+        string unsent = InboxAlerts.CountOf(schedule.UnsentCommands, "unsent command");
+        string lost = schedule.UnsentCommands > 0 ? $", with {unsent}" : "";
+        return $"The schedule {schedule.Name} and its history are removed permanently{lost}. A process that has it "
+            + "adds it again when it starts.";
+    }
 
     /// <summary>What is unusual about a run; empty if nothing is.</summary>
     public static string Details(this ScheduleRunRecord run)

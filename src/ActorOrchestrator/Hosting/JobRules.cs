@@ -19,7 +19,7 @@ internal static class JobRules
             }
         }
 
-        foreach (OptionFault fault in ScheduleRules.FaultsOf(options.Schedules))
+        foreach (OptionFault fault in ScheduleRules.FaultsOf(options))
         {
             yield return fault;
         }
@@ -80,7 +80,8 @@ internal static class JobRules
             yield return $"Capacity = {kind.Options.Capacity}. Allowed: 0 or more.";
         }
 
-        if (kind.Options.StopTimeout.TotalMilliseconds is < 1 or > 600_000)
+        if (kind.Options is not JobOptions<ScheduleValue>
+            && kind.Options.StopTimeout.TotalMilliseconds is < 1 or > 600_000)
         {
             yield return $"StopTimeout = {kind.Options.StopTimeout}. Allowed: 1 millisecond to 10 minutes.";
         }

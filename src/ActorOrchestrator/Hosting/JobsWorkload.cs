@@ -24,6 +24,7 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
     private readonly KeyRange[] _ranges = RangesOf(new JobKeys(new ReservedKeys(root, reservedPath).Root));
     private WorkloadReport _report = WorkloadReport.Empty;
     private HashSet<(string Kind, string Id)> _stopped = [];
+    private Dictionary<(string Kind, string Id), DateTimeOffset?> _expiries = [];
     private long[] _counts = [];
     private long _revision;
     private (long At, long Revision) _listed;
@@ -54,7 +55,7 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
         {
             Alerts = _report.Alerts.AddRange(SurveyAlerts()),
             Inboxes = [.. InboxAlerts.TalliesOf(kinds, Survey.Inboxes, Survey.AsOf)],
-            Schedules = [.. Survey.Schedules.Where(schedule => !schedule.IsRemoved)],
+            Schedules = Survey.Schedules,
         };
     }
 
@@ -68,9 +69,12 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
             .. InboxAlerts.Of(Survey.Inboxes, Survey.AsOf, inbox => ShouldReceive((inbox.Kind, inbox.Id))),
             .. Survey.Schedules.Where(schedule => !_stopped.Contains(JobOf(schedule)))
                 .Select(schedule => ScheduleAlerts.Of(schedule, Survey.AsOf)),
+            .. JobAlerts.OfKept(Survey.Inboxes.Where(IsExpired)),
             Survey.Failure,
         ];
         return alerts.OfType<Alert>();
+
+        bool IsExpired(InboxStatus inbox) => _expiries.GetValueOrDefault((inbox.Kind, inbox.Id)) <= Survey.AsOf;
 
         bool ShouldReceive((string Kind, string Id) job) => !_stopped.Contains(job) && !busy.Contains(job);
 
@@ -101,6 +105,8 @@ internal sealed class JobsWorkload(IEtcdClient etcd, KeyPrefix root, string rese
                 await new JobClient(etcd, root, reservedPath).ListAsync(kind: null, stop).ConfigureAwait(false);
             (Jobs, _report) = (KeepsJobs ? jobs : [], ReportOf(jobs));
             _stopped = [.. jobs.Where(job => !JobAlerts.ShouldRun(job)).Select(job => (job.Kind, job.Id))];
+            _expiries = jobs.Where(job => job.ExpiresAt is not null).DistinctBy(job => (job.Kind, job.Id))
+                .ToDictionary(job => (job.Kind, job.Id), job => job.ExpiresAt);
             Survey.KeepOnly(jobs);
             _listed = (time.GetTimestamp(), probe.Header.Revision);
         }

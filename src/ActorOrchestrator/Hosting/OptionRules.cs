@@ -6,6 +6,7 @@ namespace ActorOrchestrator.Hosting;
 internal static class OptionRules
 {
     private const int MemberIdMax = 128;
+    private const int BuildIdMax = 128;
     private const int ReservedSegmentsMax = 4;
 
     public static IEnumerable<OptionFault> FaultsOf(OrchestratorOptions options, bool hasClient) =>
@@ -64,6 +65,13 @@ internal static class OptionRules
             yield return Fault(
                 options, nameof(options.MemberId), member, "AO-CFG-0001",
                 $"is not a segment of a key. Allowed: up to {MemberIdMax} printable characters without \"/\".");
+        }
+
+        if (options.BuildId is { Length: > BuildIdMax } build)
+        {
+            yield return Fault(
+                options, nameof(options.BuildId), build, "AO-CFG-0001",
+                $"is too long. Allowed: up to {BuildIdMax} characters.");
         }
 
         string[] reserved = options.ReservedPath.Split('/');

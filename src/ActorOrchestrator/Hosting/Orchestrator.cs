@@ -249,10 +249,9 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
     {
         OrchestratorOptionsValidator.Require(Name, options, _services);
         _services?.GetService<TestHook>()?.Invoke(this, options, _instruments);
-        options.Build ??= Assembly.GetEntryAssembly()?.ManifestModule.ModuleVersionId.ToString("N");
-        options.Program ??= Assembly.GetEntryAssembly()?.GetName().Name;
+        options.BuildId ??= Assembly.GetEntryAssembly()?.ManifestModule.ModuleVersionId.ToString("N");
         ScheduleKind.AddTo(options, () => Setting);
-        JobDefaults.Apply(options, Name, () => Setting, schedule => _ = ScheduleKind.DeleteAsync(Setting, schedule));
+        JobDefaults.Apply(options, Name, () => Setting, () => new JobCleanupClient(Setting));
         TimeProvider time = _services?.GetService<TimeProvider>() ?? TimeProvider.System;
         int seed = _services?.GetService<Random>()?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue);
         string member = options.MemberId.Length > 0

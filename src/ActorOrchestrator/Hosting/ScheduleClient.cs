@@ -1,9 +1,11 @@
+using System.Text.Json;
 using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Api.Schedules;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Deciding.Schedules;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Hosting;
 using ActorOrchestrator.Running.Context;
 
 namespace ActorOrchestrator;
@@ -49,10 +51,21 @@ public sealed class ScheduleClient
 
     /// <summary>Requests an additional run, and returns when the request is stored. The run begins after the one in
     /// progress. If a run waits for its retry, that retry begins instead.</summary>
-    /// <exception cref="JobException">AO-JOB-0301: there is no such schedule. AO-JOB-0341: it is paused, failed or
-    /// removed.</exception>
+    /// <exception cref="JobException">AO-JOB-0301: there is no such schedule. AO-JOB-0341: it is paused or failed.
+    /// </exception>
     public Task RunNowAsync(string name, CancellationToken cancel = default) =>
-        Change(name, job => RequestRunAsync(job, cancel), cancel);
+        Change(name, job => RequestAsync(job, ScheduleRunNow.TypeName, "{}"u8.ToArray(), cancel), cancel);
+
+    /// <summary>Requests that a failed run is repeated with its <see cref="ScheduledRun.DueAt"/>, and returns when the
+    /// request is stored. The run begins after the current one has ended, and is retried like any other.</summary>
+    /// <param name="name">Of the schedule.</param>
+    /// <param name="dueAt">Of a failed run in <see cref="ScheduleStatus.History"/>, or of the run that is failing.
+    /// </param>
+    /// <param name="cancel">Stops waiting; the outcome is then unknown.</param>
+    /// <exception cref="JobException">AO-JOB-0301: there is no such schedule. AO-JOB-0341: it is paused or failed, or
+    /// has no such run.</exception>
+    public Task RetryAsync(string name, DateTimeOffset dueAt, CancellationToken cancel = default) =>
+        Change(name, job => RequestRetryAsync(job, dueAt, cancel), cancel);
 
     /// <summary>Pauses a schedule, also across deploys. A run in progress has
     /// <see cref="ScheduleOptions.StopTimeout"/> to end.</summary>
@@ -66,8 +79,8 @@ public sealed class ScheduleClient
     public Task ResumeAsync(string name, CancellationToken cancel = default) =>
         Change(name, _ => Jobs.ResumeAsync(Kind, name, cancel), cancel);
 
-    /// <summary>Deletes a schedule with its history. A process that still has the schedule adds it again when it
-    /// starts.</summary>
+    /// <summary>Deletes a schedule with its history and unsent commands. A process that still has the schedule adds it
+    /// again when it starts.</summary>
     /// <param name="name">Of the schedule.</param>
     /// <param name="time">The clock.</param>
     /// <param name="timeout">How long its owner is waited for. Then AO-JOB-0304 is thrown, and it is deleted later.
@@ -78,16 +91,26 @@ public sealed class ScheduleClient
         string name, TimeProvider time, TimeSpan timeout, CancellationToken cancel = default) =>
         Call(() => Jobs.DeleteAsync(Kind, name, time, timeout, cancel));
 
-    private async Task RequestRunAsync(JobStatus job, CancellationToken cancel)
+    private Task RequestRetryAsync(JobStatus job, DateTimeOffset dueAt, CancellationToken cancel)
+    {
+        if (!ScheduleStatuses.FailedRunsOf(ScheduleStatuses.Of(job)).Contains(dueAt))
+        {
+            throw new JobException("AO-JOB-0341", $"The schedule {job.Id} has no failed run for {dueAt:O}.");
+        }
+
+        byte[] body = JsonSerializer.SerializeToUtf8Bytes(new ScheduleRetry(dueAt), ScheduleJson.Default.ScheduleRetry);
+        return RequestAsync(job, ScheduleRetry.TypeName, body, cancel);
+    }
+
+    private async Task RequestAsync(JobStatus job, string type, byte[] body, CancellationToken cancel)
     {
         // The request would be kept, and would surprise whoever resumes the schedule.
         if (ScheduleStatuses.IsOff(job))
         {
-            string why = job.IsRemoved ? "its program no longer has it" : "it is not active. Resume it first";
-            throw new JobException("AO-JOB-0341", $"The schedule {job.Id} cannot run: {why}.");
+            throw new JobException("AO-JOB-0341", $"The schedule {job.Id} cannot run until it is resumed.");
         }
 
-        await Jobs.EnqueueAsync(Kind, job.Id, ScheduleRunNow.TypeName, "{}"u8.ToArray(), cancel).ConfigureAwait(false);
+        await Jobs.EnqueueAsync(Kind, job.Id, type, body, cancel).ConfigureAwait(false);
     }
 
     private Task<bool> Change(string name, Func<JobStatus, Task> change, CancellationToken cancel) => Call(async () =>
@@ -131,9 +154,16 @@ public sealed class ScheduleClient
 
     private sealed record Store(IEtcdClient Etcd, JobClient Jobs, ReservedKeys Reserved)
     {
-        public static Store Of(OrchestratorSetting setting) => new(
-            setting.Etcd,
-            new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations),
-            setting.Reserved);
+        // A request is stamped by the orchestrator's clock, which a test may have moved.
+        public static Store Of(OrchestratorSetting setting)
+        {
+            var keys = new JobKeys(setting.Reserved.Root);
+            var sender = new EnqueueClient(setting.Etcd, keys, setting.Time, setting.Options, setting.Continuations);
+            var jobs = new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations)
+            {
+                Inboxes = new InboxClient(setting.Etcd, keys, setting.Time, setting.Encoder, sender),
+            };
+            return new Store(setting.Etcd, jobs, setting.Reserved);
+        }
     }
 }

@@ -11,6 +11,9 @@ namespace ActorOrchestrator.Hosting;
 /// value: any process writes that when it starts, including an old one during a deploy.</remarks>
 internal static class ScheduleKind
 {
+    // After its token has fired, a run has this long to end before its job counts as lost.
+    private static readonly TimeSpan CancellationGrace = TimeSpan.FromSeconds(5);
+
     /// <summary>Completes options that were checked.</summary>
     public static void AddTo(OrchestratorOptions options, Func<OrchestratorSetting> setting)
     {
@@ -20,8 +23,10 @@ internal static class ScheduleKind
         }
 
         var schedules = options.Schedules.ToDictionary(schedule => schedule.Name, StringComparer.Ordinal);
+        TimeSpan stopTimeout = schedules.Values.Max(schedule => schedule.Options.StopTimeout);
         options.AddMessage(ScheduleDue.TypeName, Codec.Json(ScheduleJson.Default.ScheduleDue));
         options.AddMessage(ScheduleRunNow.TypeName, Codec.Json(ScheduleJson.Default.ScheduleRunNow));
+        options.AddMessage(ScheduleRetry.TypeName, Codec.Json(ScheduleJson.Default.ScheduleRetry));
         options.AddJobs<ScheduleValue, ScheduleState>(
             ScheduleDefinition.Kind, FollowAsync, Configure, ScheduleState.Codec);
 
@@ -30,37 +35,20 @@ internal static class ScheduleKind
             jobs.Codec = Codec.Json(JobJson.Default.ScheduleValue);
             jobs.Needs = static value => [value.Name];
             jobs.Labels.UnionWith(schedules.Keys);
-            jobs.StopTimeout = schedules.Values.Max(schedule => schedule.Options.StopTimeout);
+            jobs.StopTimeout = stopTimeout + CancellationGrace;
 
             // Either would interrupt a run for nothing.
             (jobs.Balance, jobs.RestartOnChange) = (false, false);
             foreach (string name in schedules.Keys)
             {
-                jobs.Declare(name, new ScheduleValue(name, options.Program, options.Build));
+                jobs.Declare(name, new ScheduleValue(name, options.BuildId));
             }
         }
 
         // A process also gets the assignments of an earlier program with its member id, until the leader moves them.
         Task FollowAsync(IJob<ScheduleValue, ScheduleState> job) =>
             schedules.TryGetValue(job.Id, out ScheduleDefinition? schedule)
-                ? new ScheduleRunner(job, schedule, setting().Telemetry.Schedules).FollowAsync()
+                ? new ScheduleRunner(job, schedule, setting(), stopTimeout).FollowAsync()
                 : Task.Delay(Timeout.InfiniteTimeSpan, job.Time, job.Stopping);
-    }
-
-    /// <summary>Deletes a removed schedule. If that fails, the leader asks again later.</summary>
-    public static async Task DeleteAsync(OrchestratorSetting setting, string name)
-    {
-        try
-        {
-            if (await new ScheduleClient(() => setting).DeleteAsync(name, setting.Time, setting.ForwardTimeout)
-                .ConfigureAwait(false))
-            {
-                setting.Telemetry.Schedules.Deleted(name);
-            }
-        }
-        catch (JobException failure)
-        {
-            setting.Telemetry.Schedules.NotDeleted(failure.Code, name, failure);
-        }
     }
 }

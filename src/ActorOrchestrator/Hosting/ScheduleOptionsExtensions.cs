@@ -47,6 +47,20 @@ public static class ScheduleOptionsExtensions
         return options;
     }
 
+    /// <summary>Deletes a schedule that an earlier version of the program has added, with its history and unsent
+    /// commands.</summary>
+    /// <remarks>The schedule keeps running until the last process that adds it has stopped. Nothing happens if there is
+    /// no such schedule, so the call can stay in the program.</remarks>
+    /// <param name="options">Of the orchestrator.</param>
+    /// <param name="name">As it was in <c>AddSchedule</c>.</param>
+    public static OrchestratorOptions RemoveSchedule(this OrchestratorOptions options, string name)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        ArgumentNullException.ThrowIfNull(name);
+        options.RemovedSchedules.Add(name);
+        return options;
+    }
+
     // The awaits keep their context, which holds a simulated run on the thread of its cluster.
     private static async Task RunAsync<TTask>(ScheduledRun run, CancellationToken cancel)
         where TTask : class, IScheduledTask

@@ -7,13 +7,21 @@ namespace ActorOrchestrator.Hosting;
 /// <summary>What must hold of schedules. Pure.</summary>
 internal static class ScheduleRules
 {
-    public static IEnumerable<OptionFault> FaultsOf(IReadOnlyList<ScheduleDefinition> schedules) =>
+    public static IEnumerable<OptionFault> FaultsOf(OrchestratorOptions options) =>
     [
-        .. from schedule in schedules
+        .. from schedule in options.Schedules
            from fault in FaultsOf(schedule)
            select new OptionFault("AO-CFG-0001", $"The schedule \"{schedule.Name}\": {fault}"),
-        .. from same in OptionRules.Twice(schedules.Select(schedule => schedule.Name))
+        .. from same in OptionRules.Twice(options.Schedules.Select(schedule => schedule.Name))
            select new OptionFault("AO-CFG-0005", $"Several schedules are called {same}. Rename all but one."),
+        .. from name in options.RemovedSchedules
+           let fault = JobRules.FaultOfName(name)
+           where fault is not null
+           select new OptionFault("AO-CFG-0001", $"RemoveSchedule(\"{name}\"): {fault}"),
+        .. from schedule in options.Schedules
+           where options.RemovedSchedules.Contains(schedule.Name)
+           select new OptionFault(
+               "AO-CFG-0001", $"The schedule {schedule.Name} is both added and removed. Delete one of the calls."),
     ];
 
     private static IEnumerable<string> FaultsOf(ScheduleDefinition schedule)

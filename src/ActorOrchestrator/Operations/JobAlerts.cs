@@ -5,11 +5,12 @@ namespace ActorOrchestrator.Operations;
 /// <summary>Judges the health of jobs. Pure.</summary>
 internal static class JobAlerts
 {
+    public const string KeptCode = "AO-JOB-0345";
+
     /// <param name="job">The job.</param>
     /// <param name="hasMembers">Whether any member of its cluster runs.</param>
     public static HealthState HealthOf(JobStatus job, bool hasMembers) => job.State switch
     {
-        _ when job.IsRemoved => HealthState.Finished,
         JobState.Stuck or JobState.Failed => HealthState.Failed,
         JobState.Waiting when !hasMembers => HealthState.NoWorker,
         JobState.Waiting or JobState.Stopping => HealthState.Waiting,
@@ -25,8 +26,6 @@ internal static class JobAlerts
     public static WorkloadReport ReportOf(
         ImmutableArray<JobStatus> jobs, Func<JobStatus, DateTimeOffset?>? waitingSince = null)
     {
-        // A schedule that a deploy has removed waits only for its deletion.
-        jobs = jobs.RemoveAll(job => job.IsRemoved);
         IEnumerable<Alert> alerts = jobs.GroupBy(job => (job.Kind, State: AlertedStateOf(job), job.IsQuarantined))
             .Where(same => same.Key.State is JobState.Stuck or JobState.Failed or JobState.Retrying or JobState.Waiting)
             .Select(same => AlertOf([.. same], same.Key.State, waitingSince ?? (_ => null)));
@@ -37,9 +36,21 @@ internal static class JobAlerts
         return new WorkloadReport([.. alerts]) { Jobs = [.. tallies] };
     }
 
+    /// <summary>One alert for each kind with finished jobs that would have expired, but for their inboxes.</summary>
+    public static IEnumerable<Alert> OfKept(IEnumerable<InboxStatus> inboxes)
+    {
+        foreach (IGrouping<string, InboxStatus> kind in inboxes.GroupBy(inbox => inbox.Kind, StringComparer.Ordinal))
+        {
+            string jobs = InboxAlerts.CountOf(kind.Count(), "finished job");
+            string text = $"{jobs}, such as {kind.First().Id}, cannot expire while the inbox is not empty. "
+                + "Run `ao inbox list`.";
+            yield return new Alert(Severity.Warning, Area.Job, kind.Key, text) { Code = KeptCode };
+        }
+    }
+
     /// <summary>Whether it is expected to receive its commands and reminders.</summary>
-    public static bool ShouldRun(JobStatus job) => !job.IsRemoved
-        && job.State is not (JobState.Paused or JobState.Stopping or JobState.Finished or JobState.Failed);
+    public static bool ShouldRun(JobStatus job) =>
+        job.State is not (JobState.Paused or JobState.Stopping or JobState.Finished or JobState.Failed);
 
     public static string Word(JobState state) => JsonNamingPolicy.CamelCase.ConvertName(state.ToString());
 

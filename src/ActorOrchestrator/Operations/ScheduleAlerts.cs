@@ -7,6 +7,7 @@ internal static class ScheduleAlerts
 {
     public const string FailedCode = "AO-JOB-0340";
     public const string LongRunCode = "AO-JOB-0343";
+    public const string CommandsCode = "AO-JOB-0344";
 
     private static readonly TimeSpan LongRun = TimeSpan.FromHours(1);
 
@@ -16,31 +17,46 @@ internal static class ScheduleAlerts
 
     /// <param name="schedule">One that is expected to run.</param>
     /// <param name="asOf">The last time at which its status is known to have been true.</param>
-    /// <returns>Null unless its run seems to hang, or its last run has failed.</returns>
+    /// <returns>Null if all is well.</returns>
     public static Alert? Of(ScheduleStatus schedule, DateTimeOffset asOf)
     {
-        string subject = $"{ScheduleDefinition.Kind}/{schedule.Name}";
-        if (SeemsToHang(schedule, asOf))
-        {
-            const string Text = "The schedule's run takes unusually long, and holds up the next one.";
-            return new Alert(Severity.Warning, Area.Job, subject, Text)
-            {
-                Code = LongRunCode,
-                Since = schedule.RunningSince,
-            };
-        }
-
-        if (LastRunOf(schedule) is not { Outcome: ScheduleRunOutcome.Failed } run)
-        {
-            return null;
-        }
-
-        return new Alert(Severity.Warning, Area.Job, subject, $"The schedule's last run has failed: {run.Error}")
-        {
-            Code = FailedCode,
-            Since = run.EndedAt,
-        };
+        const string Hangs = "The schedule's run takes unusually long, and holds up the next one.";
+        return SeemsToHang(schedule, asOf)
+            ? WarningOf(schedule, LongRunCode, Hangs, schedule.RunningSince)
+            : FailureOf(schedule);
     }
+
+    /// <returns>Null unless a run fails, or commands do not reach their jobs.</returns>
+    public static Alert? FailureOf(ScheduleStatus schedule)
+    {
+        if (schedule.FailingSince is { } failingSince)
+        {
+            return WarningOf(schedule, FailedCode, $"The schedule's run is failing: {schedule.Reason}", failingSince);
+        }
+
+        ScheduleRunRecord? last = LastRunOf(schedule);
+        if (last is { Outcome: ScheduleRunOutcome.Failed })
+        {
+            return WarningOf(schedule, FailedCode, $"The schedule's last run has failed: {last.Error}", last.EndedAt);
+        }
+
+        if (schedule.RefusedSince is { } since)
+        {
+            string unsent = InboxAlerts.CountOf(schedule.UnsentCommands, "unsent command");
+            return WarningOf(schedule, CommandsCode, $"The schedule has {unsent}: {schedule.Reason}", since);
+        }
+
+        return last is { DroppedCommands: > 0 }
+            ? WarningOf(schedule, CommandsCode, $"The schedule's last run has {last.Error}", last.EndedAt)
+            : null;
+    }
+
+    private static Alert WarningOf(ScheduleStatus schedule, string code, string text, DateTimeOffset? since) =>
+        new(Severity.Warning, Area.Job, $"{ScheduleDefinition.Kind}/{schedule.Name}", text)
+        {
+            Code = code,
+            Since = since,
+        };
 
     // Runs have no timeout by default, and some schedules normally take longer than their interval.
     private static bool SeemsToHang(ScheduleStatus schedule, DateTimeOffset asOf)

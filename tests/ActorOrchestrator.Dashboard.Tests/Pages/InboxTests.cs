@@ -91,6 +91,22 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
     }
 
     [Fact]
+    public async Task A_failed_run_is_repeated_and_its_schedule_is_deleted_from_its_page()
+    {
+        await using Tab tab = await browser.OpenAsync(bank.Dashboard, "schedules?schedule=sync");
+        await DoAsync(tab, "Run now", "sync", "is asked to run now");
+
+        await tab.Rows("History").GetByRole(AriaRole.Button).ClickAsync();
+        await tab.Dialog.GetByRole(AriaRole.Button, new() { Name = "Retry" }).ClickAsync();
+        await Expect(tab.Dialog.Locator(".good")).ToContainTextAsync("is asked to repeat its run");
+        await tab.PressAsync("Escape");
+        await Expect(tab.Rows("History")).ToContainTextAsync(["succeeded"]);
+
+        await DoAsync(tab, "Delete", "sync", "are removed permanently");
+        await Expect(tab.Rows("Schedules")).ToHaveCountAsync(2);
+    }
+
+    [Fact]
     public async Task A_read_only_dashboard_offers_no_command()
     {
         await using Tab tab = await browser.OpenAsync(bank.ReadOnly, "jobs?job=accounts/acme");
@@ -110,6 +126,10 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
     [InlineData(true, $"jobs/inbox/discard?{Acme}&entry=nothing&dryRun=true", "404 AO-API-9503")]
     [InlineData(true, "jobs/inbox/retry?kind=accounts&id=nobody", "404 AO-API-9503")]
     [InlineData(true, "schedules/export/pause?dryRun=true", "200")]
+    [InlineData(true, "schedules/export/retry?dryRun=true", "200")]
+    [InlineData(true, "schedules/export/retry?dueAt=2001-01-01T00:00:00Z", "409 AO-JOB-0341")]
+    [InlineData(true, "schedules/export/retry?dueAt=soon", "400 AO-API-9504")]
+    [InlineData(true, "schedules/export/run?dueAt=2001-01-01T00:00:00Z", "400 AO-API-9504")]
     [InlineData(true, "schedules/nothing/run", "404 AO-API-9503")]
     [InlineData(false, $"jobs/inbox/discard?{Acme}", "403 AO-API-9501")]
     [InlineData(false, "schedules/export/pause", "403 AO-API-9501")]
@@ -163,6 +183,9 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
                 .AddJobs<int>("accounts", RunAsync, FailFast).AddJobs<long>("refunds", RunAsync, FailFast)
                 .AddSchedule("report", "0 7 29 2 *", (_, _) => Task.CompletedTask)
                 .AddSchedule(
+                    "sync", "0 7 29 2 *",
+                    (run, _) => run.Attempt == 1 ? throw new PermanentFailureException("No.") : Task.CompletedTask)
+                .AddSchedule(
                     "export", "0 7 29 2 *", (_, _) => throw new IOException(Markup), "Europe/Berlin",
                     schedule => schedule.MaxAttempts = 1)));
 
@@ -178,7 +201,7 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
             await jobs.ScheduleAsync("acme", "trial-ends", new Charge(1), RealTime.Clock.GetUtcNow().AddDays(14));
 
             ScheduleClient schedules = _member.Services.GetRequiredService<ScheduleClient>();
-            await RealTime.UntilAsync(async () => await schedules.ListAsync() is [{ NextRunAt: not null }, _]);
+            await RealTime.UntilAsync(async () => await schedules.ListAsync() is [{ NextRunAt: not null }, _, _]);
             await schedules.RunNowAsync("export");
             await RealTime.UntilAsync(async () => await schedules.GetStatusAsync("export") is { History: [_] });
             Dashboard = await _store.WatchAsync("/app/", o => o.AllowCommands = true);

@@ -28,7 +28,7 @@ public sealed class JobPlacementTests
         await using TestCluster cluster = await StartAsync(2, jobs);
         _fails = job => job.MemberId is "node-3";
 
-        TestMember broken = await cluster.AddMemberAsync(o => o.Build = jobs == 1 ? "new" : null);
+        TestMember broken = await cluster.AddMemberAsync(o => o.BuildId = jobs == 1 ? "new" : null);
         await cluster.AdvanceAsync(Second * 15);
 
         Assert.Equal(jobs, Running.Length);
@@ -178,7 +178,7 @@ public sealed class JobPlacementTests
         {
             foreach (TestMember _ in olds)
             {
-                await cluster.AddMemberAsync(o => o.Build = "new");
+                await cluster.AddMemberAsync(o => o.BuildId = "new");
                 await cluster.AdvanceAsync(Second * pause);
             }
 

@@ -1,3 +1,6 @@
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
 namespace ActorOrchestrator.Simulation.Tests.Schedules;
 
 /// <summary>
@@ -6,7 +9,7 @@ namespace ActorOrchestrator.Simulation.Tests.Schedules;
 /// </summary>
 public sealed class ScheduleDeployTests : ScheduleFixture
 {
-    private static readonly TimeSpan Sweep = TimeSpan.FromMinutes(11);
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(30);
 
     [Fact]
     public async Task An_old_process_that_restarts_during_a_deploy_does_not_bring_its_expression_back()
@@ -37,79 +40,97 @@ public sealed class ScheduleDeployTests : ScheduleFixture
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_removed_schedule_is_quiet_and_is_deleted_after_seven_days_despite_restarts(bool isPaused)
+    public async Task RemoveSchedule_alone_deletes_a_schedule_when_its_last_process_has_stopped(bool isPaused)
     {
         await using TestCluster cluster = await StartAsync(0, null);
         TestMember old = await AddAsync(cluster, o => o.AddSchedule("s", "@hourly", NoteAsync));
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromHours(1));
+        TestMember next = await AddAsync(cluster, o => o.RemoveSchedule("s").RemoveSchedule("never-added"));
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromHours(1));
+        Assert.Equal(2, (await StatusAsync()).History.Length);
         await (isPaused ? Schedules.PauseAsync("s") : Task.CompletedTask);
-        TestMember next = await AddAsync(cluster, AddOther);
 
         await cluster.StopAsync(old);
-        await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(6.9));
-        await cluster.StopAsync(next);
-        await cluster.RestartAsync(next);
-        await cluster.AdvanceAsync(Sweep);
-
-        ScheduleStatus removed = await StatusAsync();
-        Assert.Equal((true, null), (removed.IsRemoved, removed.NextRunAt));
-        Assert.Equal("simulated no longer has this schedule; it is deleted after 2000-01-08", removed.Reason);
-        Assert.Empty(next.Process.Setting.Jobs.Troubles);
-        await Assert.ThrowsAsync<JobException>(() => Schedules.RunNowAsync("s"));
-
-        await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(0.1));
-        await cluster.AdvanceAsync(Sweep);
+        await cluster.AdvanceAsync(Moment);
 
         Assert.Empty(KeysOf("s"));
-        Assert.Empty(Runs);
         Assert.Empty(next.Process.Setting.Jobs.Troubles);
-    }
-
-    [Fact]
-    public async Task A_rollback_brings_a_removed_schedule_back_with_its_history_even_after_a_long_outage()
-    {
-        await using TestCluster cluster = await StartAsync(0, null);
-        TestMember old = await AddAsync(cluster, o => o.AddSchedule("s", "@daily", NoteAsync));
-        await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(1));
-        TestMember next = await AddAsync(cluster, AddOther);
-        await cluster.StopAsync(old);
-        await cluster.AdvanceAsync(TimeSpan.FromSeconds(1));
-        Assert.True((await StatusAsync()).IsRemoved);
-        await cluster.StopAsync(next);
-        await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(10));
-
-        await cluster.RestartAsync(next);
-        await cluster.AdvanceAsync(TimeSpan.FromSeconds(30));
-        await cluster.RestartAsync(old);
-        await cluster.AdvanceAsync(Sweep);
-
-        ScheduleStatus back = await StatusAsync();
-        Assert.Equal((false, JobState.Running), (back.IsRemoved, back.State));
-        Assert.Equal([11, 2, 1], back.History.Select(run => (run.DueAt - Start).Days));
     }
 
     [Theory]
-    [InlineData("reports", "2")]
-    [InlineData("simulated", "1")]
-    public async Task A_schedule_whose_program_or_role_is_down_waits_with_an_alert(string program, string webBuild)
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_removed_schedule_runs_again_when_an_old_process_returns(bool isRestarted)
     {
         await using TestCluster cluster = await StartAsync(0, null);
-        TestMember reports = await AddAsync(cluster, o =>
-        {
-            (o.AddSchedule("s", "@hourly", NoteAsync).Program, o.Build) = (program, "1");
-        });
-        TestMember web = await AddAsync(cluster, o =>
-        {
-            AddOther(o);
-            o.Build = webBuild;
-        });
+        await AddAsync(cluster, o => o.RemoveSchedule("s"));
+        TestMember old = await AddAsync(cluster, o => o.AddSchedule("s", "@hourly", NoteAsync));
+        await (isRestarted ? cluster.KillAsync(old) : cluster.IsolateAsync(old));
+        await cluster.AdvanceAsync(Moment);
+        Assert.Empty(KeysOf("s"));
 
-        await cluster.StopAsync(reports);
-        await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(8));
-        await cluster.AdvanceAsync(Sweep);
+        await (isRestarted ? cluster.RestartAsync(old) : cluster.HealAsync(old));
+        await cluster.AdvanceAsync(Moment);
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromHours(1));
 
-        Assert.True(await StatusAsync() is { State: JobState.Waiting, IsRemoved: false });
-        Assert.Equal("no running process has this schedule", (await StatusAsync()).Reason);
-        Assert.Equal("AO-JOB-0313", Assert.Single(web.Process.Setting.Jobs.Troubles).Code);
+        Assert.Single(Runs);
+    }
+
+    [Theory]
+    [InlineData("s", "both added and removed")]
+    [InlineData("", "the name is not usable")]
+    public async Task A_bad_removal_is_refused_at_startup(string name, string why)
+    {
+        var refusal = await Assert.ThrowsAsync<OptionsValidationException>(
+            () => StartAsync(1, o => o.AddSchedule("s", "@daily", NoteAsync).RemoveSchedule(name)));
+
+        Assert.Contains(why, Assert.Single(refusal.Failures), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_schedule_that_a_new_build_lacks_waits_with_an_alert_and_keeps_its_history()
+    {
+        await using TestCluster cluster = await StartAsync(0, null);
+        TestMember old = await AddAsync(cluster, o => o.AddSchedule("s", "@hourly", NoteAsync).Advanced.BuildId = "1");
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromHours(1));
+        TestMember next = await AddAsync(cluster, AddOther);
+
+        await cluster.StopAsync(old);
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(30));
+        await cluster.AdvanceAsync(TimeSpan.FromMinutes(11));
+
+        Assert.True(await StatusAsync() is { State: JobState.Waiting, History.Length: 1 });
+        Assert.Contains("RemoveSchedule", (await StatusAsync()).Reason, StringComparison.Ordinal);
+        Assert.Equal("AO-JOB-0313", Assert.Single(next.Process.Setting.Jobs.Troubles).Code);
+    }
+
+    [Theory]
+    [InlineData("cancels")]
+    [InlineData("throws")]
+    [InlineData("returns")]
+    public async Task A_long_run_that_obeys_its_token_is_handed_over_cleanly(string how)
+    {
+        await using TestCluster cluster = await StartAsync(
+            2, o => o.AddSchedule("s", "1 0 * * *", RunAsync, configure: s => s.MaxAttempts = 1));
+        await cluster.RunUntilAsync(() => Runs.Count == 1);
+
+        Task<IDrainReply> drained = (await OwnerAsync()).Send(new OrchestratorProtocol.Drain());
+        await cluster.RunUntilAsync(() => drained.IsCompleted && Runs.Count == 2);
+
+        Assert.IsType<OrchestratorProtocol.Drained>(await drained);
+        ScheduleStatus status = await StatusAsync();
+        Assert.Equal((Runs[0].DueAt, 2, null), (status.RunDueAt, status.Attempt, status.FailingSince));
+        Assert.Empty(status.History);
+        Assert.DoesNotContain(cluster.Log, line => line.Level >= LogLevel.Warning);
+
+        async Task RunAsync(ScheduledRun run, CancellationToken cancel)
+        {
+            Exception? cancelled = await Record.ExceptionAsync(() => Taking(3_600)(run, cancel));
+            if (how is not "returns")
+            {
+                throw how is "cancels" ? cancelled! : new IOException("The query was aborted.");
+            }
+        }
     }
 
     [Fact]
@@ -121,7 +142,7 @@ public sealed class ScheduleDeployTests : ScheduleFixture
         await cluster.RestartAsync(member, AddOther);
         await cluster.AdvanceAsync(TimeSpan.FromSeconds(30));
 
-        Assert.True(await StatusAsync() is { IsRemoved: true, Member: null });
+        Assert.True(await StatusAsync() is { State: JobState.Waiting, Member: null });
         Assert.DoesNotContain(cluster.Log, line => line.EventId == 302);
     }
 

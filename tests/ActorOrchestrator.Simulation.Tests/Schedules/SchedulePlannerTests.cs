@@ -157,7 +157,7 @@ public sealed class SchedulePlannerTests
     [Fact]
     public void A_failing_run_is_retried_with_backoff_and_then_recorded()
     {
-        Deploy("0 * * * *");
+        Deploy("0 * * * *", configure: o => o.MaxAttempts = 3);
         List<string> starts = [];
 
         for (int i = 0; i < 4; i++)
@@ -183,13 +183,72 @@ public sealed class SchedulePlannerTests
     [Fact]
     public void A_retry_that_an_outage_has_delayed_past_the_next_occurrence_is_given_up()
     {
-        Deploy("0 * * * *");
+        Deploy("0 * * * *", configure: o => o.MaxAttempts = 3);
         RunNext(error: "boom");
 
         _now = At("2026-01-01 02:10");
 
         Assert.Equal("02:00", Times(RunAllDue()));
         Assert.True(State.History[^1] is { Outcome: ScheduleRunOutcome.Failed, Attempts: 1 });
+    }
+
+    [Fact]
+    public void By_default_a_run_fails_after_three_days_and_the_runs_behind_it_follow()
+    {
+        Deploy("@daily");
+
+        for (int i = 0; i < 1_000 && State.History is []; i++)
+        {
+            RunNext(error: "boom");
+        }
+
+        Assert.InRange(_now, At("2026-01-05 00:00"), At("2026-01-05 00:10"));
+        Assert.Equal([3, 4, 5], RunAllDue().Select(run => run.Day));
+    }
+
+    [Fact]
+    public void By_default_a_schedule_for_every_minute_loses_no_run_in_an_outage_of_a_day()
+    {
+        Deploy("* * * * *", configure: o => o.RetryDelay = TimeSpan.FromDays(1));
+        RunNext(error: "boom");
+        RunNext();
+
+        Assert.Equal(24 * 60, RunAllDue().Count);
+    }
+
+    [Fact]
+    public void A_run_that_a_failure_has_delayed_does_not_cost_the_occurrence_that_it_overlaps()
+    {
+        Deploy("0 * * * *", configure: o => o.RetryDelay = TimeSpan.FromMinutes(90));
+        RunNext(error: "boom");
+
+        IEnumerable<DateTimeOffset> runs = Enumerable.Range(0, 4).Select(_ => RunNext(TimeSpan.FromMinutes(20)));
+
+        Assert.Equal("01:00 02:00 03:00 04:00", Times(runs));
+    }
+
+    [Fact]
+    public void A_failed_run_that_is_requested_twice_is_repeated_once_after_the_open_run()
+    {
+        Deploy("0 * * * *", configure: o => o.MaxAttempts = 2);
+        DateTimeOffset failed = RunNext(error: "boom");
+        RunNext(error: "boom");
+        RunNext(error: "boom");
+
+        _state = _planner.BeginRetry(_planner.BeginRetry(State, failed, _now), failed, _now);
+
+        Assert.Equal("02:00 01:00 03:00", Times([RunNext(), RunNext(), RunNext()]));
+    }
+
+    [Fact]
+    public void A_stored_next_run_that_was_handled_already_does_not_run_again()
+    {
+        _now = At("2027-03-28 00:00");
+        _state = new ScheduleState(1, "0 * * * *", "Europe/Dublin", HandledUntil: _now, NextRunAt: _now);
+
+        Deploy("0 * * * *", "Europe/Dublin");
+
+        Assert.Equal("01:00 02:00", Times([RunNext(), RunNext()]));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Globalization;
+using ActorOrchestrator.Operations;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -52,15 +53,17 @@ public sealed class ScheduleTests : ScheduleFixture
     [InlineData("throws", "InvalidOperationException: boom")]
     [InlineData("cancels", "OperationCanceledException")]
     [InlineData("hangs", "Timeout of 00:00:03")]
-    [InlineData("enqueues to an absent job", "AO-JOB-0301")]
-    [InlineData("enqueues to a full inbox", "AO-JOB-0330")]
+    [InlineData("enqueues to an unknown kind", "AO-JOB-0301")]
     [InlineData("enqueues an unknown type", "AO-JOB-0320")]
-    [InlineData("enqueues too much", "AO-JOB-0302")]
     public async Task A_failing_run_is_retried_and_recorded_and_the_schedule_continues(string how, string error)
     {
         await using TestCluster cluster = await StartAsync(1, o => o.AddMessage<long>()
-            .AddJobClient<int>("ledgers", jobs => jobs.Declare("main", 0).InboxLimit = 1)
-            .AddSchedule("s", "@hourly", RunAsync, configure: s => s.Timeout = TimeSpan.FromSeconds(3)));
+            .AddJobClient<int>("ledgers", jobs => jobs.Declare("main", 0))
+            .AddSchedule("s", "@hourly", RunAsync, configure: s =>
+            {
+                s.Timeout = TimeSpan.FromSeconds(3);
+                s.MaxAttempts = 3;
+            }));
 
         await cluster.AdvanceCalendarAsync(TimeSpan.FromHours(1));
         Assert.Contains(error, (await StatusAsync()).Reason, StringComparison.Ordinal);
@@ -86,21 +89,48 @@ public sealed class ScheduleTests : ScheduleFixture
                 case "hangs":
                     await Task.Delay(Timeout.InfiniteTimeSpan, run.Time, cancel);
                     break;
-                case "enqueues to an absent job":
-                    run.Enqueue("ledgers", "absent", 1L);
+                case "enqueues to an unknown kind":
+                    run.Enqueue("absent", "main", 1L);
                     break;
                 case "enqueues an unknown type":
                     run.Enqueue("ledgers", "main", "text");
                     break;
-                case "enqueues to a full inbox" or "enqueues too much":
-                    for (int i = 0; i < (how is "enqueues too much" ? 19 : 3); i++)
-                    {
-                        run.Enqueue("ledgers", "main", 1L);
-                    }
-
-                    break;
             }
         }
+    }
+
+    [Fact]
+    public async Task At_the_defaults_every_run_outlasts_an_outage_of_two_days_in_order()
+    {
+        await using TestCluster cluster = await StartAsync(2, o => o.AddSchedule("s", "@hourly", (run, cancel) =>
+            run.Time.GetUtcNow() < Start.AddDays(2) ? throw new IOException("down") : NoteAsync(run, cancel)));
+
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromMinutes(62));
+        Assert.Equal("AO-JOB-0340", ScheduleAlerts.FailureOf(await StatusAsync())?.Code);
+        await cluster.KillAsync(await OwnerAsync());
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromHours(49));
+
+        Assert.Equal(Enumerable.Range(1, 50).Select(hour => Start.AddHours(hour)), Runs.Select(run => run.DueAt));
+        Assert.Null(ScheduleAlerts.FailureOf(await StatusAsync()));
+    }
+
+    [Fact]
+    public async Task A_permanent_failure_ends_a_run_which_an_operator_repeats_days_later_with_its_due_time()
+    {
+        DateTimeOffset first = Start.AddHours(1);
+        await using TestCluster cluster = await StartAsync(1, o => o.AddSchedule("s", "@hourly", (run, cancel) =>
+            run.DueAt == first && run.Attempt == 1
+                ? throw new PermanentFailureException("no")
+                : NoteAsync(run, cancel)));
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(2));
+        Runs.Clear();
+
+        await Schedules.RetryAsync("s", first);
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromMinutes(1));
+
+        Assert.Equal([(first, 2, false)], Runs.Select(run => (run.DueAt, run.Attempt, run.IsManual)));
+        var refusal = await Assert.ThrowsAsync<JobException>(() => Schedules.RetryAsync("s", first));
+        Assert.Equal("AO-JOB-0341", refusal.Code);
     }
 
     [Fact]

@@ -53,6 +53,7 @@ public sealed class CalendarTests
         Assert.Equal(Enumerable.Repeat(run, 31).SelectMany(steps => steps), journal);
         ScheduleClient named = hosts["b"].Services.GetRequiredKeyedService<ScheduleClient>("shop");
         Assert.True((await named.ListAsync())[0].History[0] is { IsManual: true, Member: "b" });
+        Assert.Equal(hosts.Time.GetUtcNow().Date, (await named.ListAsync())[0].History[0].DueAt.Date);
     }
 
     [Fact]

@@ -132,19 +132,25 @@ public sealed class JobSurveyTests
         });
 
     [Fact]
-    public void A_removed_schedule_has_no_alert_and_no_gauge() => Run(async () =>
+    public void A_schedule_that_an_earlier_release_took_for_removed_has_an_alert() => Run(async () =>
     {
-        await AddJobAsync("ao.schedules/other");
         await AddJobAsync(Report);
-        await SaveScheduleAsync("Failed");
-        await AddReminderAsync(Report, Now);
         await _client.Kv.DeleteAsync($"{Jobs}plan/claim/{Report}");
         await _client.Kv.PutAsync($"{Jobs}plan/wait/{Report}", """{"why":"removed","isRemoved":true}""");
 
         WorkloadReport report = await ReadAsync(afterSeconds: 600);
 
-        Assert.Empty(report.Alerts);
-        Assert.Equal((1, "other"), (report.Jobs.Sum(tally => tally.Count), report.Schedules.Single().Name));
+        Assert.Contains("no running process has", Assert.Single(report.Alerts).Text, StringComparison.Ordinal);
+    });
+
+    [Fact]
+    public void A_finished_job_has_an_alert_when_only_its_inbox_keeps_it() => Run(async () =>
+    {
+        await AddJobAsync("k/a", $$"""{"finished":true,"expiresAt":"{{Now.AddMinutes(1):O}}"}""");
+        await AddCommandAsync("k/a");
+
+        Assert.Empty((await ReadAsync()).Alerts);
+        Assert.Equal(["Warning k AO-JOB-0345"], AlertsOf(await ReadAsync(afterSeconds: 61)));
     });
 
     [Fact]

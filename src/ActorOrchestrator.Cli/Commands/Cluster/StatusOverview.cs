@@ -46,8 +46,8 @@ internal static class StatusOverview
     /// commands or dead letters wait in them.</summary>
     public static Report Jobs(JobsLook look)
     {
-        (ImmutableArray<JobStatus> jobs, ImmutableArray<InboxTally> inboxes) =
-            (look.Jobs.RemoveAll(job => job.IsRemoved), look.Report.Inboxes);
+        ImmutableArray<JobStatus> jobs = look.Jobs;
+        ImmutableArray<InboxTally> inboxes = look.Report.Inboxes;
         JobState[] states = [.. jobs.Select(job => job.State).Distinct().Order()];
         bool showsInboxes = inboxes.Any(tally => tally.Commands + tally.DeadLetters > 0);
         Column[] inboxColumns = showsInboxes ? ["commands", new("oldest", "s"), "deadLetters"] : [];

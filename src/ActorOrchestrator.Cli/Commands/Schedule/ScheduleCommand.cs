@@ -4,13 +4,15 @@ using ActorOrchestrator.Dashboard.Api;
 namespace ActorOrchestrator.Cli.Commands.Schedule;
 
 /// <summary><c>ao schedule run</c>, <c>pause</c> and <c>resume</c>.</summary>
-internal sealed class ScheduleCommand(ScheduleOrder order, string what) : ScheduleVerb(Values.Word(order), what)
+internal class ScheduleCommand(ScheduleOrder order, string what) : ScheduleVerb(Values.Word(order), what)
 {
+    protected virtual DateTimeOffset? DueAtOf(Call call) => null;
+
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(
         Call call, ScheduleClient schedules, ScheduleStatus schedule, CancellationToken stop)
     {
-        var change = new ScheduleChange(schedule, order);
+        var change = new ScheduleChange(schedule, order, DueAtOf(call));
         if (change.Refusal is { } why)
         {
             throw new CliException(ScheduleChange.RefusalCode, why);

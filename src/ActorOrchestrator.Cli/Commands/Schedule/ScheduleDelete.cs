@@ -1,4 +1,5 @@
 using ActorOrchestrator.Cli.Output;
+using ActorOrchestrator.Dashboard.Views;
 
 namespace ActorOrchestrator.Cli.Commands.Schedule;
 
@@ -12,8 +13,7 @@ internal sealed class ScheduleDelete : ScheduleVerb
     protected override async Task<int> RunAsync(
         Call call, ScheduleClient schedules, ScheduleStatus schedule, CancellationToken stop)
     {
-        string comesBack = schedule.IsRemoved ? "" : " A process that has it adds it again when it starts.";
-        string effect = $"The schedule {schedule.Name} and its history are removed permanently.{comesBack}";
+        string effect = schedule.Deletion();
         if (!await call.ConfirmAsync(ReportOf(schedule, "preview", effect), stop))
         {
             return ExitCodes.Done;
@@ -30,7 +30,6 @@ internal sealed class ScheduleDelete : ScheduleVerb
                 "Run `ao schedule show`, or wait longer with --timeout.", ExitCodes.StillGoing);
         }
 
-        string done = $"The schedule {schedule.Name} is deleted.{comesBack}";
-        return call.Print(ReportOf(schedule, "done", done) with { Sentence = Escapes.Controls(done) });
+        return call.Print(ReportOf(schedule, "done", effect) with { Sentence = Escapes.Controls(effect) });
     }
 }

@@ -30,8 +30,9 @@ internal sealed class ScheduleList() : JobVerb(
     private static Row RowOf(ScheduleStatus schedule)
     {
         ScheduleRunRecord? last = ScheduleAlerts.LastRunOf(schedule);
+        string? outcome = last is null ? null : Values.Word(last.Outcome);
         return new Row(
             schedule.Name, Values.Word(schedule.Phase()), schedule.NextRunAt, last?.EndedAt,
-            last is null ? null : Values.Word(last.Outcome), schedule.Expression, schedule.TimeZone);
+            schedule.FailingSince is null ? outcome : "retrying", schedule.Expression, schedule.TimeZone);
     }
 }

@@ -16,7 +16,9 @@ internal sealed class ScheduleShow() : ScheduleVerb(
         [
             ("schedule", schedule.Name), ("state", Values.Word(schedule.Phase())), ("expression", schedule.Expression),
             ("timeZone", schedule.TimeZone), ("nextRun", schedule.NextRunAt), ("runningSince", schedule.RunningSince),
-            ("member", schedule.Member), ("reason", Values.Some(schedule.Reason)),
+            ("member", schedule.Member), ("reason", Values.Some(schedule.Reason)), ("runDue", schedule.RunDueAt),
+            ("attempt", schedule.Attempt), ("failingSince", schedule.FailingSince),
+            ("unsentCommands", schedule.UnsentCommands > 0 ? schedule.UnsentCommands : null),
         ];
         if (call.Settings.Output is OutputFormat.Table)
         {

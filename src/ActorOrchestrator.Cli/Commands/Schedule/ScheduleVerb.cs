@@ -18,6 +18,7 @@ internal abstract class ScheduleVerb : JobVerb
     {
         new ScheduleList(), new ScheduleShow(),
         new ScheduleCommand(ScheduleOrder.Run, "Requests an additional run now."),
+        new ScheduleRetryCommand(),
         new ScheduleCommand(ScheduleOrder.Pause, "Stops a schedule until it is resumed, also across deploys."),
         new ScheduleCommand(ScheduleOrder.Resume, "Lets a paused schedule run again."),
         new ScheduleDelete(),

@@ -42,6 +42,7 @@ internal static class Parameters
     {
         "after" => "Only events after this id. The header Last-Event-ID does the same for a stream.",
         "code" => "Such as AO-API-9501.",
+        "dueAt" => "The due time of the failed run to retry. The default is the run that failed last.",
         "dryRun" => "If true, reports what would happen without changing anything.",
         "endpoint" => "An endpoint listed by GET /store.",
         "entry" => "The key of one dead letter, from GET /jobs/inbox; all dead letters of the job by default.",

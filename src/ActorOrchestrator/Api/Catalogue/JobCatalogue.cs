@@ -147,14 +147,14 @@ internal static class JobCatalogue
         new(
             "AO-JOB-0340",
             "A run of a schedule has failed.",
-            "Its code threw or timed out, or a job to which it enqueues a command is absent or has a full inbox.",
-            "Fix the error that the log and the schedule's history show. The schedule continues with its next "
-                + "occurrence; to repeat the work before that, request a manual run."),
+            "Its code threw or timed out. By default it is retried for three days, and later runs wait behind it.",
+            "Fix the error that ao schedule show prints. If the run is recorded as failed, repeat it with ao schedule "
+                + "retry."),
         new(
             "AO-JOB-0341",
             "A schedule cannot run now.",
-            "It is paused or failed, or a deploy has removed it from its program.",
-            "Resume it, or deploy a program that has it. Then request the run again."),
+            "It is paused or failed, or the run to retry is not among its failed runs.",
+            "Run ao schedule show for its state and runs. Resume it if it is stopped."),
         new(
             "AO-JOB-0342",
             "A schedule is ahead of the clock.",
@@ -167,5 +167,17 @@ internal static class JobCatalogue
             "It has lasted for an hour and twice as long as any recent successful run, and the next run is due.",
             "Find out what it waits for. To interrupt and repeat it, pause and resume the schedule. Set the "
                 + "schedule's Timeout, so that such a run fails by itself."),
+        new(
+            "AO-JOB-0344",
+            "Commands of a scheduled run have not reached their jobs.",
+            "A command waits if the inbox is full, or the process lacks the kind. It is dropped if the job does not "
+                + "exist.",
+            "Run ao schedule show for the job. Resume or fix a job whose inbox is full. The log names each dropped "
+                + "command."),
+        new(
+            "AO-JOB-0345",
+            "A finished job is kept beyond KeepFinished.",
+            "Its inbox has commands, reminders or dead letters, which would be deleted with it.",
+            "Run ao inbox show. Resume the job to handle them, discard them, or delete the job."),
     ];
 }

@@ -1,3 +1,5 @@
+using ActorOrchestrator.Etcd.Protocol;
+
 namespace ActorOrchestrator;
 
 /// <summary>What a job commits in one transaction with its checkpoint: an acknowledgement, commands for other jobs, and
@@ -21,6 +23,9 @@ public sealed class JobChanges
     public bool ContinueOnRefusal { get; init; }
 
     internal IDelivery? Acknowledged { get; private set; }
+
+    /// <summary>Up to 100 puts and deletes of keys that only this job writes: the outbox of a schedule.</summary>
+    internal ImmutableArray<RequestOp> Writes { get; init; } = [];
 
     internal IReadOnlyList<(string Kind, string JobId, object Command)> Commands => _commands ?? [];
 

@@ -62,8 +62,8 @@ public sealed record JobStatus(string Kind, string Id, JobState State)
     /// <summary>Whether a restart was requested, and no instance has started since.</summary>
     internal bool IsRestartPending { get; init; }
 
-    /// <summary>Whether it is a schedule that a deploy has removed. That needs nobody's attention.</summary>
-    internal bool IsRemoved { get; init; }
+    /// <summary>When its <see cref="JobOptions.KeepFinished"/> is over; null unless it has finished.</summary>
+    internal DateTimeOffset? ExpiresAt { get; init; }
 }
 
 /// <summary>What a job does.</summary>

@@ -20,6 +20,9 @@ public sealed class AdvancedOrchestratorOptions
     /// <inheritdoc cref="OrchestratorOptions.ReservedPath"/>
     public string ReservedPath { get => _all.ReservedPath; set => _all.ReservedPath = value; }
 
+    /// <inheritdoc cref="OrchestratorOptions.BuildId"/>
+    public string? BuildId { get => _all.BuildId; set => _all.BuildId = value; }
+
     /// <inheritdoc cref="OrchestratorOptions.Address"/>
     public string Address { get => _all.Address; set => _all.Address = value; }
 

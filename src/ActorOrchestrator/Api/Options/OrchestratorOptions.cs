@@ -41,6 +41,12 @@ public sealed partial class OrchestratorOptions
     /// characters.</value>
     public string MemberId { get; set => field = Sources.ByCode(value); } = "";
 
+    /// <summary>Identifies the build of the program, such as a commit or an image tag. During a rolling deploy, jobs
+    /// prefer the processes of the new build, so that each job moves only once.</summary>
+    /// <value>The default is null: the module id of the entry assembly. Up to 128 characters.</value>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public string? BuildId { get; set => field = Sources.ByCode(value); }
+
     /// <summary>
     /// The address at which others reach this process; visible to members and to observers of the election.
     /// </summary>
@@ -198,6 +204,9 @@ public sealed partial class OrchestratorOptions
     /// <summary>See <c>AddSchedule</c>. They join <see cref="Jobs"/> when the options have been checked.</summary>
     internal List<ScheduleDefinition> Schedules { get; } = [];
 
+    /// <summary>See <c>RemoveSchedule</c>.</summary>
+    internal SortedSet<string> RemovedSchedules { get; } = new(StringComparer.Ordinal);
+
     /// <summary>See <c>AddLeaderActor</c>.</summary>
     internal List<JobKind> LeaderActors { get; } = [];
 
@@ -205,20 +214,15 @@ public sealed partial class OrchestratorOptions
     internal List<InputCodec> Messages { get; } = [];
 
     /// <summary>Whether it needs a host of jobs. A leader's actor is run by that, too.</summary>
-    internal bool HasJobs => Jobs.Count + Schedules.Count + LeaderActors.Count > 0;
+    internal bool HasJobs => Jobs.Count > 0 || RunsJobs;
 
     /// <summary>Whether it is more than a client of jobs.</summary>
-    internal bool RunsJobs => Schedules.Count + LeaderActors.Count > 0 || Jobs.Exists(kind => !kind.IsClient);
+    internal bool RunsJobs =>
+        Schedules.Count + RemovedSchedules.Count + LeaderActors.Count > 0 || Jobs.Exists(kind => !kind.IsClient);
 
     /// <summary>Whether repeated crashes start the search for a job that causes them. The test kit turns that off,
     /// because it would delay the jobs of the processes that a test kills on purpose.</summary>
     internal bool FindsCrashingJobs { get; set; } = true;
-
-    /// <summary>Tells the members of two builds apart; null if the build is unknown.</summary>
-    internal string? Build { get; set; }
-
-    /// <summary>The name of the entry assembly, which all builds of a program share; null if it is unknown.</summary>
-    internal string? Program { get; set; }
 
     /// <summary>See <c>AddActor</c>.</summary>
     internal List<ActorRegistration> Shells { get; } = [];

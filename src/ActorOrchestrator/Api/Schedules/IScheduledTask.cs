@@ -4,7 +4,8 @@ namespace ActorOrchestrator;
 /// container. The class need not be registered.</summary>
 public interface IScheduledTask
 {
-    /// <summary>Does one run. If it throws, the attempt has failed.</summary>
+    /// <summary>Does one run. If it throws, it is retried; a <see cref="PermanentFailureException"/> fails it at once.
+    /// </summary>
     /// <remarks>A run that is interrupted is repeated with the same <see cref="ScheduledRun.DueAt"/>, so make its
     /// effects idempotent.</remarks>
     /// <param name="run">Which run it is.</param>

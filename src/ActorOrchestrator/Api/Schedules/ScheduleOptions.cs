@@ -3,6 +3,9 @@ namespace ActorOrchestrator;
 /// <summary>What a schedule does about missed, overlapping, failing and long runs.</summary>
 public sealed class ScheduleOptions
 {
+    private OverlappingRuns? _overlap;
+    private int? _maxAttempts;
+
     internal ScheduleOptions()
     {
     }
@@ -12,13 +15,15 @@ public sealed class ScheduleOptions
     public MissedRuns Missed { get; set; }
 
     /// <summary>What happens to occurrences that pass during a run. Runs of one schedule never overlap.</summary>
-    /// <value>The default is <see cref="OverlappingRuns.Skip"/>.</value>
-    public OverlappingRuns Overlap { get; set; }
+    /// <value>If it is not set, they are skipped during a healthy run, and wait behind a failing one.</value>
+    public OverlappingRuns Overlap { get => _overlap ?? OverlappingRuns.Skip; set => _overlap = value; }
 
     /// <summary>How often a run may fail before it is recorded as failed. An attempt that is interrupted by a crash or
-    /// a shutdown does not count. Unless runs are queued, retries end at the next occurrence.</summary>
-    /// <value>The default is 3; at least 1.</value>
-    public int MaxAttempts { get; set; } = 3;
+    /// a shutdown does not count. If this or <see cref="Overlap"/> is set, retries continue beyond the next occurrence
+    /// only with <see cref="OverlappingRuns.Queue"/>.</summary>
+    /// <value>At least 1. If it is not set, it reads as <see cref="int.MaxValue"/>, and a run is retried for three
+    /// days.</value>
+    public int MaxAttempts { get => _maxAttempts ?? int.MaxValue; set => _maxAttempts = value; }
 
     /// <summary>The delay before the first retry. It doubles with each retry, up to 10 minutes or this value, whichever
     /// is longer.</summary>
@@ -30,11 +35,15 @@ public sealed class ScheduleOptions
     /// <value>The default is null: no limit. 1 millisecond to 30 days.</value>
     public TimeSpan? Timeout { get; set; }
 
-    /// <summary>How long a run may continue when its process stops, or the schedule is paused. Then it is interrupted,
-    /// and is repeated later. The longest value of a process applies to all of its schedules.</summary>
+    /// <summary>How long a run may continue when its process stops, or the schedule is paused. Then its cancellation
+    /// token fires, and it is repeated later. The longest value of a process applies to all of its schedules.</summary>
     /// <value>The default is 10 seconds; 1 millisecond to 10 minutes. Keep it below
     /// <see cref="OrchestratorOptions.DrainTimeout"/>.</value>
     public TimeSpan StopTimeout { get; set; } = TimeSpan.FromSeconds(10);
+
+    internal bool HasMaxAttempts => _maxAttempts is not null;
+
+    internal bool QueuesBehindFailures => !HasMaxAttempts && _overlap is not OverlappingRuns.Skip;
 }
 
 /// <summary>What happens to occurrences that passed while a schedule could not run.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace ActorOrchestrator;
@@ -19,19 +20,34 @@ public sealed record ScheduleStatus(string Name, JobState State)
     /// <summary>What it waits for, or why it is on that process.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>Whether a deploy has removed it from its program. It is deleted after 7 days, unless a process has it
-    /// again.</summary>
+    /// <summary>Always false: a schedule that no process registers is <see cref="JobState.Waiting"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool IsRemoved { get; init; }
 
-    /// <summary>When its next run or retry is due; null if it is paused, failed or removed, or has had no owner.
-    /// </summary>
+    /// <summary>When its next run or retry is due; null if it is paused or failed, or has had no owner.</summary>
     public DateTimeOffset? NextRunAt { get; init; }
 
     /// <summary>When the attempt that is running began; null if none is.</summary>
     public DateTimeOffset? RunningSince { get; init; }
 
-    /// <summary>Up to 20 runs that have ended or were skipped, newest first.</summary>
+    /// <summary>The <see cref="ScheduledRun.DueAt"/> of the run that has begun and not ended; null if there is none.
+    /// </summary>
+    public DateTimeOffset? RunDueAt { get; init; }
+
+    /// <summary>The latest attempt of that run, counted from 1; null if there is no such run.</summary>
+    public int? Attempt { get; init; }
+
+    /// <summary>When that run first failed; null if it has not. <see cref="Reason"/> has the error.</summary>
+    public DateTimeOffset? FailingSince { get; init; }
+
+    /// <summary>How many commands of successful runs are not yet in the inboxes of their jobs.</summary>
+    public int UnsentCommands { get; init; }
+
+    /// <summary>Up to 20 runs that have ended or were skipped, newest first. Failed runs are kept longest.</summary>
     public ImmutableArray<ScheduleRunRecord> History { get; init; } = [];
+
+    /// <summary>Since when unsent commands have been refused; null if none is.</summary>
+    internal DateTimeOffset? RefusedSince { get; init; }
 
     /// <summary>Its state, its expression and its next run.</summary>
     public override string ToString() =>
@@ -52,7 +68,7 @@ public sealed record ScheduleRunRecord(DateTimeOffset DueAt, ScheduleRunOutcome 
     /// <summary>The process of that attempt.</summary>
     public string? Member { get; init; }
 
-    /// <summary>Why it failed or was skipped, in up to 300 characters; null if it succeeded.</summary>
+    /// <summary>Why it failed, was skipped or has dropped commands, in up to 300 characters; else null.</summary>
     public string? Error { get; init; }
 
     /// <summary>How many attempts began.</summary>
@@ -60,6 +76,10 @@ public sealed record ScheduleRunRecord(DateTimeOffset DueAt, ScheduleRunOutcome 
 
     /// <summary>How many occurrences were skipped. Counting stops at 100,000.</summary>
     public long Skipped { get; init; }
+
+    /// <summary>How many of its commands were dropped, because their jobs did not exist.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int DroppedCommands { get; init; }
 
     /// <inheritdoc cref="ScheduledRun.IsManual"/>
     public bool IsManual { get; init; }
@@ -72,7 +92,7 @@ public enum ScheduleRunOutcome
     /// <summary>An attempt returned, and its commands are stored.</summary>
     Succeeded,
 
-    /// <summary>Its last attempt failed, and it is not retried.</summary>
+    /// <summary>Its last attempt failed, and it is repeated only on request.</summary>
     Failed,
 
     /// <summary>It never began, because it was missed or would have overlapped another run.</summary>

@@ -34,14 +34,17 @@ public sealed class ScheduledRun
 
     /// <summary>Sends a durable command to a job if this attempt succeeds. The command commits together with the end of
     /// the run, so it is stored exactly once.</summary>
-    /// <remarks>If the job does not exist or its inbox is full, the attempt fails and none of its commands is stored.
-    /// </remarks>
-    /// <param name="kind">Of the job.</param>
+    /// <remarks>A command for a full inbox waits for room, and one for a job that does not exist is dropped. Both raise
+    /// an alert, and neither holds up the commands for other jobs.</remarks>
+    /// <param name="kind">Added to this process by <c>AddJobs</c>, <c>AddSingleton</c> or <c>AddJobClient</c>.</param>
     /// <param name="jobId">The job.</param>
     /// <param name="command">Its type must be registered with <c>AddMessage</c>.</param>
     /// <exception cref="InvalidOperationException">The attempt has ended.</exception>
+    /// <exception cref="JobException">AO-JOB-0301: the kind is unknown. AO-JOB-0320: the command cannot be encoded.
+    /// AO-JOB-0302: it exceeds 64 KiB, or the schedule's unsent commands would exceed 250,000 or 64 MiB.</exception>
     public void Enqueue(string kind, string jobId, object command)
     {
+        ArgumentNullException.ThrowIfNull(command);
         lock (_lock)
         {
             if (_enqueue is null)

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator.Deciding.Durable;
 
@@ -12,13 +13,24 @@ internal sealed record InboxChanges(
     DeliveryTicket? Acknowledged, ImmutableArray<OutgoingMessage> Messages, ImmutableArray<string> Cancelled)
 {
     // Each takes up to four of the 128 operations that etcd allows in a transaction.
-    private const int MaxMessages = 20;
+    public const int MaxMessages = 20;
+
     private const int MaxBytes = 256 * 1024;
 
     public static InboxChanges None { get; } = new(Acknowledged: null, [], []);
 
     /// <inheritdoc cref="JobChanges.ContinueOnRefusal"/>
     public bool ContinueOnRefusal { get; init; }
+
+    /// <inheritdoc cref="JobChanges.Writes"/>
+    public ImmutableArray<RequestOp> Writes { get; init; } = [];
+
+    /// <returns>Null if the kind is among those that the process has added.</returns>
+    public static JobException? RefusalOfKind(string kind, List<JobKind> kinds) =>
+        kinds.Exists(added => added.Name.Equals(kind, StringComparison.Ordinal))
+            ? null
+            : new JobException(
+                "AO-JOB-0301", $"This process has no kind of jobs \"{kind}\". Add it with AddJobs or AddJobClient.");
 
     /// <exception cref="JobException">The save has too many messages.</exception>
     public static void RequireCount(JobChanges changes, string path)
@@ -47,7 +59,7 @@ internal sealed record InboxChanges(
         DeliveryTicket? ticket = changes.Acknowledged is { } delivery ? DeliveryTicket.Of(delivery) : null;
         if (changes.Commands.Count + changes.Reminders.Count == 0)
         {
-            return new InboxChanges(ticket, [], []);
+            return new InboxChanges(ticket, [], []) { Writes = changes.Writes };
         }
 
         RequireCount(changes, path);
@@ -55,14 +67,12 @@ internal sealed record InboxChanges(
         List<string> cancelled = [];
         foreach ((string kind, string jobId, object command) in changes.Commands)
         {
-            if (!kinds.Exists(added => added.Name.Equals(kind, StringComparison.Ordinal)))
+            if (RefusalOfKind(kind, kinds) is { } refusal)
             {
-                throw new JobException(
-                    "AO-JOB-0301",
-                    $"This process has no kind of jobs \"{kind}\". Add it with AddJobs or AddJobClient.");
+                throw refusal;
             }
 
-            Envelope packed = envelopes.Pack(JobKeys.PathOf(kind, jobId), command);
+            Envelope packed = command as Envelope ?? envelopes.Pack(JobKeys.PathOf(kind, jobId), command);
             messages.Add(encoder.Command(packed, id: null, now, Activity.Current));
         }
 
@@ -81,7 +91,11 @@ internal sealed record InboxChanges(
 
         int bytes = messages.Sum(message => message.Value.Length);
         return bytes <= MaxBytes
-            ? new InboxChanges(ticket, [.. messages], [.. cancelled]) { ContinueOnRefusal = changes.ContinueOnRefusal }
+            ? new InboxChanges(ticket, [.. messages], [.. cancelled])
+            {
+                ContinueOnRefusal = changes.ContinueOnRefusal,
+                Writes = changes.Writes,
+            }
             : throw new JobException(
                 "AO-JOB-0302", $"The messages of a save of {path} have {bytes} bytes. Allowed: up to {MaxBytes}.");
     }

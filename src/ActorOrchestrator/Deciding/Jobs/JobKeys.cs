@@ -105,6 +105,9 @@ internal sealed class JobKeys
     /// <summary>The prefix of a job's <see cref="FailureKeys"/>.</summary>
     public string FailuresOf(string path) => $"{_root}failure/{path}/";
 
+    /// <summary>The prefix of the commands that a schedule has yet to send.</summary>
+    public string OutboxOf(string path) => $"{_root}outbox/{path}/";
+
     /// <summary>The messages that wait for the next owner of a job or of a leader actor.</summary>
     public EtcdKey Backlog(string address) => EtcdKey.Of($"{_root}backlog/{address}");
 

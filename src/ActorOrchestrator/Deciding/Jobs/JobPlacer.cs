@@ -8,9 +8,8 @@ namespace ActorOrchestrator.Deciding.Jobs;
 /// once, also while it still runs: its next member waits for the claim.</remarks>
 /// <param name="keys">Of the orchestrator.</param>
 /// <param name="onCounted">Told how many jobs fit nowhere, and how many are quarantined.</param>
-/// <param name="deleteSchedule">Begins to delete a schedule that has been removed for a long time.</param>
-internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action<string> deleteSchedule)
-    : IReactor, IDisposable
+/// <param name="cleanup">Deletes expired jobs and removed schedules.</param>
+internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCleanup cleanup) : IReactor, IDisposable
 {
     // Each move for balance pauses a job that was well, so only so many are under way.
     private const int MaxMoving = 64;
@@ -24,10 +23,9 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
     // Two builds that run side by side for longer than this, without a change, are not a deploy.
     private static readonly TimeSpan DeployPause = TimeSpan.FromMinutes(5);
 
-    // A process that starts declares its schedules before it offers them, so nothing is deleted in that time.
-    private static readonly TimeSpan SweepInterval = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan RemovalRetry = TimeSpan.FromSeconds(5);
 
-    private readonly JobExpiry _expiry = new(keys);
+    private readonly JobExpiry _expiry = new();
     private readonly HashSet<string> _cordoned = new(StringComparer.Ordinal);
     private readonly HashSet<string> _quarantined = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Dictionary<string, Entry>> _kinds = new(StringComparer.Ordinal);
@@ -37,13 +35,13 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
 
     // The kinds that are to be balanced. A job that finishes adds none: the others would be interrupted for nothing.
     private readonly HashSet<string> _uneven = new(StringComparer.Ordinal);
+    private ScheduleOffers _schedules = new([]);
     private TimeSpan _deployEndsAt;
     private bool _wasDeploying;
     private TimeSpan _settledAt;
-    private TimeSpan _sweepAt;
+    private TimeSpan _removeAt;
     private bool _isLoaded;
     private int _unplaced;
-    private int _removed;
 
     public TickResult Tick(Snapshot snapshot, TickContext context)
     {
@@ -73,7 +71,9 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
             }
         }
 
-        groups.AddRange(_expiry.DeleteExpired(context.Now).Take(Limits.GroupsPerTick));
+        groups.AddRange(_schedules.Restore(keys, Exists));
+        string[] removed = _schedules.ToDelete(Exists);
+        List<Effect> deletions = Deletions(removed, context);
 
         // What is committed brings the next tick. The timer is for what is refused, and for the ends of waits.
         TimeSpan?[] timers =
@@ -81,33 +81,32 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
             groups.Count > 0 || (_uneven.Count > 0 && !isSettled) ? Settling / 4 : null,
             isDeploying ? _deployEndsAt - context.Elapsed : null,
             _expiry.TimeUntilNext(context.Now),
-            _removed > 0 ? SweepInterval : null,
+            removed.Length > 0 ? RemovalRetry : null,
         ];
         return new TickResult.Continue([.. groups.Take(Limits.GroupsPerTick)])
         {
             RequeueAfter = timers.Min(),
-            Effects = [new Effect(() => onCounted(_unplaced - _removed, _quarantined.Count)), .. Sweep(context)],
+            Effects = [new Effect(() => onCounted(_unplaced, _quarantined.Count)), .. deletions],
         };
     }
 
     public void Dispose() => onCounted(0, 0);
 
-    /// <summary>Deletes the schedules that were removed long ago, unless their program is down.</summary>
-    private List<Effect> Sweep(TickContext context)
+    private List<Effect> Deletions(string[] removedSchedules, TickContext context)
     {
-        if (_removed == 0 || context.Elapsed < _sweepAt)
+        List<Effect> deletions =
+            [.. _expiry.TakeDue(context.Now).Select(job => new Effect(() => cleanup.Expire(job.Path, job.Spec)))];
+        if (removedSchedules.Length > 0 && context.Elapsed >= _removeAt)
         {
-            return [];
+            _removeAt = context.Elapsed + RemovalRetry;
+            deletions.AddRange(removedSchedules.Select(name => new Effect(() => cleanup.DeleteSchedule(name))));
         }
 
-        _sweepAt = context.Elapsed + SweepInterval;
-        RemovedSchedules removed = FindRemovedSchedules();
-        IEnumerable<Entry> expired = _kinds.GetValueOrDefault(ScheduleDefinition.Kind, []).Values.Where(job =>
-            job is { Spec: { } spec, Removal: { } removal } && removed.IsExpired(spec, removal, context.Now));
-        return [.. expired.Select(job => new Effect(() => deleteSchedule(JobKeys.IdOf(job.Path))))];
+        return deletions;
     }
 
-    private RemovedSchedules FindRemovedSchedules() => new([.. _offers.Values.Select(one => one.Offer)]);
+    private bool Exists(string path) =>
+        _kinds.GetValueOrDefault(JobKeys.KindOf(path))?.GetValueOrDefault(path)?.Spec is not null;
 
     private void Take(EtcdKey key, KeyState? state, TimeSpan now)
     {
@@ -119,7 +118,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
         else if (keys.Specs.TryParse(key, out path))
         {
             // One that cannot be read stays where it is, and its member reports that.
-            TakeSpec(path, state is null ? null : Read(state, keys.Specs) ?? new(), state?.ModRevision);
+            TakeSpec(path, state is null ? null : Read(state, keys.Specs) ?? new(), state);
         }
         else if (keys.Assignments.TryParse(key, out string? both)
             && IdText.Unescape(JobKeys.Split(both).First) is { } member)
@@ -150,14 +149,16 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
 
     private void OnMembersChanged(TimeSpan now)
     {
-        (_settledAt, _deployEndsAt, _sweepAt) = (now + Settling, now + DeployPause, now + SweepInterval);
+        _settledAt = now + Settling;
+        _deployEndsAt = now + DeployPause;
+        _schedules = new ScheduleOffers([.. _offers.Values.Select(one => one.Offer)]);
         _due.UnionWith(_kinds.Keys);
         _uneven.UnionWith(_kinds.Keys);
     }
 
-    private void TakeSpec(string path, JobSpec? spec, long? revision)
+    private void TakeSpec(string path, JobSpec? spec, KeyState? stored)
     {
-        _expiry.Take(path, spec);
+        _expiry.Take(path, spec, stored);
         Include(_quarantined, path, spec is { Quarantined: true });
         Change(path, job =>
         {
@@ -169,7 +170,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
                 _uneven.Add(JobKeys.KindOf(path));
             }
 
-            job.Want(spec, revision);
+            job.Want(spec, stored?.ModRevision);
         });
     }
 
@@ -220,7 +221,6 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
     // A move puts one key and deletes another, and changes come in the order of keys: so a job has a list of places.
     private void Assign(Entry job, string? member, KeyState? state, KeyFamily<string, Assignment> family)
     {
-        _removed -= job.Removal is null ? 0 : 1;
         int added = -job.Places.RemoveAll(place => string.Equals(place.Member, member, StringComparison.Ordinal));
         if (state is not null)
         {
@@ -228,7 +228,6 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
             added++;
         }
 
-        _removed += job.Removal is null ? 0 : 1;
         if (member is null)
         {
             _unplaced += added;
@@ -243,7 +242,6 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
     {
         List<Entry> wanted = [];
         int moving = 0;
-        RemovedSchedules? removed = kind is ScheduleDefinition.Kind ? FindRemovedSchedules() : null;
         foreach (Entry job in _kinds[kind].Values)
         {
             (job.Member, Assignment? place) = job.Places is [var first, ..] ? first : default;
@@ -252,14 +250,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
             (job.Hops, job.FailedOn) = (recent?.Hops ?? 0, recent?.FailedOn ?? []);
             job.IsFailing = isInPlace && job.Claim is { IsFailing: true } && job.Spec is { ShouldRun: true };
             job.IsImmovable = job.Claim is { IsImmovable: true };
-            if (job.Spec is { } spec && removed?.WaitOf(spec, job.Removal, now) is { } removal)
-            {
-                if (job.Places is not [(null, { IsRemoved: true })])
-                {
-                    groups.Add(Write(job, null, removal));
-                }
-            }
-            else if (job.NeedsMember)
+            if (job.NeedsMember)
             {
                 wanted.Add(job);
                 moving += job.Member is null || isInPlace ? 0 : 1;
@@ -280,9 +271,10 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
         foreach (Entry job in wanted)
         {
             Move? move = moves.GetValueOrDefault(job);
-            if (move is { To: null } && removed?.IsOffered(job.Spec!) is false)
+            bool isUnplacedSchedule = kind is ScheduleDefinition.Kind && move is { To: null };
+            if (isUnplacedSchedule && !_schedules.IsOffered(JobKeys.IdOf(job.Path)))
             {
-                move = move with { Why = "no running process has this schedule" };
+                move = move! with { Why = ScheduleOffers.NotOffered };
             }
 
             if (move is not null && (move.To is not null || !job.WaitsFor(move.Why)))
@@ -346,9 +338,6 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, Action
         public Claim? Claim { get; set; }
 
         public List<(string? Member, Assignment Value)> Places { get; } = [];
-
-        /// <summary>Its wait, if it is a removed schedule; else null.</summary>
-        public Assignment? Removal => Places.Find(place => place is (null, { IsRemoved: true })).Value;
 
         /// <summary>A deleted job needs a member that removes its keys, in case its holder dies first.</summary>
         public bool NeedsMember => Spec is { ShouldRun: true } or { Deleted: true };

@@ -71,9 +71,8 @@ internal sealed record JobSpec(
 
 /// <summary>The value of a schedule's job.</summary>
 /// <param name="Name">Of the schedule.</param>
-/// <param name="Program">The <see cref="Offer.Program"/> that has declared it last.</param>
-/// <param name="Build">The <see cref="Offer.Build"/> that has declared it last.</param>
-internal sealed record ScheduleValue(string Name, string? Program, string? Build);
+/// <param name="Build">The <see cref="Offer.Build"/> that has declared it last, so a deploy ends a quarantine.</param>
+internal sealed record ScheduleValue(string Name, string? Build);
 
 /// <summary>What a member offers to the jobs of one kind.</summary>
 internal sealed record KindOffer(int Capacity, string[] Labels)
@@ -109,7 +108,7 @@ internal sealed record Assignment(long Revision, string Why, int Hops, DateTimeO
     /// restarted under the same name gets a new chance.</summary>
     public long[]? FailedOn { get; init; }
 
-    /// <summary>Of a wait: the job is a schedule that a deploy removed at <see cref="At"/>.</summary>
+    /// <summary>Of a wait: release 0.4.0 took the schedule for removed. Declared so that a rewrite clears it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRemoved { get; init; }
 }

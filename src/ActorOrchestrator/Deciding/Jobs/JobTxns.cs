@@ -121,6 +121,7 @@ internal sealed class JobTxns(JobKeys keys)
         purge.Success.AddRange(KeysOf(path).Select(TxnParts.Delete));
         purge.Success.Add([TxnParts.Delete(keys.Backlog(path)), TxnParts.Delete(keys.Unreleased(path))]);
         purge.Success.Add(Op.Delete(new FailureKeys(keys, path).Range));
+        purge.Success.Add(Op.Delete(KeyRange.Prefix(keys.OutboxOf(path))));
         purge.Success.Add(Op.Delete(keys.Inbox.Committed(path)));
         return purge;
     }

@@ -18,6 +18,6 @@ internal sealed record Offer(Dictionary<string, KindOffer> Kinds, bool Draining 
     /// <summary>Differs between two builds of a program.</summary>
     public string? Build { get; init; }
 
-    /// <summary>The same in all builds of a program.</summary>
-    public string? Program { get; init; }
+    /// <summary>The names from <c>RemoveSchedule</c>; null if there are none.</summary>
+    public string[]? RemovedSchedules { get; init; }
 }

@@ -52,15 +52,19 @@ internal sealed record StoredJob(
         Claim? claim = Claim;
         bool isCurrent = report.Token == ClaimKey?.CreateRevision;
         Assignment? waiting = ValueOf(wait, Keys.Waits);
-        bool isRemoved = waiting is { IsRemoved: true };
-        string waits = waiting?.Why ?? "no process has taken it yet";
+        string waits = waiting switch
+        {
+            null => "no process has taken it yet",
+            { IsRemoved: true } => ScheduleOffers.NotOffered,
+            _ => waiting.Why,
+        };
         (JobState state, string reason) = (spec, ClaimKey) switch
         {
             _ when isCurrent && report.Stuck => (JobState.Stuck, "it was asked to stop, and does not end"),
             ({ Deleted: true }, _) => (JobState.Stopping, "it is being deleted"),
             ({ Finished: true }, _) => (JobState.Finished, ""),
             ({ Failed: { } why }, _) => (JobState.Failed, why),
-            ({ Paused: true }, null) => (JobState.Paused, isRemoved ? waits : ""),
+            ({ Paused: true }, null) => (JobState.Paused, ""),
             ({ Paused: true }, _) => (JobState.Stopping, "it is being paused"),
             (_, null) => (JobState.Waiting, waits),
             _ when isCurrent && report.Crash is { IsWaiting: true } crash => (JobState.Waiting,
@@ -81,7 +85,7 @@ internal sealed record StoredJob(
             FailingSince = isCurrent ? report.FailingSince : null,
             IsBeingPlaced = state is JobState.Waiting && ClaimKey is null && wait is null,
             IsRestartPending = report.Generation < spec.Generation,
-            IsRemoved = isRemoved,
+            ExpiresAt = state is JobState.Finished ? spec.ExpiresAt : null,
             SavedAt = report.SavedAt,
             Crashes = report.Crash?.Crashes ?? 0,
             IsQuarantined = spec.Quarantined,

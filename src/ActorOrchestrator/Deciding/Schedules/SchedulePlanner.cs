@@ -15,9 +15,13 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
     public const int MaxCounted = 100_000;
     public const int MaxErrorLength = 300;
 
+    // More than a schedule for every minute has while one run is retried.
+    private const int MaxBehindFailure = 5_000;
+
     // Longer than a failover takes, so that one alone makes no run count as missed.
     private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan RetryPeriod = TimeSpan.FromDays(3);
 
     private readonly CronTimetable _timetable = CronTimetable.Parse(schedule.Expression, schedule.TimeZone);
 
@@ -30,7 +34,9 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
     public ScheduleState Adopt(ScheduleState? stored, DateTimeOffset now)
     {
         ScheduleState state = stored ?? new(ScheduleState.Format, "", "", now, DateTimeOffset.MaxValue);
-        bool isDue = state.NextRunAt <= now;
+
+        // In some zones, release 0.4.0 has stored a next run that it had handled already.
+        bool isDue = state.NextRunAt <= now && state.NextRunAt > state.HandledUntil;
         if ((state.Expression, state.TimeZone) == (schedule.Expression, schedule.TimeZone))
         {
             // The rules of the zone may have changed since the next run was computed.
@@ -61,6 +67,11 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
             state = Close(state, open);
         }
 
+        if (state.Reopened is [var reopened, .. var others])
+        {
+            return BeginAttempt(state with { Reopened = others is [] ? null : others }, reopened, now);
+        }
+
         state = SkipMissed(state, now);
         return state.NextRunAt > now
             ? state
@@ -71,20 +82,51 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
     public ScheduleState BeginManual(ScheduleState state, DateTimeOffset requestedAt, DateTimeOffset now) =>
         BeginAttempt(state, state.Run ?? new OpenRun(requestedAt, IsManual: true), now);
 
+    /// <summary>Repeats a failed run, after the open one. The run leaves the history until it has ended again, so a
+    /// second request cannot repeat it after a success.</summary>
+    public ScheduleState BeginRetry(ScheduleState state, DateTimeOffset dueAt, DateTimeOffset now)
+    {
+        if (state.Run is { } open && open.DueAt == dueAt)
+        {
+            return BeginAttempt(state, open, now);
+        }
+
+        if (Array.Find(state.History, run => run.DueAt == dueAt && IsFailed(run)) is not { } failed)
+        {
+            return state;
+        }
+
+        var reopened = new OpenRun(dueAt, failed.IsManual)
+        {
+            Attempts = failed.Attempts,
+            FailingSince = failed.EndedAt,
+            Error = failed.Error,
+        };
+        ScheduleState requested = state with
+        {
+            Reopened = [.. state.Reopened ?? [], reopened],
+            History = [.. state.History.Where(run => !ReferenceEquals(run, failed))],
+        };
+        return BeginDue(requested, now);
+    }
+
     /// <summary>Ends the attempt that is running.</summary>
     /// <param name="state">It is running.</param>
     /// <param name="error">Null if the attempt has succeeded.</param>
     /// <param name="now">By the wall clock.</param>
-    public ScheduleState End(ScheduleState state, string? error, DateTimeOffset now)
+    /// <param name="isPermanent">Whether the error rules out a retry.</param>
+    public ScheduleState End(ScheduleState state, string? error, DateTimeOffset now, bool isPermanent = false)
     {
         OpenRun run = state.Run! with { EndedAt = now, Error = Shorten(error) };
-        if (error is not null)
+        if (error is not null && !isPermanent)
         {
             TimeSpan longest = Options.RetryDelay > MaxRetryDelay ? Options.RetryDelay : MaxRetryDelay;
             DateTimeOffset retryAt = now + Backoff.Doubled(Options.RetryDelay, longest, run.Failures);
-            run = run with { Failures = run.Failures + 1 };
+            DateTimeOffset since = run is { Failures: > 0, FailingSince: { } first } ? first : now;
+            run = run with { Failures = run.Failures + 1, FailingSince = since };
+            bool hasRetries = Options.HasMaxAttempts ? run.Failures < Options.MaxAttempts : now - since < RetryPeriod;
             ScheduleState waiting = HandleOverlap(state with { Run = run with { RetryAt = retryAt } }, run, now);
-            if (run.Failures < Options.MaxAttempts && MayRetryAt(waiting, retryAt))
+            if (hasRetries && MayRetryAt(waiting, retryAt))
             {
                 return waiting;
             }
@@ -107,8 +149,20 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
         });
     }
 
-    private static ScheduleState Record(ScheduleState state, ScheduleRunRecord record) =>
-        state with { History = [record, .. state.History.Take(MaxHistory - 1)] };
+    // The older half keeps failed runs in preference, so that an operator still finds them after many successes.
+    private static ScheduleState Record(ScheduleState state, ScheduleRunRecord record)
+    {
+        List<ScheduleRunRecord> history = [record, .. state.History];
+        if (history.Count > MaxHistory)
+        {
+            int oldestOther = history.FindLastIndex(run => !IsFailed(run));
+            history.RemoveAt(oldestOther >= MaxHistory / 2 ? oldestOther : history.Count - 1);
+        }
+
+        return state with { History = [.. history] };
+    }
+
+    private static bool IsFailed(ScheduleRunRecord run) => run.Outcome is ScheduleRunOutcome.Failed;
 
     private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) => one > other ? one : other;
 
@@ -121,6 +175,8 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
         {
             Attempts = run.Attempts + 1,
             Failures = run.Failures,
+            FailingSince = run.FailingSince,
+            Error = run.Error,
             StartedAt = now,
             Member = member,
         },
@@ -130,19 +186,24 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
     private bool MayRetryAt(ScheduleState state, DateTimeOffset time)
     {
         bool isCatchingUp = Options.Missed is MissedRuns.RunAll && state.NextRunAt <= state.Run!.StartedAt;
-        return time < state.NextRunAt || Options.Overlap is OverlappingRuns.Queue || isCatchingUp;
+        bool isQueued = Options.QueuesBehindFailures || Options.Overlap is OverlappingRuns.Queue;
+        return time < state.NextRunAt || isQueued || isCatchingUp;
     }
 
     // Occurrences that were due before the attempt began are missed ones, and are left to that policy.
     private ScheduleState HandleOverlap(ScheduleState state, OpenRun run, DateTimeOffset now)
     {
         bool wasUpToDate = state.NextRunAt > run.StartedAt;
-        if (Options.Overlap is OverlappingRuns.Skip)
+        bool isHeldUpByFailure = Options.QueuesBehindFailures && run.FailingSince is not null;
+        if (Options.Overlap is OverlappingRuns.Skip && !isHeldUpByFailure)
         {
-            return wasUpToDate ? Skip(state, now, "the previous run had not ended") : state;
+            // A run from the queue is late, not long. It does not extend the queue either, or that might never end.
+            bool wasQueued = run.DueAt <= state.QueuedUntil;
+            return wasUpToDate && !wasQueued ? Skip(state, now, "the previous run had not ended") : state;
         }
 
-        bool continuesQueue = run.StartedAt - state.QueuedUntil <= Tolerance;
+        bool isStillFailing = isHeldUpByFailure && run.Error is not null;
+        bool continuesQueue = isStillFailing || run.StartedAt - state.QueuedUntil <= Tolerance;
         if (!wasUpToDate && !continuesQueue)
         {
             return state;
@@ -163,7 +224,8 @@ internal sealed class SchedulePlanner(ScheduleDefinition schedule, string member
         if (runsAll || state.NextRunAt <= state.QueuedUntil)
         {
             DateTimeOffset until = runsAll || now < state.QueuedUntil ? now : state.QueuedUntil!.Value;
-            DateTimeOffset oldest = OccurrencesOf(state).EarliestOfLast(MaxBacklog, state.NextRunAt, until);
+            int limit = runsAll || Options.Overlap is OverlappingRuns.Queue ? MaxBacklog : MaxBehindFailure;
+            DateTimeOffset oldest = OccurrencesOf(state).EarliestOfLast(limit, state.NextRunAt, until);
             return Skip(state, oldest.AddSeconds(-1), "too many runs were waiting");
         }
 

@@ -26,6 +26,12 @@ internal sealed record ScheduleState(
     /// <summary>Set while occurrences of a replaced expression are still due.</summary>
     public FormerExpression? Former { get; init; }
 
+    /// <summary>Failed runs that are repeated on request, before the next occurrence; null if there are none.</summary>
+    public OpenRun[]? Reopened { get; init; }
+
+    /// <summary>Null if the outbox is empty.</summary>
+    public OutboxSummary? Outbox { get; init; }
+
     /// <summary>Newest first.</summary>
     public ScheduleRunRecord[] History { get; init; } = [];
 
@@ -35,7 +41,7 @@ internal sealed record ScheduleState(
     public bool IsRunning => Run is { RetryAt: null };
 
     [JsonIgnore]
-    public DateTimeOffset WakeAt => Run?.RetryAt ?? NextRunAt;
+    public DateTimeOffset WakeAt => Run?.RetryAt ?? Reopened?[0].DueAt ?? NextRunAt;
 
     private sealed class VersionedCodec : ICodec<ScheduleState>
     {
@@ -68,6 +74,12 @@ internal sealed record OpenRun(DateTimeOffset DueAt, bool IsManual)
     /// <summary>The attempts that count towards <see cref="ScheduleOptions.MaxAttempts"/>.</summary>
     public int Failures { get; init; }
 
+    /// <summary>When the first of those attempts ended.</summary>
+    public DateTimeOffset? FailingSince { get; init; }
+
+    /// <summary>Of the last attempt that has ended.</summary>
+    public string? Error { get; init; }
+
     /// <summary>Of the last attempt, as are the members below.</summary>
     public DateTimeOffset StartedAt { get; init; }
 
@@ -75,11 +87,16 @@ internal sealed record OpenRun(DateTimeOffset DueAt, bool IsManual)
 
     public string? Member { get; init; }
 
-    public string? Error { get; init; }
-
     /// <summary>Null while an attempt runs.</summary>
     public DateTimeOffset? RetryAt { get; init; }
 }
+
+/// <summary>What the outbox held when commands were last added, or had all been tried.</summary>
+/// <param name="Count">Of its commands.</param>
+/// <param name="SendAt">When they are tried next.</param>
+/// <param name="RefusedSince">Null unless a command has been refused since the outbox was last empty.</param>
+/// <param name="Error">The latest refusal.</param>
+internal sealed record OutboxSummary(int Count, DateTimeOffset SendAt, DateTimeOffset? RefusedSince, string? Error);
 
 /// <summary>An expression that was replaced at <paramref name="Until"/>.</summary>
 internal sealed record FormerExpression(string Expression, string TimeZone, DateTimeOffset Until);
@@ -96,10 +113,18 @@ internal sealed record ScheduleRunNow
     public const string TypeName = "ao.schedule.run";
 }
 
+/// <summary>The command that requests the repetition of a failed run.</summary>
+internal sealed record ScheduleRetry(DateTimeOffset DueAt)
+{
+    public const string TypeName = "ao.schedule.retry";
+}
+
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(ScheduleState))]
 [JsonSerializable(typeof(ScheduleDue))]
 [JsonSerializable(typeof(ScheduleRunNow))]
+[JsonSerializable(typeof(ScheduleRetry))]
+[JsonSerializable(typeof(OutboxCommand))]
 internal sealed partial class ScheduleJson : JsonSerializerContext;

@@ -6,9 +6,17 @@ namespace ActorOrchestrator.Deciding.Schedules;
 /// <summary>Makes the status of a schedule from that of its job. Pure.</summary>
 internal static class ScheduleStatuses
 {
-    /// <summary>Whether the schedule does not run until somebody resumes or deploys it.</summary>
+    /// <summary>Whether the schedule does not run until somebody resumes it.</summary>
     public static bool IsOff(JobStatus job) =>
-        job.IsRemoved || job.State is JobState.Paused or JobState.Stopping or JobState.Failed or JobState.Finished;
+        job.State is JobState.Paused or JobState.Stopping or JobState.Failed or JobState.Finished;
+
+    /// <summary>The due times of the runs that can be retried, beginning with the latest failure.</summary>
+    public static IEnumerable<DateTimeOffset> FailedRunsOf(ScheduleStatus schedule)
+    {
+        IEnumerable<DateTimeOffset> ended =
+            schedule.History.Where(run => run.Outcome is ScheduleRunOutcome.Failed).Select(run => run.DueAt);
+        return schedule is { FailingSince: not null, RunDueAt: { } failing } ? ended.Prepend(failing) : ended;
+    }
 
     /// <param name="job">With its checkpoint.</param>
     public static ScheduleStatus Of(JobStatus job)
@@ -17,7 +25,6 @@ internal static class ScheduleStatuses
         {
             Member = job.Member,
             Reason = job is { State: JobState.Retrying, LastError: { } error } ? error : job.Reason,
-            IsRemoved = job.IsRemoved,
         };
         try
         {
@@ -38,12 +45,24 @@ internal static class ScheduleStatuses
         {
             Expression = state.Expression,
             TimeZone = state.TimeZone,
-            Reason = job.State is JobState.Running && state.Run is { RetryAt: not null } failed
-                ? $"attempt {failed.Attempts} has failed, and is retried: {failed.Error}"
-                : status.Reason,
+            Reason = job.State is JobState.Running && ProblemOf(state) is { } problem ? problem : status.Reason,
             NextRunAt = IsOff(job) ? null : state.WakeAt,
             RunningSince = state.IsRunning && isOwnAttempt ? state.Run!.StartedAt : null,
+            RunDueAt = state.Run?.DueAt,
+            Attempt = state.Run?.Attempts,
+
+            // Release 0.4.0 stores only when the last attempt failed.
+            FailingSince = state.Run is { Error: not null } run ? run.FailingSince ?? run.EndedAt : null,
+            UnsentCommands = state.Outbox?.Count ?? 0,
+            RefusedSince = state.Outbox?.RefusedSince,
             History = [.. state.History],
         };
     }
+
+    private static string? ProblemOf(ScheduleState state) => state switch
+    {
+        { Run: { RetryAt: not null } run } => $"attempt {run.Attempts} has failed, and is retried: {run.Error}",
+        { Run: { Error: not null } run } => $"attempt {run.Attempts} is running, after this error: {run.Error}",
+        _ => state.Outbox?.Error,
+    };
 }

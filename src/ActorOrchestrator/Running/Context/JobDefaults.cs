@@ -14,9 +14,9 @@ internal static class JobDefaults
     /// <param name="options">Of the orchestrator.</param>
     /// <param name="name">Of the orchestrator.</param>
     /// <param name="setting">Asked when the orchestrator runs.</param>
-    /// <param name="deleteSchedule">Begins to delete a schedule that has been removed for a long time.</param>
+    /// <param name="cleanup">Called for each placer.</param>
     public static void Apply(
-        OrchestratorOptions options, string name, Func<OrchestratorSetting> setting, Action<string> deleteSchedule)
+        OrchestratorOptions options, string name, Func<OrchestratorSetting> setting, Func<IJobCleanup> cleanup)
     {
         if (!options.HasJobs || options.Reactors.Exists(reactor => reactor.IsBuiltIn))
         {
@@ -41,7 +41,7 @@ internal static class JobDefaults
         options.Reactors.Add(new ReactorRegistration(
             Placer, keys.Plan, ReactorScope.Owner, reactor,
             _ => new JobPlacer(
-                keys, (unplaced, quarantined) => Tell(setting().Jobs, unplaced, quarantined), deleteSchedule))
+                keys, (unplaced, quarantined) => Tell(setting().Jobs, unplaced, quarantined), cleanup()))
         {
             IsBuiltIn = true,
         });

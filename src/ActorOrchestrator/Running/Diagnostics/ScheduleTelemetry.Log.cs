@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Running.Diagnostics;
 
-/// <summary>Counts, traces and logs the runs of schedules: log events 320 to 329.</summary>
+/// <summary>Counts, traces and logs the runs of schedules: log events 320 to 330.</summary>
 internal sealed partial class ScheduleTelemetry(Instruments instruments, ILogger log)
 {
     private readonly ILogger _log = log;
@@ -55,14 +55,25 @@ internal sealed partial class ScheduleTelemetry(Instruments instruments, ILogger
     public partial void AheadOfClock(string code, string schedule, DateTimeOffset until);
 
     [LoggerMessage(
-        327, LogLevel.Information, "The schedule {Schedule} is deleted, because no process has had it for 7 days.",
+        327, LogLevel.Information,
+        "The schedule {Schedule} is deleted by RemoveSchedule, with {Count} unsent commands.",
         EventName = "ScheduleDeleted")]
-    public partial void Deleted(string schedule);
+    public partial void Deleted(string schedule, int count);
 
     [LoggerMessage(
         328, LogLevel.Warning, "{Code} The removed schedule {Schedule} could not be deleted yet.",
         EventName = "ScheduleNotDeleted")]
     public partial void NotDeleted(string code, string schedule, Exception fault);
+
+    [LoggerMessage(
+        329, LogLevel.Warning, "{Code} The schedule {Schedule} cannot send {Count} of its commands: {Reason}",
+        EventName = "ScheduleCommandsNotSent")]
+    public partial void NotSent(string code, string schedule, int count, string reason);
+
+    [LoggerMessage(
+        330, LogLevel.Information, "Attempt {Attempt} of the schedule {Schedule} is interrupted, and will be repeated.",
+        EventName = "ScheduleAttemptInterrupted")]
+    public partial void Interrupted(int attempt, string schedule, Exception? fault);
 
     [LoggerMessage(
         320, LogLevel.Debug, "The schedule {Schedule} begins attempt {Attempt} of its run for {DueAt:u}.",

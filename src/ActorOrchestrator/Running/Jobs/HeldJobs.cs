@@ -294,8 +294,8 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
                     .Select(reactor => reactor.Name),
             ],
             IsCandidate = host.IsCandidate,
-            Build = options.Build,
-            Program = options.Program,
+            Build = options.BuildId,
+            RemovedSchedules = options.RemovedSchedules.Count > 0 ? [.. options.RemovedSchedules] : null,
         };
     }
 }

@@ -64,8 +64,8 @@ internal sealed class InboxCommit(
 
     public IEnumerable<OutgoingMessage> Messages => changes.Messages;
 
-    private int Operations =>
-        OwnOperations + (OperationsPerMessage * (changes.Messages.Length + changes.Cancelled.Length));
+    private int Operations => changes.Writes.Length
+        + OwnOperations + (OperationsPerMessage * (changes.Messages.Length + changes.Cancelled.Length));
 
     // The bare acknowledgement of a command is the hot path, and its guards almost always hold. If it is applied twice,
     // the missing entry fails it, so it needs the witness only to find out why it has failed.
@@ -149,6 +149,7 @@ internal sealed class InboxCommit(
             request.Success.Add(Op.Put(host.Keys.Inbox.Head(path), segment.ToString(CultureInfo.InvariantCulture)));
         }
 
+        request.Success.AddRange(changes.Writes);
         var txn = new InboxTxn(host.Keys, request);
         _written.Clear();
         AddMessages(txn, batch);

@@ -334,7 +334,7 @@ export interface InboxInfo {
   entries: InboxEntryInfo[]
 }
 
-export type SchedulePhase = 'scheduled' | 'running' | 'removed' | 'waiting' | 'retrying' | 'stopping' | 'stuck' | 'paused' | 'failed'
+export type SchedulePhase = 'scheduled' | 'running' | 'waiting' | 'retrying' | 'stopping' | 'stuck' | 'paused' | 'failed'
 
 export type ScheduleRunOutcome = 'succeeded' | 'failed' | 'skipped'
 
@@ -359,6 +359,10 @@ export interface ScheduleInfo {
   reason: string
   nextRunAt: string | null
   runningSince: string | null
+  runDueAt: string | null
+  attempt: number | null
+  failingSince: string | null
+  unsentCommands: number
   history: ScheduleRunInfo[]
 }
 

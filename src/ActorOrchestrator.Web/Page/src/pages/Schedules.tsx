@@ -1,3 +1,4 @@
+import { withQuery } from '../api/http'
 import { useLive } from '../api/live'
 import type { ScheduleInfo, SchedulePhase, ScheduleRunInfo, ScheduleRunOutcome } from '../api/types'
 import { Card, Facts, Loaded } from '../parts/Card'
@@ -11,7 +12,6 @@ import { linkTo, linkWith, parameter } from '../shell/route'
 const tones: Record<SchedulePhase | ScheduleRunOutcome, Tone> = {
   scheduled: 'good',
   running: 'good',
-  removed: 'idle',
   waiting: 'warn',
   retrying: 'warn',
   stopping: 'idle',
@@ -23,6 +23,8 @@ const tones: Record<SchedulePhase | ScheduleRunOutcome, Tone> = {
 }
 
 const Word = ({ of }: { of: keyof typeof tones }) => <Mark tone={tones[of]}>{of}</Mark>
+
+const routeOf = (name: string) => `schedules/${encodeURIComponent(name)}`
 
 const lastRunOf = ({ history }: ScheduleInfo) => history.find((run) => run.outcome !== 'skipped')
 
@@ -67,8 +69,8 @@ export function Schedules() {
                 { name: 'Next run', value: (one) => one.nextRunAt, cell: (one) => <When at={one.nextRunAt} /> },
                 {
                   name: 'Last run',
-                  value: (one) => lastRunOf(one)?.outcome,
-                  cell: (one) => <LastRun run={lastRunOf(one)} />,
+                  value: (one) => (one.failingSince ? 'retrying' : lastRunOf(one)?.outcome),
+                  cell: (one) => (one.failingSince ? <Word of="retrying" /> : <LastRun run={lastRunOf(one)} />),
                 },
                 { name: 'Member', value: (one) => one.member },
               ]}
@@ -92,9 +94,8 @@ const LastRun = ({ run }: { run?: ScheduleRunInfo }) =>
 
 function Orders({ schedule: { name, state } }: { schedule: ScheduleInfo }) {
   const order = (label: string, word: string) => (
-    <Command key={word} label={label} of={name} route={`schedules/${encodeURIComponent(name)}/${word}`} />
+    <Command key={word} label={label} of={name} route={`${routeOf(name)}/${word}`} />
   )
-  if (state === 'removed') return null
   if (['paused', 'stopping', 'failed'].includes(state)) return order('Resume', 'resume')
   return <>{[order('Run now', 'run'), order('Pause', 'pause')]}</>
 }
@@ -107,6 +108,7 @@ const Detail = ({ schedule }: { schedule: ScheduleInfo }) => (
     actions={
       <>
         <Orders schedule={schedule} />
+        <Command label="Delete" of={schedule.name} route={routeOf(schedule.name)} method="DELETE" isFinal />
         <a href={linkWith({ schedule: undefined })}>Close</a>
       </>
     }
@@ -117,6 +119,10 @@ const Detail = ({ schedule }: { schedule: ScheduleInfo }) => (
         'Time zone': schedule.timeZone,
         'Next run': schedule.nextRunAt && <When at={schedule.nextRunAt} />,
         'Run started': schedule.runningSince && <Ago at={schedule.runningSince} />,
+        'Run for': schedule.runDueAt && utc(schedule.runDueAt),
+        Attempt: schedule.attempt,
+        'First failure': schedule.failingSince && <Ago at={schedule.failingSince} />,
+        'Unsent commands': schedule.unsentCommands || null,
         Member: schedule.member ?? 'none',
         Reason: schedule.reason || null,
         Job: <a href={linkTo('jobs', { job: `ao.schedules/${schedule.name}` })}>ao.schedules/{schedule.name}</a>,
@@ -140,6 +146,15 @@ const Detail = ({ schedule }: { schedule: ScheduleInfo }) => (
         { name: 'Member', value: (run) => run.member },
         { name: 'Details', kind: 'prose', value: detailsOf },
       ]}
+      commands={({ outcome, dueAt }) =>
+        outcome === 'failed' && (
+          <Command
+            label="Retry"
+            of={`the run for ${utc(dueAt)}`}
+            route={withQuery(`${routeOf(schedule.name)}/retry`, { dueAt })}
+          />
+        )
+      }
     />
   </Card>
 )
