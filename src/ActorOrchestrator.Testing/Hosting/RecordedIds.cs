@@ -7,8 +7,8 @@ internal sealed class RecordedIds(IJob owner, JobOptions options)
 
     private readonly OrderedDictionary<string, (Task Done, DateTimeOffset At)> _commands = new(StringComparer.Ordinal);
 
-    /// <returns>The outcome of the command that this one repeats; null if it is new, and has been recorded.</returns>
-    public Task? FindOrAdd(string id, Task done)
+    /// <returns>The outcome of the command that this one repeats; its own if it is new.</returns>
+    public Task GetOrAdd(string id, Task done)
     {
         DateTimeOffset now = owner.Time.GetUtcNow();
 
@@ -26,6 +26,6 @@ internal sealed class RecordedIds(IJob owner, JobOptions options)
         }
 
         _commands.Add(id, (done, now));
-        return null;
+        return done;
     }
 }

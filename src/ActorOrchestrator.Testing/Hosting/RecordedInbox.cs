@@ -51,7 +51,8 @@ internal sealed class RecordedInbox(IJob owner, JobOptions options)
                 return Task.FromException(Ended());
             }
 
-            if (hasId && _ids.FindOrAdd(id, entry.Done.Task) is { } first)
+            Task first = hasId ? _ids.GetOrAdd(id, entry.Done.Task) : entry.Done.Task;
+            if (first != entry.Done.Task)
             {
                 return first;
             }

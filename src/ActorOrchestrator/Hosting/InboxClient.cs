@@ -40,6 +40,7 @@ internal sealed class InboxClient(
     public async Task<bool> CancelReminderAsync(string path, string name, CancellationToken cancel)
     {
         JobKeys.RequireName(name, "name of a reminder");
+        InboxRepairClient.RequireCancellableReminders(path);
         var read = new TxnRequest { Success = { Op.Get(keys.Inbox.ReminderPointer(path, name)) } };
         TxnResponse answer = await SendAsync(read, cancel).ConfigureAwait(false);
         bool hasExisted = false;
@@ -124,7 +125,7 @@ internal sealed class InboxClient(
             {
                 return await change(JobKeys.PathOf(kind, inbox.Id)).ConfigureAwait(false);
             }
-            catch (JobException gone) when (gone.Code is "AO-JOB-0301")
+            catch (JobException gone) when (gone.Code is JobException.NotFoundCode)
             {
                 return 0; // The job was deleted after the list.
             }

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Api.Schedules;
 using ActorOrchestrator.Deciding.Durable;
 using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Deciding.Txn;
@@ -20,6 +21,17 @@ internal sealed class InboxRepairClient(
 
     // A second attempt could not tell whether the first one, or the job, has removed the entry.
     private static readonly CallOptions Once = new() { Repeat = RepeatRule.Never };
+
+    /// <summary>Without its reminder, a schedule would look healthy and never run.</summary>
+    /// <exception cref="JobException">The job is a schedule.</exception>
+    public static void RequireCancellableReminders(string path)
+    {
+        if (JobKeys.KindOf(path) is ScheduleDefinition.Kind)
+        {
+            throw new JobException(
+                "AO-JOB-0341", "The reminder of a schedule cannot be cancelled. Pause the schedule instead.");
+        }
+    }
 
     /// <summary>Makes dead letters the newest entries, in the order in which they were first stored.</summary>
     public Task<int> RetryAsync(string path, string? key, CancellationToken cancel)
@@ -108,6 +120,11 @@ internal sealed class InboxRepairClient(
         if (named is null || Redelivery.IsDeadLetter(EntryOf(named)))
         {
             return false;
+        }
+
+        if (EntryOf(named).IsReminder)
+        {
+            RequireCancellableReminders(path);
         }
 
         RangeResponse read = await ReadAsync(path, new RangeRequest { Key = named.Key }, cancel).ConfigureAwait(false);

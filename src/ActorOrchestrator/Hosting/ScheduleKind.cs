@@ -33,6 +33,7 @@ internal static class ScheduleKind
         void Configure(JobOptions<ScheduleValue> jobs)
         {
             jobs.Codec = Codec.Json(JobJson.Default.ScheduleValue);
+            jobs.Lifetime = JobLifetime.Continuous;
             jobs.Needs = static value => [value.Name];
             jobs.Labels.UnionWith(schedules.Keys);
             jobs.StopTimeout = stopTimeout + CancellationGrace;

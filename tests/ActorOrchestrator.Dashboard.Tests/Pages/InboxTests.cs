@@ -62,6 +62,37 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
     }
 
     [Fact]
+    public async Task Waiting_messages_are_retried_discarded_and_cancelled_for_a_job_or_its_kind()
+    {
+        IJobs<byte> jobs = bank.ReadOnly.Services.GetRequiredService<IJobs<byte>>();
+        await jobs.PutAsync("late", 0);
+        await jobs.EnqueueAsync("late", new Charge(1), "stuck");
+        await jobs.ScheduleAsync("late", "fee", new Charge(1), RealTime.Clock.GetUtcNow().AddDays(1));
+        await using Tab tab = await browser.OpenAsync(bank.Dashboard, "jobs?kind=payouts&job=payouts/late");
+
+        await DoAsync(tab, "Retry now", "stuck", "1 failing message of payouts/late is retried now.");
+        await RealTime.UntilAsync(async () => (await jobs.GetInboxAsync("late"))!.Entries[0].Attempts == 2);
+        await DoAsync(tab, "Retry now", "payouts", "1 failing message of payouts is retried now.");
+        await AuditAsync(tab, "jobs-waiting");
+        await DoAsync(tab, "Discard", "stuck", "1 waiting command of payouts/late is discarded.");
+        await DoAsync(tab, "Cancel reminder", "fee", "1 reminder of payouts/late is discarded.");
+
+        Assert.Empty((await jobs.GetInboxAsync("late"))!.Entries);
+        await jobs.DeleteAsync("late");
+    }
+
+    [Fact]
+    public async Task The_reminder_that_wakes_a_schedule_cannot_be_discarded()
+    {
+        const string Export = "kind=ao.schedules&id=export";
+        JsonNode next = (await bank.Dashboard.GetAsync($"jobs/inbox?{Export}"))["entries"].Where("name", "next");
+
+        string route = $"jobs/inbox/discard?{Export}&entry={next["key"]}";
+
+        Assert.Equal("409 AO-JOB-0341", await bank.Dashboard.TryAsync(HttpMethod.Post, route));
+    }
+
+    [Fact]
     public async Task An_alert_leads_to_the_history_of_a_schedule_whose_last_run_has_failed()
     {
         await using Tab tab = await browser.OpenAsync(bank.Dashboard, "");
@@ -125,6 +156,11 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
     [InlineData(true, $"jobs/inbox/discard?{Acme}&key=1", "400 AO-API-9504")]
     [InlineData(true, $"jobs/inbox/discard?{Acme}&entry=nothing&dryRun=true", "404 AO-API-9503")]
     [InlineData(true, "jobs/inbox/retry?kind=accounts&id=nobody", "404 AO-API-9503")]
+    [InlineData(true, "jobs/inbox/all/discard?kind=accounts&dryRun=true", "200")]
+    [InlineData(true, "jobs/inbox/all/discard?kind=account", "404 AO-API-9503")]
+    [InlineData(true, "jobs/inbox/all/discard?kind=", "404 AO-API-9503")]
+    [InlineData(true, $"jobs/inbox/all/discard?{Acme}", "400 AO-API-9504")]
+    [InlineData(false, "jobs/inbox/all/discard?kind=accounts", "403 AO-API-9501")]
     [InlineData(true, "schedules/export/pause?dryRun=true", "200")]
     [InlineData(true, "schedules/export/retry?dryRun=true", "200")]
     [InlineData(true, "schedules/export/retry?dueAt=2001-01-01T00:00:00Z", "409 AO-JOB-0341")]
@@ -181,6 +217,7 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
             _member = await App.StartAsync((builder, _) => builder.Services.AddActorOrchestrator("app", o => o
                 .UseEtcd(_store.Address).AddMessage<Charge>()
                 .AddJobs<int>("accounts", RunAsync, FailFast).AddJobs<long>("refunds", RunAsync, FailFast)
+                .AddJobs<byte>("payouts", AlwaysFailAsync, jobs => jobs.RedeliveryDelay = TimeSpan.FromHours(1))
                 .AddSchedule("report", "0 7 29 2 *", (_, _) => Task.CompletedTask)
                 .AddSchedule(
                     "sync", "0 7 29 2 *",
@@ -217,6 +254,14 @@ public sealed class InboxTests(InboxTests.Bank bank, Browser browser)
 
         private static void FailFast(JobOptions jobs) =>
             (jobs.MaxDeliveries, jobs.RestartDelay) = (1, TimeSpan.FromMilliseconds(10));
+
+        private static async Task AlwaysFailAsync(IJob<byte> job)
+        {
+            if (await job.ReceiveAsync() is not null)
+            {
+                throw new IOException("The bank is down.");
+            }
+        }
 
         private static async Task RejectAsync<T>(IJobs<T> jobs, string job, params string[] ids)
             where T : struct

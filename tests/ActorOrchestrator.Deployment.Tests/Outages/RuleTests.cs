@@ -23,6 +23,7 @@ public sealed class RuleTests : IDisposable
     private static readonly (string Series, string Rule)[] Table =
     [
         (Alert("error", "job", "AO-JOB-0331"), "AoDeliveriesFail"),
+        (Alert("warning", "job", "AO-JOB-0344"), "AoCommandsUndelivered"),
         (Alert("error", "job", "AO-JOB-0332"), "AoDeadLetters"),
         (Alert("warning", "job", "AO-JOB-0333"), "AoCommandsWait"),
         (Alert("warning", "job", "AO-JOB-0333") + Alert("warning", "job", "AO-JOB-0311"), "AoJobNotRunning"),

@@ -95,8 +95,8 @@ public sealed class TestJobMessageTests() : TestKit("akka.loglevel = WARNING")
 
     private sealed class Tally : ReceiveActor
     {
-        public Tally(IJob<string, long> job) => ReceiveAsync<IDelivery>(delivery => delivery.Message is "throw"
+        public Tally(IJob<string, long> job) => Receive<IDelivery>(delivery => RunTask(() => delivery.Message is "throw"
             ? throw new InvalidOperationException("It was asked to throw.")
-            : job.SaveAsync(job.LastCheckpoint + 1, delivery));
+            : job.SaveAsync(job.LastCheckpoint + 1, delivery)));
     }
 }

@@ -14,7 +14,7 @@ public sealed class DeliveryScopeTests
     [InlineData("piped message")]
     public async Task A_save_of_its_own_work_keeps_a_failed_command_from_being_applied_again(string where)
     {
-        await using JobService service = await StartAsync((job, self, _) =>
+        await using JobService service = await StartAsync((job, self, delivery) =>
         {
             if (where is "handler")
             {
@@ -22,7 +22,7 @@ public sealed class DeliveryScopeTests
             }
 
             Task work = where is "task" ? SaveAndThrowAsync() : RealTime.DelayAsync(TimeSpan.FromMilliseconds(1));
-            work.PipeTo(
+            _ = work.PipeTo(
                 self, success: () => new Step(SaveAndThrowAsync), failure: fault => new Step(() => throw fault));
             return Task.CompletedTask;
 

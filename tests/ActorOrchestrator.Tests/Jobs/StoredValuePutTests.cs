@@ -47,7 +47,7 @@ public sealed class StoredValuePutTests
         await old.Jobs<OldMail>().PutAsync("y", new OldMail("hello", "note"));
         await old.Jobs<OldMail>().WaitAsync("y");
 
-        string warning = $"{Assert.Single(cluster.Log, line => line.EventId == 316)}";
+        string warning = $"{Assert.Single(cluster.Log, line => line.EventId == 315)}";
         Assert.Contains("lacks footer and has the unknown member note", warning, StringComparison.Ordinal);
     }
 

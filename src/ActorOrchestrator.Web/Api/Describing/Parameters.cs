@@ -45,7 +45,7 @@ internal static class Parameters
         "dueAt" => "The due time of the failed run to retry. The default is the run that failed last.",
         "dryRun" => "If true, reports what would happen without changing anything.",
         "endpoint" => "An endpoint listed by GET /store.",
-        "entry" => "The key of one dead letter, from GET /jobs/inbox; all dead letters of the job by default.",
+        "entry" => "The key of one entry, from GET /jobs/inbox; all dead letters of the job by default.",
         "expect" => "Only if the key still has this mod revision; 0 for a key that must not exist.",
         "feed" => "The name of a changefeed.",
         "from" => "The value of next in the previous response.",

@@ -3,6 +3,8 @@ namespace ActorOrchestrator;
 /// <summary>A job could not be read or changed, or a message has no reply.</summary>
 public sealed class JobException : Exception
 {
+    internal const string NotFoundCode = "AO-JOB-0301";
+
     internal JobException(string code, string reason, bool isOutcomeUnknown = false, Exception? cause = null)
         : base($"{code}  {reason}", cause) => (Code, IsOutcomeUnknown) = (code, isOutcomeUnknown);
 

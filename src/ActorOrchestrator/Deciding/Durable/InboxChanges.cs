@@ -33,7 +33,7 @@ internal sealed record InboxChanges(
                 "AO-JOB-0301", $"This process has no kind of jobs \"{kind}\". Add it with AddJobs or AddJobClient.");
 
     /// <exception cref="JobException">The save has too many messages.</exception>
-    public static void RequireCount(JobChanges changes, string path)
+    private static void RequireCount(JobChanges changes, string path)
     {
         int count = changes.Commands.Count + changes.Reminders.Count;
         if (count > MaxMessages)

@@ -105,7 +105,7 @@ internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
     public partial void InboxDeleted(string code, string job, long count);
 
     [LoggerMessage(
-        316, LogLevel.Warning,
+        315, LogLevel.Warning,
         "{Code} The {What} of {Job}, and perhaps of other jobs, was read with a default: {Reason}",
         EventName = "MemberDefaulted")]
     public partial void MemberDefaulted(string code, string what, string job, string reason);

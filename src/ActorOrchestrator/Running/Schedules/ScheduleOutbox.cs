@@ -109,7 +109,7 @@ internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, Orchestrat
             foreach (OutboxCommand command in batch.Where(MayTry))
             {
                 JobException? refusal = await TrySendAsync([command]).ConfigureAwait(true);
-                if (refusal is { Code: "AO-JOB-0301" } && HasKindOf(command))
+                if (refusal is { Code: JobException.NotFoundCode } && HasKindOf(command))
                 {
                     state = await DropAsync(state, command).ConfigureAwait(true);
                 }
