@@ -325,6 +325,7 @@ export interface InboxEntryInfo {
   dueAt: string | null
   attempts: number
   retryAt: string | null
+  runningSince: string | null
   lastError: string | null
   body: JobText
 }
