@@ -41,6 +41,33 @@ public sealed class DeliveryScopeTests
         Assert.Equal("100", (await service.Jobs().GetStatusAsync("x"))!.Checkpoint);
     }
 
+    [Theory]
+    [InlineData("saves")]
+    [InlineData("answers")]
+    public async Task A_command_that_was_passed_to_a_child_is_not_applied_again_after_a_save(string child)
+    {
+        await using JobService service = await StartAsync((job, self, _) =>
+        {
+            self.Tell(new ForChild(async () =>
+            {
+                await (child is "saves" ? SaveAsync() : Task.CompletedTask);
+                self.Tell(new Step(async () =>
+                {
+                    await (child is "answers" ? SaveAsync() : Task.CompletedTask);
+                    throw new IOException("no receipt");
+                }));
+            }));
+            return Task.CompletedTask;
+
+            Task SaveAsync() => job.SaveAsync(job.LastCheckpoint + 100);
+        });
+
+        await service.Jobs().EnqueueAsync("x", new Add(1));
+
+        Assert.True(Assert.Single((await UntilHandledAsync(service)).Entries).IsSaved);
+        Assert.Equal("100", (await service.Jobs().GetStatusAsync("x"))!.Checkpoint);
+    }
+
     [Fact]
     public async Task The_saves_and_failures_of_queries_and_timers_do_not_count_against_an_open_delivery()
     {
@@ -57,7 +84,7 @@ public sealed class DeliveryScopeTests
 
         await service.Jobs().SendAsync("x", new Do("save and throw"));
         await journal.UntilAsync("call 2 is attempt 1");
-        actor!.Tell(new Do("save and throw"));
+        actor!.Tell(new Do("start a timer"));
 
         await journal.UntilAsync("call 3 is attempt 1");
         Assert.Empty((await UntilHandledAsync(service)).Entries);
@@ -66,13 +93,19 @@ public sealed class DeliveryScopeTests
     [Fact]
     public async Task A_background_save_during_a_failing_handler_does_not_end_the_retries()
     {
-        var entered = new TaskCompletionSource<IJob<string, long>>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var entered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var provider = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Task? background = null;
         await using JobService service = await StartAsync(
-            (job, _, delivery) => entered.TrySetResult(job) ? provider.Task : job.AcknowledgeAsync(delivery));
+            (job, _, delivery) => entered.TrySetResult() ? provider.Task : job.AcknowledgeAsync(delivery),
+            construct: job => background ??= Task.Run(async () =>
+            {
+                await entered.Task;
+                await job.SaveAsync(7);
+            }));
         await service.Jobs().EnqueueAsync("x", new Add(1));
 
-        await (await entered.Task.WaitAsync(RealTime.Patience)).SaveAsync(7);
+        await RealTime.UntilAsync(() => background is { IsCompletedSuccessfully: true });
         provider.SetException(new IOException("down"));
 
         Assert.Empty((await UntilHandledAsync(service)).Entries);
@@ -118,12 +151,13 @@ public sealed class DeliveryScopeTests
         Assert.Equal(["command"], delivered);
     }
 
-    private static async Task<JobService> StartAsync(Func<IJob<string, long>, IActorRef, IDelivery, Task> handle)
+    private static async Task<JobService> StartAsync(
+        Func<IJob<string, long>, IActorRef, IDelivery, Task> handle, Action<IJob<string, long>>? construct = null)
     {
         JobService? service = null;
         service = await JobService.StartAsync(o => o
             .AddJobProps<string, long>(
-                "accounts", job => Props.Create(() => new Scripted(job, service!.Journal, handle)), jobs =>
+                "accounts", job => Props.Create(() => new Scripted(job, service!.Journal, handle, construct)), jobs =>
                 {
                     jobs.MaxDeliveries = 3;
                     jobs.RedeliveryDelay = TimeSpan.FromMilliseconds(10);
@@ -142,6 +176,13 @@ public sealed class DeliveryScopeTests
 
     private sealed record Step(Func<Task> Run);
 
+    private sealed record ForChild(Func<Task> Run);
+
+    private sealed class Child : ReceiveActor
+    {
+        public Child() => Receive<ForChild>(work => RunTask(work.Run));
+    }
+
     private sealed class Undecodable : ICodec<Sum>
     {
         public void Write(Sum value, System.Buffers.IBufferWriter<byte> to)
@@ -151,13 +192,19 @@ public sealed class DeliveryScopeTests
         public Sum Read(ReadOnlySpan<byte> from) => throw new FormatException();
     }
 
-    private sealed class Scripted : ReceiveActor
+    private sealed class Scripted : ReceiveActor, IWithTimers
     {
         public Scripted(
-            IJob<string, long> job, Journal journal, Func<IJob<string, long>, IActorRef, IDelivery, Task> handle)
+            IJob<string, long> job, Journal journal, Func<IJob<string, long>, IActorRef, IDelivery, Task> handle,
+            Action<IJob<string, long>>? construct)
         {
+            construct?.Invoke(job);
+            Receive<ForChild>(work => Context.ActorOf(Props.Create<Child>()).Tell(work));
             Receive<IDelivery>(delivery => RunTask(() => handle(job, Self, delivery)));
             Receive<Step>(step => RunTask(step.Run));
+            Receive<Do>(
+                work => work.What is "start a timer",
+                _ => Timers.StartSingleTimer("t", new Do("save and throw"), TimeSpan.FromMilliseconds(1)));
             Receive<Do>(work => RunTask(async () =>
             {
                 if (work.What is "save and throw")
@@ -173,5 +220,7 @@ public sealed class DeliveryScopeTests
                 }
             }));
         }
+
+        public ITimerScheduler Timers { get; set; } = null!;
     }
 }

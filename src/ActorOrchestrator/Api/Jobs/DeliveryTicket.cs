@@ -17,7 +17,11 @@ internal sealed class DeliveryTicket
         Withdrawn,
     }
 
-    /// <summary>The delivery whose handler has started the running code; null for an actor's other work.</summary>
+    /// <summary>Stands for an actor's work that belongs to no delivery, such as queries and timers.</summary>
+    public static DeliveryTicket OtherWork { get; } = new() { Id = "" };
+
+    /// <summary>The delivery for which the running code works, or <see cref="OtherWork"/>. Null if that is unknown, as
+    /// in a method or a child actor.</summary>
     public static DeliveryTicket? OfRunningCode { get => Ambient.Value; set => Ambient.Value = value; }
 
     public required string Id { get; init; }

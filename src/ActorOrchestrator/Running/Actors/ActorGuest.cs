@@ -201,7 +201,12 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
         public Type ActorType { get; } =
             own.Type.GetInterfaces().Any(RequiresOtherQueue) ? typeof(ActorBase) : own.Type;
 
-        public ActorBase Produce() => own.NewActor();
+        public ActorBase Produce()
+        {
+            // For the tasks that the constructor and PreStart begin. The queue resets it before the first message.
+            DeliveryTicket.OfRunningCode = DeliveryTicket.OtherWork;
+            return own.NewActor();
+        }
 
         public void Release(ActorBase actor)
         {

@@ -26,7 +26,8 @@ internal sealed class DeliveryTracker
     /// <param name="message">What the handler gets.</param>
     /// <param name="ofSender">Set if the message is a delivery, or has kept the sender of one, as the answers of a
     /// journal do.</param>
-    public void Enter(object message, DeliveryTicket? ofSender)
+    /// <param name="isFromOtherActor">Such a message may be a child's answer about a delivery.</param>
+    public void Enter(object message, DeliveryTicket? ofSender, bool isFromOtherActor)
     {
         DeliveryTicket? delivery = ofSender;
         if (delivery is null)
@@ -39,6 +40,10 @@ internal sealed class DeliveryTracker
             _last = delivery;
             _currentMessage = message;
             DeliveryTicket.OfRunningCode = delivery;
+        }
+        else if (!isFromOtherActor)
+        {
+            DeliveryTicket.OfRunningCode = DeliveryTicket.OtherWork;
         }
     }
 

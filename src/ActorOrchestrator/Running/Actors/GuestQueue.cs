@@ -81,7 +81,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
                 : TryPassOn(envelope);
             if (isDelivered)
             {
-                _deliveries.Enter(envelope.Message, TicketOf(envelope)?.Message.Ticket);
+                _deliveries.Enter(envelope.Message, TicketOf(envelope)?.Message.Ticket, IsFromOtherActor(envelope));
                 return true;
             }
         }
@@ -119,6 +119,9 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
 
     private MessageTicket? TicketOf(Envelope envelope) =>
         envelope.Sender is MessageTicket ticket && ticket.Guest == guest ? ticket : null;
+
+    private bool IsFromOtherActor(Envelope envelope) =>
+        envelope.Sender is not (null or MessageTicket or DeadLetterActorRef) && !envelope.Sender.Equals(cell.Self);
 
     private void EndCurrent()
     {

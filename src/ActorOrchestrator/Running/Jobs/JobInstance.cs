@@ -381,9 +381,12 @@ internal sealed class JobInstance : IUntypedJob
         return save.Done.Task;
     }
 
-    // A method is its own handler, so all its saves count while a delivery is open.
-    private DeliveryTicket? DeliveryOfCaller() =>
-        _offered is { IsOpen: true } && (!IsActor || DeliveryTicket.OfRunningCode == _offered) ? _offered : null;
+    // A save of unknown origin counts. That may make a needless dead letter, but never applies a command twice.
+    private DeliveryTicket? DeliveryOfCaller()
+    {
+        bool isOfOtherWork = IsActor && DeliveryTicket.OfRunningCode is { } origin && origin != _offered;
+        return _offered is { IsOpen: true } && !isOfOtherWork ? _offered : null;
+    }
 
     // The reminder may be in the actor's queue, behind the handler that cancels it.
     private void RecallChangedReminder(PendingSave? save)

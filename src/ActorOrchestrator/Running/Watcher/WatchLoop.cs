@@ -55,7 +55,8 @@ internal sealed partial class WatchLoop : Loop
             : null;
 
         // No key begins with a percent sign that escapes nothing.
-        KeyRange listed = spec.ShowsOnlyChanges ? KeyRange.Prefix($"{tree.Keys.Prefix.Text}%/") : tree.Keys.Prefix.Range;
+        KeyRange listed =
+            spec.ShowsOnlyChanges ? KeyRange.Prefix($"{tree.Keys.Prefix.Text}%/") : tree.Keys.Prefix.Range;
         _pages = new PagePlan(listed, tree.Options.PageKeys, tree.Options.PageKeysMax, tree.Options.PageBytes)
         {
             Skipped = JobKeysBelow(tree.Keys),
