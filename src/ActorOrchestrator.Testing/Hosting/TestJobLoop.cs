@@ -106,6 +106,7 @@ internal sealed class TestJobLoop : Loop
 
     private void Deliver()
     {
+        _runner.AskIfDelivered();
         if (_runner.Deliveries.CanOffer && _spec.Job.Inbox.TryOpen() is { } delivery)
         {
             var envelope = new Envelope(_runner.Address, delivery.Message.GetType().Name, [], Ask: 0);

@@ -35,7 +35,7 @@ internal static class ScheduleViews
     public static string Deletion(this ScheduleStatus schedule)
     {
         string unsent = InboxAlerts.CountOf(schedule.UnsentCommands, "unsent command");
-        string lost = schedule.UnsentCommands > 0 ? $", with {unsent}" : "";
+        string lost = schedule.UnsentCommands > 0 ? $", with up to {unsent}" : "";
         return $"The schedule {schedule.Name} and its history are removed permanently{lost}. A process that has it "
             + "adds it again when it starts.";
     }

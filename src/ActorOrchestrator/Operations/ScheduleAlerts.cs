@@ -31,7 +31,9 @@ internal static class ScheduleAlerts
     {
         if (schedule.FailingSince is { } failingSince)
         {
-            return WarningOf(schedule, FailedCode, $"The schedule's run is failing: {schedule.Reason}", failingSince);
+            // In other states, the reason says what the schedule waits for.
+            string error = schedule.State is JobState.Running ? $": {schedule.Reason}" : ".";
+            return WarningOf(schedule, FailedCode, $"The schedule's run is failing{error}", failingSince);
         }
 
         ScheduleRunRecord? last = LastRunOf(schedule);

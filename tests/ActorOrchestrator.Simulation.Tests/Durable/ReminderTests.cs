@@ -165,16 +165,19 @@ public sealed class ReminderTests
     }
 
     [Theory]
-    [InlineData(false, "old")]
-    [InlineData(true, "old new")]
-    public async Task A_running_handler_cannot_undo_a_cancellation_or_a_replacement(bool replaces, string fired)
+    [InlineData(false, false, "old")]
+    [InlineData(false, true, "old")]
+    [InlineData(true, false, "old new")]
+    public async Task A_running_handler_cannot_undo_a_cancellation_or_a_replacement(
+        bool replaces, bool commitsTwice, string fired)
     {
         await using Mailroom room = await Mailroom.StartAsync();
         room.Handle = async (job, delivery) =>
         {
             await Task.Delay(Mailroom.Second, job.Time);
-            await job.SaveAsync(job.LastCheckpoint + 1, new JobChanges()
-                .Acknowledge(delivery).Schedule("x", delivery.Message, room.Now.AddSeconds(30)));
+            JobChanges next = new JobChanges().Schedule("x", delivery.Message, room.Now.AddSeconds(30));
+            await job.SaveAsync(job.LastCheckpoint + 1, (commitsTwice ? new JobChanges() : next).Acknowledge(delivery));
+            await (commitsTwice ? job.CommitAsync(next) : Task.CompletedTask);
         };
         await room.Jobs.ScheduleAsync("a", "x", new Note("old"), room.Now);
         await room.Cluster.RunUntilAsync(() => room.Attempts.Count == 1);
@@ -203,6 +206,34 @@ public sealed class ReminderTests
         await room.WaitAsync(40);
 
         Assert.Equal(["first", "final"], room.Texts);
+        Assert.Equal((0, 1, 0), await room.SizeAsync());
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_reminder_that_sets_its_next_occurrence_and_then_fails_is_kept(bool crashes)
+    {
+        await using Mailroom room = await Mailroom.StartAsync();
+        room.Handle = async (job, delivery) =>
+        {
+            await job.CommitAsync(new JobChanges().Schedule("x", new Note("next"), room.Now.AddDays(30)));
+            await (crashes ? Task.Delay(TimeSpan.FromDays(1), job.Time) : throw new IOException("down"));
+        };
+        await room.Jobs.ScheduleAsync("a", "x", new Note("first"), room.Now);
+        await room.WaitAsync(5);
+        await room.Cluster.KillAsync(room.Cluster.Members[0]);
+        room.Handle = Mailroom.Count;
+        await room.Cluster.RestartAsync(room.Cluster.Members[0]);
+        await room.WaitAsync(60);
+        Assert.Equal((0, 1, 1), await room.SizeAsync());
+
+        await room.Jobs.RetryDeadLettersAsync("a", (await room.Jobs.GetInboxAsync("a"))!.Entries[^1].Key);
+        await room.WaitAsync(1);
+
+        Assert.Equal(["first", "first"], room.Texts);
+        Assert.True(await room.Jobs.CancelReminderAsync("a", "x"));
+        Assert.Equal((0, 0, 0), await room.SizeAsync());
     }
 
     [Fact]

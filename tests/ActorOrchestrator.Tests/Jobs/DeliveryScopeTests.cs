@@ -22,8 +22,7 @@ public sealed class DeliveryScopeTests
             }
 
             Task work = where is "task" ? SaveAndThrowAsync() : RealTime.DelayAsync(TimeSpan.FromMilliseconds(1));
-            _ = work.PipeTo(
-                self, success: () => new Step(SaveAndThrowAsync), failure: fault => new Step(() => throw fault));
+            _ = work.PipeTo(self, success: () => new Step(SaveAndThrowAsync));
             return Task.CompletedTask;
 
             async Task SaveAndThrowAsync()
@@ -64,7 +63,8 @@ public sealed class DeliveryScopeTests
 
         await service.Jobs().EnqueueAsync("x", new Add(1));
 
-        Assert.True(Assert.Single((await UntilHandledAsync(service)).Entries).IsSaved);
+        InboxEntry dead = Assert.Single((await UntilHandledAsync(service)).Entries);
+        Assert.EndsWith("apply it twice. IOException: no receipt", dead.LastError, StringComparison.Ordinal);
         Assert.Equal("100", (await service.Jobs().GetStatusAsync("x"))!.Checkpoint);
     }
 
@@ -109,6 +109,46 @@ public sealed class DeliveryScopeTests
         provider.SetException(new IOException("down"));
 
         Assert.Empty((await UntilHandledAsync(service)).Entries);
+    }
+
+    [Fact]
+    public async Task A_stop_waits_for_a_piped_acknowledgement()
+    {
+        var journal = new Journal();
+        await using JobService service = await StartAsync((job, self, delivery) =>
+        {
+            _ = CallProviderAsync().PipeTo(self, success: () => new Step(() => job.SaveAsync(100, delivery)));
+            journal.Enqueue("begun");
+            return Task.CompletedTask;
+
+            async Task CallProviderAsync()
+            {
+                await Task.Delay(Timeout.InfiniteTimeSpan, job.Time, job.Stopping)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await RealTime.DelayAsync(TimeSpan.FromMilliseconds(300));
+            }
+        });
+        await service.Jobs().EnqueueAsync("x", new Add(1));
+        await journal.UntilAsync("begun");
+
+        await service.Jobs().PauseAsync("x");
+
+        Assert.Equal("100", (await service.UntilAsync("x", job => job.State is JobState.Paused)).Checkpoint);
+    }
+
+    [Fact]
+    public async Task A_reminder_that_is_cancelled_in_the_stash_does_not_fire()
+    {
+        await using JobService service = await StartAsync((job, _, delivery) => job.AcknowledgeAsync(delivery));
+        await service.Jobs().ScheduleAsync("x", "fee", new Do("stash"), RealTime.Clock.GetUtcNow());
+        await service.Journal.UntilAsync("stashed");
+        service.Journal.Released.SetResult();
+
+        await service.Jobs().SendAsync("x", new Do("wait and cancel"));
+        await service.Jobs().EnqueueAsync("x", new Add(1));
+
+        await UntilHandledAsync(service);
+        Assert.Equal(["stashed"], service.Journal);
     }
 
     [Fact]
@@ -160,6 +200,7 @@ public sealed class DeliveryScopeTests
                 "accounts", job => Props.Create(() => new Scripted(job, service!.Journal, handle, construct)), jobs =>
                 {
                     jobs.MaxDeliveries = 3;
+                    jobs.StopTimeout = TimeSpan.FromMinutes(10);
                     jobs.RedeliveryDelay = TimeSpan.FromMilliseconds(10);
                     jobs.RestartDelay = TimeSpan.FromMilliseconds(10);
                 })
@@ -192,7 +233,7 @@ public sealed class DeliveryScopeTests
         public Sum Read(ReadOnlySpan<byte> from) => throw new FormatException();
     }
 
-    private sealed class Scripted : ReceiveActor, IWithTimers
+    private sealed class Scripted : ReceiveActor, IWithTimers, IWithStash
     {
         public Scripted(
             IJob<string, long> job, Journal journal, Func<IJob<string, long>, IActorRef, IDelivery, Task> handle,
@@ -200,6 +241,11 @@ public sealed class DeliveryScopeTests
         {
             construct?.Invoke(job);
             Receive<ForChild>(work => Context.ActorOf(Props.Create<Child>()).Tell(work));
+            Receive<Delivery<Do>>(_ =>
+            {
+                Stash.Stash();
+                journal.Enqueue("stashed");
+            });
             Receive<IDelivery>(delivery => RunTask(() => handle(job, Self, delivery)));
             Receive<Step>(step => RunTask(step.Run));
             Receive<Do>(
@@ -217,9 +263,12 @@ public sealed class DeliveryScopeTests
                 if (work.What is "wait and cancel")
                 {
                     _ = job.CommitAsync(new JobChanges().CancelReminder("fee"));
+                    Stash.UnstashAll();
                 }
             }));
         }
+
+        public IStash Stash { get; set; } = null!;
 
         public ITimerScheduler Timers { get; set; } = null!;
     }

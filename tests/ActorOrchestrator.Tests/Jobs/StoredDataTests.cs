@@ -64,6 +64,7 @@ public sealed class StoredDataTests
     [Fact]
     public void A_message_is_refused_where_a_checkpoint_keeps_the_rest()
     {
+        Unreadable<Positional<Pair?>>(Old, isMessage: true, $"$ {Renamed}");
         Unreadable<Optional>(Old, isMessage: true, $"$ {Renamed}");
         Unreadable<Positional<int>>("""{"row":7}""", isMessage: true, "$ lacks item.");
         Unreadable<Cursor>("""{"$type":"paged","row":7,"page":1}""", isMessage: true, "$ has a derived type");

@@ -8,6 +8,7 @@ internal sealed class DeliveryTicket
 
     private State _state;
     private int _handlers;
+    private volatile bool _isRecalled;
 
     private enum State
     {
@@ -50,6 +51,19 @@ internal sealed class DeliveryTicket
     /// <summary>Called on any thread when the actor has no handler for it.</summary>
     public Action? OnUnhandled { get; set; }
 
+    /// <summary>Called on any thread when the actor has no handler for the failure of a task that it has piped.
+    /// </summary>
+    public Action<Exception>? OnTaskFailed { get; set; }
+
+    /// <summary>Called on any thread when it is withdrawn on its way out of a stash.</summary>
+    public Action? OnRecalled { get; set; }
+
+    /// <summary>Whether other code has cancelled or replaced the reminder during this delivery.</summary>
+    public bool IsSuperseded { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
+    /// <summary>Whether it is neither acknowledged nor withdrawn.</summary>
+    public bool IsPending => Current is State.Offered or State.Begun;
+
     /// <summary>Whether the job's code has got it, and has not acknowledged it.</summary>
     public bool IsOpen => Current is State.Begun;
 
@@ -81,6 +95,10 @@ internal sealed class DeliveryTicket
         {
             OnBegun?.Invoke();
         }
+        else if (_isRecalled && TryChange(State.Begun, State.Withdrawn))
+        {
+            OnRecalled?.Invoke();
+        }
 
         return !IsWithdrawn;
     }
@@ -95,8 +113,13 @@ internal sealed class DeliveryTicket
 
     public bool TryAcknowledge() => TryChange(State.Begun, State.Acknowledged);
 
-    /// <summary>Ends the attempt if the job's code has not got it yet.</summary>
-    public bool TryRecall() => TryChange(State.Offered, State.Withdrawn);
+    /// <summary>Ends the attempt if the job's code has not got it yet. A stashed one ends when it is unstashed.
+    /// </summary>
+    public bool TryRecall()
+    {
+        _isRecalled = true;
+        return TryChange(State.Offered, State.Withdrawn);
+    }
 
     /// <summary>Ends the attempt, unless it is acknowledged.</summary>
     /// <returns>Whether the job's code had got it.</returns>

@@ -191,6 +191,8 @@ internal sealed class JsonReadCheck(bool isMessage)
 
         string? ofSameKind = unknown.Where(stored => CanWrite(missing, stored.Value.ValueKind))
             .Select(stored => stored.Name).FirstOrDefault();
-        return ofSameKind is null && missing.IsNeededValue && unknown.Length > 0 ? unknown[0].Name : ofSameKind;
+        bool isNeeded = missing.IsNeededValue
+            || (isMessage && missing.Property.AssociatedParameter is { HasDefaultValue: false });
+        return ofSameKind is null && isNeeded && unknown.Length > 0 ? unknown[0].Name : ofSameKind;
     }
 }

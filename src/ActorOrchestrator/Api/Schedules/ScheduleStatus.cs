@@ -40,7 +40,8 @@ public sealed record ScheduleStatus(string Name, JobState State)
     /// <summary>When that run first failed; null if it has not. <see cref="Reason"/> has the error.</summary>
     public DateTimeOffset? FailingSince { get; init; }
 
-    /// <summary>How many commands of successful runs are not yet in the inboxes of their jobs.</summary>
+    /// <summary>How many commands of successful runs are not yet in the inboxes of their jobs. It is updated when
+    /// all have been tried, so it is an upper bound while they are being sent.</summary>
     public int UnsentCommands { get; init; }
 
     /// <summary>Up to 20 runs that have ended or were skipped, newest first. Failed runs are kept longest.</summary>

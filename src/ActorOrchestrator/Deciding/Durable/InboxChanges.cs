@@ -25,6 +25,15 @@ internal sealed record InboxChanges(
     /// <inheritdoc cref="JobChanges.Writes"/>
     public ImmutableArray<RequestOp> Writes { get; init; } = [];
 
+    /// <summary>Whether it sets or cancels the reminder with this name.</summary>
+    public bool ChangesReminder(string name) => Cancelled.Contains(name, StringComparer.Ordinal)
+        || Messages.Any(message => name.Equals(message.Reminder, StringComparison.Ordinal));
+
+    public InboxChanges WithoutSetting(string reminder) => this with
+    {
+        Messages = Messages.RemoveAll(message => reminder.Equals(message.Reminder, StringComparison.Ordinal)),
+    };
+
     /// <returns>Null if the kind is among those that the process has added.</returns>
     public static JobException? RefusalOfKind(string kind, List<JobKind> kinds) =>
         kinds.Exists(added => added.Name.Equals(kind, StringComparison.Ordinal))

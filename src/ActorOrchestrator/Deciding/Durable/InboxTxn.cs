@@ -9,6 +9,9 @@ namespace ActorOrchestrator.Deciding.Durable;
 /// the next attempt knows what to expect. Pure.</summary>
 internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
 {
+    /// <summary>The entry that stays although its reminder is set again or cancelled; null if none does.</summary>
+    public string? Detached { get; init; }
+
     private InboxKeys Inbox => keys.Inbox;
 
     /// <summary>What a failed transaction has read, by key.</summary>
@@ -56,11 +59,7 @@ internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
     {
         string name = InboxKeys.ReminderName(message.DueAt, message.Stamp);
         RequireReminder(message.Path, message.Reminder!, replaced);
-        if (replaced is not null)
-        {
-            Remove(message.Path, replaced);
-        }
-
+        RemoveNamed(message.Path, replaced);
         Add(message, name);
         Point(message.Path, message.Reminder!, name);
         return name;
@@ -74,7 +73,7 @@ internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
         RequireReminder(path, reminder, entry);
         if (entry is not null)
         {
-            Remove(path, entry);
+            RemoveNamed(path, entry);
             Point(path, reminder, entry: null);
         }
     }
@@ -103,6 +102,14 @@ internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
         }
 
         request.Success.Add(Op.Put(ByteString.CopyFromUtf8(Inbox.Entry(path, next.Name)), next.Value));
+    }
+
+    private void RemoveNamed(string path, string? entry)
+    {
+        if (entry is not null && !entry.Equals(Detached, StringComparison.Ordinal))
+        {
+            Remove(path, entry);
+        }
     }
 
     private void Add(OutgoingMessage message, string name)

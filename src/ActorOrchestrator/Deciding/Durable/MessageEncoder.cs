@@ -57,7 +57,7 @@ internal sealed class MessageEncoder(int sender)
         header = header with { Id = header.Id ?? dead.Stamp, StoredAt = now, Attempts = 0, Error = null };
         return new OutgoingMessage(path, stamp, StoredMessage.Encode(header with { IsSaved = false }, dead.Body))
         {
-            Reminder = header.Reminder,
+            Reminder = header.IsDetached ? null : header.Reminder,
             DueAt = header.DueAt ?? default,
         };
     }

@@ -14,8 +14,17 @@ internal static class Redelivery
         entry.Name.StartsWith(InboxKeys.DeadLetters, StringComparison.Ordinal);
 
     /// <summary>The mark commits with the save, so it also holds after a crash.</summary>
-    public static StoredMessage AfterSave(StoredMessage entry) =>
-        entry.Header is { IsSaved: false } header ? entry.With(header with { IsSaved = true, RetryAt = null }) : entry;
+    public static StoredMessage AfterSave(StoredMessage entry, bool hasCheckpoint, InboxChanges changes)
+    {
+        MessageHeader header = entry.Header!;
+        bool detaches = entry.IsReminder && header.Reminder is { } name && changes.ChangesReminder(name);
+
+        // Setting or cancelling other reminders again does no harm.
+        bool hasEffects = hasCheckpoint || detaches || changes.Messages.Any(message => message.Reminder is null);
+        MessageHeader marked =
+            header with { IsSaved = true, IsDetached = header.IsDetached || detaches, RetryAt = null };
+        return hasEffects && marked != header ? entry.With(marked) : entry;
+    }
 
     /// <summary>An entry that is retried keeps its name, and so its place in the order.</summary>
     public static StoredMessage AfterFailure(

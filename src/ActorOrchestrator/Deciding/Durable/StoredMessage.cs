@@ -123,6 +123,11 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     /// <inheritdoc cref="InboxEntry.IsSaved"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsSaved { get; init; }
+
+    /// <summary>Whether the reminder's own handler has set or cancelled its name before the acknowledgement. The entry
+    /// then remains without that name, like a command.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDetached { get; init; }
 }
 
 /// <summary>The stored forms of durable messages.</summary>

@@ -96,6 +96,11 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
     public void OnUnhandled(object message)
     {
         (message as ITicketed)?.Ticket.OnUnhandled?.Invoke();
+        if (message is Status.Failure { Cause: { } cause })
+        {
+            Queue?.CauseOf(message)?.OnTaskFailed?.Invoke(cause);
+        }
+
         if (_job is not null && (message is StopJob || ReferenceEquals(message, _job.Kind.Options.StopMessage)))
         {
             Deliver(PoisonPill.Instance);

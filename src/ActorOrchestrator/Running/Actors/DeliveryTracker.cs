@@ -26,26 +26,25 @@ internal sealed class DeliveryTracker
     /// <param name="message">What the handler gets.</param>
     /// <param name="ofSender">Set if the message is a delivery, or has kept the sender of one, as the answers of a
     /// journal do.</param>
-    /// <param name="isFromOtherActor">Such a message may be a child's answer about a delivery.</param>
+    /// <param name="isFromOtherActor">Such a message may be a child's answer about the delivery, so it counts.</param>
     public void Enter(object message, DeliveryTicket? ofSender, bool isFromOtherActor)
     {
-        DeliveryTicket? delivery = ofSender;
-        if (delivery is null)
-        {
-            _followUps?.TryGetValue(message, out delivery);
-        }
-
+        DeliveryTicket? delivery = ofSender ?? (isFromOtherActor ? _last : CauseOf(message));
         if (delivery is { IsOpen: true })
         {
             _last = delivery;
             _currentMessage = message;
             DeliveryTicket.OfRunningCode = delivery;
         }
-        else if (!isFromOtherActor)
+        else
         {
             DeliveryTicket.OfRunningCode = DeliveryTicket.OtherWork;
         }
     }
+
+    /// <returns>The delivery whose work has sent or piped a message to the actor; null if there is none.</returns>
+    public DeliveryTicket? CauseOf(object message) =>
+        _followUps is { } followUps && followUps.TryGetValue(message, out DeliveryTicket? delivery) ? delivery : null;
 
     public void Leave()
     {

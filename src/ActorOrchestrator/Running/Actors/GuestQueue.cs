@@ -47,6 +47,9 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
         inner.Enqueue(receiver, envelope);
     }
 
+    /// <inheritdoc cref="DeliveryTracker.CauseOf"/>
+    public DeliveryTicket? CauseOf(object message) => _deliveries.CauseOf(message);
+
     public void EnqueueFirst(Envelope envelope)
     {
         // A stashed message has not been handled yet. Akka also unstashes when the actor stops.

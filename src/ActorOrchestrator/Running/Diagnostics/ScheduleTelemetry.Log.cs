@@ -56,7 +56,7 @@ internal sealed partial class ScheduleTelemetry(Instruments instruments, ILogger
 
     [LoggerMessage(
         327, LogLevel.Information,
-        "The schedule {Schedule} is deleted by RemoveSchedule, with {Count} unsent commands.",
+        "The schedule {Schedule} is deleted by RemoveSchedule, with up to {Count} unsent commands.",
         EventName = "ScheduleDeleted")]
     public partial void Deleted(string schedule, int count);
 

@@ -74,7 +74,7 @@ internal sealed class InboxCommit(
     private bool IsBare => changes.Messages.IsEmpty && changes.Cancelled.IsEmpty && Replacement is null;
 
     /// <summary>The key of the delivered command, if this commit must not be applied after it was discarded.</summary>
-    private string? RequiredEntry => Delivery is { Reminder: null } && !(IsBare && Save?.Checkpoint is null)
+    private string? RequiredEntry => Delivery is { IsNamed: false } && !(IsBare && Save?.Checkpoint is null)
         ? host.Keys.Inbox.Entry(path, Delivery.Entry.Name)
         : null;
 
@@ -150,7 +150,7 @@ internal sealed class InboxCommit(
         }
 
         request.Success.AddRange(changes.Writes);
-        var txn = new InboxTxn(host.Keys, request);
+        var txn = new InboxTxn(host.Keys, request) { Detached = Replacement?.Name };
         _written.Clear();
         AddMessages(txn, batch);
         if (Delivery is not null)
@@ -187,9 +187,9 @@ internal sealed class InboxCommit(
             host.Inboxes.OnSegmentClosed(target, tail);
         }
 
-        if (Delivery?.Reminder is { } name && SupersededReminder is null)
+        if (Delivery?.Reminder is { } name)
         {
-            Delivery.ExpectedEntry = _written.Find(one => one.Name.Equals(name, StringComparison.Ordinal)).Entry;
+            NoteOwnReminder(Delivery, name);
         }
 
         // A job usually sets the same reminders again, and a wrong guess costs only one more attempt.
@@ -200,6 +200,18 @@ internal sealed class InboxCommit(
         }
 
         return Outcome.Committed;
+    }
+
+    private void NoteOwnReminder(OpenDelivery delivery, string name)
+    {
+        if (SupersededReminder is not null)
+        {
+            delivery.Ticket.IsSuperseded = true;
+        }
+        else
+        {
+            delivery.ExpectedEntry = _written.Find(one => one.Name.Equals(name, StringComparison.Ordinal)).Entry;
+        }
     }
 
     private Outcome OnGuardsFailed(Dictionary<string, KeyValue> found)
@@ -276,8 +288,8 @@ internal sealed class InboxCommit(
             string? current = reminders.GetValueOrDefault(name);
             bool isCurrent = entry.Name.Equals(current, StringComparison.Ordinal);
             bool isChanged = _written.Exists(reminder => reminder.Name.Equals(name, StringComparison.Ordinal));
-            IsEntryGone = isChanged || !isCurrent;
-            if (isChanged && isCurrent)
+            IsEntryGone = !isCurrent && Delivery!.IsNamed;
+            if (isChanged && isCurrent && replacement is null)
             {
                 return; // Setting or cancelling the reminder has removed the entry.
             }
@@ -296,7 +308,7 @@ internal sealed class InboxCommit(
             }
 
             // A reminder that was replaced or cancelled during its delivery is not retried.
-            replacement = isCurrent ? replacement : null;
+            replacement = IsEntryGone ? null : replacement;
         }
 
         if (replacement is null)

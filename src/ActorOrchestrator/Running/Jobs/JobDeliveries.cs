@@ -15,6 +15,8 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
 
     public bool CanOffer => runner.TakesMessages && (runner.Kind.IsActor || runner.Instance!.IsReceiving);
 
+    public bool HasPending => _ticket is { IsPending: true };
+
     private string Timer => $"#delivery {runner.Address}";
 
     private string DeadlineTimer => $"#deadline {runner.Address}";
@@ -39,6 +41,7 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
         ticket.OnUnhandled = () => host.Later(() => Abort(
             ticket,
             $"The actor has no handler for Delivery<{envelope.Type}>. Add ReceiveAsync<Delivery<{envelope.Type}>>."));
+        ticket.OnTaskFailed = cause => host.Later(() => Abort(ticket, cause));
         if (runner.Kind.IsActor)
         {
             runner.Accept(_queued = new JobMessage(delivery, envelope, from: 0) { Ticket = ticket });
@@ -116,12 +119,14 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
         }
     }
 
-    private void Abort(DeliveryTicket ticket, string why)
+    private void Abort(DeliveryTicket ticket, string why) => Abort(ticket, new JobException("AO-JOB-0331", why));
+
+    private void Abort(DeliveryTicket ticket, Exception cause)
     {
         if (ReferenceEquals(ticket, _ticket) && ticket.IsOpen)
         {
             ticket.IsAtFault = true;
-            runner.Abort(new JobException("AO-JOB-0331", why));
+            runner.Abort(cause);
         }
     }
 }

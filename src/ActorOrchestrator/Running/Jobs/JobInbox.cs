@@ -172,9 +172,7 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         StoredMessage? remaining = null;
         if (delivery is not null && changes.Acknowledged is null)
         {
-            // Setting or cancelling reminders again does no harm.
-            bool hasEffects = save.Checkpoint is not null || changes.Messages.Any(message => message.Reminder is null);
-            remaining = hasEffects ? Redelivery.AfterSave(delivery.Entry) : delivery.Entry;
+            remaining = Redelivery.AfterSave(delivery.Entry, hasCheckpoint: save.Checkpoint is not null, changes);
         }
 
         return new InboxCommit(host, runner.Address, changes, _reminders)

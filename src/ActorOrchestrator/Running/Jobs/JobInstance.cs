@@ -78,6 +78,8 @@ internal sealed class JobInstance : IUntypedJob
 
     public bool IsHeld => !Lost.IsCancellationRequested && _gate.IsOpen;
 
+    public bool WasAskedToStop => _stopping.Token.IsCancellationRequested;
+
     public bool IsFenced => !_gate.IsOpen;
 
     public ByteString? LastCheckpoint => _saved ?? Checkpoint;
@@ -142,10 +144,21 @@ internal sealed class JobInstance : IUntypedJob
 
     public Task SaveAsync(ByteString checkpoint) => AddSave(checkpoint, changes: null);
 
-    public Task SaveAsync(ByteString? checkpoint, JobChanges changes) => AddSave(
-        checkpoint,
-        InboxChanges.Of(
-            changes, Address, _setting.Options.Jobs, _setting.Envelopes, _setting.Encoder, Time.GetUtcNow()));
+    public Task SaveAsync(ByteString? checkpoint, JobChanges changes)
+    {
+        var encoded = InboxChanges.Of(
+            changes, Address, _setting.Options.Jobs, _setting.Envelopes, _setting.Encoder, Time.GetUtcNow());
+
+        // A handler may set the next occurrence of a cancelled reminder after its acknowledgement, too.
+        DeliveryTicket? ofMethod = IsReceiving ? null : (_received as ITicketed)?.Ticket;
+        DeliveryTicket? handled = IsActor ? DeliveryTicket.OfRunningCode : ofMethod;
+        if (handled is { IsSuperseded: true, ReminderName: { } name } && handled.Owner == this)
+        {
+            encoded = encoded.WithoutSetting(name);
+        }
+
+        return AddSave(checkpoint, encoded);
+    }
 
     public Task<IDelivery?> ReceiveAsync()
     {
@@ -180,6 +193,7 @@ internal sealed class JobInstance : IUntypedJob
             _offered = ticket;
             _interruption ??= _setting.NewSignal();
             ticket.Owner = this;
+            ticket.OnRecalled = _wake;
             ticket.CancellationToken = Lost.IsCancellationRequested ? Lost : _interruption.Token;
             if (ticket.ReminderName is not null)
             {
@@ -391,13 +405,8 @@ internal sealed class JobInstance : IUntypedJob
     // The reminder may be in the actor's queue, behind the handler that cancels it.
     private void RecallChangedReminder(PendingSave? save)
     {
-        if (_offered?.ReminderName is not { } name || save?.Changes is not { } changes || save.Done.Task.IsCompleted)
-        {
-            return;
-        }
-
-        if (changes.Cancelled.Contains(name, StringComparer.Ordinal)
-            || changes.Messages.Any(message => name.Equals(message.Reminder, StringComparison.Ordinal)))
+        if (_offered?.ReminderName is { } name && save is { Changes: { } changes, Done.Task.IsCompleted: false }
+            && changes.ChangesReminder(name))
         {
             _offered.TryRecall();
         }

@@ -116,6 +116,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         {
             Mailbox.IsSuspended = true;
             Instance!.InterruptDelivery();
+            AskIfDelivered();
             Remind(timeout / 4, () =>
             {
                 host.HasStoppedHolding |= host.IsDraining;
@@ -123,6 +124,24 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
             });
         });
         AskIfDelivered();
+    }
+
+    /// <summary>Continues a stop that waits for accepted messages, or for an acknowledgement.</summary>
+    public void AskIfDelivered()
+    {
+        if (_phase is not Phase.Closing || Mailbox.HasReservations)
+        {
+            return;
+        }
+
+        // A delivery that is acknowledged in a later message may be half applied, and the stop handler may save.
+        bool awaitsDelivery = kind.IsActor && _deliveries is { HasPending: true } && !Mailbox.IsSuspended;
+        _phase = awaitsDelivery ? Phase.Closing : Phase.Asked;
+        Instance!.AskToStop();
+        if (!awaitsDelivery)
+        {
+            _actor?.Deliver(_stopMessage);
+        }
     }
 
     /// <summary>If the instance is stopping, it begins no further message, and leaves them to the next one.</summary>
@@ -285,17 +304,8 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
             Stop(kind.Options.StopTimeout);
         }
 
+        AskIfDelivered();
         onChanged();
-    }
-
-    private void AskIfDelivered()
-    {
-        if (_phase is Phase.Closing && !Mailbox.HasReservations)
-        {
-            _phase = Phase.Asked;
-            Instance!.AskToStop();
-            _actor?.Deliver(_stopMessage);
-        }
     }
 
     private void OnStopTimedOut(TimeSpan timeout)
@@ -328,7 +338,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     {
         JobInstance instance = Instance!;
         bool isHeld = instance.IsHeld;
-        bool isUnasked = _phase is Phase.Running or Phase.Closing && isHeld && !instance.IsFinished;
+        bool isUnasked = !instance.WasAskedToStop && isHeld && !instance.IsFinished;
 
         // From here on no save is accepted, which could no longer be attributed to the delivery that ends below.
         instance.Lose();
