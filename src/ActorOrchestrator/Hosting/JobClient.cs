@@ -415,7 +415,7 @@ public sealed class JobClient
     private async Task<bool> TryPurgeAsync(StoredJob job, CancellationToken cancel)
     {
         TxnResponse purge = await SendAsync(_txns.Purge(job.Path, 0, job.SpecKey!), cancel).ConfigureAwait(false);
-        if (JobTxns.EntriesPurgedBy(purge) is > 0 and var count)
+        if (JobTxns.EntriesPurgedBy(purge, job.Path) is > 0 and var count)
         {
             Telemetry?.InboxDeleted("AO-JOB-0334", job.Path, count);
         }

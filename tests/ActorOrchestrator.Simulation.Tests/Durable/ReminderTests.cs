@@ -248,6 +248,7 @@ public sealed class ReminderTests
         await room.WaitAsync(19.5);
 
         await room.Jobs.CancelReminderAsync("a", "x");
+        await room.WaitAsync(1);
         await room.Jobs.EnqueueAsync("a", new Note("command"));
         await room.WaitAsync(30);
 

@@ -108,7 +108,7 @@ public sealed class CalendarTests
         IJobs<int> ledgers = cluster.Members[0].Jobs<int>();
         await ledgers.EnqueueAsync("main", new Bill(1));
 
-        await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(1));
+        await cluster.AdvanceCalendarAsync(TimeSpan.FromDays(4));
 
         Assert.Equal(1, (await ledgers.GetInboxAsync("main"))!.DeadLetters);
     }

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Api.Schedules;
 using ActorOrchestrator.Deciding.Txn;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -126,9 +127,12 @@ internal sealed class JobTxns(JobKeys keys)
         return purge;
     }
 
-    /// <summary>How many commands, reminders and dead letters a <see cref="Purge"/> has deleted.</summary>
-    public static long EntriesPurgedBy(TxnResponse purge) =>
-        purge.Succeeded ? purge.Responses[0].ResponseDeleteRange.Deleted : 0;
+    /// <summary>How many commands, reminders and dead letters a <see cref="Purge"/> has deleted. The inbox of a
+    /// schedule has none of the application's.</summary>
+    public static long EntriesPurgedBy(TxnResponse purge, string path) =>
+        purge.Succeeded && JobKeys.KindOf(path) is not ScheduleDefinition.Kind
+            ? purge.Responses[0].ResponseDeleteRange.Deleted
+            : 0;
 
     /// <summary>Removes an inbox that has outlived its job, unless another has taken its place.</summary>
     /// <param name="path">The job.</param>

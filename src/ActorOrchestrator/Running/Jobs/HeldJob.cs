@@ -477,7 +477,7 @@ internal sealed class HeldJob : IDisposable
         void OnPurged(TxnResponse? response, long revision)
         {
             _isStale = true;
-            if (response is not null && JobTxns.EntriesPurgedBy(response) is > 0 and var count)
+            if (response is not null && JobTxns.EntriesPurgedBy(response, Path) is > 0 and var count)
             {
                 _host.Telemetry.InboxDeleted("AO-JOB-0334", Path, count);
             }
