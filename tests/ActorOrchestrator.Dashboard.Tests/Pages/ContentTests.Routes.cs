@@ -29,7 +29,7 @@ public sealed partial class ContentTests
         };
         await using Tab tab = await browser.OpenAsync(cluster.App, "api");
         ILocator routes = tab.Page.Locator("details.route");
-        await Assertions.Expect(routes).ToHaveCountAsync(64);
+        await Assertions.Expect(routes).ToHaveCountAsync(66);
 
         List<string> refused = [];
         foreach (ILocator route in await routes.AllAsync())
@@ -53,8 +53,8 @@ public sealed partial class ContentTests
             [
                 "changefeeds/audit?dryRun=true 400", "changefeeds?dryRun=true 400",
                 "operations/none/cancel?dryRun=true 409", "schedules/none/run?dryRun=true 404",
-                "sources/east?dryRun=true 400", "sources/east?dryRun=true 409", "sources?dryRun=true 400",
-                "tasks/orders?dryRun=true 400", "tasks?dryRun=true 400",
+                "schedules/none?dryRun=true 404", "sources/east?dryRun=true 400", "sources/east?dryRun=true 409",
+                "sources?dryRun=true 400", "tasks/orders?dryRun=true 400", "tasks?dryRun=true 400",
             ],
             refused.Order(StringComparer.Ordinal));
         Assert.Equal("n1, n2", (await cluster.App.GetAsync("cluster/tenures")).Rows("member"));
