@@ -69,6 +69,22 @@ public sealed class DeliveryScopeTests
     }
 
     [Fact]
+    public async Task A_command_that_was_passed_to_a_timer_is_not_applied_again_after_a_save()
+    {
+        await using JobService service = await StartAsync((_, self, _) =>
+        {
+            self.Tell(new Do("start a timer"));
+            return Task.CompletedTask;
+        });
+
+        await service.Jobs().EnqueueAsync("x", new Add(1));
+
+        InboxEntry dead = Assert.Single((await UntilHandledAsync(service)).Entries);
+        Assert.True(dead.IsSaved);
+        Assert.Equal(1, dead.Attempts);
+    }
+
+    [Fact]
     public async Task The_saves_and_failures_of_queries_and_timers_do_not_count_against_an_open_delivery()
     {
         var journal = new Journal();
@@ -271,5 +287,8 @@ public sealed class DeliveryScopeTests
         public IStash Stash { get; set; } = null!;
 
         public ITimerScheduler Timers { get; set; } = null!;
+
+        // A timer that was running before a delivery must not make the delivery responsible for timers.
+        protected override void PreStart() => Timers.StartSingleTimer("earlier", "never", TimeSpan.FromDays(1));
     }
 }

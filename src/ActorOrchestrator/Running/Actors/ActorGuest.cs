@@ -71,7 +71,7 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
             throw new NotSupportedException("The actor of a job cannot be a router. Start the router as its child.");
         }
 
-        return Props.CreateBy(new Producer(OwnProps), this).WithDeploy(system.DeployOf(OwnProps))
+        return Props.CreateBy(new Producer(OwnProps, this), this).WithDeploy(system.DeployOf(OwnProps))
             .WithMailbox(GuestSystem.MailboxId).WithSupervisorStrategy(OwnProps.SupervisorStrategy);
     }
 
@@ -92,6 +92,9 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
         }
     }
 
+    public bool IsStopMessage(object message) =>
+        _job is not null && (message is StopJob || ReferenceEquals(message, _job.Kind.Options.StopMessage));
+
     /// <summary>An actor that does not handle the stop message has nothing to finish.</summary>
     public void OnUnhandled(object message)
     {
@@ -101,7 +104,7 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
             Queue?.CauseOf(message)?.OnTaskFailed?.Invoke(cause);
         }
 
-        if (_job is not null && (message is StopJob || ReferenceEquals(message, _job.Kind.Options.StopMessage)))
+        if (IsStopMessage(message))
         {
             Deliver(PoisonPill.Instance);
         }
@@ -199,7 +202,7 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
         _actor!.Tell(message, sender);
     }
 
-    private sealed class Producer(Props own) : IIndirectActorProducer
+    private sealed class Producer(Props own, ActorGuest guest) : IIndirectActorProducer
     {
         // Akka would refuse our queue for an actor that requires another type, although ours wraps the required one.
         // Otherwise the type is not hidden, because Akka names the actor's log after it.
@@ -210,7 +213,9 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
         {
             // For the tasks that the constructor and PreStart begin. The queue resets it before the first message.
             DeliveryTicket.OfRunningCode = DeliveryTicket.OtherWork;
-            return own.NewActor();
+            ActorBase actor = own.NewActor();
+            guest.Queue?.OnProduced(actor);
+            return actor;
         }
 
         public void Release(ActorBase actor)

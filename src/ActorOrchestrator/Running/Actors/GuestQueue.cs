@@ -50,6 +50,8 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
     /// <inheritdoc cref="DeliveryTracker.CauseOf"/>
     public DeliveryTicket? CauseOf(object message) => _deliveries.CauseOf(message);
 
+    public void OnProduced(ActorBase actor) => _deliveries.Actor = actor as IWithTimers;
+
     public void EnqueueFirst(Envelope envelope)
     {
         // A stashed message has not been handled yet. Akka also unstashes when the actor stops.
@@ -84,7 +86,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
                 : TryPassOn(envelope);
             if (isDelivered)
             {
-                _deliveries.Enter(envelope.Message, TicketOf(envelope)?.Message.Ticket, IsFromOtherActor(envelope));
+                _deliveries.Enter(envelope.Message, TicketOf(envelope)?.Message.Ticket, OriginOf(envelope));
                 return true;
             }
         }
@@ -123,8 +125,16 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
     private MessageTicket? TicketOf(Envelope envelope) =>
         envelope.Sender is MessageTicket ticket && ticket.Guest == guest ? ticket : null;
 
-    private bool IsFromOtherActor(Envelope envelope) =>
-        envelope.Sender is not (null or MessageTicket or DeadLetterActorRef) && !envelope.Sender.Equals(cell.Self);
+    private MessageOrigin OriginOf(Envelope envelope)
+    {
+        if (envelope.Sender is MessageTicket || guest.IsStopMessage(envelope.Message))
+        {
+            return MessageOrigin.Host;
+        }
+
+        bool hasOtherSender = envelope.Sender is not (null or DeadLetterActorRef) && !envelope.Sender.Equals(cell.Self);
+        return hasOtherSender ? MessageOrigin.OtherActor : MessageOrigin.TimerOrTask;
+    }
 
     private void EndCurrent()
     {
@@ -158,7 +168,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
 
     private bool TryPassOn(Envelope envelope)
     {
-        if (envelope.Message is not StopJob && !ReferenceEquals(envelope.Message, guest.Job.Kind.Options.StopMessage))
+        if (!guest.IsStopMessage(envelope.Message))
         {
             return true;
         }
