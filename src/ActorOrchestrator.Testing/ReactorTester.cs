@@ -1,13 +1,13 @@
 using System.Buffers;
-using ActorOrchestrator.Api.Keys;
-using ActorOrchestrator.Api.Options;
-using ActorOrchestrator.Api.Patches;
-using ActorOrchestrator.Deciding.Campaign;
-using ActorOrchestrator.Deciding.Orders;
-using ActorOrchestrator.Deciding.Reactor;
-using ActorOrchestrator.Deciding.State;
-using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Deciding.Watcher;
+using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Patches;
+using ActorOrchestrator.Reactors;
+using ActorOrchestrator.Reactors.Commands;
+using ActorOrchestrator.Reactors.Reactor;
+using ActorOrchestrator.Reactors.State;
+using ActorOrchestrator.Reactors.Txn;
+using ActorOrchestrator.Reactors.Watcher;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing;

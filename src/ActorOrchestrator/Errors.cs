@@ -1,4 +1,4 @@
-using ActorOrchestrator.Api.Catalogue;
+using ActorOrchestrator.Runtime.ErrorCodes;
 using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator;

@@ -1,8 +1,8 @@
 using System.Runtime.Serialization;
 using System.Text.Json.Serialization;
-using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Mapping;
+using ActorOrchestrator.Messaging;
 
 namespace ActorOrchestrator.ChangeCapture;
 

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using ActorOrchestrator.Campaign;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Commands;
 using ActorOrchestrator.ChangeCapture.Files;
@@ -7,7 +8,6 @@ using ActorOrchestrator.ChangeCapture.Hosting;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
 using ActorOrchestrator.ChangeCapture.Running;
-using ActorOrchestrator.Running.Context;
 
 namespace ActorOrchestrator.ChangeCapture;
 

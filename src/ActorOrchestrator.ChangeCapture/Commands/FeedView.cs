@@ -1,6 +1,6 @@
-using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Planning;
+using ActorOrchestrator.Keys.Snapshots;
 
 namespace ActorOrchestrator.ChangeCapture;
 

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Diagnostics.CodeAnalysis;
 using ActorOrchestrator.ChangeCapture.Mapping;
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Configuration;
 
 namespace ActorOrchestrator.ChangeCapture.Files;
 

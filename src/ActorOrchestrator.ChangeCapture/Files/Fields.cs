@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Configuration;
 using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.ChangeCapture.Files;

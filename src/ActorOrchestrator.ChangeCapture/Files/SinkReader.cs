@@ -1,4 +1,3 @@
-using ActorOrchestrator.Hosting;
 using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.ChangeCapture.Files;

@@ -1,5 +1,5 @@
-using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.ChangeCapture.Changes;
+using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.ChangeCapture.Handlers;
 

@@ -1,8 +1,8 @@
-using ActorOrchestrator.Api.Jobs;
 using ActorOrchestrator.ChangeCapture.Changes;
 using ActorOrchestrator.ChangeCapture.Handlers;
 using ActorOrchestrator.ChangeCapture.Hosting;
 using ActorOrchestrator.ChangeCapture.Mapping;
+using ActorOrchestrator.Keys.Json;
 using Akka;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;

@@ -1,5 +1,5 @@
 using ActorOrchestrator.ChangeCapture.Operations;
-using ActorOrchestrator.Operations;
+using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.ChangeCapture.Hosting;
 

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Keys.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 

@@ -1,5 +1,5 @@
-using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.ChangeCapture.Files;
+using ActorOrchestrator.Keys.Snapshots;
 
 namespace ActorOrchestrator.ChangeCapture.Keys;
 

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Keys.Json;
 using TypeMember = System.Reflection.MemberInfo;
 
 namespace ActorOrchestrator.ChangeCapture.Mapping;

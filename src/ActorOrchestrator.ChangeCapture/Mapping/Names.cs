@@ -1,4 +1,4 @@
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Configuration;
 
 namespace ActorOrchestrator.ChangeCapture.Mapping;
 

@@ -1,6 +1,6 @@
-using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.ChangeCapture.Planning;
-using ActorOrchestrator.Operations;
+using ActorOrchestrator.Keys.Snapshots;
+using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.ChangeCapture.Operations;
 

@@ -1,5 +1,5 @@
 using ActorOrchestrator.ChangeCapture.Keys;
-using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Jobs;
 
 namespace ActorOrchestrator.ChangeCapture.Planning;
 

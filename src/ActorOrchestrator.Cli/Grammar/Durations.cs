@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.Globalization;
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Configuration;
 
 namespace ActorOrchestrator.Cli.Grammar;
 

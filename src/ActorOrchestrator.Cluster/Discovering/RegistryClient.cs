@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Cluster.Configuration;
 using ActorOrchestrator.Cluster.Diagnostics;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Cluster.Discovering;
 

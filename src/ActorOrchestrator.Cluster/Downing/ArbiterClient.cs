@@ -1,6 +1,6 @@
-using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Cluster.Configuration;
 using ActorOrchestrator.Cluster.Diagnostics;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Cluster.Downing;
 

@@ -1,5 +1,5 @@
-using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Cluster.Configuration;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Cluster.Forming;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Configuration;
 using Akka.Configuration;
 
 namespace ActorOrchestrator.Cluster.Hosting;

@@ -1,7 +1,7 @@
 using ActorOrchestrator.Cluster.Hosting;
 using ActorOrchestrator.Cluster.Owning;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Hosting;
-using ActorOrchestrator.Running.Context;
 using Akka.Actor;
 using Akka.Hosting;
 

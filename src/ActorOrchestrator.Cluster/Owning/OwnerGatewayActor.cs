@@ -1,4 +1,4 @@
-using ActorOrchestrator.Api.Commands;
+using ActorOrchestrator.Reactors.Commands;
 using Akka.Actor;
 using static ActorOrchestrator.OrchestratorProtocol;
 

@@ -7,7 +7,7 @@ using ActorOrchestrator.DataMigration.Hosting;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Scheduling;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Running.Mailbox;
+using ActorOrchestrator.Messaging.Mailboxes;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.DataMigration;

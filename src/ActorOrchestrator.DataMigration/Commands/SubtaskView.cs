@@ -1,8 +1,8 @@
 using System.Globalization;
-using ActorOrchestrator.Api.Snapshots;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Scheduling;
+using ActorOrchestrator.Keys.Snapshots;
 
 namespace ActorOrchestrator.DataMigration.Commands;
 

@@ -1,6 +1,6 @@
+using ActorOrchestrator.Campaign;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Running.Context;
 
 namespace ActorOrchestrator.DataMigration.Commands;
 

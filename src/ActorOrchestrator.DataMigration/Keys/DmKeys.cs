@@ -1,4 +1,4 @@
-using ActorOrchestrator.Api.Snapshots;
+using ActorOrchestrator.Keys.Snapshots;
 
 namespace ActorOrchestrator.DataMigration.Keys;
 

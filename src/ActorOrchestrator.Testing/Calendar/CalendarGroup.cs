@@ -1,6 +1,6 @@
-using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Jobs;
 
 namespace ActorOrchestrator.Testing.Calendar;
 

@@ -1,6 +1,6 @@
-using ActorOrchestrator.Api.Schedules;
-using ActorOrchestrator.Deciding.Jobs;
-using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Jobs;
 
 namespace ActorOrchestrator.Testing.Calendar;
 

@@ -1,7 +1,7 @@
-using ActorOrchestrator.Api.Schedules;
-using ActorOrchestrator.Deciding.Durable;
-using ActorOrchestrator.Deciding.Jobs;
-using ActorOrchestrator.Deciding.Schedules;
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Schedules;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Calendar;

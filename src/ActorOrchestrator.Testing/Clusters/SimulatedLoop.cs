@@ -1,5 +1,6 @@
-using ActorOrchestrator.Deciding.Jobs;
-using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Testing.Clusters;
 

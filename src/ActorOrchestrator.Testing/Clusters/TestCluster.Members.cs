@@ -1,4 +1,4 @@
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Configuration;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 

@@ -1,10 +1,10 @@
 using System.Diagnostics.Metrics;
-using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Hosting;
-using ActorOrchestrator.Running.Context;
-using ActorOrchestrator.Running.Diagnostics;
-using ActorOrchestrator.Running.Jobs;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Jobs.Ownership;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Testing.Hosting;

@@ -1,5 +1,4 @@
-using ActorOrchestrator.Api.Jobs;
-using ActorOrchestrator.Running.Jobs;
+using ActorOrchestrator.Activations;
 
 namespace ActorOrchestrator.Testing.Hosting;
 

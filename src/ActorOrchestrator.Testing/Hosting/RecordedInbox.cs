@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Reflection;
-using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Activations;
 
 namespace ActorOrchestrator.Testing.Hosting;
 

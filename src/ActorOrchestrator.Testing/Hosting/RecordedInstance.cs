@@ -1,4 +1,4 @@
-using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Activations;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Hosting;

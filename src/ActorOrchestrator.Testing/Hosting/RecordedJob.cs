@@ -1,5 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using ActorOrchestrator.Api.Jobs;
+using ActorOrchestrator.Activations;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Hosting;

@@ -1,8 +1,8 @@
 using System.Diagnostics.CodeAnalysis;
+using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Hosting;
-using ActorOrchestrator.Running.Diagnostics;
 using ActorOrchestrator.Testing.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -1,8 +1,9 @@
-using ActorOrchestrator.Api.Jobs;
-using ActorOrchestrator.Api.Keys;
-using ActorOrchestrator.Api.Options;
-using ActorOrchestrator.Deciding.Campaign;
-using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Context.Telemetry;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
 using ActorOrchestrator.Testing.Hosting;
 using Akka.Actor;
 using Akka.Event;

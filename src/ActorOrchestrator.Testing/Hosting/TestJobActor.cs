@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Actors;
+using ActorOrchestrator.Runtime;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Testing.Hosting;

@@ -1,12 +1,12 @@
-using ActorOrchestrator.Api.Jobs;
-using ActorOrchestrator.Deciding.Campaign;
-using ActorOrchestrator.Deciding.Jobs;
-using ActorOrchestrator.Running.Actors;
-using ActorOrchestrator.Running.Context;
-using ActorOrchestrator.Running.Jobs;
-using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Activations.Actors;
+using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Runtime;
 using Akka.Actor;
-using Envelope = ActorOrchestrator.Deciding.Jobs.Envelope;
+using Envelope = ActorOrchestrator.Jobs.Envelope;
 
 namespace ActorOrchestrator.Testing.Hosting;
 

@@ -1,10 +1,9 @@
 using System.Buffers;
 using System.Reflection;
-using ActorOrchestrator.Api.Jobs;
-using ActorOrchestrator.Api.Options;
-using ActorOrchestrator.Deciding.Durable;
-using ActorOrchestrator.Deciding.Jobs;
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Configuration;
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Inboxes;
 
 namespace ActorOrchestrator.Testing.Hosting;
 

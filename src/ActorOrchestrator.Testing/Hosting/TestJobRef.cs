@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
-using ActorOrchestrator.Deciding.Jobs;
-using ActorOrchestrator.Running.Actors;
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Activations.Actors;
+using ActorOrchestrator.Jobs;
 using Akka.Actor;
-using Envelope = ActorOrchestrator.Deciding.Jobs.Envelope;
+using Envelope = ActorOrchestrator.Jobs.Envelope;
 
 namespace ActorOrchestrator.Testing.Hosting;
 

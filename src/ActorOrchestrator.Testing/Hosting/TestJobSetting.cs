@@ -1,5 +1,6 @@
-using ActorOrchestrator.Running.Context;
-using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Context.Telemetry;
 using Akka.Actor;
 using Akka.Event;
 using Microsoft.Extensions.Logging;

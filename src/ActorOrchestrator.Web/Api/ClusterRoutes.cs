@@ -1,4 +1,4 @@
-using ActorOrchestrator.Api.Schedules;
+using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.Dashboard.Streaming;
 using ActorOrchestrator.Dashboard.Views;

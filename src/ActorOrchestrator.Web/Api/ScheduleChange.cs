@@ -1,5 +1,5 @@
 using ActorOrchestrator.Dashboard.Views;
-using ActorOrchestrator.Deciding.Schedules;
+using ActorOrchestrator.Schedules;
 
 namespace ActorOrchestrator.Dashboard.Api;
 

@@ -35,7 +35,7 @@ namespace ActorOrchestrator.Dashboard.Contracts;
 [JsonSerializable(typeof(JobDetail))]
 [JsonSerializable(typeof(InboxInfo))]
 [JsonSerializable(typeof(ImmutableArray<ScheduleInfo>))]
-[JsonSerializable(typeof(Deciding.Jobs.FailureHistory))]
+[JsonSerializable(typeof(Jobs.FailureHistory))]
 [JsonSerializable(typeof(StoreInfo))]
 [JsonSerializable(typeof(KeyList))]
 [JsonSerializable(typeof(KeyHistory))]

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using ActorOrchestrator.Dashboard.Views;
-using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Jobs;
 
 namespace ActorOrchestrator.Dashboard.Contracts;
 

@@ -1,6 +1,6 @@
-using ActorOrchestrator.Api.Keys;
 using ActorOrchestrator.Dashboard.Reading;
 using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -36,7 +36,7 @@ internal static class Subjects
         }
 
         OrchestratorDirectory directory = services.GetRequiredService<OrchestratorDirectory>();
-        Running.Context.OrchestratorSetting setting = directory.Require(NameOf(directory, options)).Setting;
+        Context.OrchestratorSetting setting = directory.Require(NameOf(directory, options)).Setting;
         return Of(setting.Etcd, setting.Root, setting.Options, options) with
         {
             Own = services.GetRequiredService<OwnMember>(),

@@ -1,6 +1,5 @@
 using ActorOrchestrator.Dashboard.Views;
-using ActorOrchestrator.Hosting;
-using ActorOrchestrator.Running.Monitoring;
+using ActorOrchestrator.Monitoring;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Dashboard.Reading;

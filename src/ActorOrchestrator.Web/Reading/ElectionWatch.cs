@@ -1,5 +1,5 @@
+using ActorOrchestrator.Campaign;
 using ActorOrchestrator.Dashboard.Views;
-using ActorOrchestrator.Running.Campaign;
 using Microsoft.Extensions.Logging;
 
 namespace ActorOrchestrator.Dashboard.Reading;

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Dashboard.Reading;

@@ -47,5 +47,5 @@ internal sealed record Subject
     public ScheduleClient Schedules() => new(Etcd, Root, ReservedPath);
 
     /// <summary>What a member's or a candidate's key says of its member.</summary>
-    public MemberInfo MemberOf(KeyValue pair) => Running.Context.OrchestratorSetting.MemberOf(pair, Codec);
+    public MemberInfo MemberOf(KeyValue pair) => Context.OrchestratorSetting.MemberOf(pair, Codec);
 }

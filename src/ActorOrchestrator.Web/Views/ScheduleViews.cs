@@ -1,4 +1,4 @@
-using ActorOrchestrator.Api.Schedules;
+using ActorOrchestrator.Context.Options;
 
 namespace ActorOrchestrator.Dashboard.Views;
 

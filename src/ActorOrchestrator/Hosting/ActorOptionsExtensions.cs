@@ -1,5 +1,8 @@
-using ActorOrchestrator.Api.Jobs;
-using ActorOrchestrator.Api.Options;
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Keys.Json;
+using ActorOrchestrator.Messaging;
+using ActorOrchestrator.Reactors;
 using Akka;
 using Akka.Actor;
 using Akka.Hosting;

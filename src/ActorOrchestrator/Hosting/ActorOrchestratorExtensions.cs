@@ -1,5 +1,8 @@
+using ActorOrchestrator.Activations.Actors;
+using ActorOrchestrator.Configuration;
 using ActorOrchestrator.Hosting;
-using ActorOrchestrator.Running.Actors;
+using ActorOrchestrator.Reactors.Reactor;
+using ActorOrchestrator.Runtime;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Hosting;

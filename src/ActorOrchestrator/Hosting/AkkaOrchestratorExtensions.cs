@@ -1,3 +1,4 @@
+using ActorOrchestrator.Configuration;
 using ActorOrchestrator.Hosting;
 using Akka.Actor;
 using Akka.Hosting;

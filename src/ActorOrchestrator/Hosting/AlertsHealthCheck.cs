@@ -1,4 +1,3 @@
-using ActorOrchestrator.Operations;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace ActorOrchestrator.Hosting;

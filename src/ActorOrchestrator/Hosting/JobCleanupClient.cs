@@ -1,12 +1,12 @@
 using System.Collections.Concurrent;
-using ActorOrchestrator.Api.Schedules;
-using ActorOrchestrator.Deciding.Jobs;
-using ActorOrchestrator.Deciding.Txn;
+using ActorOrchestrator.Commits;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Operations;
-using ActorOrchestrator.Running.Context;
-using ActorOrchestrator.Running.Jobs;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.Hosting;
 

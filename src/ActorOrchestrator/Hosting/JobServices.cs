@@ -1,3 +1,4 @@
+using ActorOrchestrator.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 

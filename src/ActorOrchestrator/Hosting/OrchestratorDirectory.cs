@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
-using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Messaging;
 using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
 

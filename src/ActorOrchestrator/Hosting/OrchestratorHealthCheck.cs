@@ -1,3 +1,4 @@
+using ActorOrchestrator.Monitoring;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace ActorOrchestrator.Hosting;

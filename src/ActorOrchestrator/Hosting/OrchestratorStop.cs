@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Context;
 using Akka.Actor;
 using Microsoft.Extensions.Hosting;
 

@@ -3,8 +3,8 @@ using System.Text;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Hosting;
-using ActorOrchestrator.Running.Mirror;
-using ActorOrchestrator.Running.Root;
+using ActorOrchestrator.Hosting.Root;
+using ActorOrchestrator.Reactors.Mirror;
 using Akka;
 using Akka.Actor;
 using Akka.Streams.Dsl;
@@ -50,7 +50,7 @@ public static class ReadClient
         where TId : notnull, ISpanParsable<TId>
     {
         ArgumentNullException.ThrowIfNull(family);
-        Running.Context.OrchestratorSetting setting = Orchestrator.Behind(orchestrator).Setting;
+        Context.OrchestratorSetting setting = Orchestrator.Behind(orchestrator).Setting;
         Snapshot all = await Snapshot
             .ReadAsync(setting.Etcd, PrefixOf(family), setting.Reserved, setting.Options.MemberCodec, null, cancel)
             .ConfigureAwait(false);

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using ActorOrchestrator.Etcd.Protocol;
-using static ActorOrchestrator.Running.Mirror.MirrorProtocol;
+using static ActorOrchestrator.Reactors.Mirror.MirrorProtocol;
 
 namespace ActorOrchestrator.Hosting;
 

@@ -1,5 +1,5 @@
-using ActorOrchestrator.Api.Jobs;
-using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Mapping;
 

@@ -1,6 +1,6 @@
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Operations;
-using ActorOrchestrator.Operations;
+using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.ChangeCapture.Tests.Operations;
 

@@ -5,7 +5,7 @@ using ActorOrchestrator.DataMigration.Commands;
 using ActorOrchestrator.DataMigration.Configuration;
 using ActorOrchestrator.DataMigration.Keys;
 using ActorOrchestrator.DataMigration.Operations;
-using ActorOrchestrator.Operations;
+using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.Dashboard.Tests.Views;
 

@@ -1,7 +1,7 @@
 using ActorOrchestrator.Dashboard.Views;
 using ActorOrchestrator.DataMigration;
 using ActorOrchestrator.DataMigration.ShardDdl;
-using ActorOrchestrator.Operations;
+using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.Dashboard.Tests.Views;
 

@@ -14,7 +14,7 @@ public sealed class ElectionServiceTests
     [Fact]
     public void Q1_the_first_leads_at_once_and_the_key_is_name_and_lease_in_hex()
     {
-        CampaignResponse won = _world.Call(EtcdMethods.Campaign, Campaign(10, "one"));
+        CampaignResponse won = _world.Call(EtcdMethods.Campaign, Candidacy(10, "one"));
 
         Assert.Equal(new LeaderKey { Name = Bytes("e"), Key = Bytes("e/a"), Rev = 2, Lease = 10 }, won.Leader);
         Assert.Equal((2, "one", 10), (won.Header.Revision, Leader(), LeaderResponse().Kv.Lease));
@@ -23,9 +23,9 @@ public sealed class ElectionServiceTests
     [Fact]
     public void Q2_the_others_lead_in_the_order_of_their_coming_as_those_before_them_go()
     {
-        CampaignResponse first = _world.Call(EtcdMethods.Campaign, Campaign(11, "one"));
-        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Campaign(12, "two"));
-        Task<CampaignResponse> third = _world.Begin(EtcdMethods.Campaign, Campaign(10, "three"));
+        CampaignResponse first = _world.Call(EtcdMethods.Campaign, Candidacy(11, "one"));
+        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Candidacy(12, "two"));
+        Task<CampaignResponse> third = _world.Begin(EtcdMethods.Campaign, Candidacy(10, "three"));
         Assert.Equal((false, false, 4), (second.IsCompleted, third.IsCompleted, _world.Services.Watches));
 
         _world.Call(EtcdMethods.Resign, new ResignRequest { Leader = first.Leader });
@@ -40,9 +40,9 @@ public sealed class ElectionServiceTests
     [Fact]
     public void Q2_who_waits_behind_one_that_gives_up_goes_on_waiting()
     {
-        _world.Call(EtcdMethods.Campaign, Campaign(10, "one"));
-        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Campaign(11, "two"));
-        Task<CampaignResponse> third = _world.Begin(EtcdMethods.Campaign, Campaign(12, "three"));
+        _world.Call(EtcdMethods.Campaign, Candidacy(10, "one"));
+        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Candidacy(11, "two"));
+        Task<CampaignResponse> third = _world.Begin(EtcdMethods.Campaign, Candidacy(12, "three"));
 
         _world.Ask(EtcdMethods.LeaseRevoke, new LeaseRevokeRequest { ID = 11 });
         _world.Wait(1);
@@ -55,8 +55,8 @@ public sealed class ElectionServiceTests
     [Fact]
     public void Q3_who_loses_its_key_while_waiting_never_leads()
     {
-        _world.Call(EtcdMethods.Campaign, Campaign(10, "one"));
-        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Campaign(11, "two"));
+        _world.Call(EtcdMethods.Campaign, Candidacy(10, "one"));
+        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Candidacy(11, "two"));
 
         _world.Ask(EtcdMethods.DeleteRange, new DeleteRangeRequest { Key = Bytes("e/b") });
         _world.Ask(EtcdMethods.Put, new PutRequest { Key = Bytes("e/b"), Lease = 11 });
@@ -70,9 +70,9 @@ public sealed class ElectionServiceTests
     [Fact]
     public void Q2_a_wait_goes_on_over_a_compaction()
     {
-        CampaignResponse first = _world.Call(EtcdMethods.Campaign, Campaign(10, "one"));
+        CampaignResponse first = _world.Call(EtcdMethods.Campaign, Candidacy(10, "one"));
         _world.Services.WatchesTooLate = 5;
-        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Campaign(11, "two"));
+        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Candidacy(11, "two"));
         Assert.Equal((false, 0, 2), (second.IsCompleted, _world.Services.WatchesTooLate, _world.Services.Watches));
 
         _world.Call(EtcdMethods.Resign, new ResignRequest { Leader = first.Leader });
@@ -84,10 +84,10 @@ public sealed class ElectionServiceTests
     [Fact]
     public void Who_goes_away_while_waiting_leaves_no_key()
     {
-        _world.Call(EtcdMethods.Campaign, Campaign(10, "one"));
+        _world.Call(EtcdMethods.Campaign, Candidacy(10, "one"));
         using var leaving = new CancellationTokenSource();
         Task<CampaignResponse> second = _world.Begin(
-            EtcdMethods.Campaign, Campaign(11, "two"), new ServerCall { Cancelled = leaving.Token });
+            EtcdMethods.Campaign, Candidacy(11, "two"), new ServerCall { Cancelled = leaving.Token });
         Assert.Equal("e/a e/b", _world.Keys("e"));
 
         _world.Cancel(leaving);
@@ -99,13 +99,13 @@ public sealed class ElectionServiceTests
     [Fact]
     public void Who_goes_away_while_its_key_is_written_leaves_none_either()
     {
-        _world.Call(EtcdMethods.Campaign, Campaign(10, "one"));
+        _world.Call(EtcdMethods.Campaign, Candidacy(10, "one"));
         using var leaving = new CancellationTokenSource();
         // The request takes a millisecond to get there.
         using ITimer leaves = _world.Time.CreateTimer(
             _ => leaving.Cancel(), null, TimeSpan.FromMicroseconds(500), Timeout.InfiniteTimeSpan);
         Task<CampaignResponse> second = _world.Begin(
-            EtcdMethods.Campaign, Campaign(11, "two"), new ServerCall { Cancelled = leaving.Token });
+            EtcdMethods.Campaign, Candidacy(11, "two"), new ServerCall { Cancelled = leaving.Token });
 
         Assert.True(second.IsCanceled);
         Assert.Equal("e/a", _world.Keys("e"));
@@ -114,9 +114,9 @@ public sealed class ElectionServiceTests
     [Fact]
     public void Who_campaigns_again_with_its_lease_keeps_its_key_and_changes_the_value()
     {
-        CampaignResponse first = _world.Call(EtcdMethods.Campaign, Campaign(10, "one"));
+        CampaignResponse first = _world.Call(EtcdMethods.Campaign, Candidacy(10, "one"));
 
-        CampaignResponse again = _world.Call(EtcdMethods.Campaign, Campaign(10, "uno"));
+        CampaignResponse again = _world.Call(EtcdMethods.Campaign, Candidacy(10, "uno"));
 
         Assert.Equal((first.Leader, "uno"), (again.Leader, Leader()));
     }
@@ -124,7 +124,7 @@ public sealed class ElectionServiceTests
     [Fact]
     public void Q5_a_leader_proclaims_and_a_former_one_cannot()
     {
-        CampaignResponse won = _world.Call(EtcdMethods.Campaign, Campaign(10, "one"));
+        CampaignResponse won = _world.Call(EtcdMethods.Campaign, Candidacy(10, "one"));
         var proclaim = new ProclaimRequest { Leader = won.Leader, Value = Bytes("new") };
         var resign = new ResignRequest { Leader = won.Leader };
         _world.Call(EtcdMethods.Proclaim, proclaim);
@@ -144,8 +144,8 @@ public sealed class ElectionServiceTests
     [Fact]
     public void Who_has_no_lease_gets_one_that_is_kept_while_it_waits()
     {
-        CampaignResponse first = _world.Call(EtcdMethods.Campaign, Campaign(10, "one"));
-        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Campaign(0, "two"));
+        CampaignResponse first = _world.Call(EtcdMethods.Campaign, Candidacy(10, "one"));
+        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Candidacy(0, "two"));
         _world.Wait(300);
         Assert.False(second.IsCompleted);
 
@@ -160,7 +160,7 @@ public sealed class ElectionServiceTests
     [Fact]
     public void A_refusal_inside_has_its_text_and_no_status()
     {
-        EtcdError refusal = _world.Refusal(EtcdMethods.Campaign, Campaign(99, "x"));
+        EtcdError refusal = _world.Refusal(EtcdMethods.Campaign, Candidacy(99, "x"));
 
         Assert.Equal((GrpcStatusCode.Unknown, EtcdErrorTexts.LeaseNotFound.Text), (refusal.Status, refusal.Text));
     }

@@ -32,7 +32,7 @@ internal sealed class ElectionWorld
 
     public static ByteString Bytes(string text) => ByteString.CopyFromUtf8(text);
 
-    public static CampaignRequest Campaign(long lease, string value) =>
+    public static CampaignRequest Candidacy(long lease, string value) =>
         new() { Name = Bytes("e"), Lease = lease, Value = Bytes(value) };
 
     public static LockRequest Lock(long lease) => new() { Name = Bytes("l"), Lease = lease };

@@ -18,8 +18,8 @@ public sealed class ObserveTests
         (Task end, List<LeaderResponse> seen) = _world.Observe(leaving.Token);
         Assert.Empty(seen);
 
-        CampaignResponse won = _world.Call(EtcdMethods.Campaign, Campaign(10, "one"));
-        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Campaign(11, "two"));
+        CampaignResponse won = _world.Call(EtcdMethods.Campaign, Candidacy(10, "one"));
+        Task<CampaignResponse> second = _world.Begin(EtcdMethods.Campaign, Candidacy(11, "two"));
         _world.Call(EtcdMethods.Proclaim, new ProclaimRequest { Leader = won.Leader, Value = Bytes("uno") });
         _world.Call(EtcdMethods.Resign, new ResignRequest { Leader = won.Leader });
         _world.Wait(1);

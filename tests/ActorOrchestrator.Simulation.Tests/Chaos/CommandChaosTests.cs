@@ -1,6 +1,6 @@
 using ActorOrchestrator.Simulation.Tests.Scenarios;
 using ActorOrchestrator.Testing.Model;
-using ActorOrchestrator.Tests.Api.Commands;
+using ActorOrchestrator.Tests.Reactors.Commands;
 using ActorOrchestrator.TestSupport;
 using static ActorOrchestrator.OrchestratorProtocol;
 

@@ -1,12 +1,11 @@
-using ActorOrchestrator.Api.Patches;
-using ActorOrchestrator.Deciding.Campaign;
-using ActorOrchestrator.Running.Campaign;
-using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Reactor;
-using ActorOrchestrator.Running.State;
-using ActorOrchestrator.Running.Txn;
-using ActorOrchestrator.Running.Watcher;
-using static ActorOrchestrator.Running.Txn.TxnProtocol;
+using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Keys.Patches;
+using ActorOrchestrator.Reactors.Reactor;
+using ActorOrchestrator.Reactors.State;
+using ActorOrchestrator.Reactors.Txn;
+using ActorOrchestrator.Reactors.Watcher;
+using ActorOrchestrator.Runtime;
+using static ActorOrchestrator.Reactors.Txn.TxnProtocol;
 
 namespace ActorOrchestrator.Simulation.Tests.Chaos;
 

@@ -1,9 +1,8 @@
-using ActorOrchestrator.Api.Snapshots;
-using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Deciding.Watcher;
-using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Reactor;
-using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Keys.Snapshots;
+using ActorOrchestrator.Reactors.Reactor;
+using ActorOrchestrator.Reactors.Txn;
+using ActorOrchestrator.Reactors.Watcher;
+using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Simulation.Tests.Chaos;
 

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Runtime;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Simulation.Tests.Jobs;

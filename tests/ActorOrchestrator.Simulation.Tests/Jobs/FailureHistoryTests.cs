@@ -1,6 +1,6 @@
-using ActorOrchestrator.Deciding.Jobs;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Testing.Model.Faults;
 
 namespace ActorOrchestrator.Simulation.Tests.Jobs;

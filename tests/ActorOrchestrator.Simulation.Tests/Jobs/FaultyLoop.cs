@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Simulation.Tests.Jobs;
 

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Runtime;
 using ActorOrchestrator.Simulation.Tests.Chaos;
 using ActorOrchestrator.Testing.Model;
 

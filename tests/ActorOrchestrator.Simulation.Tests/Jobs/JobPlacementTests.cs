@@ -1,4 +1,4 @@
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Monitoring;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using static ActorOrchestrator.OrchestratorProtocol;
 

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Mirror;
+using ActorOrchestrator.Reactors.Mirror;
 using ActorOrchestrator.Testing.Model.Faults;
 using static ActorOrchestrator.OrchestratorProtocol;
 

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Runtime;
 using ActorOrchestrator.Testing.Model;
 using ActorOrchestrator.Testing.Model.Faults;
 using Akka.Actor;

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Runtime;
 using static ActorOrchestrator.OrchestratorProtocol;
 
 namespace ActorOrchestrator.Simulation.Tests.Scenarios;

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Deciding.Schedules;
+using ActorOrchestrator.Schedules;
 using Cronos;
 
 namespace ActorOrchestrator.Simulation.Tests.Schedules;

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Operations;
+using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.Simulation.Tests.Schedules;
 

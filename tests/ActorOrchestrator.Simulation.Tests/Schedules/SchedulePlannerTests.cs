@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
-using ActorOrchestrator.Api.Keys;
-using ActorOrchestrator.Api.Schedules;
-using ActorOrchestrator.Deciding.Schedules;
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Schedules;
 
 namespace ActorOrchestrator.Simulation.Tests.Schedules;
 

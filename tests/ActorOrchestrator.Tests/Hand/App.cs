@@ -1,5 +1,5 @@
-using ActorOrchestrator.Api.Keys;
-using ActorOrchestrator.Api.Snapshots;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Snapshots;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Tests.Hand;

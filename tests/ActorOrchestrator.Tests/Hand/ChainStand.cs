@@ -1,5 +1,4 @@
-using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Reactors.Txn;
 
 namespace ActorOrchestrator.Tests.Hand;
 

@@ -1,11 +1,10 @@
-using ActorOrchestrator.Deciding.State;
-using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Deciding.Watcher;
-using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Reactors.State;
+using ActorOrchestrator.Reactors.Txn;
+using ActorOrchestrator.Reactors.Watcher;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Model.Writes;
 using Google.Protobuf;
-using static ActorOrchestrator.Running.Txn.TxnProtocol;
+using static ActorOrchestrator.Reactors.Txn.TxnProtocol;
 
 namespace ActorOrchestrator.Tests.Hand;
 

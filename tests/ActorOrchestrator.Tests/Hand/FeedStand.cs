@@ -1,4 +1,4 @@
-using ActorOrchestrator.Running.Watcher;
+using ActorOrchestrator.Reactors.Watcher;
 using ActorOrchestrator.Testing;
 using Google.Protobuf;
 

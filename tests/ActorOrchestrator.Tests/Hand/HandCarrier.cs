@@ -1,5 +1,5 @@
 using System.Runtime.ExceptionServices;
-using ActorOrchestrator.Running.Loops;
+using ActorOrchestrator.Runtime;
 using ActorOrchestrator.Testing.Virtual;
 
 namespace ActorOrchestrator.Tests.Hand;

@@ -1,11 +1,11 @@
-using ActorOrchestrator.Api.Options;
-using ActorOrchestrator.Running.Campaign;
-using ActorOrchestrator.Running.Context;
-using ActorOrchestrator.Running.Diagnostics;
+using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Context.Telemetry;
+using ActorOrchestrator.Reactors;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Model;
 using Microsoft.Extensions.Logging;
-using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
+using static ActorOrchestrator.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Tests.Hand;
 

@@ -1,12 +1,12 @@
-using ActorOrchestrator.Api.Options;
-using ActorOrchestrator.Deciding.Campaign;
-using ActorOrchestrator.Running.Campaign;
-using ActorOrchestrator.Running.Context;
-using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.Root;
-using ActorOrchestrator.Running.Tree;
+using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Hosting.Root;
+using ActorOrchestrator.Reactors;
+using ActorOrchestrator.Reactors.Tree;
+using ActorOrchestrator.Runtime;
 using ActorOrchestrator.Testing.Model;
-using static ActorOrchestrator.Running.Campaign.CampaignProtocol;
+using static ActorOrchestrator.Campaign.CampaignProtocol;
 
 namespace ActorOrchestrator.Tests.Hand;
 

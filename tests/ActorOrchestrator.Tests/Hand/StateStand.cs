@@ -1,9 +1,7 @@
-using ActorOrchestrator.Deciding.Txn;
-using ActorOrchestrator.Deciding.Watcher;
-using ActorOrchestrator.Running.Reactor;
-using ActorOrchestrator.Running.State;
-using ActorOrchestrator.Running.Txn;
-using ActorOrchestrator.Running.Watcher;
+using ActorOrchestrator.Reactors.Reactor;
+using ActorOrchestrator.Reactors.State;
+using ActorOrchestrator.Reactors.Txn;
+using ActorOrchestrator.Reactors.Watcher;
 
 namespace ActorOrchestrator.Tests.Hand;
 

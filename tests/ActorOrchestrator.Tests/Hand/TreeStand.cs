@@ -1,15 +1,14 @@
-using ActorOrchestrator.Api.Keys;
-using ActorOrchestrator.Api.Snapshots;
-using ActorOrchestrator.Deciding.Campaign;
-using ActorOrchestrator.Deciding.Pacing;
-using ActorOrchestrator.Deciding.State;
-using ActorOrchestrator.Running.Context;
-using ActorOrchestrator.Running.Diagnostics;
-using ActorOrchestrator.Running.Reactor;
-using ActorOrchestrator.Running.State;
-using ActorOrchestrator.Running.Tree;
-using ActorOrchestrator.Running.Txn;
-using ActorOrchestrator.Running.Watcher;
+using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Context.Telemetry;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Snapshots;
+using ActorOrchestrator.Reactors;
+using ActorOrchestrator.Reactors.Reactor;
+using ActorOrchestrator.Reactors.State;
+using ActorOrchestrator.Reactors.Tree;
+using ActorOrchestrator.Reactors.Txn;
+using ActorOrchestrator.Reactors.Watcher;
+using ActorOrchestrator.Runtime;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Testing.Virtual;
 

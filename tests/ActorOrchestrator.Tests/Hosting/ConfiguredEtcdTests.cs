@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using ActorOrchestrator.EtcdServer;
-using ActorOrchestrator.Operations;
-using ActorOrchestrator.Running.Monitoring;
+using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Testing;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

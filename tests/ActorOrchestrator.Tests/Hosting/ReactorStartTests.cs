@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
-using ActorOrchestrator.Api.Options;
 using ActorOrchestrator.EtcdServer;
-using ActorOrchestrator.Running.Context;
+using ActorOrchestrator.Reactors;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

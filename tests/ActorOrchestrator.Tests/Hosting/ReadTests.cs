@@ -5,7 +5,7 @@ using Akka.Streams;
 using Akka.Streams.Dsl;
 using Google.Protobuf;
 using Microsoft.Extensions.DependencyInjection;
-using static ActorOrchestrator.Running.Mirror.MirrorProtocol;
+using static ActorOrchestrator.Reactors.Mirror.MirrorProtocol;
 
 namespace ActorOrchestrator.Tests.Hosting;
 

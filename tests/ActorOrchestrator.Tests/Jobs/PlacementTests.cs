@@ -1,4 +1,4 @@
-using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Jobs;
 
 namespace ActorOrchestrator.Tests.Jobs;
 

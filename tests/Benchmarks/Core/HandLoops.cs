@@ -1,12 +1,11 @@
 using ActorOrchestrator;
-using ActorOrchestrator.Api.Keys;
-using ActorOrchestrator.Deciding.Campaign;
-using ActorOrchestrator.Deciding.State;
+using ActorOrchestrator.Campaign;
+using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Running.Context;
-using ActorOrchestrator.Running.Diagnostics;
-using ActorOrchestrator.Running.Loops;
-using ActorOrchestrator.Running.State;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Reactors;
+using ActorOrchestrator.Reactors.State;
+using ActorOrchestrator.Runtime;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Benchmarks.Core;

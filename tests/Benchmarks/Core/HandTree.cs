@@ -1,8 +1,7 @@
 using ActorOrchestrator;
-using ActorOrchestrator.Deciding.Watcher;
-using ActorOrchestrator.Running.Reactor;
-using ActorOrchestrator.Running.State;
-using ActorOrchestrator.Running.Watcher;
+using ActorOrchestrator.Reactors.Reactor;
+using ActorOrchestrator.Reactors.State;
+using ActorOrchestrator.Reactors.Watcher;
 using Google.Protobuf;
 using Microsoft.Extensions.Logging.Abstractions;
 

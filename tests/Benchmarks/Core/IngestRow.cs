@@ -1,9 +1,8 @@
 using System.Diagnostics;
 using ActorOrchestrator;
-using ActorOrchestrator.Deciding.Watcher;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Running.Watcher;
+using ActorOrchestrator.Reactors.Watcher;
 using Benchmarks.Etcd;
 using Google.Protobuf;
 

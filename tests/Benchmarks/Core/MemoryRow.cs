@@ -1,6 +1,6 @@
 using ActorOrchestrator;
-using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Reactors.State;
 using Google.Protobuf;
 
 namespace Benchmarks.Core;

@@ -1,9 +1,8 @@
 using ActorOrchestrator;
-using ActorOrchestrator.Deciding.State;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Running.State;
-using ActorOrchestrator.Running.Txn;
+using ActorOrchestrator.Reactors.State;
+using ActorOrchestrator.Reactors.Txn;
 
 namespace Benchmarks.Core;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using ActorOrchestrator.Api.Keys;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.ChangeCapture.Sources.Etcd;

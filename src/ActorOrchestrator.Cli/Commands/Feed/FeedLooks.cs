@@ -4,7 +4,7 @@ using ActorOrchestrator.ChangeCapture;
 using ActorOrchestrator.ChangeCapture.Keys;
 using ActorOrchestrator.ChangeCapture.Operations;
 using ActorOrchestrator.Cli.Output;
-using ActorOrchestrator.Operations;
+using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.Cli.Commands.Feed;
 

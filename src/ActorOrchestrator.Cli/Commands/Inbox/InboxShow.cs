@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Cli.Commands.Job;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Views;
-using ActorOrchestrator.Deciding.Jobs;
 
 namespace ActorOrchestrator.Cli.Commands.Inbox;
 

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Cli.Commands.Inbox;
 using ActorOrchestrator.Cli.Output;
 using ActorOrchestrator.Dashboard.Views;
-using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Jobs;
 
 namespace ActorOrchestrator.Cli.Commands.Job;
 

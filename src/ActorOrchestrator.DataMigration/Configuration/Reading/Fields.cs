@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Numerics;
 using System.Text.Json;
-using ActorOrchestrator.Hosting;
+using ActorOrchestrator.Configuration;
 using ActorOrchestrator.MySql.Files;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Reading;

@@ -1,5 +1,5 @@
+using ActorOrchestrator.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Reading;
-using ActorOrchestrator.Hosting;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Rules;
 

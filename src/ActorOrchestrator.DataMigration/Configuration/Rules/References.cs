@@ -1,6 +1,6 @@
 using System.Text.Json;
+using ActorOrchestrator.Configuration;
 using ActorOrchestrator.DataMigration.Configuration.Reading;
-using ActorOrchestrator.Hosting;
 
 namespace ActorOrchestrator.DataMigration.Configuration.Rules;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Jobs;
 using Google.Protobuf;
 using Xunit.Abstractions;
 

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Deciding.Jobs;
+using ActorOrchestrator.Jobs;
 using Google.Protobuf;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

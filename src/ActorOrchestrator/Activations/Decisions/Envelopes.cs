@@ -1,0 +1,152 @@
+using System.Buffers;
+using System.Diagnostics;
+using System.Text;
+using System.Text.Json;
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys.Json;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Activations;
+
+/// <summary>Encodes and decodes messages by the codecs of <c>AddMessage</c>. Nothing else chooses a type. Pure.
+/// </summary>
+internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
+{
+    /// <summary>The receiver has taken the message.</summary>
+    public const char Taken = 'D';
+
+    /// <summary>The receiver does not run there, or is ending.</summary>
+    public const char NotHere = 'N';
+
+    /// <summary>The receiver's mailbox is full.</summary>
+    public const char Full = 'F';
+
+    /// <summary>The type is not registered there, or the message cannot be decoded.</summary>
+    public const char Unreadable = 'T';
+
+    /// <summary>The job is a method.</summary>
+    public const char NoActor = 'M';
+
+    // W3C Trace Context asks for this much to be passed on.
+    private const int MaxTraceStateLength = 512;
+
+    private readonly Dictionary<string, InputCodec> _byName =
+        codecs.ToDictionary(codec => codec.Name, StringComparer.Ordinal);
+
+    private readonly Dictionary<Type, InputCodec> _byType =
+        codecs.DistinctBy(codec => codec.Type).ToDictionary(codec => codec.Type);
+
+    public static ByteString Write(JobLetter letter) =>
+        UnsafeByteOperations.UnsafeWrap(JsonSerializer.SerializeToUtf8Bytes(letter, JobJson.Default.JobLetter));
+
+    /// <returns>Null if it is no letter of this format.</returns>
+    public static JobLetter? Read(ByteString value)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(value.Span, JobJson.Default.JobLetter)
+                is { Version: JobLetter.Format, Messages: not null } letter
+                && letter.Messages.All(one => one is { To: not null, Type: not null, Body: not null })
+                ? letter
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Adds the sender's trace, if it has one.</summary>
+    public static Envelope Traced(Envelope envelope, Activity? span) => span is { IdFormat: ActivityIdFormat.W3C }
+        ? envelope with
+        {
+            Trace = span.Id,
+            TraceState = span.TraceStateString is { Length: <= MaxTraceStateLength } state ? state : null,
+        }
+        : envelope;
+
+    /// <exception cref="JobException">It cannot travel.</exception>
+    public Envelope Pack(string to, object message)
+    {
+        if (!_byType.TryGetValue(message.GetType(), out InputCodec? codec))
+        {
+            throw new JobException(
+                "AO-JOB-0320", $"{Name()} is not registered. Call o.AddMessage<{Name()}>() in every process.");
+        }
+
+        var body = new ArrayBufferWriter<byte>();
+        try
+        {
+            codec.Write(message, body);
+        }
+        catch (Exception fault)
+        {
+            throw new JobException("AO-JOB-0320", $"{Name()} cannot be encoded: {fault.Message}", cause: fault);
+        }
+
+        return body.WrittenCount <= Limits.InputBytes
+            ? new Envelope(to, codec.Name, body.WrittenSpan.ToArray(), Ask: 0)
+            : throw new JobException(
+                "AO-JOB-0302", $"{Name()} has {body.WrittenCount} bytes. Allowed: up to {Limits.InputBytes}.");
+
+        string Name() => TypeNames.Of(message.GetType());
+    }
+
+    /// <summary>Packs a reply. One that is a failure, or cannot travel, becomes its text.</summary>
+    public Envelope PackReply(long ask, object reply)
+    {
+        MessageFailure failure;
+        try
+        {
+            if (reply is not (Exception or MessageFailure))
+            {
+                return Pack("", reply) with { Ask = ask };
+            }
+
+            failure = reply as MessageFailure ?? MessageFailure.Of(MessageFailure.Rejected, (Exception)reply);
+        }
+        catch (JobException refused)
+        {
+            failure = new MessageFailure(Outcome: null, $"its reply cannot be sent. {refused.Message}");
+        }
+
+        return new Envelope("", "", Encoding.UTF8.GetBytes(Shortened(failure.Text)), ask)
+        {
+            Outcome = failure.Outcome,
+            ExceptionType = failure.ExceptionType is { } type ? Shortened(type) : null,
+        };
+
+        static string Shortened(string text) => text[..Math.Min(text.Length, 2_000)];
+    }
+
+    /// <returns>An <see cref="IDelivery"/>, or a <see cref="JobException"/> that says why there is none.</returns>
+    public object UnpackDelivery(Envelope envelope, DeliveryTicket ticket)
+    {
+        object message = Unpack(envelope);
+        return message is JobException ? message : _byName[envelope.Type].Deliver(message, ticket);
+    }
+
+    /// <returns>The message, or a <see cref="JobException"/> that says why there is none.</returns>
+    public object Unpack(Envelope envelope)
+    {
+        bool isReply = envelope.To is "";
+        if (envelope.Type is "")
+        {
+            string text = Encoding.UTF8.GetString(envelope.Body);
+            return new MessageFailure(envelope.Outcome, text, envelope.ExceptionType).ToException();
+        }
+
+        try
+        {
+            return _byName.TryGetValue(envelope.Type, out InputCodec? codec)
+                ? codec.Read(envelope.Body)
+                : new JobException("AO-JOB-0320", $"No message \"{envelope.Type}\" is registered here.", isReply);
+        }
+        catch (Exception fault)
+        {
+            return new JobException(
+                "AO-JOB-0320", $"{envelope.Type} cannot be decoded: {fault.Message}", isReply, fault);
+        }
+    }
+}

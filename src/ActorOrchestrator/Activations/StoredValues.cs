@@ -1,0 +1,78 @@
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Keys.Json;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Activations;
+
+/// <summary>The rules by which two versions of a program share the values and checkpoints of jobs. Pure.</summary>
+internal static class StoredValues
+{
+    // With 100 saves in a transaction, several of the largest still fit into etcd's request.
+    private const int MaxCheckpointBytes = 256 * 1024;
+
+    /// <summary>Adds the members of a stored value that this program does not know to the value that replaces it.
+    /// </summary>
+    /// <param name="codec">Has read the stored value, and written the new one.</param>
+    /// <param name="stored">Null if there is none.</param>
+    /// <param name="written">The new value.</param>
+    public static ByteString Merge<T>(ICodec<T> codec, ByteString? stored, ByteString written)
+    {
+        if (stored is null)
+        {
+            return written;
+        }
+
+        ReadOnlySpan<byte> merged = codec.KeepUnknown(stored.Span, written.Span);
+        return merged == written.Span ? written : ByteString.CopyFrom(merged);
+    }
+
+    /// <summary>What a put stores. If the stored value means the same to this program, its bytes stay, so a deploy that
+    /// only adds an optional member neither restarts a job nor repeats a finished one.</summary>
+    public static ByteString Reconcile<T>(ICodec<T> codec, ByteString stored, ByteString written)
+    {
+        if (stored == written)
+        {
+            return stored;
+        }
+
+        ByteString normalized;
+        try
+        {
+            normalized = codec.Encode(codec.Read(stored.Span));
+        }
+        catch (Exception)
+        {
+            // A codec may throw anything. Putting a new value is the way to repair one that cannot be read.
+            return written;
+        }
+
+        return normalized == written ? stored : Merge(codec, stored, written);
+    }
+
+    /// <summary>Whether a put only spells out the defaults of members that the stored value lacks. If such a put
+    /// replaces a value that was refused as a possible rename, a finished job must not run again.</summary>
+    public static bool OnlyAddsDefaults<T>(ICodec<T> codec, ByteString stored, ByteString written)
+    {
+        try
+        {
+            return codec is CheckedJson<T> json && json.Encode(json.ReadUnchecked(stored.Span)) == written;
+        }
+        catch (Exception)
+        {
+            // A constructor may throw anything. A value that cannot be read at all differs from every other.
+            return false;
+        }
+    }
+
+    /// <exception cref="JobException">It is too large.</exception>
+    public static void RequireCheckpointSize(string id, ByteString checkpoint)
+    {
+        if (checkpoint.Length > MaxCheckpointBytes)
+        {
+            throw new JobException(
+                "AO-JOB-0302",
+                $"The checkpoint of {id} has {checkpoint.Length} bytes. Allowed: up to {MaxCheckpointBytes}. Store the "
+                + "data elsewhere, and save where it is.");
+        }
+    }
+}

@@ -1,0 +1,120 @@
+using System.Diagnostics;
+using Microsoft.Extensions.Logging;
+
+namespace ActorOrchestrator.Context.Telemetry;
+
+/// <summary>Counts and logs what happens to jobs, the leader's actors and their messages: log events 300 to 399.
+/// </summary>
+internal sealed partial class JobTelemetry(Instruments instruments, ILogger log)
+{
+    private readonly ILogger _log = log;
+
+    public ActivitySource Activities => instruments.Activities;
+
+    public void Started(string kind, string job, long token)
+    {
+        instruments.JobsRunning.Add(1, Kind(kind));
+        LogStarted(job, token);
+    }
+
+    /// <param name="kind">Of the job.</param>
+    /// <param name="job">Its path.</param>
+    /// <param name="outcome">stopped, finished, failed or lost.</param>
+    public void Ended(string kind, string job, string outcome)
+    {
+        instruments.JobsRunning.Add(-1, Kind(kind));
+        instruments.JobEnds.Add(1, Kind(kind), new("outcome", outcome));
+        LogEnded(job, outcome);
+    }
+
+    public void Saved(string kind) => instruments.JobSaves.Add(1, Kind(kind));
+
+    /// <param name="kind">Of the job that gets it.</param>
+    /// <param name="outcome">stored, duplicate, refused, unknown, acknowledged, retried or dead_letter.</param>
+    public void CountCommand(string kind, string outcome) =>
+        instruments.JobCommands.Add(1, Kind(kind), new("outcome", outcome));
+
+    public void RecordDelay(string kind, TimeSpan delay) =>
+        instruments.JobCommandDelay.Record(Math.Max(0, delay.TotalSeconds), Kind(kind));
+
+    /// <param name="failure">Null if it was delivered.</param>
+    public void Sent(JobException? failure) => instruments.JobMessages.Add(
+        1,
+        new KeyValuePair<string, object?>("outcome", failure switch
+        {
+            null => "delivered",
+            { IsOutcomeUnknown: true } => "unknown",
+            _ => "refused",
+        }));
+
+    [LoggerMessage(302, LogLevel.Error, "{Code} {Job} has failed.", EventName = "JobFailed")]
+    public partial void Failed(string code, string job, Exception fault);
+
+    [LoggerMessage(303, LogLevel.Error, "{Code} {Job} was asked to stop, and does not end.", EventName = "JobStuck")]
+    public partial void Stuck(string code, string job);
+
+    [LoggerMessage(
+        304, LogLevel.Warning,
+        "{Code} {Job} has not ended within {Timeout}, and may not act or save any more. If it is an actor that "
+            + "ignores or stashes StopJob, add a handler that calls Context.Stop(Self), or set JobOptions.StopMessage. "
+            + "Otherwise its code is still running, or is waiting for a save.",
+        EventName = "JobStopTimedOut")]
+    public partial void StopTimedOut(string code, string job, TimeSpan timeout);
+
+    [LoggerMessage(305, LogLevel.Warning, "{Code} Jobs need attention: {Reason}", EventName = "JobsTroubled")]
+    public partial void Troubled(string code, string reason);
+
+    [LoggerMessage(
+        306, LogLevel.Warning, "{Code} A fire-and-forget message failed: {Reason}", EventName = "MessageFailed")]
+    public partial void MessageFailed(string code, string reason);
+
+    [LoggerMessage(
+        307, LogLevel.Error, "{Code} The jobs of this process end with its session, since their host has failed.",
+        EventName = "JobHostFailed")]
+    public partial void HostFailed(string code, Exception? fault);
+
+    [LoggerMessage(
+        308, LogLevel.Warning, "{Code} {Count} accepted messages for {Job} are lost or may be lost: {Reason}.",
+        EventName = "MessagesDropped")]
+    public partial void MessagesDropped(string code, int count, string job, string reason);
+
+    [LoggerMessage(309, LogLevel.Error, "{Code} {Job} is not retried any more: {Reason}", EventName = "JobGivenUp")]
+    public partial void GivenUp(string code, string job, string reason);
+
+    [LoggerMessage(
+        311, LogLevel.Warning, "{Code} {Message} for {Job} has failed in attempt {Attempt}, and is retried: {Reason}",
+        EventName = "DeliveryFailed")]
+    public partial void DeliveryFailed(string code, string message, string job, int attempt, string reason);
+
+    [LoggerMessage(
+        312, LogLevel.Error, "{Code} {Message} for {Job} is a dead letter after attempt {Attempt}: {Reason}",
+        EventName = "DeadLettered")]
+    public partial void DeadLettered(string code, string message, string job, int attempt, string reason);
+
+    [LoggerMessage(
+        313, LogLevel.Warning,
+        "{Code} {Job} returned during the host's shutdown, so it has finished and does not run again. If it should, "
+            + "set JobOptions.Lifetime to Continuous and run ao job resume. Otherwise set it to Once.",
+        EventName = "JobFinishedByShutdown")]
+    public partial void FinishedByShutdown(string code, string job);
+
+    [LoggerMessage(
+        314, LogLevel.Warning,
+        "{Code} {Job} was deleted with {Count} commands, reminders and dead letters that it had not handled.",
+        EventName = "InboxDeleted")]
+    public partial void InboxDeleted(string code, string job, long count);
+
+    [LoggerMessage(
+        315, LogLevel.Warning,
+        "{Code} The {What} of {Job}, and perhaps of other jobs, was read with a default: {Reason}",
+        EventName = "MemberDefaulted")]
+    public partial void MemberDefaulted(string code, string what, string job, string reason);
+
+    private static KeyValuePair<string, object?> Kind(string kind) => new("kind", kind);
+
+    [LoggerMessage(300, LogLevel.Information, "{Job} starts here, with token {Token}.", EventName = "JobStarted")]
+    private partial void LogStarted(string job, long token);
+
+    [LoggerMessage(301, LogLevel.Information, "{Job} has ended here: {Outcome}.", EventName = "JobEnded")]
+    private partial void LogEnded(string job, string outcome);
+}

@@ -1,0 +1,38 @@
+namespace ActorOrchestrator.Inboxes;
+
+/// <summary>Estimates how much an inbox holds, or all of them, between two counts. Pure.</summary>
+/// <remarks>Counting walks the keys, so a sender counts again only when it has used an eighth of the room that it saw.
+/// One sender therefore never exceeds the limit, and up to eight together do not either.</remarks>
+internal sealed class Allowance
+{
+    private const int Shares = 8;
+
+    // So that a flood of refused commands does not become a flood of counts.
+    private static readonly TimeSpan RefusalAge = TimeSpan.FromMilliseconds(250);
+
+    // A slow sender must also notice what others have added.
+    private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(1);
+
+    private long _spent;
+    private TimeSpan? _countedAt;
+
+    public long Counted { get; private set; }
+
+    public bool NeedsCount(int weight, long limit, TimeSpan now)
+    {
+        if (_countedAt is not { } countedAt)
+        {
+            return true;
+        }
+
+        long room = limit - Counted;
+        bool isShareUsed = _spent + weight > room / Shares;
+        return room <= 0 ? now - countedAt >= RefusalAge : isShareUsed || now - countedAt >= MaxAge;
+    }
+
+    public void OnCounted(long weight, TimeSpan now) => (Counted, _spent, _countedAt) = (weight, 0, now);
+
+    public bool HasRoom(int weight, long limit) => Counted + _spent + weight <= limit;
+
+    public void Spend(int weight) => _spent += weight;
+}

@@ -1,0 +1,116 @@
+using System.Globalization;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Keys;
+
+namespace ActorOrchestrator.Inboxes;
+
+/// <summary>The keys of durable commands, reminders and dead letters. Decision 0044 explains them.</summary>
+/// <remarks>An entry is named relative to its inbox: <c>c/{segment}/{stamp}</c> for a command, <c>r/{time}/{stamp}</c>
+/// for a reminder, and <c>d/{stamp}</c> for a dead letter.</remarks>
+/// <param name="root">The prefix of all keys of jobs.</param>
+internal sealed class InboxKeys(string root)
+{
+    public const string Commands = "c/";
+    public const string Reminders = "r/";
+    public const string DeadLetters = "d/";
+
+    /// <summary>The weights above 1: a message weighs its size in KiB, rounded up to one of these.</summary>
+    public static ImmutableArray<int> LargeWeights { get; } = [4, 16, 64];
+
+    /// <summary>Has the entries of all jobs, and nothing else.</summary>
+    public KeyPrefix All { get; } = KeyPrefix.Own($"{root}inbox");
+
+    public string CursorsPrefix => $"{root}cursor/";
+
+    public static string CommandName(long segment, string stamp) => $"{Commands}{Hex(segment)}/{stamp}";
+
+    public static string ReminderName(DateTimeOffset dueAt, string stamp) =>
+        $"{Reminders}{Hex(dueAt.UtcTicks)}/{stamp}";
+
+    public static string DeadLetterName(string stamp) => DeadLetters + stamp;
+
+    /// <summary>The segment of a command, or the time of a reminder in ticks; 0 if the name has neither.</summary>
+    public static long NumberOf(string name) => name.Length > 18
+        && long.TryParse(name.AsSpan(2, 16), NumberStyles.AllowHexSpecifier, provider: null, out long number)
+        ? number
+        : 0;
+
+    public static DateTimeOffset TimeOf(string reminderName) =>
+        new(Math.Clamp(NumberOf(reminderName), 0, DateTimeOffset.MaxValue.UtcTicks), TimeSpan.Zero);
+
+    public static string StampOf(string name) => name[(name.LastIndexOf('/') + 1)..];
+
+    /// <summary>A stamp ends with the weight, so that the entry's name alone tells its <see cref="WeightMarker"/>.
+    /// </summary>
+    public static string Stamp(long ticks, int sender, int weight) =>
+        string.Create(CultureInfo.InvariantCulture, $"{ticks:x16}{sender:x8}-{weight}");
+
+    public static int WeightOf(string name) =>
+        int.TryParse(name.AsSpan(name.LastIndexOf('-') + 1), CultureInfo.InvariantCulture, out int weight)
+        && LargeWeights.Contains(weight)
+            ? weight
+            : 1;
+
+    public string Entry(string path, string name) => $"{All.Text}{path}/{name}";
+
+    /// <summary>The job and the entry's name of a key below <see cref="All"/>; null if it is no entry.</summary>
+    public (string Path, string Name)? Parse(string key)
+    {
+        int start = All.Text.Length;
+        int afterKind = key.IndexOf('/', start);
+        int afterId = afterKind < 0 ? -1 : key.IndexOf('/', afterKind + 1);
+        return afterId < 0 ? null : (key[start..afterId], key[(afterId + 1)..]);
+    }
+
+    /// <param name="path">The job.</param>
+    /// <param name="group">Such as <see cref="Commands"/>; empty for all entries.</param>
+    public KeyRange Entries(string path, string group = "") => KeyRange.Prefix(Entry(path, group));
+
+    public KeyRange Segments(string path, long first, long end) =>
+        KeyRange.Between(Entry(path, Commands + Hex(first)), Entry(path, Commands + Hex(end)));
+
+    public KeyRange RemindersBefore(string path, DateTimeOffset time) =>
+        KeyRange.Between(Entry(path, Reminders), Entry(path, Reminders + Hex(time.UtcTicks)));
+
+    /// <summary>Its version is the segment that takes new commands. It exists if the job has ever had an entry.
+    /// </summary>
+    public string Tail(string path) => $"{CursorsPrefix}{path}/tail";
+
+    /// <summary>A segment before which no command waits.</summary>
+    public string Head(string path) => $"{CursorsPrefix}{path}/head";
+
+    public KeyRange Cursors(string path) => KeyRange.Prefix($"{CursorsPrefix}{path}/");
+
+    /// <summary>Written by a commit that has no checkpoint, to show that the commit was applied.</summary>
+    public string Committed(string path) => $"{root}committed/{path}";
+
+    /// <summary>Has the name of a reminder's entry.</summary>
+    public string ReminderPointer(string path, string reminder) => $"{root}reminder/{path}/{IdText.Escape(reminder)}";
+
+    /// <summary>Exists, under a lease, while a repetition is ignored. No escaped id begins like a stamp's key.
+    /// </summary>
+    public string Seen(string path, string? id, string stamp) =>
+        id is null ? $"{root}seen/{path}/%-{stamp}" : $"{root}seen/{path}/{IdText.Escape(id)}";
+
+    /// <summary>Exists beside a large entry, because etcd can count keys but cannot add up their sizes. Null for an
+    /// entry of weight 1.</summary>
+    public string? WeightMarker(string path, string name) =>
+        WeightOf(name) is > 1 and var weight ? $"{WeightPrefix(weight)}{path}/{StampOf(name)}" : null;
+
+    /// <param name="weight">One of <see cref="LargeWeights"/>.</param>
+    /// <param name="path">Null for all jobs.</param>
+    public KeyRange WeightMarkers(int weight, string? path) =>
+        KeyRange.Prefix(path is null ? WeightPrefix(weight) : $"{WeightPrefix(weight)}{path}/");
+
+    /// <summary>All keys of a job's inbox, beginning with its entries, but not <see cref="Committed"/>, which belongs
+    /// to its claim.</summary>
+    public IEnumerable<KeyRange> RangesOf(string path) =>
+    [
+        Entries(path), Cursors(path), KeyRange.Prefix($"{root}reminder/{path}/"),
+        KeyRange.Prefix($"{root}seen/{path}/"), .. LargeWeights.Select(weight => WeightMarkers(weight, path)),
+    ];
+
+    private static string Hex(long number) => number.ToString("x16", CultureInfo.InvariantCulture);
+
+    private string WeightPrefix(int weight) => string.Create(CultureInfo.InvariantCulture, $"{root}weight/{weight}/");
+}

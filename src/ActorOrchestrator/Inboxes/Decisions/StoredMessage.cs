@@ -1,0 +1,137 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using ActorOrchestrator.Etcd.Protocol;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Inboxes;
+
+/// <summary>An entry of an inbox: one line of JSON, then the message as its codec made it. Pure.</summary>
+/// <param name="name">Relative to the inbox; see <see cref="InboxKeys"/>.</param>
+/// <param name="value">As it is stored.</param>
+internal sealed class StoredMessage(string name, ByteString value)
+{
+    private readonly int _headerLength = value.Span.IndexOf((byte)'\n');
+    private bool _isParsed;
+
+    public string Name => name;
+
+    public ByteString Value => value;
+
+    public string Stamp => InboxKeys.StampOf(name);
+
+    public bool IsReminder => name.StartsWith(InboxKeys.Reminders, StringComparison.Ordinal);
+
+    /// <summary>Null if it is damaged, or has a newer format.</summary>
+    public MessageHeader? Header
+    {
+        get
+        {
+            if (!_isParsed)
+            {
+                (field, _isParsed) = (ParseHeader(), true);
+            }
+
+            return field;
+        }
+    }
+
+    /// <summary>When it could first be delivered, which orders commands and reminders with each other.</summary>
+    public DateTimeOffset ReadyAt =>
+        Header?.DueAt > Header?.StoredAt ? Header.DueAt.Value : Header?.StoredAt ?? default;
+
+    /// <summary>The time before which it is not delivered.</summary>
+    public DateTimeOffset NotBefore => Header?.RetryAt ?? (IsReminder ? InboxKeys.TimeOf(name) : default);
+
+    public ReadOnlySpan<byte> Body => Header is null ? value.Span : value.Span[(_headerLength + 1)..];
+
+    /// <param name="keys">Of the orchestrator.</param>
+    /// <param name="entry">A key of one of its inboxes.</param>
+    public static StoredMessage Of(InboxKeys keys, KeyValue entry) =>
+        new(keys.Parse(entry.Key.ToStringUtf8())!.Value.Name, entry.Value);
+
+    public static ByteString Encode(MessageHeader header, ReadOnlySpan<byte> body)
+    {
+        byte[] line = JsonSerializer.SerializeToUtf8Bytes(header, DurableJson.Default.MessageHeader);
+        return UnsafeByteOperations.UnsafeWrap((byte[])[.. line, (byte)'\n', .. body]);
+    }
+
+    public StoredMessage With(MessageHeader header) => new(name, Encode(header, Body));
+
+    /// <summary>Whether this command must be handled before a reminder.</summary>
+    public bool Precedes(StoredMessage reminder) => ReadyAt <= reminder.ReadyAt;
+
+    public InboxEntry ToEntry(InboxEntryState state) => new(Stamp, state)
+    {
+        Type = Header?.Type ?? "",
+        Body = System.Text.Encoding.UTF8.GetString(Body),
+        Id = Header?.Id,
+        Name = Header?.Reminder,
+        StoredAt = Header?.StoredAt,
+        DueAt = Header?.DueAt,
+        RetryAt = Header?.RetryAt,
+        Attempts = Header?.Attempts ?? 0,
+        IsSaved = Header?.IsSaved ?? false,
+        LastError = Header is null ? MessageHeader.Unreadable : Header.Error,
+    };
+
+    private MessageHeader? ParseHeader()
+    {
+        try
+        {
+            MessageHeader? header = _headerLength < 0
+                ? null
+                : JsonSerializer.Deserialize(value.Span[.._headerLength], DurableJson.Default.MessageHeader);
+            return header is { Version: MessageHeader.Format, Type.Length: > 0 } ? header : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}
+
+/// <summary>What is stored with a durable message.</summary>
+/// <param name="Version">Of the format.</param>
+/// <param name="Type">The name from <c>AddMessage</c>.</param>
+/// <param name="StoredAt">By the sender's clock.</param>
+internal sealed record MessageHeader(int Version, string Type, DateTimeOffset StoredAt)
+{
+    public const int Format = 1;
+    public const string Unreadable = "The entry is damaged, or a newer release has written it.";
+
+    /// <summary>As the sender gave it. A dead letter that is retried keeps its generated one here.</summary>
+    public string? Id { get; init; }
+
+    public string? Reminder { get; init; }
+
+    public DateTimeOffset? DueAt { get; init; }
+
+    /// <summary>The sender's W3C <c>traceparent</c>.</summary>
+    public string? Trace { get; init; }
+
+    public string? TraceState { get; init; }
+
+    /// <summary>The deliveries that have failed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Attempts { get; init; }
+
+    public DateTimeOffset? RetryAt { get; init; }
+
+    public string? Error { get; init; }
+
+    /// <inheritdoc cref="InboxEntry.IsSaved"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsSaved { get; init; }
+
+    /// <summary>Whether the reminder's own handler has set or cancelled its name before the acknowledgement. The entry
+    /// then remains without that name, like a command.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsDetached { get; init; }
+}
+
+/// <summary>The stored forms of durable messages.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSerializable(typeof(MessageHeader))]
+internal sealed partial class DurableJson : JsonSerializerContext;

@@ -1,0 +1,194 @@
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
+
+namespace ActorOrchestrator.Inboxes;
+
+/// <summary>Reads and changes inboxes from outside of their jobs. Thread-safe.</summary>
+/// <remarks>What only removes entries puts no key, so it works while etcd is full.</remarks>
+internal sealed class InboxClient(
+    IEtcdClient etcd, JobKeys keys, TimeProvider time, MessageEncoder encoder, EnqueueClient sender)
+{
+    private const int EntriesShown = 50;
+    private const int InboxesAtOnce = 25;
+
+    // A page of the largest dead letters from each of them is within what may wait to be stored.
+    private const int ChangesAtOnce = 16;
+
+    private static readonly CallOptions Idempotent = new() { Repeat = RepeatRule.Idempotent };
+    private static readonly ImmutableArray<(string Group, InboxEntryState State)> Groups =
+    [
+        (InboxKeys.Commands, InboxEntryState.Command), (InboxKeys.Reminders, InboxEntryState.Reminder),
+        (InboxKeys.DeadLetters, InboxEntryState.DeadLetter),
+    ];
+
+    public InboxRepairClient Repairs { get; } = new(etcd, keys, time, encoder, sender);
+
+    public Task<bool> EnqueueAsync(Envelope command, string? id, JobOptions options, CancellationToken cancel)
+    {
+        OutgoingMessage message = encoder.Command(command, id, time.GetUtcNow(), System.Diagnostics.Activity.Current);
+        return sender.SendAsync(message, options, revived: null, cancel);
+    }
+
+    public Task<bool> ScheduleAsync(
+        Envelope message, string name, DateTimeOffset dueAt, JobOptions options, CancellationToken cancel) =>
+        sender.SendAsync(encoder.Reminder(message, name, dueAt, time.GetUtcNow()), options, revived: null, cancel);
+
+    public async Task<bool> CancelReminderAsync(string path, string name, CancellationToken cancel)
+    {
+        JobKeys.RequireName(name, "name of a reminder");
+        InboxRepairClient.RequireCancellableReminders(path);
+        var read = new TxnRequest { Success = { Op.Get(keys.Inbox.ReminderPointer(path, name)) } };
+        TxnResponse answer = await SendAsync(read, cancel).ConfigureAwait(false);
+        bool hasExisted = false;
+        while (answer.Responses[0].ResponseRange?.Kvs is [var pointer])
+        {
+            hasExisted = true;
+            var request = new TxnRequest();
+            new InboxTxn(keys, request).CancelReminder(path, name, pointer.Value.ToStringUtf8());
+            answer = await SendAsync(request, cancel).ConfigureAwait(false);
+        }
+
+        return hasExisted;
+    }
+
+    public async Task<InboxStatus?> GetAsync(string path, CancellationToken cancel)
+    {
+        var request = new TxnRequest { Success = { ReadsOf(path, isSummary: false) } };
+        request.Success.Add(TxnParts.Read(keys.Claims.At(path).Key));
+        request.Success.Add(TxnParts.Read(keys.Reports.At(path).Key, withValue: true));
+        TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
+        InboxStatus? inbox = StatusOf(path, [.. read.Responses]);
+        long? token = StoredJob.StateOf(read.Responses[^2])?.CreateRevision;
+        var report = StoredJob.StateOf(read.Responses[^1])?.Read(keys.Reports.Form) as Lookup<JobReport>.Found;
+        if (inbox is null || report?.Value.Delivery is not { } running || report.Value.Token != token)
+        {
+            return inbox;
+        }
+
+        return inbox with { Entries = [.. inbox.Entries.Select(WithStart)] };
+
+        InboxEntry WithStart(InboxEntry entry) => entry.Key.Equals(running.Stamp, StringComparison.Ordinal)
+            ? entry with { RunningSince = running.Since }
+            : entry;
+    }
+
+    public async Task<ImmutableArray<InboxStatus>> ListAsync(string? kind, CancellationToken cancel)
+    {
+        const string TailSuffix = "/tail";
+        string prefix = keys.Inbox.CursorsPrefix;
+        var cursors = KeyRange.Prefix(kind is null ? prefix : $"{prefix}{IdText.Escape(kind)}/");
+        List<InboxStatus> inboxes = [];
+        await foreach (RangePage page in etcd.Kv.RangePagesAsync(cursors, null, cancel).ConfigureAwait(false))
+        {
+            IEnumerable<string> paths = page.Kvs.Select(kv => kv.Key.ToStringUtf8())
+                .Where(key => key.EndsWith(TailSuffix, StringComparison.Ordinal))
+                .Select(key => key[prefix.Length..^TailSuffix.Length]);
+            foreach (string[] some in paths.Chunk(InboxesAtOnce))
+            {
+                // Not nested, because etcd passes a nested transaction through its log even if it only reads.
+                var request = new TxnRequest { Success = { some.SelectMany(path => ReadsOf(path, isSummary: true)) } };
+                TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
+                inboxes.AddRange(some.Zip(read.Responses.Chunk(read.Responses.Count / some.Length), StatusOf)
+                    .OfType<InboxStatus>().Where(inbox => !inbox.Entries.IsEmpty)
+                    .Select(inbox => inbox with { Entries = [] }));
+            }
+        }
+
+        return
+        [
+            .. inboxes.OrderBy(inbox => inbox.Kind, StringComparer.Ordinal)
+                .ThenBy(inbox => inbox.Id, StringComparer.Ordinal),
+        ];
+    }
+
+    /// <summary>Applies a change to those inboxes of a kind that need it, and adds up its results.</summary>
+    public async Task<int> ChangeAllAsync(
+        string kind, Func<InboxStatus, bool> needsChange, Func<string, Task<int>> change, CancellationToken cancel)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(kind);
+        ImmutableArray<InboxStatus> inboxes = await ListAsync(kind, cancel).ConfigureAwait(false);
+        int changed = 0;
+        foreach (InboxStatus[] some in inboxes.Where(needsChange).Chunk(ChangesAtOnce))
+        {
+            changed += (await Task.WhenAll(some.Select(ChangeAsync)).ConfigureAwait(false)).Sum();
+        }
+
+        return changed;
+
+        async Task<int> ChangeAsync(InboxStatus inbox)
+        {
+            try
+            {
+                return await change(JobKeys.PathOf(kind, inbox.Id)).ConfigureAwait(false);
+            }
+            catch (JobException gone) when (gone.Code is JobException.NotFoundCode)
+            {
+                return 0; // The job was deleted after the list.
+            }
+        }
+    }
+
+    /// <summary>Removes the inbox that a process of release 0.3.0 has left when it deleted the job.</summary>
+    public async Task RemoveOrphanAsync(string path, CancellationToken cancel)
+    {
+        TxnResponse read = await SendAsync(new() { Success = { OwnerReads(path) } }, cancel).ConfigureAwait(false);
+        KeyState? spec = StoredJob.StateOf(read.Responses[0]), tail = StoredJob.StateOf(read.Responses[1]);
+        if (tail is not null && !(tail.CreateRevision > spec?.CreateRevision))
+        {
+            await SendAsync(new JobTxns(keys).RemoveInbox(path, tail), cancel).ConfigureAwait(false);
+        }
+    }
+
+    private static RequestOp First(KeyRange range, int limit, bool isKeysOnly = false) =>
+        Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, Limit = limit, KeysOnly = isKeysOnly });
+
+    private RequestOp[] OwnerReads(string path) =>
+        [TxnParts.Read(keys.Specs.At(path).Key), TxnParts.Read(EtcdKey.Of(keys.Inbox.Tail(path)))];
+
+    // A summary needs only the values of the first command and the first reminder, for their times and errors.
+    private IEnumerable<RequestOp> ReadsOf(string path, bool isSummary) =>
+    [
+        .. OwnerReads(path),
+        .. Groups.Select(group => First(
+            keys.Inbox.Entries(path, group.Group), isSummary ? 1 : EntriesShown,
+            isKeysOnly: isSummary && group.State is InboxEntryState.DeadLetter)),
+    ];
+
+    private StoredMessage EntryOf(KeyValue kv) => StoredMessage.Of(keys.Inbox, kv);
+
+    private InboxStatus? StatusOf(string path, ResponseOp[] read)
+    {
+        if (StoredJob.StateOf(read[0]) is not { } spec)
+        {
+            return null;
+        }
+
+        var status = new InboxStatus(JobKeys.KindOf(path), JobKeys.IdOf(path));
+        if (!(StoredJob.StateOf(read[1])?.CreateRevision > spec.CreateRevision))
+        {
+            return status;
+        }
+
+        RangeResponse commands = read[2].ResponseRange, reminders = read[3].ResponseRange, dead = read[4].ResponseRange;
+        IEnumerable<KeyValue>[] inOrder = [commands.Kvs.OrderBy(kv => kv.CreateRevision), reminders.Kvs, dead.Kvs];
+        StoredMessage? failing =
+            commands.Kvs.Concat(reminders.Kvs).Select(EntryOf).FirstOrDefault(entry => entry.Header?.Attempts > 0);
+        return status with
+        {
+            LastError = failing?.Header!.Error,
+            FailingSince = failing?.ReadyAt,
+            Commands = commands.Count,
+            Reminders = reminders.Count,
+            DeadLetters = dead.Count,
+            OldestCommandAt = commands.Kvs.Min(kv => EntryOf(kv).Header?.StoredAt),
+            NextReminderAt = reminders.Kvs is [var next, ..] ? EntryOf(next).NotBefore : null,
+            Entries = [.. inOrder.Zip(Groups).SelectMany(
+                group => group.First.Select(kv => EntryOf(kv).ToEntry(group.Second.State)))],
+        };
+    }
+
+    private async Task<TxnResponse> SendAsync(TxnRequest request, CancellationToken cancel) =>
+        await etcd.Kv.TxnAsync(request, Idempotent, cancel).ConfigureAwait(false);
+}

@@ -1,0 +1,406 @@
+using System.Globalization;
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Commits;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Runtime;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Inboxes;
+
+/// <summary>One transaction of a job that changes inboxes: a save with its changes, or the record of a failed delivery.
+/// It is attempted until its guards hold.</summary>
+/// <remarks>A batch may be applied twice in a row, and the receiver of a command may acknowledge it in between. So the
+/// transaction requires that its <i>witness</i>, a key that it writes, is no newer than the job's last answer before
+/// the first attempt.</remarks>
+/// <param name="host">Of the process.</param>
+/// <param name="path">The job.</param>
+/// <param name="changes">What it adds and cancels.</param>
+/// <param name="reminders">The entries of the job's reminders as far as they are known, by name. It is updated.</param>
+internal sealed class InboxCommit(
+    JobHost host, string path, InboxChanges changes, Dictionary<string, string?> reminders)
+{
+    // Jobs must be able to work off a backlog that has filled the inboxes, so they may exceed what others may.
+    public const int HeadroomOfSaves = 2;
+
+    // The checkpoint or the witness, the head, and up to three for the entry that was delivered.
+    private const int OwnOperations = 6;
+    private const int OperationsPerMessage = 5;
+
+    private readonly List<(string Path, InboxTail Tail)> _tails = [];
+    private readonly List<(string Name, string? Entry)> _written = [];
+    private List<string>? _closed;
+    private bool _isReserved;
+    private long? _since;
+    private bool _hasFailed;
+
+    public enum Outcome
+    {
+        Committed,
+        Retry,
+        ClaimLost,
+    }
+
+    /// <summary>Null if it records a failed delivery.</summary>
+    public JobInstance.PendingSave? Save { get; init; }
+
+    /// <summary>The delivery that it ends, or whose handler has made it; null if there is none.</summary>
+    public OpenDelivery? Delivery { get; init; }
+
+    /// <summary>What the delivery's entry becomes; null if it is acknowledged.</summary>
+    public StoredMessage? Replacement { get; init; }
+
+    /// <summary>Whether that entry was found to be discarded, cancelled or replaced.</summary>
+    public bool IsEntryGone { get; private set; }
+
+    /// <summary>Whether <see cref="Build"/> may be called.</summary>
+    public bool IsReady { get; private set; } = changes.Messages.IsEmpty;
+
+    /// <summary>Why it will never be committed; null if it may be.</summary>
+    public JobException? Refusal { get; private set; }
+
+    /// <summary>Set when the claim has ended, and nobody waits for it any more.</summary>
+    public bool IsAbandoned { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
+    public IEnumerable<OutgoingMessage> Messages => changes.Messages;
+
+    private int Operations => changes.Writes.Length
+        + OwnOperations + (OperationsPerMessage * (changes.Messages.Length + changes.Cancelled.Length));
+
+    // The bare acknowledgement of a command is the hot path, and its guards almost always hold. If it is applied twice,
+    // the missing entry fails it, so it needs the witness only to find out why it has failed.
+    private bool NeedsWitness => _hasFailed || !IsBare || Delivery is { Entry.IsReminder: true };
+
+    private bool IsBare => changes.Messages.IsEmpty && changes.Cancelled.IsEmpty && Replacement is null;
+
+    /// <summary>The key of the delivered command, if this commit must not be applied after it was discarded.</summary>
+    private string? RequiredEntry => Delivery is { IsNamed: false } && !(IsBare && Save?.Checkpoint is null)
+        ? host.Keys.Inbox.Entry(path, Delivery.Entry.Name)
+        : null;
+
+    /// <summary>The delivered reminder, if other code has cancelled or replaced it since. That change counts as the
+    /// later one, so the handler cannot undo it by setting the next occurrence.</summary>
+    private string? SupersededReminder => Delivery?.Reminder is { } name
+        && !string.Equals(reminders.GetValueOrDefault(name), Delivery.ExpectedEntry, StringComparison.Ordinal)
+            ? name
+            : null;
+
+    private EtcdKey Witness => Save?.Checkpoint is null
+        ? EtcdKey.Of(host.Keys.Inbox.Committed(path))
+        : host.Keys.Checkpoint(path);
+
+    /// <summary>Finds the inboxes that it adds to, and reserves room in them.</summary>
+    /// <param name="onDone">Called on the loop if it is not ready or refused when this returns.</param>
+    public void Prepare(Action onDone)
+    {
+        if (IsReady || Refusal is not null)
+        {
+            return;
+        }
+
+        Task<JobException?> prepared = PrepareAsync();
+        if (prepared.IsCompleted)
+        {
+            Take(prepared.GetAwaiter().GetResult());
+            return;
+        }
+
+        _ = ContinueAsync();
+
+        async Task ContinueAsync()
+        {
+            JobException? refusal = await prepared.ConfigureAwait(false);
+            host.Later(() =>
+            {
+                Take(refusal);
+                onDone();
+            });
+        }
+
+        void Take(JobException? refusal) => (IsReady, Refusal) = (refusal is null, refusal);
+    }
+
+    public bool Fits(TxnBatch batch) => batch.Fits(Operations) && _tails.TrueForAll(tail => batch.MayAddTo(tail.Path));
+
+    /// <param name="batch">That it goes into.</param>
+    /// <param name="token">Of the claim.</param>
+    /// <param name="answeredAt">The revision of the last answer to this job.</param>
+    /// <param name="head">The segment to store as the head; null if the stored one stays.</param>
+    public TxnRequest Build(TxnBatch batch, long token, long answeredAt, long? head)
+    {
+        TxnRequest request = host.Txns.Save(path, token, Save?.Checkpoint, report: null);
+        _since ??= answeredAt;
+        if (NeedsWitness)
+        {
+            RequireWitness(request, _since.Value);
+        }
+
+        if (RequiredEntry is { } required)
+        {
+            request.Compare.Add(Guard.CreateRevision(KeyRange.Single(required)).NotEqualTo(0));
+            if (NeedsWitness)
+            {
+                request.Failure.Add(TxnParts.Read(EtcdKey.Of(required)));
+            }
+        }
+
+        if (head is { } segment)
+        {
+            request.Success.Add(Op.Put(host.Keys.Inbox.Head(path), segment.ToString(CultureInfo.InvariantCulture)));
+        }
+
+        request.Success.AddRange(changes.Writes);
+        var txn = new InboxTxn(host.Keys, request) { Detached = Replacement?.Name };
+        _written.Clear();
+        AddMessages(txn, batch);
+        if (Delivery is not null)
+        {
+            SettleEntry(txn, Delivery.Entry);
+        }
+
+        return request;
+    }
+
+    public Outcome OnAnswered(TxnResponse response, long token)
+    {
+        if (!response.Succeeded)
+        {
+            if (!NeedsWitness)
+            {
+                _hasFailed = true;
+                return Outcome.Retry;
+            }
+
+            if (StoredJob.StateOf(response.Responses[0])?.CreateRevision != token)
+            {
+                return Outcome.ClaimLost;
+            }
+
+            if (!(StoredJob.StateOf(response.Responses[1])?.ModRevision > _since))
+            {
+                return OnGuardsFailed(InboxTxn.Found(response));
+            }
+        }
+
+        foreach ((string target, InboxTail tail) in _tails.Where(tail => _closed?.Contains(tail.Path) is true))
+        {
+            host.Inboxes.OnSegmentClosed(target, tail);
+        }
+
+        if (Delivery?.Reminder is { } name)
+        {
+            NoteOwnReminder(Delivery, name);
+        }
+
+        // A job usually sets the same reminders again, and a wrong guess costs only one more attempt.
+        if (_written.Count > 0)
+        {
+            reminders.Clear();
+            _written.ForEach(reminder => reminders[reminder.Name] = reminder.Entry);
+        }
+
+        return Outcome.Committed;
+    }
+
+    private void NoteOwnReminder(OpenDelivery delivery, string name)
+    {
+        if (SupersededReminder is not null)
+        {
+            delivery.Ticket.IsSuperseded = true;
+        }
+        else
+        {
+            delivery.ExpectedEntry = _written.Find(one => one.Name.Equals(name, StringComparison.Ordinal)).Entry;
+        }
+    }
+
+    private Outcome OnGuardsFailed(Dictionary<string, KeyValue> found)
+    {
+        if (RequiredEntry is not { } required || found.ContainsKey(required))
+        {
+            Learn(found);
+            return Outcome.Retry;
+        }
+
+        IsEntryGone = true;
+        if (Save is null)
+        {
+            return Outcome.Committed; // There is no entry in which to record the failure.
+        }
+
+        IsReady = false;
+        Refusal = new JobException(
+            "AO-JOB-0331", $"The command {Delivery!.Ticket.Id} was discarded, so the save of its handler is refused.");
+        return Outcome.Retry;
+    }
+
+    private void RequireWitness(TxnRequest request, long since)
+    {
+        EtcdKey witness = Witness;
+        request.Compare.Add(Guard.ModRevision(KeyRange.Single(witness.Bytes)).LessThan(since + 1));
+        request.Failure.Add([TxnParts.Read(new EtcdKey(request.Compare[0].Key)), TxnParts.Read(witness)]);
+        if (Save?.Checkpoint is null)
+        {
+            request.Success.Add(TxnParts.Put(witness, ByteString.Empty, lease: 0));
+        }
+    }
+
+    private void AddMessages(InboxTxn txn, TxnBatch batch)
+    {
+        _closed = null;
+        foreach ((string target, InboxTail tail) in _tails)
+        {
+            batch.AddTo(target);
+            bool closesSegment = host.Inboxes.IsSegmentFull(target) && batch.TryCloseSegment(target);
+            txn.RequireTail(tail, closesSegment);
+            if (closesSegment)
+            {
+                (_closed ??= []).Add(target);
+            }
+        }
+
+        string? superseded = SupersededReminder;
+        foreach (OutgoingMessage message in changes.Messages)
+        {
+            if (message.Reminder is not { } name)
+            {
+                InboxTail tail = _tails.Find(one => one.Path.Equals(message.Path, StringComparison.Ordinal)).Tail;
+                txn.AddCommand(message, tail.Segment);
+            }
+            else if (!name.Equals(superseded, StringComparison.Ordinal))
+            {
+                _written.Add((name, txn.SetReminder(message, reminders.GetValueOrDefault(name))));
+            }
+        }
+
+        foreach (string name in changes.Cancelled)
+        {
+            txn.CancelReminder(path, name, reminders.GetValueOrDefault(name));
+            _written.Add((name, null));
+        }
+    }
+
+    private void SettleEntry(InboxTxn txn, StoredMessage entry)
+    {
+        StoredMessage? replacement = Replacement;
+        if (entry is { IsReminder: true, Header.Reminder: { } name })
+        {
+            string? current = reminders.GetValueOrDefault(name);
+            bool isCurrent = entry.Name.Equals(current, StringComparison.Ordinal);
+            bool isChanged = _written.Exists(reminder => reminder.Name.Equals(name, StringComparison.Ordinal));
+            IsEntryGone = !isCurrent && Delivery!.IsNamed;
+            if (isChanged && isCurrent && replacement is null)
+            {
+                return; // Setting or cancelling the reminder has removed the entry.
+            }
+
+            if (!isChanged)
+            {
+                txn.RequireReminder(path, name, current);
+
+                // A dead letter keeps the name, so that cancelling or replacing the reminder removes it.
+                string? next = replacement?.Name;
+                _written.Add((name, isCurrent ? next : current));
+                if (isCurrent)
+                {
+                    txn.Point(path, name, next);
+                }
+            }
+
+            // A reminder that was replaced or cancelled during its delivery is not retried.
+            replacement = IsEntryGone ? null : replacement;
+        }
+
+        if (replacement is null)
+        {
+            txn.Remove(path, entry.Name);
+        }
+        else if (replacement != entry)
+        {
+            txn.Replace(path, entry, replacement);
+        }
+    }
+
+    private void Learn(Dictionary<string, KeyValue> found)
+    {
+        bool isExplained = false;
+        foreach ((string name, _) in _written)
+        {
+            string? entry = found.GetValueOrDefault(host.Keys.Inbox.ReminderPointer(path, name))?.Value.ToStringUtf8();
+            isExplained |= !string.Equals(entry, reminders.GetValueOrDefault(name), StringComparison.Ordinal);
+            reminders[name] = entry;
+        }
+
+        host.Inboxes.OnGuardsFailed(_tails, found, isExplained);
+        IsReady = changes.Messages.IsEmpty;
+    }
+
+    private async Task<JobException?> PrepareAsync()
+    {
+        for (int failures = 0; !IsAbandoned; failures++)
+        {
+            try
+            {
+                return await TryPrepareAsync().ConfigureAwait(false);
+            }
+            catch (Exception fault) when (StoreFailure.Of(fault) is var failure)
+            {
+                // A save waits while etcd is away or full, and the session decides for how long.
+                if (failure.Class is ErrorClass.Permanent && !failure.Is(EtcdErrorTexts.NoSpace))
+                {
+                    return new JobException("AO-JOB-0305", failure.Text, cause: fault);
+                }
+            }
+
+            // Short, and not cancelled: a cancelled delay would continue outside a simulation.
+            TimeSpan pause = host.Pauses.AfterFailures(Math.Min(failures, 4));
+            await Task.Delay(pause, host.Setting.Time, CancellationToken.None).ConfigureAwait(false);
+        }
+
+        return null;
+    }
+
+    private async Task<JobException?> TryPrepareAsync()
+    {
+        InboxGate gate = host.Inboxes;
+        (string Path, int Weight, long Limit)[] demands =
+        [
+            .. from same in changes.Messages.GroupBy(message => message.Path, StringComparer.Ordinal)
+               select (same.Key, _isReserved ? 0 : same.Sum(message => message.Weight), LimitOf(same.Key)),
+        ];
+        await gate.PrepareTotalAsync(demands.Sum(demand => demand.Weight)).ConfigureAwait(false);
+        InboxTail?[] tails = await Task.WhenAll(
+            demands.Select(demand => gate.PrepareAsync(demand.Path, demand.Weight, demand.Limit).AsTask()))
+            .ConfigureAwait(false);
+        _tails.Clear();
+        foreach (((string target, int weight, long limit), InboxTail? tail) in demands.Zip(tails))
+        {
+            // A job that is being deleted may finish its last handler, which may set its own next reminder.
+            if (tail is { IsDeleted: true } && !target.Equals(path, StringComparison.Ordinal))
+            {
+                return InboxGate.BeingDeleted(target);
+            }
+
+            if ((tail is null ? InboxGate.NoSuchJob(target) : gate.TryReserve(target, weight, limit)) is { } refusal)
+            {
+                return refusal;
+            }
+
+            _tails.Add((target, tail!));
+        }
+
+        _isReserved = true;
+        return null;
+    }
+
+    private long LimitOf(string target)
+    {
+        string kind = JobKeys.KindOf(target);
+        return (long)HeadroomOfSaves
+            * host.Setting.Options.Jobs.Find(added => added.Name.Equals(kind, StringComparison.Ordinal))!
+                .Options.InboxLimit;
+    }
+}

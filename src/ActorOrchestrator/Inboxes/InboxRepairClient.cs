@@ -1,0 +1,190 @@
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Inboxes;
+
+/// <summary>Retries and discards the entries of one inbox for an operator. Thread-safe.</summary>
+/// <remarks>The job may be running. Its owner learns of a change from its watch, and its commits require that their
+/// command still exists. A discard puts no key, so it works while etcd is full.</remarks>
+internal sealed class InboxRepairClient(
+    IEtcdClient etcd, JobKeys keys, TimeProvider time, MessageEncoder encoder, EnqueueClient sender)
+{
+    private const int DeadLettersAtOnce = 50;
+
+    private static readonly CallOptions Idempotent = new() { Repeat = RepeatRule.Idempotent };
+
+    // A second attempt could not tell whether the first one, or the job, has removed the entry.
+    private static readonly CallOptions Once = new() { Repeat = RepeatRule.Never };
+
+    /// <summary>Without its reminder, a schedule would look healthy and never run.</summary>
+    /// <exception cref="JobException">The job is a schedule.</exception>
+    public static void RequireCancellableReminders(string path)
+    {
+        if (JobKeys.KindOf(path) is ScheduleDefinition.Kind)
+        {
+            throw new JobException(
+                "AO-JOB-0341", "The reminder of a schedule cannot be cancelled. Pause the schedule instead.");
+        }
+    }
+
+    /// <summary>Makes dead letters the newest entries, in the order in which they were first stored.</summary>
+    public Task<int> RetryAsync(string path, string? key, CancellationToken cancel)
+    {
+        return ForDeadLettersAsync(path, key, RetryPageAsync, cancel);
+
+        async Task<int> RetryPageAsync(IList<KeyValue> page)
+        {
+            IEnumerable<KeyValue> chosen =
+                page.Where(kv => key is not null || EntryOf(kv).Header is not { IsSaved: true });
+            bool[] retried = await Task.WhenAll(chosen.Select(ReviveAsync)).ConfigureAwait(false);
+            return retried.Count(isRetried => isRetried);
+        }
+
+        Task<bool> ReviveAsync(KeyValue dead) =>
+            sender.SendAsync(encoder.Revived(path, EntryOf(dead), time.GetUtcNow()), new JobOptions(), dead, cancel);
+    }
+
+    /// <summary>Ends the backoff of the first command and the first reminder.</summary>
+    public async Task<int> RetryNowAsync(string path, CancellationToken cancel)
+    {
+        List<KeyValue> first = [.. await ReadFirstAsync(InboxKeys.Reminders).ConfigureAwait(false)];
+        if (await ReadFirstAsync(InboxKeys.Commands).ConfigureAwait(false) is [var command])
+        {
+            // Within a segment, the order of delivery is not that of the keys.
+            long segment = InboxKeys.NumberOf(EntryOf(command).Name);
+            RangeRequest whole = RequestOf(keys.Inbox.Segments(path, segment, segment + 1), limit: 0);
+            first.AddRange((await ReadAsync(path, whole, cancel).ConfigureAwait(false)).Kvs);
+        }
+
+        int retried = 0;
+        foreach (KeyValue kv in first)
+        {
+            if (Redelivery.WithoutBackoff(EntryOf(kv)) is { } ready)
+            {
+                // If the entry has changed meanwhile, it has just been delivered, which is what was asked for.
+                var request = new TxnRequest
+                {
+                    Compare = { Guard.ModRevision(KeyRange.Single(kv.Key)).EqualTo(kv.ModRevision) },
+                    Success = { Op.Put(kv.Key, ready.Value) },
+                };
+                await etcd.Kv.TxnAsync(request, Idempotent, cancel).ConfigureAwait(false);
+                retried++;
+            }
+        }
+
+        return retried;
+
+        async Task<IList<KeyValue>> ReadFirstAsync(string group)
+        {
+            RangeRequest range = RequestOf(keys.Inbox.Entries(path, group), limit: 1);
+            return (await ReadAsync(path, range, cancel).ConfigureAwait(false)).Kvs;
+        }
+    }
+
+    /// <summary>Deletes the entry with a key, whatever its state, or else all dead letters.</summary>
+    public async Task<int> DiscardAsync(string path, string? key, CancellationToken cancel)
+    {
+        // In this order, an entry that becomes a dead letter meanwhile is found too.
+        if (key is not null && await DiscardWaitingAsync(path, key, cancel).ConfigureAwait(false))
+        {
+            return 1;
+        }
+
+        return await ForDeadLettersAsync(path, key, DiscardPageAsync, cancel).ConfigureAwait(false);
+
+        async Task<int> DiscardPageAsync(IList<KeyValue> page)
+        {
+            var request = new TxnRequest { Success = { page.Select(kv => Op.Txn(RemovalOf(path, kv))) } };
+            await etcd.Kv.TxnAsync(request, Idempotent, cancel).ConfigureAwait(false);
+            return page.Count;
+        }
+    }
+
+    private static RangeRequest RequestOf(KeyRange range, int limit) =>
+        new() { Key = range.Key, RangeEnd = range.End, Limit = limit };
+
+    private StoredMessage EntryOf(KeyValue kv) => StoredMessage.Of(keys.Inbox, kv);
+
+    private async Task<bool> DiscardWaitingAsync(string path, string key, CancellationToken cancel)
+    {
+        RangeRequest all = RequestOf(keys.Inbox.Entries(path), limit: 0);
+        all.KeysOnly = true;
+        RangeResponse names = await ReadAsync(path, all, cancel).ConfigureAwait(false);
+        KeyValue? named = names.Kvs.FirstOrDefault(kv => EntryOf(kv).Stamp.Equals(key, StringComparison.Ordinal));
+        if (named is null || Redelivery.IsDeadLetter(EntryOf(named)))
+        {
+            return false;
+        }
+
+        if (EntryOf(named).IsReminder)
+        {
+            RequireCancellableReminders(path);
+        }
+
+        RangeResponse read = await ReadAsync(path, new RangeRequest { Key = named.Key }, cancel).ConfigureAwait(false);
+        return read.Kvs is [var entry]
+            && (await etcd.Kv.TxnAsync(RemovalOf(path, entry), Once, cancel).ConfigureAwait(false)).Succeeded;
+    }
+
+    private TxnRequest RemovalOf(string path, KeyValue stored)
+    {
+        StoredMessage entry = EntryOf(stored);
+        var request = new TxnRequest { Compare = { Guard.CreateRevision(KeyRange.Single(stored.Key)).NotEqualTo(0) } };
+        new InboxTxn(keys, request).Remove(path, entry.Name);
+        if (entry.Header?.Reminder is { } reminder)
+        {
+            // The name of a dead letter from release 0.4.0 may belong to a later reminder.
+            string pointer = keys.Inbox.ReminderPointer(path, reminder);
+            request.Success.Add(Op.Txn(new TxnRequest
+            {
+                Compare = { Guard.Value(pointer).EqualTo(entry.Name) },
+                Success = { Op.Delete(pointer) },
+            }));
+        }
+
+        return request;
+    }
+
+    private async Task<int> ForDeadLettersAsync(
+        string path, string? key, Func<IList<KeyValue>, Task<int>> change, CancellationToken cancel)
+    {
+        KeyRange range = key is null
+            ? keys.Inbox.Entries(path, InboxKeys.DeadLetters)
+            : KeyRange.Single(keys.Inbox.Entry(path, InboxKeys.DeadLetterName(key)));
+        RangeRequest next = RequestOf(range, DeadLettersAtOnce);
+        int changed = 0;
+        while (true)
+        {
+            RangeResponse page = await ReadAsync(path, next.Clone(), cancel).ConfigureAwait(false);
+            changed += page.Kvs.Count == 0 ? 0 : await change(page.Kvs).ConfigureAwait(false);
+            if (!page.More)
+            {
+                return changed;
+            }
+
+            // A retried one may die again meanwhile, and must not keep this going.
+            next.MaxCreateRevision = next.MaxCreateRevision > 0 ? next.MaxCreateRevision : page.Header.Revision;
+            next.Key = ByteString.CopyFrom([.. page.Kvs[^1].Key, 0]);
+        }
+    }
+
+    /// <returns>No keys if the inbox belongs to an earlier job with the same id.</returns>
+    /// <exception cref="JobException">There is no such job.</exception>
+    private async Task<RangeResponse> ReadAsync(string path, RangeRequest range, CancellationToken cancel)
+    {
+        var request = new TxnRequest
+        {
+            Success = { TxnParts.Read(keys.Specs.At(path).Key), Op.Get(keys.Inbox.Cursors(path)), Op.Get(range) },
+        };
+        TxnResponse read = await etcd.Kv.TxnAsync(request, Idempotent, cancel).ConfigureAwait(false);
+        KeyState spec = StoredJob.StateOf(read.Responses[0]) ?? throw InboxGate.NoSuchJob(path);
+        bool isOwn = InboxView.Exists(read.Responses[1].ResponseRange.Kvs, spec.CreateRevision);
+        RangeResponse found = isOwn ? read.Responses[2].ResponseRange : new RangeResponse();
+        found.Header = read.Header;
+        return found;
+    }
+}

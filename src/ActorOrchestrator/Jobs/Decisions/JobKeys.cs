@@ -1,0 +1,129 @@
+using System.Globalization;
+using System.Text;
+using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys;
+using ActorOrchestrator.Messaging;
+
+namespace ActorOrchestrator.Jobs;
+
+/// <summary>The keys of jobs. A job is named by its <i>path</i>: its kind, a slash, and its escaped id.</summary>
+/// <remarks>The leader watches <see cref="Plan"/>. What changes often lies outside it, so it wakes nobody.</remarks>
+internal sealed class JobKeys
+{
+    /// <summary>The name of the cordon among a member's assignments. No job has it, because it has no slash.</summary>
+    public const string CordonName = "cordon";
+
+    private const int MaxIdLength = 256;
+
+    private readonly string _root;
+
+    /// <param name="reserved">The orchestrator's reserved path below its root, with its last slash.</param>
+    public JobKeys(string reserved)
+    {
+        _root = reserved + "jobs/";
+        Plan = KeyPrefix.Own(_root + "plan");
+        Inbox = new InboxKeys(_root);
+        var schema = KeySchema.Under(Plan);
+        Specs = schema.Table<string, JobSpec>("spec/{path*}", JobSpec.Codec);
+        Offers = schema.Table<string, Offer>("offer/{member}", Codec.Json(JobJson.Default.Offer));
+        Claims = schema.Table<string, Claim>("claim/{path*}", Codec.Json(JobJson.Default.Claim));
+        Assignments = schema.Table<string, Assignment>("assign/{path*}", Codec.Json(JobJson.Default.Assignment));
+        Waits = schema.Table<string, Assignment>("wait/{path*}", Codec.Json(JobJson.Default.Assignment));
+        Reports = KeySchema.Under(KeyPrefix.Own(_root + "report"))
+            .Table<string, JobReport>("{path*}", Codec.Json(JobJson.Default.JobReport));
+    }
+
+    public KeyPrefix Plan { get; }
+
+    public InboxKeys Inbox { get; }
+
+    public KeyFamily<string, JobSpec> Specs { get; }
+
+    /// <summary>By member id.</summary>
+    public KeyFamily<string, Offer> Offers { get; }
+
+    public KeyPrefix OffersPrefix => KeyPrefix.Own($"{Plan}offer");
+
+    public KeyFamily<string, Claim> Claims { get; }
+
+    /// <summary>By member and job; see <see cref="Assignment"/>.</summary>
+    public KeyFamily<string, Assignment> Assignments { get; }
+
+    /// <summary>In place of an assignment, for a job that fits nowhere.</summary>
+    public KeyFamily<string, Assignment> Waits { get; }
+
+    public KeyFamily<string, JobReport> Reports { get; }
+
+    /// <summary>Rewritten with every change of a spec.</summary>
+    public EtcdKey PutMarker => EtcdKey.Of($"{_root}put");
+
+    /// <exception cref="JobException">It is no id.</exception>
+    public static string PathOf(string kind, string id)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(kind);
+        ArgumentNullException.ThrowIfNull(id);
+        RequireName(id, "id of a job");
+        return $"{IdText.Escape(kind)}/{IdText.Escape(id)}";
+    }
+
+    /// <param name="name">Becomes a segment of a key.</param>
+    /// <param name="what">For the message, such as "id of a job".</param>
+    /// <exception cref="JobException">It cannot be part of a key.</exception>
+    public static void RequireName(string name, string what)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        if (name.Length is 0 or > MaxIdLength)
+        {
+            throw new JobException(
+                "AO-JOB-0302", $"The {what} has {name.Length} characters. Allowed: 1 to {MaxIdLength}.");
+        }
+
+        // Half a character has no bytes in a key.
+        if (name.AsSpan().ContainsAnyInRange('\ud800', '\udfff')
+            && !Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(name)).Equals(name, StringComparison.Ordinal))
+        {
+            throw new JobException("AO-JOB-0302", $"The {what} has half of a surrogate pair.");
+        }
+    }
+
+    /// <summary>The first segment of a path, and the rest.</summary>
+    public static (string First, string Others) Split(string path) =>
+        path.IndexOf('/', StringComparison.Ordinal) is >= 0 and var slash
+            ? (path[..slash], path[(slash + 1)..])
+            : (path, "");
+
+    public static string KindOf(string path) => Split(path).First;
+
+    public static string IdOf(string path) => IdText.Unescape(Split(path).Others) ?? Split(path).Others;
+
+    /// <summary>Where a job is assigned to a member, or waits if there is none.</summary>
+    public SingleKey<Assignment> Assignment(string? member, string path) =>
+        member is null ? Waits.At(path) : Assignments.At($"{IdText.Escape(member)}/{path}");
+
+    public KeyPrefix AssignmentsOf(string member) => KeyPrefix.Own($"{Plan}assign/{IdText.Escape(member)}");
+
+    public EtcdKey Checkpoint(string path) => EtcdKey.Of($"{_root}checkpoint/{path}");
+
+    /// <summary>The prefix of a job's <see cref="FailureKeys"/>.</summary>
+    public string FailuresOf(string path) => $"{_root}failure/{path}/";
+
+    /// <summary>The prefix of the commands that a schedule has yet to send.</summary>
+    public string OutboxOf(string path) => $"{_root}outbox/{path}/";
+
+    /// <summary>The messages that wait for the next owner of a job or of a leader actor.</summary>
+    public EtcdKey Backlog(string address) => EtcdKey.Of($"{_root}backlog/{address}");
+
+    /// <summary>Written with each claim and deleted with each release, so a version above 1 shows that an owner has
+    /// ended without a release.</summary>
+    public EtcdKey Unreleased(string path) => EtcdKey.Of($"{_root}unreleased/{path}");
+
+    /// <summary>Exists while a member is cordoned. It lies where both the leader and that member watch.</summary>
+    public EtcdKey Cordon(string member) => Assignment(member, CordonName).Key;
+
+    /// <summary>Rewritten by every transaction of a session. While it exists, the session takes letters.</summary>
+    public EtcdKey Marker(long lease) => EtcdKey.Of($"{_root}commit/{Hex(lease)}");
+
+    public KeyPrefix Mailbox(long lease) => KeyPrefix.Own($"{_root}mail/{Hex(lease)}");
+
+    private static string Hex(long lease) => lease.ToString("x16", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,355 @@
+using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Keys;
+
+namespace ActorOrchestrator.Jobs;
+
+/// <summary>The leader's reactor for jobs: it writes the assignments that <see cref="Placement"/> wants.</summary>
+/// <remarks>It keeps an index of its keys, and plans only the kinds that a change concerns. A job is reassigned at
+/// once, also while it still runs: its next member waits for the claim.</remarks>
+/// <param name="keys">Of the orchestrator.</param>
+/// <param name="onCounted">Told how many jobs fit nowhere, and how many are quarantined.</param>
+/// <param name="cleanup">Deletes expired jobs and removed schedules.</param>
+internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCleanup cleanup) : IReactor, IDisposable
+{
+    // Each move for balance pauses a job that was well, so only so many are under way.
+    private const int MaxMoving = 64;
+
+    // Members that start together are waited for, so that no job moves once for each of them.
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
+
+    // Longer than a rolling restart takes; older displacements say nothing about the next one.
+    private static readonly TimeSpan HopMemory = TimeSpan.FromMinutes(30);
+
+    // Two builds that run side by side for longer than this, without a change, are not a deploy.
+    private static readonly TimeSpan DeployPause = TimeSpan.FromMinutes(5);
+
+    private static readonly TimeSpan RemovalRetry = TimeSpan.FromSeconds(5);
+
+    private readonly JobExpiry _expiry = new();
+    private readonly HashSet<string> _cordoned = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _quarantined = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Dictionary<string, Entry>> _kinds = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (Offer Offer, long Joined)> _offers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _loads = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _due = new(StringComparer.Ordinal);
+
+    // The kinds that are to be balanced. A job that finishes adds none: the others would be interrupted for nothing.
+    private readonly HashSet<string> _uneven = new(StringComparer.Ordinal);
+    private ScheduleOffers _schedules = new([]);
+    private TimeSpan _deployEndsAt;
+    private bool _wasDeploying;
+    private TimeSpan _settledAt;
+    private TimeSpan _removeAt;
+    private bool _isLoaded;
+    private int _unplaced;
+
+    public TickResult Tick(Snapshot snapshot, TickContext context)
+    {
+        // An instance that follows one that threw has not seen the earlier changes.
+        foreach (KeyChange change in _isLoaded ? snapshot.Changes : ChangeSet.Initial(snapshot.Keys))
+        {
+            Take(change.Key, change.After, context.Elapsed);
+        }
+
+        bool isDeploying = context.Elapsed < _deployEndsAt
+            && _offers.Values.DistinctBy(one => one.Offer.Build, StringComparer.Ordinal).Skip(1).Any();
+        if (!_isLoaded || isDeploying != _wasDeploying)
+        {
+            _uneven.UnionWith(_kinds.Keys);
+        }
+
+        (_isLoaded, _wasDeploying) = (true, isDeploying);
+        bool isSettled = context.Elapsed >= _settledAt && !_offers.Values.Any(one => one.Offer.Draining);
+        List<PatchGroup> groups = [];
+        foreach (string kind in _due.Union(isSettled ? _uneven : [], StringComparer.Ordinal).ToList())
+        {
+            int before = groups.Count;
+            Plan(kind, isSettled && _uneven.Contains(kind), context.Now, groups);
+            if (groups.Count == before)
+            {
+                _due.Remove(kind);
+            }
+        }
+
+        groups.AddRange(_schedules.Restore(keys, Exists));
+        string[] removed = _schedules.ToDelete(Exists);
+        List<Effect> deletions = Deletions(removed, context);
+
+        // What is committed brings the next tick. The timer is for what is refused, and for the ends of waits.
+        TimeSpan?[] timers =
+        [
+            groups.Count > 0 || (_uneven.Count > 0 && !isSettled) ? Settling / 4 : null,
+            isDeploying ? _deployEndsAt - context.Elapsed : null,
+            _expiry.TimeUntilNext(context.Now),
+            removed.Length > 0 ? RemovalRetry : null,
+        ];
+        return new TickResult.Continue([.. groups.Take(Limits.GroupsPerTick)])
+        {
+            RequeueAfter = timers.Min(),
+            Effects = [new Effect(() => onCounted(_unplaced, _quarantined.Count)), .. deletions],
+        };
+    }
+
+    public void Dispose() => onCounted(0, 0);
+
+    private List<Effect> Deletions(string[] removedSchedules, TickContext context)
+    {
+        List<Effect> deletions =
+            [.. _expiry.TakeDue(context.Now).Select(job => new Effect(() => cleanup.Expire(job.Path, job.Spec)))];
+        if (removedSchedules.Length > 0 && context.Elapsed >= _removeAt)
+        {
+            _removeAt = context.Elapsed + RemovalRetry;
+            deletions.AddRange(removedSchedules.Select(name => new Effect(() => cleanup.DeleteSchedule(name))));
+        }
+
+        return deletions;
+    }
+
+    private bool Exists(string path) =>
+        _kinds.GetValueOrDefault(JobKeys.KindOf(path))?.GetValueOrDefault(path)?.Spec is not null;
+
+    private void Take(EtcdKey key, KeyState? state, TimeSpan now)
+    {
+        if (keys.Claims.TryParse(key, out string? path))
+        {
+            Claim? claim = Read(state, keys.Claims);
+            Change(path, job => job.Claim = claim, isDue: claim is { IsFailing: true });
+        }
+        else if (keys.Specs.TryParse(key, out path))
+        {
+            // One that cannot be read stays where it is, and its member reports that.
+            TakeSpec(path, state is null ? null : Read(state, keys.Specs) ?? new(), state);
+        }
+        else if (keys.Assignments.TryParse(key, out string? both)
+            && IdText.Unescape(JobKeys.Split(both).First) is { } member)
+        {
+            if (JobKeys.Split(both).Others is JobKeys.CordonName)
+            {
+                Include(_cordoned, member, state is not null);
+                OnMembersChanged(now);
+            }
+
+            Change(JobKeys.Split(both).Others, job => Assign(job, member, state, keys.Assignments));
+        }
+        else if (keys.Waits.TryParse(key, out path))
+        {
+            Change(path, job => Assign(job, null, state, keys.Waits));
+        }
+        else if (keys.Offers.TryParse(key, out string? offering))
+        {
+            _offers.Remove(offering);
+            if (Read(state, keys.Offers) is { } offer)
+            {
+                _offers[offering] = (offer, state!.CreateRevision);
+            }
+
+            OnMembersChanged(now);
+        }
+    }
+
+    private void OnMembersChanged(TimeSpan now)
+    {
+        _settledAt = now + Settling;
+        _deployEndsAt = now + DeployPause;
+        _schedules = new ScheduleOffers([.. _offers.Values.Select(one => one.Offer)]);
+        _due.UnionWith(_kinds.Keys);
+        _uneven.UnionWith(_kinds.Keys);
+    }
+
+    private void TakeSpec(string path, JobSpec? spec, KeyState? stored)
+    {
+        _expiry.Take(path, spec, stored);
+        Include(_quarantined, path, spec is { Quarantined: true });
+        Change(path, job =>
+        {
+            bool hasEnded = spec is { Finished: true } or { Failed: not null };
+            bool changesLoad = spec is not { ShouldRun: true } || spec.Weight != job.Weight
+                || !string.Equals(spec.Pin, job.Pin, StringComparison.Ordinal);
+            if (job.Spec is { ShouldRun: true } && changesLoad && !hasEnded)
+            {
+                _uneven.Add(JobKeys.KindOf(path));
+            }
+
+            job.Want(spec, stored?.ModRevision);
+        });
+    }
+
+    private static void Include(HashSet<string> set, string name, bool isIncluded)
+    {
+        if (isIncluded)
+        {
+            set.Add(name);
+        }
+        else
+        {
+            set.Remove(name);
+        }
+    }
+
+    private static T? Read<T>(KeyState? state, KeyFamily<string, T> family)
+        where T : class => (state?.Read(family.Form) as Lookup<T>.Found)?.Value;
+
+    private void Change(string path, Action<Entry> change, bool isDue = true)
+    {
+        if (JobKeys.Split(path) is not (var kind, not ""))
+        {
+            return;
+        }
+
+        if (!_kinds.TryGetValue(kind, out Dictionary<string, Entry>? jobs))
+        {
+            _kinds[kind] = jobs = new(StringComparer.Ordinal);
+        }
+
+        if (!jobs.TryGetValue(path, out Entry? job))
+        {
+            jobs[path] = job = new Entry(path);
+        }
+
+        change(job);
+        if (job is { Spec: null, Claim: null, Places.Count: 0 })
+        {
+            jobs.Remove(path);
+        }
+
+        if (isDue)
+        {
+            _due.Add(kind);
+        }
+    }
+
+    // A move puts one key and deletes another, and changes come in the order of keys: so a job has a list of places.
+    private void Assign(Entry job, string? member, KeyState? state, KeyFamily<string, Assignment> family)
+    {
+        int added = -job.Places.RemoveAll(place => string.Equals(place.Member, member, StringComparison.Ordinal));
+        if (state is not null)
+        {
+            job.Places.Add((member, Read(state, family) ?? new Assignment(0, "", 0, default)));
+            added++;
+        }
+
+        if (member is null)
+        {
+            _unplaced += added;
+        }
+        else if ((_loads[member] = _loads.GetValueOrDefault(member) + added) == 0)
+        {
+            _loads.Remove(member);
+        }
+    }
+
+    private void Plan(string kind, bool mayBalance, DateTimeOffset now, List<PatchGroup> groups)
+    {
+        List<Entry> wanted = [];
+        int moving = 0;
+        foreach (Entry job in _kinds[kind].Values)
+        {
+            (job.Member, Assignment? place) = job.Places is [var first, ..] ? first : default;
+            Assignment? recent = place is not null && now - place.At < HopMemory ? place : null;
+            bool isInPlace = string.Equals(job.Member, job.Claim?.Member, StringComparison.Ordinal);
+            (job.Hops, job.FailedOn) = (recent?.Hops ?? 0, recent?.FailedOn ?? []);
+            job.IsFailing = isInPlace && job.Claim is { IsFailing: true } && job.Spec is { ShouldRun: true };
+            job.IsImmovable = job.Claim is { IsImmovable: true };
+            if (job.NeedsMember)
+            {
+                wanted.Add(job);
+                moving += job.Member is null || isInPlace ? 0 : 1;
+            }
+            else if (place is not null)
+            {
+                groups.Add(Write(job, null, null));
+            }
+        }
+
+        PlacementPlan plan = Placement.Plan(wanted, CandidatesFor(kind), mayBalance ? MaxMoving - moving : 0);
+        if (mayBalance && !plan.IsUneven && plan.Moves.All(move => move.To is null))
+        {
+            _uneven.Remove(kind);
+        }
+
+        var moves = plan.Moves.ToDictionary(move => move.Job);
+        foreach (Entry job in wanted)
+        {
+            Move? move = moves.GetValueOrDefault(job);
+            bool isUnplacedSchedule = kind is ScheduleDefinition.Kind && move is { To: null };
+            if (isUnplacedSchedule && !_schedules.IsOffered(JobKeys.IdOf(job.Path)))
+            {
+                move = move! with { Why = ScheduleOffers.NotOffered };
+            }
+
+            if (move is not null && (move.To is not null || !job.WaitsFor(move.Why)))
+            {
+                groups.Add(Write(job, move.To, new Assignment(job.Revision, move.Why, move.Hops, now)
+                {
+                    FailedOn = job.FailedOn.Length > 0 ? job.FailedOn : null,
+                }));
+            }
+            else if (job.Places.Count > 1 || job.Places[0].Value.Revision != job.Revision)
+            {
+                groups.Add(Write(job, job.Member, job.Places[0].Value with { Revision = job.Revision }));
+            }
+        }
+    }
+
+    private IEnumerable<Candidate> CandidatesFor(string kind)
+    {
+        // The new build is the one whose first member joined last. Members of the old one may restart meanwhile.
+        var builds = _offers.Values.Where(one => one.Offer.Kinds.GetValueOrDefault(kind) is { Capacity: > 0 })
+            .GroupBy(one => one.Offer.Build, StringComparer.Ordinal).ToList();
+        bool isDeploying = _wasDeploying && builds.Count > 1;
+        string? newBuild = builds.MaxBy(build => build.Min(one => one.Joined))?.Key;
+        return from member in _offers.OrderBy(one => one.Key, StringComparer.Ordinal)
+               let offer = member.Value.Offer.Kinds.GetValueOrDefault(kind)
+               where offer is not null && !member.Value.Offer.Draining
+               let isNew = string.Equals(member.Value.Offer.Build, newBuild, StringComparison.Ordinal)
+               select new Candidate(
+                   member.Key, offer.Capacity, offer.Labels, member.Value.Joined, _loads.GetValueOrDefault(member.Key))
+               {
+                   Fitness = offer.Fitness,
+                   NoBalancing = offer.NoBalancing,
+                   IsCordoned = _cordoned.Contains(member.Key),
+                   IsIncoming = isDeploying && isNew,
+               };
+    }
+
+    /// <summary>Leaves a job with this one assignment, or with none.</summary>
+    private PatchGroup Write(Entry job, string? member, Assignment? assignment)
+    {
+        // Its name is short for any id. A conflict is impossible: only this reactor writes these keys.
+        var group = PatchGroup.Named($"place {job.Revision}/{job.Path[..Math.Min(job.Path.Length, 120)]}");
+        foreach ((string? old, _) in job.Places)
+        {
+            if (assignment is null || !string.Equals(old, member, StringComparison.Ordinal))
+            {
+                group = group.Mutate(keys.Assignment(old, job.Path), static _ => Patch.Delete);
+            }
+        }
+
+        return assignment is null ? group : group.Mutate(keys.Assignment(member, job.Path), _ => Patch.Set(assignment));
+    }
+
+    private sealed class Entry(string path) : Placeable(path)
+    {
+        public JobSpec? Spec { get; private set; }
+
+        /// <summary>Of the last spec that it had.</summary>
+        public long Revision { get; private set; }
+
+        public Claim? Claim { get; set; }
+
+        public List<(string? Member, Assignment Value)> Places { get; } = [];
+
+        /// <summary>A deleted job needs a member that removes its keys, in case its holder dies first.</summary>
+        public bool NeedsMember => Spec is { ShouldRun: true } or { Deleted: true };
+
+        public bool WaitsFor(string why) =>
+            Places is [(null, var wait)] && wait.Why.Equals(why, StringComparison.Ordinal);
+
+        public void Want(JobSpec? spec, long? revision)
+        {
+            (Spec, Revision) = (spec, revision ?? Revision);
+            (Weight, Needs, Pin) =
+                spec is { Deleted: false } ? (spec.Weight, spec.Needs ?? [], spec.Pin) : (0, [], null);
+        }
+    }
+}

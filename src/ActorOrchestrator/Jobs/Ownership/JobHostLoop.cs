@@ -1,0 +1,210 @@
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Commits;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Messaging;
+using ActorOrchestrator.Runtime;
+using static ActorOrchestrator.Jobs.Ownership.JobHostProtocol;
+
+namespace ActorOrchestrator.Jobs.Ownership;
+
+/// <summary>Runs the jobs and the leader's actors of one process, and carries their messages.</summary>
+/// <remarks>
+/// <para><b>States.</b> Without a session; with one; draining; handed over. It outlives sessions, so that an instance
+/// of a lost one has ended before the same job starts here again.</para>
+/// <para><b>Pure parts.</b> <see cref="JobPlan"/>, <see cref="JobTxns"/>, <see cref="Envelopes"/>.</para>
+/// <para><b>Failure.</b> What a job throws ends only that instance. If the loop itself fails, the session ends, and
+/// with it all claims.</para>
+/// </remarks>
+internal sealed class JobHostLoop : Loop
+{
+    // Replies and messages that still wait when the last job has ended.
+    private static readonly TimeSpan LastMessages = TimeSpan.FromSeconds(2);
+
+    private readonly ICarrier _carrier;
+    private readonly JobHost _host;
+    private readonly HeldJobs _jobs;
+    private readonly LeaderJob[] _leaders;
+    private readonly OtherMembers _members;
+    private readonly Inbox _inbox;
+    private readonly Post _post;
+    private readonly QuotaClient _quota;
+    private BatchClient? _batches;
+    private Standing? _standing;
+    private Draining _draining;
+    private bool _hasAbandonedClaims;
+    private bool _isFlushDue;
+    private bool _hasHadSession;
+
+    public JobHostLoop(ICarrier carrier, OrchestratorSetting setting)
+    {
+        _carrier = carrier;
+        _host = new JobHost(carrier, setting);
+        _inbox = new Inbox(_host);
+        var backlogs = new Backlogs(_host, _inbox);
+        _members = new OtherMembers(_host, () => _jobs!.RenewOffer());
+        _jobs = new HeldJobs(_host, backlogs, _members);
+        _leaders = [.. setting.Options.LeaderActors.Select(kind => new LeaderJob(_host, backlogs, _members, kind))];
+        _post = new Post(_host, _inbox);
+        _inbox.Reply = _post.Reply;
+        _quota = new QuotaClient(_host);
+    }
+
+    private enum Draining
+    {
+        Jobs,
+        Messages,
+        Over,
+    }
+
+    public override bool LogsFailuresOfChildren => true;
+
+    public override bool Handle(object message, IPeer sender)
+    {
+        switch (message)
+        {
+            case JobHost.Continuation continuation:
+                continuation.Action();
+                break;
+            case Send send:
+                _post.Add(send);
+                break;
+            case ChildEnded ended:
+                _host.OnChildEnded(ended);
+                break;
+            case Standing standing:
+                OnStanding(standing);
+                break;
+            case ClockChanged:
+                _host.Alarms.Check();
+                break;
+            case IResignReply:
+                // The next Standing says what has come of it.
+                return true;
+            case FlushDue:
+                _isFlushDue = false;
+                Flush();
+                return true;
+            default:
+                return false;
+        }
+
+        // The message queues behind those that have arrived: they share a request, and none waits for a timer.
+        if (!_isFlushDue)
+        {
+            _isFlushDue = true;
+            _carrier.Send(_carrier.Self, new FlushDue());
+        }
+
+        return true;
+    }
+
+    public override void End()
+    {
+        // Nothing may start while those who wait are told.
+        _host.Session = null;
+        foreach (JobRunner runner in _host.Running.Values)
+        {
+            runner.Abandon();
+        }
+
+        Array.ForEach(_leaders, leader => leader.End());
+        _jobs.End();
+        _batches?.Close();
+        _post.Dispose();
+    }
+
+    private void OnStanding(Standing standing)
+    {
+        _standing = standing = _hasAbandonedClaims ? standing with { Session = null } : standing;
+        bool isNewSession = !ReferenceEquals(standing.Session, _host.Session);
+        bool isNewDrain = standing.IsDraining != _host.IsDraining;
+        (_host.Session, _host.IsDraining) = (standing.Session, standing.IsDraining);
+        _host.IsCandidate = standing.IsCandidate;
+        _jobs.RenewOffer();
+        if (isNewSession || isNewDrain)
+        {
+            _jobs.OnStanding(isNewSession);
+        }
+
+        if (isNewSession)
+        {
+            _batches?.Close();
+            _batches = standing.Session is null ? null : new BatchClient(_host, standing.Session);
+            _batches?.Watch();
+            _inbox.OnSession();
+            _members.OnSession();
+            _host.ReconnectedAt = _hasHadSession ? _host.Setting.Now : null;
+            _hasHadSession |= standing.Session is not null;
+        }
+
+        _members.OnLeader(standing.Leader);
+        Array.ForEach(_leaders, leader => leader.OnTenure(standing.Tenure));
+    }
+
+    private void Flush()
+    {
+        if (_draining is Draining.Over)
+        {
+            _post.Refuse();
+            return;
+        }
+
+        _post.Flush();
+        if (_batches is { IsBusy: false })
+        {
+            var batch = new TxnBatch();
+            _inbox.Fill(batch);
+            Array.ForEach(_leaders, leader => leader.Fill(batch));
+            _jobs.Fill(batch);
+            if (batch.Parts.Count > 0)
+            {
+                _batches.Send(batch);
+                _quota.OnWrite();
+            }
+        }
+
+        if (_host.IsDraining)
+        {
+            ContinueDrain();
+        }
+    }
+
+    private void ContinueDrain()
+    {
+        if (_batches is { IsRefused: true } && _host.Running.Count == 0)
+        {
+            // The claims cannot be released. They end with the session, which even a full etcd lets this process close.
+            (_hasAbandonedClaims, _host.IsCutOff) = (true, true);
+            OnStanding(_standing!);
+        }
+
+        if (_draining is Draining.Jobs && _jobs.IsEmpty && _leaders.All(leader => leader.IsIdle))
+        {
+            _draining = Draining.Messages;
+            _host.After("#drain", LastMessages, HandOver);
+        }
+
+        if (_draining is Draining.Messages && (_post.IsIdle || _host.Session is null))
+        {
+            HandOver();
+        }
+    }
+
+    private void HandOver()
+    {
+        if (_draining is not Draining.Over)
+        {
+            _draining = Draining.Over;
+            _post.Refuse();
+            _carrier.TellParent(new HandedOver(!_host.IsCutOff));
+        }
+    }
+
+    private sealed record FlushDue : IInnerMessage;
+}
+
+/// <summary>The host of jobs of an orchestrator.</summary>
+internal sealed record JobHostSpec(OrchestratorSetting Setting) : LoopSpec
+{
+    public override Loop Make(ICarrier carrier) => new JobHostLoop(carrier, Setting);
+}

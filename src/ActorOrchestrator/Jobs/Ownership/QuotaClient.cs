@@ -1,0 +1,80 @@
+using ActorOrchestrator.Commits;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+
+namespace ActorOrchestrator.Jobs.Ownership;
+
+/// <summary>Warns before checkpoints and messages have filled etcd. It asks only while this process writes, or while
+/// the warning stands.</summary>
+internal sealed class QuotaClient(JobHost host)
+{
+    private const string Subject = "quota";
+    private const long MiB = 1024 * 1024;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
+
+    private TimeSpan _notBefore = TimeSpan.MinValue;
+
+    public void OnWrite()
+    {
+        if (host.Setting.Now >= _notBefore)
+        {
+            Check();
+        }
+    }
+
+    private void Check()
+    {
+        _notBefore = host.Setting.Now + Interval;
+        _ = CheckAsync();
+    }
+
+    private async Task CheckAsync()
+    {
+        StatusResponse? status = null;
+        try
+        {
+            status = await host.Setting.Etcd.Maintenance.StatusAsync().ConfigureAwait(false);
+        }
+        catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.PermissionDenied))
+        {
+            host.Later(OnDenied);
+        }
+        catch (Exception failure) when (failure is EtcdException or ObjectDisposedException)
+        {
+            // What keeps etcd from answering shows in the writes. What was known last stands.
+        }
+
+        host.Later(() => OnStatus(status));
+    }
+
+    // Some releases of etcd 3.5 and 3.6 tell their status only to root.
+    private void OnDenied()
+    {
+        _notBefore = TimeSpan.MaxValue;
+        host.Telemetry.Troubled(
+            "AO-JOB-0314", "etcd does not tell its size to this login, so there is no warning before it is full.");
+    }
+
+    private void OnStatus(StatusResponse? status)
+    {
+        if (status is null)
+        {
+            return;
+        }
+
+        var usage = StoreUsage.Of(status);
+        if (!usage.IsNearlyFull)
+        {
+            host.Setting.Jobs.Clear("AO-JOB-0314", Subject);
+            return;
+        }
+
+        host.Trouble(
+            "AO-JOB-0314", Subject,
+            $"etcd uses {usage.UsedBytes / MiB} MiB of {(usage.IsAssumed ? "an assumed" : "its")} quota of "
+            + $"{usage.QuotaBytes / MiB} MiB. Checkpoints and messages stay in its history until it is compacted: "
+            + "start etcd with --auto-compaction-retention=5m, or set CompactionInterval, which needs the role root.");
+        host.After($"#{Subject}", Interval, Check);
+    }
+}

@@ -1,6 +1,0 @@
-using Microsoft.Extensions.DependencyInjection;
-
-namespace ActorOrchestrator.Running.Context;
-
-/// <summary>A reactor, and the scope of the container that its services come from.</summary>
-internal sealed record ReactorInstance(IReactor Reactor, AsyncServiceScope? Scope = null);

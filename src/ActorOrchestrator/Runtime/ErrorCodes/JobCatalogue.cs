@@ -1,0 +1,183 @@
+using ActorOrchestrator.Etcd.Protocol;
+
+namespace ActorOrchestrator.Runtime.ErrorCodes;
+
+/// <summary>Errors of jobs, the leader's actors, and their messages.</summary>
+internal static class JobCatalogue
+{
+    public static ImmutableArray<AoError> Lines { get; } =
+    [
+        new(
+            "AO-JOB-0301",
+            "There is no such job, kind or process.",
+            "The name is misspelt, the job was deleted, or the process does not run jobs of that kind.",
+            "List the jobs: ao job list."),
+        new(
+            "AO-JOB-0302",
+            "An id, value, checkpoint or message is beyond its limit.",
+            "Ids have up to 256 characters, values and durable messages 64 KiB, checkpoints and other messages "
+                + "256 KiB; weights are 1 to 1,000,000.",
+            "Store large data elsewhere, and pass on where it is."),
+        new(
+            "AO-JOB-0303",
+            "The stored form of a job cannot be read.",
+            "Its type does not survive as JSON, has changed so that older values do not fit, or a newer release has "
+                + "written it.",
+            "Run a program that can read it, or put a new value. To replace or drop a checkpoint, run ao job reset."),
+        new(
+            "AO-JOB-0304",
+            "The job has not stopped yet.",
+            "Deleting or resetting it happens only after its instance has ended.",
+            "Wait until it has ended. If its process has died, that takes until the session expires."),
+        new(
+            "AO-JOB-0305",
+            "etcd fails the requests of jobs.",
+            "It cannot be reached, is full, or refuses the keys below __ao__/jobs/; the message has its error.",
+            "Fix what that error names. Claims and saves are retried for as long as the session holds."),
+        new(
+            "AO-JOB-0310",
+            "This instance has lost its job.",
+            "The session ended, its time to stop was over, or its claim was deleted.",
+            "No action is needed: let the exception end the work. The next instance starts from the checkpoint."),
+        new(
+            "AO-JOB-0311",
+            "A job or a singleton actor has failed.",
+            "Its code threw, its actor stopped unasked, or its constructor needs a service that the container lacks.",
+            "Read the error in the log or with ao job show. It is restarted from its checkpoint, with exponential "
+                + "backoff. A job in the state failed is not restarted until you run ao job resume."),
+        new(
+            "AO-JOB-0312",
+            "A job or a singleton actor does not end.",
+            "It was asked to stop, and ignores both its Stopping and its Lost token, or blocks. A job stays claimed, "
+                + "so that it never runs twice.",
+            "Restart the process. Pass job.Lost to everything that the job waits for."),
+        new(
+            "AO-JOB-0313",
+            "Some jobs fit on no process.",
+            "No process runs their kind, has their labels and has capacity left, or all that do are cordoned.",
+            "Run ao job list for the reasons. Start such a process, raise a Capacity, or run ao job delete."),
+        new(
+            "AO-JOB-0314",
+            "etcd is nearly full.",
+            "Each checkpoint and each message stays in its history until that is compacted.",
+            "Start etcd with --auto-compaction-retention=5m. To free space now, run ao store reclaim."),
+        new(
+            "AO-JOB-0315",
+            "A job is quarantined because it crashes its process.",
+            "Several processes in a row have died just after they started this job, for example because they ran out "
+                + "of memory or stack.",
+            "Find the job with ao job list --state failed. Fix the cause, then run ao job resume or put a new value. "
+                + "If a durable command is the cause, ao inbox discard --key deletes it."),
+        new(
+            "AO-JOB-0316",
+            "This process fails jobs that other processes can run.",
+            "Its build, its configuration or its access to a dependency differs from theirs. It is not ready, and "
+                + "gets only one job on trial from time to time.",
+            "Fix the error that the message names, or roll the deploy back."),
+        new(
+            "AO-JOB-0317",
+            "A leader actor does not run, because the leader lacks it.",
+            "The processes have different leader actors, and no single process has all of them.",
+            "Use AddSingleton, which runs on any process that has it, or add the leader actor to every process."),
+        new(
+            "AO-JOB-0318",
+            "Jobs start in groups, because their processes have crashed repeatedly.",
+            "Two or more processes in a row have died while they ran these jobs, and one of the jobs may be the cause.",
+            "Find out why the processes have died. The jobs start by themselves, and one that causes the crashes is "
+                + "quarantined."),
+        new(
+            "AO-JOB-0319",
+            "A declared job has finished during a shutdown.",
+            "Its method returned, perhaps only because the host was stopping, and its kind has no Lifetime.",
+            "If the job should keep running, set JobOptions.Lifetime to Continuous and run ao job resume. Otherwise "
+                + "set it to Once."),
+        new(
+            "AO-JOB-0320",
+            "A message or a reply has a type that is not registered, or cannot be encoded or decoded.",
+            "Only registered types travel, so that a name from etcd never chooses a class.",
+            "Call o.AddMessage<T>() for messages and replies, in every process."),
+        new(
+            "AO-JOB-0321",
+            "A message was not delivered.",
+            "Its receiver is paused, finished, failed or not an actor, did not run in time, has a full mailbox, or was "
+                + "lost before it began the message.",
+            "It is safe to send it again."),
+        new(
+            "AO-JOB-0322",
+            "A message may have been delivered, and has no reply.",
+            "The handler threw an exception, the actor did not reply in time, or its process died.",
+            "Find out whether it took effect before you send it again, or make repeating it harmless."),
+        new(
+            "AO-JOB-0323",
+            "An actor got a message, and did not reply as expected.",
+            "It replied with a Status.Failure, with another type, or with one that is not registered.",
+            "A Status.Failure is the actor's answer, and JobException.ExceptionType has its type. Otherwise fix the "
+                + "reply; the actor may have acted on the message."),
+        new(
+            "AO-JOB-0330",
+            "There is no room for a durable command or a reminder.",
+            "The job's inbox, all inboxes together or etcd are full, because commands come faster than they are "
+                + "handled, or a job does not run.",
+            "Find the backlog with ao inbox list. Let its job run, discard dead letters, or raise the limit that the "
+                + "message names. It is safe to send the command again."),
+        new(
+            "AO-JOB-0331",
+            "The delivery of a durable command or a reminder has failed.",
+            "Its handler threw, timed out, is missing or did not acknowledge it, its type cannot be decoded, or its "
+                + "save was refused.",
+            "Fix the error that the message names. It is retried with exponential backoff, and later messages of the "
+                + "job wait for it. To end the wait, run ao inbox retry --now, or ao inbox discard --key."),
+        new(
+            "AO-JOB-0332",
+            "A durable command or a reminder has become a dead letter.",
+            "Its delivery has failed JobOptions.MaxDeliveries times or permanently, or its handler has saved without "
+                + "acknowledging it. It is kept, and later commands are delivered.",
+            "Read its error with ao inbox show. Fix the cause and run ao inbox retry, or run ao inbox discard."),
+        new(
+            "AO-JOB-0333",
+            "A durable command has waited, or a reminder has been due, for over five minutes.",
+            "Its job does not run or is too slow, or a handler hangs. Or the job never receives: it is a "
+                + "method that does not call ReceiveAsync, or its process runs release 0.3.0.",
+            "Look for a running delivery with ao inbox show, and for the job's state and process with ao job show."),
+        new(
+            "AO-JOB-0334",
+            "A job was deleted with messages that it had not handled.",
+            "Deleting a job also deletes its commands, reminders and dead letters.",
+            "If they matter, send them again. Before you delete a job, check its inbox with ao inbox show."),
+        new(
+            "AO-JOB-0340",
+            "A run of a schedule has failed.",
+            "Its code threw or timed out. By default it is retried for three days, and later runs wait behind it.",
+            "Fix the error that ao schedule show prints. If the run is recorded as failed, repeat it with ao schedule "
+                + "retry."),
+        new(
+            "AO-JOB-0341",
+            "A schedule cannot run now.",
+            "It is paused or failed, or the run to retry is not among its failed runs.",
+            "Run ao schedule show for its state and runs. Resume it if it is stopped."),
+        new(
+            "AO-JOB-0342",
+            "A schedule is ahead of the clock.",
+            "The clock of this process is behind, or that of an earlier owner was ahead. No occurrence runs twice, so "
+                + "the schedule waits.",
+            "Correct the clock. If it is correct, run ao job reset ao.schedules NAME, which also clears the history."),
+        new(
+            "AO-JOB-0343",
+            "A run of a schedule seems to hang.",
+            "It has lasted for an hour and twice as long as any recent successful run, and the next run is due.",
+            "Find out what it waits for. To interrupt and repeat it, pause and resume the schedule. Set the "
+                + "schedule's Timeout, so that such a run fails by itself."),
+        new(
+            "AO-JOB-0344",
+            "Commands of a scheduled run have not reached their jobs.",
+            "A command waits if the inbox is full, or the process lacks the kind. It is dropped if the job does not "
+                + "exist.",
+            "Run ao schedule show for the job. Resume or fix a job whose inbox is full. The log names each dropped "
+                + "command."),
+        new(
+            "AO-JOB-0345",
+            "A finished job is kept beyond KeepFinished.",
+            "Its inbox has commands, reminders or dead letters, which would be deleted with it.",
+            "Run ao inbox show. Resume the job to handle them, discard them, or delete the job."),
+    ];
+}

@@ -1,0 +1,45 @@
+using System.Diagnostics;
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Jobs;
+
+namespace ActorOrchestrator.Schedules;
+
+/// <summary>Collects the commands of one attempt, and refuses at the call what could not be sent later.</summary>
+/// <param name="setting">Of the orchestrator.</param>
+/// <param name="unsent">The commands that earlier runs have left in the outbox.</param>
+/// <param name="unsentBytes">Their size.</param>
+internal sealed class RunCommands(OrchestratorSetting setting, int unsent, long unsentBytes)
+{
+    private const int MaxCommands = 250_000;
+    private const long MaxBytes = 64 * 1024 * 1024;
+
+    private long _bytes = unsentBytes;
+
+    public List<Envelope> All { get; } = [];
+
+    public void Add(string kind, string jobId, object command)
+    {
+        string path = JobKeys.PathOf(kind, jobId);
+        if (InboxChanges.RefusalOfKind(kind, setting.Options.Jobs) is { } refusal)
+        {
+            throw refusal;
+        }
+
+        Envelope packed = setting.Envelopes.Pack(path, command);
+
+        // The encoder knows the limits of a command.
+        _ = setting.Encoder.Command(packed, id: null, setting.Time.GetUtcNow(), span: null);
+        if (unsent + All.Count >= MaxCommands || _bytes + packed.Body.Length > MaxBytes)
+        {
+            throw new JobException(
+                "AO-JOB-0302",
+                $"This run has enqueued {All.Count} commands, and {unsent} of earlier runs are unsent. Allowed: up to "
+                + $"{MaxCommands} together, with {MaxBytes} bytes. Divide the work among several schedules.");
+        }
+
+        _bytes += packed.Body.Length;
+        All.Add(Envelopes.Traced(packed, Activity.Current));
+    }
+}
