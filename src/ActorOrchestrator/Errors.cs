@@ -1,5 +1,5 @@
-using ActorOrchestrator.Runtime.ErrorCodes;
 using ActorOrchestrator.Etcd.Protocol;
+using ActorOrchestrator.Runtime.ErrorCodes;
 
 namespace ActorOrchestrator;
 

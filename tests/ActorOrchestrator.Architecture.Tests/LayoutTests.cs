@@ -97,8 +97,8 @@ public sealed class LayoutTests
     [InlineData("src/ActorOrchestrator.Etcd/Channels/Calls.cs", "using Akka.Actor;")]
     [InlineData("src/ActorOrchestrator.Cli/Output/TableText.cs", "public Task<int> WriteAsync()")]
     [InlineData("src/ActorOrchestrator.Cli/Commands/Kv/KvGet.cs", "using Akka.Actor;")]
-    [InlineData("src/ActorOrchestrator/Deciding/Txn/TxnClient.cs", "public Task<int> SendAsync()")]
-    [InlineData("src/ActorOrchestrator/Running/Txn/CommitLoop.cs", "public Task<int> SendAsync()")]
+    [InlineData("src/ActorOrchestrator/Reactors/Txn/Decisions/TxnClient.cs", "public Task<int> SendAsync()")]
+    [InlineData("src/ActorOrchestrator/Reactors/Txn/CommitLoop.cs", "public Task<int> SendAsync()")]
     public void A_pure_part_that_knows_too_much_is_reported(string path, string text) =>
         Assert.Single(KnowledgeOfAkka.Violations(SourceFile.Parse(path, text)));
 
@@ -110,7 +110,7 @@ public sealed class LayoutTests
     [InlineData("src/ActorOrchestrator.Etcd/Channels/Calls.cs", "public Task<int> CallAsync()")]
     [InlineData("src/ActorOrchestrator.Cli/Commands/Kv/KvGet.cs", "public Task<int> RunAsync()")]
     [InlineData("src/A/Txn/TxnPlan.cs", "// A Task would not be pure.")]
-    [InlineData("src/ActorOrchestrator/Running/Jobs/QuotaReader.cs", "public Task<int> ReadAsync()")]
+    [InlineData("src/ActorOrchestrator/Jobs/QuotaReader.cs", "public Task<int> ReadAsync()")]
     public void Who_may_know_it_is_left_in_peace(string path, string text) =>
         Assert.Empty(KnowledgeOfAkka.Violations(SourceFile.Parse(path, text)));
 }

@@ -1,6 +1,7 @@
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Testing.Calendar;
 
@@ -12,7 +13,7 @@ internal sealed record CalendarMember(OrchestratorSetting Setting)
     public bool IsDeclaringJobs => !Setting.DeclaredJobsStored.Task.IsCompleted;
 
     public bool CanRun(string path, JobSpec spec) =>
-        Setting.Options.Jobs.Find(one => one.Name.Equals(JobKeys.KindOf(path), StringComparison.Ordinal))
+        Setting.Options.Jobs.Find(one => one.Name.Equals(JobAddress.FromPath(path).Kind, StringComparison.Ordinal))
             is { IsClient: false } kind
         && kind.Options.Capacity >= spec.Weight && kind.Options.Labels.IsSupersetOf(spec.Needs ?? []);
 

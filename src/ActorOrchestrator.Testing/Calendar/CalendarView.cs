@@ -1,6 +1,7 @@
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Schedules;
 using Google.Protobuf;
 
@@ -78,9 +79,9 @@ internal sealed class CalendarView(DateTimeOffset now, DateTimeOffset end)
             return;
         }
 
-        if (JobKeys.KindOf(job.Path) is ScheduleDefinition.Kind)
+        if (JobAddress.FromPath(job.Path).Kind is ScheduleDefinition.Kind)
         {
-            AddSchedule(JobKeys.IdOf(job.Path), owner, job.Checkpoint);
+            AddSchedule(JobAddress.FromPath(job.Path).Id, owner, job.Checkpoint);
         }
 
         // Later commands and reminders wait behind the first of their kind, also while that waits for its retry.

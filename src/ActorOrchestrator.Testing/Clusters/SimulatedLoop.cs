@@ -1,12 +1,11 @@
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Testing.Clusters;
 
 /// <summary>One loop with its mailbox, its reminders and its children.</summary>
 internal sealed class SimulatedLoop(SimulatedLoops process, string name, IPeer parent, SimulatedLoop? above)
-    : IGuest, ICarrier
+    : IJobActor, ICarrier
 {
     private readonly Queue<(object Message, IPeer From)> _mailbox = new();
     private readonly Dictionary<string, ITimer> _reminders = new(StringComparer.Ordinal);

@@ -1,3 +1,4 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Runtime;
 using ActorOrchestrator.Testing.Virtual;
 

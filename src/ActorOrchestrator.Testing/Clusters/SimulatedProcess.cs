@@ -66,7 +66,10 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
             Fail = (code, reason, exit) => Failure = new MemberFailure(code, reason, exit),
         };
         _root = Loops.Start(new OrchestratorSpec(Setting), this);
-        _sender = new MessageSender(Setting, send => _root.Tell(send, this), CancellationToken.None);
+        _sender = new MessageSender(Setting, send => _root.Tell(send, this), CancellationToken.None)
+        {
+            Inboxes = JobClient.InboxesOf(Setting),
+        };
         _ = DeclaredJobs.PutAsync(Setting, CancellationToken.None);
     }
 

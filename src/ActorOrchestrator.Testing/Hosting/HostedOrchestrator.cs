@@ -41,7 +41,8 @@ internal sealed class HostedOrchestrator : IDisposable
         }
 
         var flushed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        new ActorSelection(_orchestrator.Ref, "jobs-*").Tell(new JobHost.Continuation(() => flushed.TrySetResult()));
+        new ActorSelection(_orchestrator.Ref, "jobs-*")
+            .Tell(new LoopContext.Continuation(() => flushed.TrySetResult()));
         return Task.WhenAny(flushed.Task, flushed.Task.WaitAsync(_orchestrator.Ended));
     }
 

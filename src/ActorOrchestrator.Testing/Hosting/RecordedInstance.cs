@@ -3,7 +3,7 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Hosting;
 
-/// <summary>An instance of production whose saves go to a <see cref="RecordedJob"/> instead of etcd.</summary>
+/// <summary>An instance of production with the services of a <see cref="RecordedJob"/>.</summary>
 internal sealed class RecordedInstance(IUntypedJob instance, RecordedJob recorded) : IUntypedJob
 {
     public string Id => instance.Id;
@@ -39,12 +39,10 @@ internal sealed class RecordedInstance(IUntypedJob instance, RecordedJob recorde
         }
     }
 
-    // An instance that is not held refuses the save itself.
-    public Task SaveAsync(ByteString checkpoint) =>
-        IsHeld ? recorded.SaveAsync(checkpoint) : instance.SaveAsync(checkpoint);
+    public Task SaveAsync(ByteString checkpoint) => SaveAsync(checkpoint, new JobChanges());
 
     public Task SaveAsync(ByteString? checkpoint, JobChanges changes) =>
-        IsHeld ? recorded.SaveAsync(checkpoint, changes) : instance.SaveAsync(ByteString.Empty);
+        recorded.Owner.SaveAsync(instance, checkpoint, changes);
 
     public Task<IDelivery?> ReceiveAsync() => instance.ReceiveAsync();
 }

@@ -4,7 +4,7 @@ using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing.Hosting;
 
-/// <summary>What a <see cref="TestJob{TValue, TCheckpoint}"/> has in place of etcd and a session.</summary>
+/// <summary>A <see cref="TestJob{TValue, TCheckpoint}"/> as its test sees it, across all instances.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "The sources have no timers, and their tokens outlive the job.")]
 internal sealed class RecordedJob(IJob owner, JobOptions options, ByteString value, ByteString? checkpoint)
     : IUntypedJob
@@ -18,19 +18,11 @@ internal sealed class RecordedJob(IJob owner, JobOptions options, ByteString val
     private volatile ByteString _value = value;
     private volatile ByteString? _checkpoint = checkpoint;
     private volatile bool _isFinished;
+    private object? _ownerLock;
 
-    public RecordedInbox Inbox { get; } = new(owner, options);
-
-    public MethodReceiver Receiver
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return field ??= new MethodReceiver(Inbox, this);
-            }
-        }
-    }
+    /// <summary>Made at its first use, which is after the test has set the job's id and clock.</summary>
+    public TestJobOwner Owner =>
+        LazyInitializer.EnsureInitialized(ref field!, ref _ownerLock, () => new TestJobOwner(this, options));
 
     public string Id => owner.Id;
 
@@ -56,8 +48,6 @@ internal sealed class RecordedJob(IJob owner, JobOptions options, ByteString val
 
     public ByteString? LastCheckpoint => _checkpoint;
 
-    public long Restarts { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
-
     public IReadOnlyList<ByteString> Saves
     {
         get
@@ -75,19 +65,10 @@ internal sealed class RecordedJob(IJob owner, JobOptions options, ByteString val
 
     public Task SaveAsync(ByteString checkpoint) => SaveAsync(checkpoint, new JobChanges());
 
-    public Task SaveAsync(ByteString? checkpoint, JobChanges changes)
-    {
-        if (!IsHeld)
-        {
-            return Task.FromException(new OperationCanceledException(
-                $"AO-JOB-0310  This instance of {Id} has lost its job, and cannot save any more.", Lost));
-        }
+    public Task SaveAsync(ByteString? checkpoint, JobChanges changes) =>
+        Owner.SaveAsync(instance: null, checkpoint, changes);
 
-        Inbox.Commit(changes, () => Store(checkpoint));
-        return Task.CompletedTask;
-    }
-
-    public Task<IDelivery?> ReceiveAsync() => Receiver.ReceiveAsync(options.AcknowledgeTimeout);
+    public Task<IDelivery?> ReceiveAsync() => Owner.ReceiveAsync();
 
     public void AskToStop() => _stopping.Cancel();
 
@@ -95,16 +76,18 @@ internal sealed class RecordedJob(IJob owner, JobOptions options, ByteString val
     {
         _lost.Cancel();
         _stopping.Cancel();
-        Inbox.Close();
+        Owner.Lose();
     }
 
-    private void Store(ByteString? saved)
+    /// <summary>Called on the job's loop, which the listeners of the tokens must not hold up.</summary>
+    public void OnEnded()
     {
-        if (saved is null)
-        {
-            return;
-        }
+        _ = _lost.CancelAsync();
+        _ = _stopping.CancelAsync();
+    }
 
+    public void OnSaved(ByteString saved)
+    {
         lock (_lock)
         {
             if (_saves.Count == MaxSaves)

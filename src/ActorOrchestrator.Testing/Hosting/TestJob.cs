@@ -1,12 +1,9 @@
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Campaign;
 using ActorOrchestrator.Context.Options;
-using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Keys;
 using ActorOrchestrator.Keys.Json;
 using ActorOrchestrator.Testing.Hosting;
 using Akka.Actor;
-using Akka.Event;
 
 namespace ActorOrchestrator.Testing;
 
@@ -25,10 +22,9 @@ public static class TestJob
 }
 
 /// <summary>A job without an orchestrator, for the test of one actor or method. Thread-safe.</summary>
-/// <remarks>The actor is started, supervised and stopped by the same code as in production, with the same mailbox.
-/// Values and checkpoints are encoded and decoded as for etcd, and so are commands and reminders after
-/// <see cref="WithMessages"/>. A save is refused as by a real job: if it is too large, and after the job was lost.
-/// </remarks>
+/// <remarks>The actor is started, supervised and stopped by the same code as in production, with the same mailbox
+/// and inbox. Values, checkpoints, commands and reminders are encoded and decoded as for etcd. A save is refused as by
+/// a real job: if it is too large, and after the job was lost.</remarks>
 /// <typeparam name="TValue">What is put for the job.</typeparam>
 /// <typeparam name="TCheckpoint">Its progress.</typeparam>
 /// <example><code>
@@ -42,9 +38,7 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     private readonly ICodec<TValue> _values;
     private readonly ICodec<TCheckpoint> _checkpoints;
     private readonly RecordedJob _recorded;
-    private readonly FenceGate _gate = new(below: null, static () => true);
     private volatile TypedJob<TValue, TCheckpoint> _typed;
-    private volatile TestJobRef? _actor;
 
     /// <param name="value">What was put for it.</param>
     /// <param name="checkpoint">What an earlier instance has saved.</param>
@@ -106,25 +100,27 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     public JobOptions Options { get; } = new();
 
     /// <summary>How often the actor has failed; see <see cref="JobStatus.Restarts"/>.</summary>
-    public long Restarts => _recorded.Restarts;
+    public long Restarts => Owner.Restarts;
 
     /// <summary>The last 10,000 saves that were accepted, oldest first, as a next instance would read them.</summary>
     public IReadOnlyList<TCheckpoint> Saves => [.. _recorded.Saves.Select(bytes => _checkpoints.Read(bytes.Span))];
 
     /// <summary>The last 10,000 commands that its saves have enqueued, oldest first. They are not delivered.</summary>
-    public IReadOnlyList<(string Kind, string JobId, object Command)> Commands => _recorded.Inbox.Commands;
+    public IReadOnlyList<(string Kind, string JobId, object Command)> Commands =>
+        Owner.WithInbox(inbox => inbox.ListCommands());
 
     /// <summary>The reminders that its saves have set, and that are neither cancelled nor acknowledged, by name. Only
     /// <see cref="RemindAsync(string)"/> delivers them.</summary>
-    public IReadOnlyDictionary<string, (object Message, DateTimeOffset DueAt)> Reminders => _recorded.Inbox.Reminders;
+    public IReadOnlyDictionary<string, (object Message, DateTimeOffset DueAt)> Reminders =>
+        Owner.WithInbox(inbox => inbox.ListReminders());
 
     /// <summary>Whether <see cref="Finish"/> was called while the job was held.</summary>
     public bool IsFinished => _recorded.IsFinished;
 
-    private TestJobMessages Messages => _recorded.Inbox.Messages;
+    private TestJobOwner Owner => _recorded.Owner;
 
-    /// <summary>Encodes, decodes and refuses commands and reminders as production does. Without this call, they are
-    /// passed on as objects, and an actor's log gets a warning if the default codec would refuse one.</summary>
+    /// <summary>Uses the application's codecs for commands and reminders, and refuses other types. Without this call,
+    /// each type gets the default codec.</summary>
     /// <param name="register">Calls <c>AddMessage</c> as the application does. If it also adds kinds of jobs, commands
     /// for other kinds are refused. All other options are ignored.</param>
     /// <returns>This job.</returns>
@@ -133,7 +129,7 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
         ArgumentNullException.ThrowIfNull(register);
         var options = new OrchestratorOptions();
         register(options);
-        Messages.Register(options);
+        Owner.Register(options);
         return this;
     }
 
@@ -189,12 +185,11 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
         }
         catch (Exception fault)
         {
-            _recorded.Receiver.OnMethodEnded(fault);
+            await Owner.EndMethodAsync(fault).ConfigureAwait(false);
             throw;
         }
 
-        _recorded.Receiver.OnMethodEnded(fault: null);
-        _recorded.Inbox.Close();
+        await Owner.EndMethodAsync(thrown: null).ConfigureAwait(false);
     }
 
     /// <summary>Delivers a durable command after those before it, and completes when a save has acknowledged it.
@@ -208,19 +203,14 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     public Task DeliverAsync(object command, string? id = null)
     {
         ArgumentNullException.ThrowIfNull(command);
-        Messages.CheckCommand(command, id);
-        return _recorded.Inbox.AddAsync(Messages.RoundTrip(command), id, reminder: null, dueAt: null);
+        return Owner.WithInbox(inbox => inbox.DeliverAsync(command, id));
     }
 
     /// <summary>Delivers one of the <see cref="Reminders"/> now, whenever it is due, and completes when a save has
     /// acknowledged it.</summary>
     /// <exception cref="KeyNotFoundException">The job has no such reminder.</exception>
     /// <inheritdoc cref="DeliverAsync" path="/exception"/>
-    public Task RemindAsync(string name) => Reminders.TryGetValue(name, out (object Message, DateTimeOffset DueAt) set)
-        ? _recorded.Inbox.AddAsync(set.Message, id: null, name, set.DueAt)
-        : throw new KeyNotFoundException(
-            $"The job has no reminder {name}. "
-            + $"It has: [{string.Join(", ", Reminders.Keys.Order(StringComparer.Ordinal))}].");
+    public Task RemindAsync(string name) => Owner.WithInbox(inbox => inbox.RemindAsync(name));
 
     /// <summary>Delivers a reminder that was set from outside for the current time, and completes when a save has
     /// acknowledged it.</summary>
@@ -229,9 +219,7 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     {
         ArgumentNullException.ThrowIfNull(name);
         ArgumentNullException.ThrowIfNull(message);
-        DateTimeOffset now = Time.GetUtcNow();
-        Messages.CheckChanges(new JobChanges().Schedule(name, message, now));
-        return _recorded.Inbox.AddAsync(Messages.RoundTrip(message), id: null, name, now);
+        return Owner.WithInbox(inbox => inbox.RemindAsync(name, message));
     }
 
     /// <summary>Asks the job to end, as before a hand-over: <see cref="Stopping"/> fires, and the actor gets
@@ -239,17 +227,12 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     public void AskToStop()
     {
         _recorded.AskToStop();
-        _actor?.Command(new TestJobLoop.Stop(Payload: null));
+        Owner.Stop(message: null);
     }
 
     /// <summary>Takes the job away, as the end of a session does: <see cref="Lost"/> fires, saves are refused, and the
     /// actor is stopped when its running handler has returned, without a <see cref="StopJob"/>.</summary>
-    public void Lose()
-    {
-        _recorded.Lose();
-        _gate.Close();
-        _actor?.Command(new TestJobLoop.Stop(PoisonPill.Instance));
-    }
+    public void Lose() => _recorded.Lose();
 
     /// <summary>Changes <see cref="Value"/> and sends the actor <see cref="JobChanged"/>, as a put does if
     /// <see cref="JobOptions.RestartOnChange"/> is off.</summary>
@@ -257,23 +240,13 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     {
         ArgumentNullException.ThrowIfNull(value);
         _recorded.Value = _values.Encode(value);
-        _actor?.Command(new TestJobLoop.Change());
+        Owner.OnValueChanged();
     }
 
-    private TestJobRef Run(ActorSystem system, JobKind kind)
+    private IActorRef Run(ActorSystem system, JobKind kind)
     {
         ArgumentNullException.ThrowIfNull(system);
-        if (_actor is not null)
-        {
-            throw new InvalidOperationException(
-                "This job has had an actor. For the next owner, use new TestJob<…>(job.Value, job.Saves[^1]).");
-        }
-
-        Messages.Warn = text => system.EventStream.Publish(new Warning(nameof(TestJob), typeof(TestJob), text));
-        var instruments = new Instruments("test");
-        var spec = new TestJobSpec(
-            TestJobSetting.Of(system, this, instruments), kind, _recorded, _gate, instruments.Dispose);
-        return _actor = new TestJobRef(system.ActorOf(TestJobActor.Props(spec)), Id);
+        return Owner.StartActor(system, kind);
     }
 
     private TypedJob<TValue, TCheckpoint> Bind(IUntypedJob instance)

@@ -3,9 +3,20 @@ using Akka.Actor;
 
 namespace ActorOrchestrator.Testing.Hosting;
 
-/// <summary>Carries a <see cref="TestJobLoop"/>. It ends when the job does.</summary>
-internal sealed class TestJobActor(TestJobSpec spec) : LoopActor(spec)
+/// <summary>Stands for a test job in the actor system: it reports the end of each instance, and terminates with the
+/// job.</summary>
+internal sealed class TestJobActor : ReceiveActor
 {
-    public static Props Props(TestJobSpec spec) =>
-        Akka.Actor.Props.Create(() => new TestJobActor(spec)).WithDeploy(Deploy.Local);
+    private readonly TestJobOwner _owner;
+
+    public TestJobActor(TestJobOwner owner)
+    {
+        _owner = owner;
+        Receive<ChildEnded>(owner.OnActorEnded);
+    }
+
+    public static Props Props(TestJobOwner owner) =>
+        Akka.Actor.Props.Create(() => new TestJobActor(owner)).WithDeploy(Deploy.Local);
+
+    protected override void PostStop() => _owner.Abandon();
 }

@@ -4,103 +4,123 @@ using ActorOrchestrator.Activations;
 using ActorOrchestrator.Configuration;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Testing.Hosting;
 
-/// <summary>Passes the commands and reminders of a test through production's encoding and limits.</summary>
-/// <remarks>If the test has not said how the application registers its messages, their codecs are unknown. Then only
-/// what fails with every codec is refused, and what fails with the default codec is a warning.</remarks>
-internal sealed class TestJobMessages(IJob owner)
+/// <summary>Registers the message types and the kinds of a test job: those that the test has named, or else each at
+/// its first use. It is called only on the job's loop.</summary>
+internal sealed class TestJobMessages
 {
+    private const string Remedy = "If the application registers a codec for it, call WithMessages on the TestJob.";
+
     private static readonly MethodInfo AddMessage =
         typeof(ActorOptionsExtensions).GetMethod(nameof(ActorOptionsExtensions.AddMessage))!;
 
-    private readonly MessageEncoder _encoder = new(sender: 0);
-    private volatile Envelopes? _registered;
-    private volatile List<JobKind> _kinds = [];
+    private readonly InboxContext _context;
+    private readonly OrchestratorOptions _options;
+    private bool _hasRegisteredTypes;
+    private bool _hasRegisteredKinds;
 
-    public Action<string>? Warn { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
-
-    private string Path => $"test/{owner.Id}";
-
-    public void Register(OrchestratorOptions options)
+    public TestJobMessages(InboxContext context, JobKind own)
     {
-        _kinds = options.Jobs;
-        _registered = new Envelopes(options.Messages);
+        _context = context;
+        _options = context.Loop.Setting.Options;
+        _options.Jobs.Add(own);
     }
 
-    public void CheckCommand(object command, string? id) => Check(
-        [command], codecs => _encoder.Command(codecs.Pack(Path, command), id, owner.Time.GetUtcNow(), span: null));
+    public Action<string>? Warn { get; set; }
 
-    public void CheckChanges(JobChanges changes)
+    public void Register(OrchestratorOptions registered)
     {
-        List<JobKind> kinds = _kinds.Count > 0 ? _kinds : PossibleKinds(changes);
-        object[] messages =
-        [
-            .. changes.Commands.Select(sent => sent.Command),
-            .. changes.Reminders.Select(set => set.Message).OfType<object>(),
-        ];
-        Check(messages, codecs => InboxChanges.Of(changes, Path, kinds, codecs, _encoder, owner.Time.GetUtcNow()));
+        _context.Codecs = new Envelopes(registered.Messages);
+        _options.Jobs.AddRange(registered.Jobs);
+        _hasRegisteredTypes = true;
+        _hasRegisteredKinds |= registered.Jobs.Count > 0;
     }
 
-    /// <summary>The message as its receiver would get it; the same object if its codec is unknown.</summary>
-    public object RoundTrip(object message)
+    public Envelope Pack(JobAddress to, object message)
     {
-        if (_registered is not { } codecs)
+        LearnType(message.GetType());
+        return _context.Codecs.Pack(to, message);
+    }
+
+    public void Learn(JobChanges changes)
+    {
+        foreach ((string kind, _, object command) in changes.Commands)
         {
-            return message;
+            LearnKind(kind);
+            LearnType(command.GetType());
         }
 
-        object decoded = codecs.Unpack(codecs.Pack(Path, message));
-        return decoded is JobException unreadable ? throw unreadable : decoded;
-    }
-
-    private static List<JobKind> PossibleKinds(JobChanges changes) =>
-    [
-        .. from sent in changes.Commands
-           where JobRules.FaultOfName(sent.Kind) is null
-           select new JobKind(sent.Kind, new JobOptions(), static job => job),
-    ];
-
-    private static Envelopes WriteOnly(object[] messages, Action<object, IBufferWriter<byte>> write) => new(
-    [
-        .. from type in messages.Select(message => message.GetType()).Distinct()
-           select new InputCodec(type.ToString(), type, write, static _ => throw new NotSupportedException())
-           {
-               Deliver = static (_, _) => throw new NotSupportedException(),
-           },
-    ]);
-
-    private static void WriteByDefault(object message, IBufferWriter<byte> to)
-    {
-        var options = new OrchestratorOptions();
-        AddMessage.MakeGenericMethod(message.GetType())
-            .Invoke(null, BindingFlags.DoNotWrapExceptions, binder: null, [options, null, null], culture: null);
-        options.Messages[^1].Write(message, to);
-    }
-
-    private void Check(object[] messages, Action<Envelopes> encode)
-    {
-        if (_registered is { } registered)
+        foreach (object message in changes.Reminders.Select(set => set.Message).OfType<object>())
         {
-            encode(registered);
+            LearnType(message.GetType());
+        }
+    }
+
+    private static InputCodec WithRemedy(InputCodec codec) => codec with
+    {
+        Write = (message, to) =>
+        {
+            try
+            {
+                codec.Write(message, to);
+            }
+            catch (JobException refusal)
+            {
+                throw new FormatException($"{refusal.Message} {Remedy}", refusal);
+            }
+        },
+    };
+
+    private static InputCodec ByReference(InputCodec codec)
+    {
+        List<object> messages = [];
+        return codec with
+        {
+            Write = (message, to) =>
+            {
+                to.Write(BitConverter.GetBytes(messages.Count));
+                messages.Add(message);
+            },
+            Read = bytes => messages[BitConverter.ToInt32(bytes)],
+        };
+    }
+
+    private void LearnKind(string kind)
+    {
+        bool isKnown = _options.Jobs.Exists(added => added.Name.Equals(kind, StringComparison.Ordinal));
+        if (!isKnown && !_hasRegisteredKinds && JobRules.FaultOfName(kind) is null)
+        {
+            _options.Jobs.Add(new JobKind(kind, new JobOptions(), static job => job));
+        }
+    }
+
+    private void LearnType(Type type)
+    {
+        List<InputCodec> codecs = _options.Messages;
+        if (_hasRegisteredTypes || codecs.Exists(known => known.Type == type))
+        {
             return;
         }
 
-        encode(WriteOnly(messages, static (_, _) => { }));
-        if (Warn is not { } warn)
+        bool isNameTaken = codecs.Exists(known => known.Name.Equals(type.Name, StringComparison.Ordinal));
+        object?[] arguments = [_options, isNameTaken ? type.ToString() : type.Name, null];
+        AddMessage.MakeGenericMethod(type)
+            .Invoke(null, BindingFlags.DoNotWrapExceptions, binder: null, arguments, culture: null);
+        if (codecs[^1].FindFault() is { } fault)
         {
-            return;
+            // No host starts with the default codec for this type, so a working application has its own.
+            Warn?.Invoke(
+                $"{type.Name} is passed as an object, because the default codec refuses it: {fault}. {Remedy}");
+            codecs[^1] = ByReference(codecs[^1]);
+        }
+        else
+        {
+            codecs[^1] = WithRemedy(codecs[^1]);
         }
 
-        try
-        {
-            encode(WriteOnly(messages, WriteByDefault));
-        }
-        catch (JobException refusal)
-        {
-            warn($"With the default codec, production refuses this: {refusal.Message} To test with the application's "
-                + "codecs, call WithMessages on the TestJob.");
-        }
+        _context.Codecs = new Envelopes(codecs);
     }
 }

@@ -2,38 +2,35 @@ using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Activations.Actors;
-using ActorOrchestrator.Jobs;
 using Akka.Actor;
-using Envelope = ActorOrchestrator.Jobs.Envelope;
+using Envelope = ActorOrchestrator.Activations.Envelope;
 
 namespace ActorOrchestrator.Testing.Hosting;
 
 /// <summary>The reference that a test has to the actor of its job. It puts messages into the job's mailbox, stays the
 /// same when the actor is restarted, and terminates when the job ends.</summary>
 [SuppressMessage("Design", "MA0097", Justification = "Akka compares references by its own methods.")]
-internal sealed class TestJobRef(IActorRef loop, string id) : ForwardingRef(loop)
+internal sealed class TestJobRef(IActorRef anchor, TestJobOwner owner) : ForwardingRef(anchor)
 {
-    public void Command(IInnerMessage command) => base.TellInternal(command, ActorRefs.Nobody);
-
     protected override void TellInternal(object message, IActorRef sender)
     {
         if (message is StopJob or PoisonPill)
         {
-            Command(new TestJobLoop.Stop(message));
+            owner.Stop(message);
             return;
         }
 
         bool hasSender = !sender.IsNobody() && !sender.Equals(Provider.DeadLetters);
-        var envelope = new Envelope(id, message.GetType().Name, [], Ask: 0)
+        var envelope = new Envelope(owner.Address, message.GetType().Name, [], Ask: 0)
         {
             Trace = Activity.Current?.Id,
             TraceState = Activity.Current?.TraceStateString,
         };
-        Command(new TestJobLoop.Send(new JobMessage(message, envelope, from: 0)
+        owner.Send(new JobMessage(message, envelope, from: 0)
         {
             Sender = hasSender ? new SenderRef(sender, this) : null,
             Reply = hasSender ? Fail : null,
-        }));
+        });
 
         // The actor's own replies go through Sender.
         void Fail(object failure) => sender.Tell(new Status.Failure(((MessageFailure)failure).ToException()), this);

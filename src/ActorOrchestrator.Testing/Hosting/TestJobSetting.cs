@@ -8,26 +8,30 @@ using LogLevel = Microsoft.Extensions.Logging.LogLevel;
 
 namespace ActorOrchestrator.Testing.Hosting;
 
-/// <summary>The part of an orchestrator that a job's runner needs.</summary>
+/// <summary>The part of an orchestrator that an activation and its inbox need.</summary>
 internal static class TestJobSetting
 {
-    public static OrchestratorSetting Of(ActorSystem system, IJob job, Instruments instruments) => new()
+    // Shared, because a test job is not disposed of.
+    private static readonly Instruments Instruments = new("test");
+
+    /// <param name="system">Returns null while the job has no actor, and so no log.</param>
+    public static OrchestratorSetting Of(IJob job, Func<ActorSystem?> system) => new()
     {
         Name = "test",
         Options = new OrchestratorOptions { Root = KeyPrefix.Of("/test/") },
         MemberId = job.MemberId,
         Version = "",
-        Etcd = null!, // A runner makes no requests.
+        Etcd = null!, // Their owner sends their requests.
         Time = job.Time,
         Seed = 0,
-        Telemetry = new OrchestratorTelemetry(instruments, new AkkaLog(system), "test", job.MemberId, _ => default),
+        Telemetry = new OrchestratorTelemetry(Instruments, new AkkaLog(system), "test", job.MemberId, _ => default),
         Board = new LeadershipBoard(),
         Events = new EventHub(),
         Fail = static (code, reason, _) => throw new InvalidOperationException($"{code}  {reason}"),
     };
 
     /// <summary>Publishes failures where TestKit's output and its <c>EventFilter</c> see them.</summary>
-    private sealed class AkkaLog(ActorSystem system) : ILoggerFactory, ILogger
+    private sealed class AkkaLog(Func<ActorSystem?> system) : ILoggerFactory, ILogger
     {
         public ILogger CreateLogger(string categoryName) => this;
 
@@ -43,7 +47,7 @@ internal static class TestJobSetting
             Func<TState, Exception?, string> formatter)
         {
             string text = formatter(state, exception);
-            system.EventStream.Publish(logLevel >= LogLevel.Error
+            system()?.EventStream.Publish(logLevel >= LogLevel.Error
                 ? new Error(exception, nameof(TestJob), typeof(TestJob), exception?.Message ?? text)
                 : new Warning(exception, nameof(TestJob), typeof(TestJob), text));
         }

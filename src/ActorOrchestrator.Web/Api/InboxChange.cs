@@ -60,7 +60,7 @@ internal sealed record InboxChange(
         {
             InboxOrder.RetryNow => Describe(count, $"{verb} retried now"),
             InboxOrder.Discard => Describe(count, $"{verb} discarded"),
-            _ when count < Count => $"{InboxAlerts.CountOf(count, Noun)} of {Subject} {verb} queued again, out of "
+            _ when count < Count => $"{ListText.CountOf(count, Noun)} of {Subject} {verb} queued again, out of "
                 + $"{Count}. A dead letter whose handler has saved is retried only by its key.",
             _ => Describe(count, $"{verb} queued again"),
         };
@@ -81,5 +81,5 @@ internal sealed record InboxChange(
 
     private string Describe(long count, string predicate) => count == 0
         ? $"{Subject} has no {Noun}s, so nothing changes."
-        : $"{InboxAlerts.CountOf(count, Noun)} of {Subject} {predicate}.";
+        : $"{ListText.CountOf(count, Noun)} of {Subject} {predicate}.";
 }

@@ -34,7 +34,7 @@ internal static class ScheduleViews
     /// <summary>What deleting it does.</summary>
     public static string Deletion(this ScheduleStatus schedule)
     {
-        string unsent = InboxAlerts.CountOf(schedule.UnsentCommands, "unsent command");
+        string unsent = ListText.CountOf(schedule.UnsentCommands, "unsent command");
         string lost = schedule.UnsentCommands > 0 ? $", with up to {unsent}" : "";
         return $"The schedule {schedule.Name} and its history are removed permanently{lost}. A process that has it "
             + "adds it again when it starts.";
@@ -46,8 +46,8 @@ internal static class ScheduleViews
         string?[] parts =
         [
             run.IsManual ? "manual" : null,
-            run.Attempts > 1 ? InboxAlerts.CountOf(run.Attempts, "attempt") : null,
-            run.Skipped > 1 ? InboxAlerts.CountOf(run.Skipped, "run") : null,
+            run.Attempts > 1 ? ListText.CountOf(run.Attempts, "attempt") : null,
+            run.Skipped > 1 ? ListText.CountOf(run.Skipped, "run") : null,
             run.Error,
         ];
         return string.Join("; ", parts.OfType<string>());

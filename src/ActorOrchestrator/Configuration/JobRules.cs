@@ -1,6 +1,7 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Keys.Json;
 
 namespace ActorOrchestrator.Configuration;
@@ -161,7 +162,7 @@ internal static class JobRules
     {
         try
         {
-            _ = JobKeys.PathOf(kind.Name, id);
+            _ = JobAddress.Of(kind.Name, id);
             _ = JobSpecs.Of(kind, id, value);
             return null;
         }

@@ -25,13 +25,13 @@ internal sealed class JobCleanupClient : IJobCleanup
     {
         _setting = setting;
         _keys = new JobKeys(setting.Reserved.Root);
-        _shared = new SharedTxnClient(setting.Etcd, _keys.PutMarker, setting.Continuations);
+        _shared = new SharedTxnClient(new EtcdCommitStore(setting.Etcd), _keys.PutMarker, setting.Continuations);
     }
 
     public void Expire(string path, KeyState spec) => _ = RunAloneAsync(path, () => ExpireAsync(path, spec));
 
     public void DeleteSchedule(string name) =>
-        _ = RunAloneAsync(JobKeys.PathOf(ScheduleDefinition.Kind, name), () => DeleteScheduleAsync(name));
+        _ = RunAloneAsync(JobAddress.Of(ScheduleDefinition.Kind, name), () => DeleteScheduleAsync(name));
 
     private async Task RunAloneAsync(string path, Func<Task> delete)
     {

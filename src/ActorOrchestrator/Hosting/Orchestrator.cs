@@ -98,7 +98,10 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         _setting = (_setting ?? Make(_options())) with { ActorAddress = address.HasGlobalScope ? $"{address}" : null };
         _root = system.ActorOf(OrchestratorActor.Props(new OrchestratorSpec(_setting)), "ao-" + IdText.Escape(Name));
         _systemEnded = SystemOrchestrators.Of(system).Ended;
-        Sender = new MessageSender(_setting, send => _root.Tell(send, ActorRefs.NoSender), _systemEnded);
+        Sender = new MessageSender(_setting, send => _root.Tell(send, ActorRefs.NoSender), _systemEnded)
+        {
+            Inboxes = JobClient.InboxesOf(_setting),
+        };
         if (_setting.Options.HasJobs)
         {
             StartJobs(system);
@@ -213,13 +216,14 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         JobRefs refs = Sender.Refs = new JobRefs(system, Setting, Sender);
         foreach (JobKind leader in Setting.Options.LeaderActors)
         {
-            Register(leader, refs.Of(leader.Name));
-            system.ActorOf(LeaderProxyActor.Props(refs.Of(leader.Name)), $"ao-{Name}.{leader.Name}");
+            var address = JobAddress.OfLeaderActor(leader.Name);
+            Register(leader, refs.Of(address));
+            system.ActorOf(LeaderProxyActor.Props(refs.Of(address)), $"ao-{Name}.{leader.Name}");
         }
 
         foreach (JobKind singleton in Setting.Options.Jobs.Where(kind => kind.IsSingleton))
         {
-            Register(singleton, refs.Of(JobKeys.PathOf(singleton.Name, singleton.Name)));
+            Register(singleton, refs.Of(JobAddress.Of(singleton.Name, singleton.Name)));
         }
 
         _ = DeclaredJobs.PutAsync(Setting, _systemEnded);

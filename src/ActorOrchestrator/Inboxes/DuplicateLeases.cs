@@ -1,3 +1,4 @@
+using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 
@@ -5,7 +6,7 @@ namespace ActorOrchestrator.Inboxes;
 
 /// <summary>The leases under which the ids of commands are remembered. Nobody keeps them alive, so etcd forgets the ids
 /// by itself, also after their sender has ended. Not thread-safe.</summary>
-internal sealed class DuplicateLeases(IEtcdClient etcd, TimeProvider time)
+internal sealed class DuplicateLeases(ICommitStore store, TimeProvider time)
 {
     // etcd deletes the keys of a lease in one step, which holds up all other writes.
     private const int MaxKeys = 5_000;
@@ -25,8 +26,7 @@ internal sealed class DuplicateLeases(IEtcdClient etcd, TimeProvider time)
         {
             TimeSpan use = window / 10 > MinUse ? window / 10 : MinUse;
             var request = new LeaseGrantRequest { TTL = (long)Math.Ceiling((window + use + Slack).TotalSeconds) };
-            LeaseGrantResponse granted = await etcd.Lease
-                .GrantAsync(request, new CallOptions { Repeat = RepeatRule.Idempotent }).ConfigureAwait(false);
+            LeaseGrantResponse granted = await store.GrantLeaseAsync(request).ConfigureAwait(false);
             _leases[window] = lease = new Lease(granted.ID, now + use);
         }
 

@@ -1,30 +1,31 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Inboxes;
 
-/// <summary>Stores the durable messages that come from outside of jobs, by group commit: one request is in flight, and
-/// the next has all that came meanwhile, each with its own guards and its own result. Thread-safe.</summary>
+/// <summary>Stores the durable messages that come from outside of jobs, by group commit, each with its own guards
+/// and its own result. Thread-safe.</summary>
 /// <remarks>Each message puts a key for its id, with its stamp as the value. That key refuses a repeated id, and tells
 /// a request that is sent again after a lost answer that it was applied.</remarks>
 internal sealed class EnqueueClient(
-    IEtcdClient etcd, JobKeys keys, TimeProvider time, OrchestratorOptions limits, TaskCreationOptions continuations)
+    ICommitStore store, IInboxLayout layout, TimeProvider time, OrchestratorOptions limits,
+    TaskCreationOptions continuations)
 {
     private const long MaxWaitingBytes = 64 * 1024 * 1024;
 
     // Without an id, the key must only outlast the repetitions of one request.
     private static readonly TimeSpan WindowWithoutId = TimeSpan.FromSeconds(30);
 
-    private readonly Lock _lock = new();
-    private readonly LinkedList<Part> _waiting = [];
-    private readonly InboxGate _gate = new(etcd, keys, time, limits.TotalInboxLimit, continuations);
-    private readonly DuplicateLeases _leases = new(etcd, time);
-    private long _waitingBytes;
-    private bool _isSending;
+    private readonly InboxGate _gate = new(store, layout, time, limits.TotalInboxLimit, continuations);
+    private readonly DuplicateLeases _leases = new(store, time);
+
+    private GroupCommitter<Part> Committer => field ?? LazyInitializer.EnsureInitialized(
+        ref field!, () => new GroupCommitter<Part>(AttemptAsync) { CheckRoom = CheckRoom });
 
     /// <param name="message">A command or a reminder.</param>
     /// <param name="options">Of the job's kind.</param>
@@ -37,72 +38,46 @@ internal sealed class EnqueueClient(
     {
         var part = new Part(message, options, revived, new TaskCompletionSource<bool>(continuations), cancel)
         {
-            SeenKey = keys.Inbox.Seen(message.Path, message.Id, message.Stamp),
+            SeenKey = layout.Inbox.Seen(message.To, message.Id, message.Stamp),
+            PointerKey = message.Reminder is { } name ? layout.Inbox.ReminderPointer(message.To, name) : null,
         };
-        bool wasSending;
-        lock (_lock)
-        {
-            if (_waiting.Count >= Limits.PendingGroups || _waitingBytes >= MaxWaitingBytes)
-            {
-                return Task.FromException<bool>(new JobException(
-                    "AO-JOB-0330",
-                    $"{_waiting.Count} commands with {_waitingBytes / 1024} KiB wait in this process to be stored."));
-            }
-
-            _waiting.AddLast(part);
-            _waitingBytes += message.Value.Length;
-            (wasSending, _isSending) = (_isSending, true);
-        }
-
-        if (!wasSending)
-        {
-            _ = SendAllAsync();
-        }
-
-        return part.Done.Task.WaitAsync(cancel);
+        Exception? refusal = Committer.Add(part);
+        return refusal is null ? part.Done.Task.WaitAsync(cancel) : Task.FromException<bool>(refusal);
     }
 
-    private async Task SendAllAsync()
+    private static JobException? CheckRoom(int count, long bytes)
     {
-        while (Take(takesAll: false) is { Count: > 0 } parts)
+        if (count < Limits.PendingGroups && bytes < MaxWaitingBytes)
         {
-            bool isSent = false;
-            try
-            {
-                await PrepareAsync(parts).ConfigureAwait(false);
-                parts.RemoveAll(part => part.Done.Task.IsCompleted);
-                isSent = true;
-                await CommitAsync(parts).ConfigureAwait(false);
-                Return(parts);
-            }
-            catch (EtcdException gone) when (isSent && gone.IsLeaseGone())
-            {
-                _leases.Forget();
-                Return(parts);
-            }
-            catch (Exception failure)
-            {
-                // Otherwise the last of many callers would wait for a deadline of each request before its own.
-                Fail(parts, failure, isSent);
-                Fail(Take(takesAll: true), failure, isSent: false);
-            }
+            return null;
         }
+
+        return new JobException(
+            "AO-JOB-0330", $"{count} commands with {bytes / 1024} KiB wait in this process to be stored.");
     }
 
-    private static void Fail(List<Part> parts, Exception failure, bool isSent)
+    private async Task AttemptAsync(List<Part> parts)
     {
-        // etcd may apply the request that fills it, and still answer that it is full.
-        string code = !isSent && failure is EtcdException refused && refused.Is(EtcdErrorTexts.NoSpace)
-            ? "AO-JOB-0330"
-            : "AO-JOB-0305";
-        parts.ForEach(part => part.Done.TrySetException(new JobException(code, failure.Message, isSent, failure)));
+        await PrepareAsync(parts).ConfigureAwait(false);
+        parts.RemoveAll(part => part.IsSettled);
+        parts.ForEach(part => part.IsInFlight = true);
+        try
+        {
+            await CommitAsync(parts).ConfigureAwait(false);
+        }
+        catch (EtcdException gone) when (gone.IsLeaseGone())
+        {
+            _leases.Forget();
+        }
+
+        parts.ForEach(part => part.IsInFlight = false);
     }
 
     private async Task PrepareAsync(List<Part> parts)
     {
         // All probes begin before the first is awaited, so that they share requests.
-        Dictionary<string, Task<InboxTail?>> tails = new(StringComparer.Ordinal);
-        foreach (IGrouping<string, Part> same in parts.GroupBy(part => part.Message.Path, StringComparer.Ordinal))
+        Dictionary<JobAddress, Task<InboxTail?>> tails = [];
+        foreach (IGrouping<JobAddress, Part> same in parts.GroupBy(part => part.Message.To))
         {
             tails[same.Key] = _gate
                 .PrepareAsync(same.Key, same.Sum(part => part.Unreserved), same.First().Options.InboxLimit).AsTask();
@@ -113,7 +88,7 @@ internal sealed class EnqueueClient(
         await Task.WhenAll([.. tails.Values, total, space]).ConfigureAwait(false);
         foreach (Part part in parts)
         {
-            string path = part.Message.Path;
+            JobAddress path = part.Message.To;
             part.Tail = await tails[path].ConfigureAwait(false);
             if (part.Tail is null or { IsDeleted: true })
             {
@@ -145,7 +120,7 @@ internal sealed class EnqueueClient(
         HashSet<string> closed = new(StringComparer.Ordinal);
         foreach (Part part in parts)
         {
-            string path = part.Message.Path;
+            JobAddress path = part.Message.To;
             part.ClosesSegment = !part.OnlyLooks && _gate.IsSegmentFull(path) && closed.Add(path);
             request.Success.Add(Op.Txn(part.OnlyLooks ? LookFor(part) : RequestOf(part)));
         }
@@ -153,13 +128,12 @@ internal sealed class EnqueueClient(
         if (parts.Exists(part => !part.OnlyLooks))
         {
             // etcd looks for puts only at the top of a request when it enforces its quota.
-            request.Success.Add(Op.Put(keys.PutMarker.Bytes, ByteString.Empty));
+            request.Success.Add(Op.Put(layout.PutMarker.Bytes, ByteString.Empty));
         }
 
         if (parts.Count > 0)
         {
-            TxnResponse answer = await etcd.Kv.TxnAsync(request, new CallOptions { Repeat = RepeatRule.Idempotent })
-                .ConfigureAwait(false);
+            TxnResponse answer = await store.TxnAsync(request).ConfigureAwait(false);
             for (int i = 0; i < parts.Count; i++)
             {
                 Settle(parts[i], answer.Responses[i].ResponseTxn);
@@ -168,12 +142,7 @@ internal sealed class EnqueueClient(
     }
 
     // A full inbox must not refuse what adds nothing: a repeated id, or a reminder that replaces another.
-    private TxnRequest LookFor(Part part) => new() { Success = { Op.Get(PointerOf(part) ?? part.SeenKey) } };
-
-    private string? PointerOf(Part part) =>
-        part.Message.Reminder is { } name ? keys.Inbox.ReminderPointer(part.Message.Path, name) : null;
-
-    private string ContestedKeyOf(Part part) => PointerOf(part) ?? part.Revived?.Key.ToStringUtf8() ?? part.SeenKey;
+    private static TxnRequest LookFor(Part part) => new() { Success = { Op.Get(part.PointerKey ?? part.SeenKey) } };
 
     private TxnRequest RequestOf(Part part)
     {
@@ -189,7 +158,7 @@ internal sealed class EnqueueClient(
             request.Failure.Add([Op.Get(seen), Op.Get(new RangeRequest { Key = part.Tail!.SpecKey, KeysOnly = true })]);
         }
 
-        var txn = new InboxTxn(keys, request);
+        var txn = new InboxTxn(layout.Inbox, request);
         txn.RequireTail(part.Tail!, part.ClosesSegment);
         if (message.Reminder is null)
         {
@@ -204,7 +173,7 @@ internal sealed class EnqueueClient(
         {
             request.Compare.Add(Guard.ModRevision(KeyRange.Single(dead.Key)).EqualTo(dead.ModRevision));
             request.Failure.Add(Op.Get(new RangeRequest { Key = dead.Key, KeysOnly = true }));
-            txn.Remove(message.Path, keys.Inbox.Parse(dead.Key.ToStringUtf8())!.Value.Name);
+            txn.Remove(message.To, layout.Inbox.Parse(dead.Key.ToStringUtf8())!.Value.Name);
         }
 
         return request;
@@ -212,7 +181,7 @@ internal sealed class EnqueueClient(
 
     private void Settle(Part part, TxnResponse response)
     {
-        string path = part.Message.Path;
+        JobAddress path = part.Message.To;
         if (response.Succeeded && !part.OnlyLooks)
         {
             if (part.ClosesSegment)
@@ -249,9 +218,9 @@ internal sealed class EnqueueClient(
         }
 
         string? expected = part.Replaced;
-        part.Replaced = PointerOf(part) is { } pointer ? found.GetValueOrDefault(pointer)?.Value.ToStringUtf8() : null;
+        part.Replaced = part.PointerKey is { } pointer ? found.GetValueOrDefault(pointer)?.Value.ToStringUtf8() : null;
         if (part.Revived is { } revived && part.Replaced is { } named
-            && !named.Equals(StoredMessage.Of(keys.Inbox, revived).Name, StringComparison.Ordinal))
+            && !named.Equals(StoredMessage.Of(layout.Inbox, revived).Name, StringComparison.Ordinal))
         {
             // Release 0.4.0 replaces a reminder without removing its dead letter.
             part.Done.TrySetResult(false);
@@ -271,63 +240,25 @@ internal sealed class EnqueueClient(
         }
     }
 
-    /// <summary>Puts those that need another attempt back in front of all others.</summary>
-    private void Return(List<Part> parts)
-    {
-        lock (_lock)
-        {
-            for (int i = parts.Count - 1; i >= 0; i--)
-            {
-                if (!parts[i].Done.Task.IsCompleted)
-                {
-                    _waiting.AddFirst(parts[i]);
-                    _waitingBytes += parts[i].Message.Value.Length;
-                }
-            }
-        }
-    }
-
-    private List<Part> Take(bool takesAll)
-    {
-        List<Part> parts = [];
-
-        // etcd refuses a request that writes a key twice, and checks all guards before it applies any part.
-        HashSet<string> written = new(StringComparer.Ordinal);
-        long bytes = 0;
-        lock (_lock)
-        {
-            while (_waiting.First?.Value is { } next)
-            {
-                bool isCancelled = next.Cancel.IsCancellationRequested;
-                if (!takesAll && !isCancelled
-                    && !(TxnBatch.HasRoomAfter(parts.Count, bytes) && written.Add(ContestedKeyOf(next))))
-                {
-                    break;
-                }
-
-                _waiting.RemoveFirst();
-                _waitingBytes -= next.Message.Value.Length;
-                if (!isCancelled)
-                {
-                    parts.Add(next);
-
-                    // It has up to 16 keys, in which a character can take three bytes.
-                    int keyLength = next.SeenKey.Length + (next.Message.Reminder?.Length ?? 0);
-                    bytes += next.Message.Value.Length + (16 * 3 * keyLength);
-                }
-            }
-
-            _isSending = takesAll || parts.Count > 0;
-        }
-
-        return parts;
-    }
-
     private sealed record Part(
         OutgoingMessage Message, JobOptions Options, KeyValue? Revived, TaskCompletionSource<bool> Done,
-        CancellationToken Cancel)
+        CancellationToken Cancel) : IGroupPart
     {
         public required string SeenKey { get; init; }
+
+        /// <summary>The key that has the reminder's name; null for a command.</summary>
+        public required string? PointerKey { get; init; }
+
+        public string ContestedKey => PointerKey ?? Revived?.Key.ToStringUtf8() ?? SeenKey;
+
+        public int PayloadBytes => Message.Value.Length;
+
+        // It has up to 16 keys, in which a character can take three bytes.
+        public int RequestBytes => PayloadBytes + (16 * 3 * (SeenKey.Length + (Message.Reminder?.Length ?? 0)));
+
+        public bool IsSettled => Done.Task.IsCompleted;
+
+        public bool IsInFlight { get; set; }
 
         /// <summary>The weight for which it still needs room. A dead letter has its room.</summary>
         public int Unreserved { get; set; } = Revived is null ? Message.Weight : 0;
@@ -349,5 +280,13 @@ internal sealed class EnqueueClient(
         public JobException? Refusal { get; set; }
 
         public bool OnlyLooks => Refusal is not null;
+
+        public void Fail(Exception failure)
+        {
+            // etcd may apply the request that fills it, and still answer that it is full.
+            bool isFull = !IsInFlight && failure is EtcdException refused && refused.Is(EtcdErrorTexts.NoSpace);
+            string code = isFull ? "AO-JOB-0330" : "AO-JOB-0305";
+            Done.TrySetException(new JobException(code, failure.Message, isOutcomeUnknown: IsInFlight, failure));
+        }
     }
 }

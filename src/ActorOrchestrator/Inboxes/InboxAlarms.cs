@@ -1,9 +1,9 @@
-using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Context;
 
 namespace ActorOrchestrator.Inboxes;
 
 /// <summary>Wakes the inboxes of a process at times of the wall clock, with one timer for all of them.</summary>
-internal sealed class InboxAlarms(JobHost host)
+internal sealed class InboxAlarms(LoopContext loop)
 {
     private const string Timer = "#inbox-alarms";
 
@@ -33,7 +33,7 @@ internal sealed class InboxAlarms(JobHost host)
     /// <summary>Wakes those whose time has come.</summary>
     public void Check()
     {
-        DateTimeOffset now = host.Setting.Time.GetUtcNow();
+        DateTimeOffset now = loop.Setting.Time.GetUtcNow();
         Alarm[] due = [.. _alarms.TakeWhile(alarm => alarm.At <= now)];
         _alarms.ExceptWith(due);
         StartTimer();
@@ -42,9 +42,9 @@ internal sealed class InboxAlarms(JobHost host)
 
     private void StartTimer()
     {
-        if (_alarms.Min?.At - host.Setting.Time.GetUtcNow() is { } left)
+        if (_alarms.Min?.At - loop.Setting.Time.GetUtcNow() is { } left)
         {
-            host.After(Timer, TimeSpan.FromTicks(Math.Clamp(left.Ticks, MinWait.Ticks, MaxWait.Ticks)), Check);
+            loop.After(Timer, TimeSpan.FromTicks(Math.Clamp(left.Ticks, MinWait.Ticks, MaxWait.Ticks)), Check);
         }
     }
 

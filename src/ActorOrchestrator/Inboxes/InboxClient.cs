@@ -1,6 +1,7 @@
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Inboxes;
@@ -8,7 +9,7 @@ namespace ActorOrchestrator.Inboxes;
 /// <summary>Reads and changes inboxes from outside of their jobs. Thread-safe.</summary>
 /// <remarks>What only removes entries puts no key, so it works while etcd is full.</remarks>
 internal sealed class InboxClient(
-    IEtcdClient etcd, JobKeys keys, TimeProvider time, MessageEncoder encoder, EnqueueClient sender)
+    IEtcdClient etcd, IInboxLayout layout, TimeProvider time, MessageEncoder encoder, EnqueueClient sender)
 {
     private const int EntriesShown = 50;
     private const int InboxesAtOnce = 25;
@@ -23,7 +24,15 @@ internal sealed class InboxClient(
         (InboxKeys.DeadLetters, InboxEntryState.DeadLetter),
     ];
 
-    public InboxRepairClient Repairs { get; } = new(etcd, keys, time, encoder, sender);
+    public InboxRepairClient Repairs { get; } = new(etcd, layout, time, encoder, sender);
+
+    public static InboxClient Create(
+        IEtcdClient etcd, IInboxLayout layout, TimeProvider time, MessageEncoder encoder, OrchestratorOptions limits,
+        TaskCreationOptions continuations)
+    {
+        var sender = new EnqueueClient(new EtcdCommitStore(etcd), layout, time, limits, continuations);
+        return new InboxClient(etcd, layout, time, encoder, sender);
+    }
 
     public Task<bool> EnqueueAsync(Envelope command, string? id, JobOptions options, CancellationToken cancel)
     {
@@ -35,34 +44,31 @@ internal sealed class InboxClient(
         Envelope message, string name, DateTimeOffset dueAt, JobOptions options, CancellationToken cancel) =>
         sender.SendAsync(encoder.Reminder(message, name, dueAt, time.GetUtcNow()), options, revived: null, cancel);
 
-    public async Task<bool> CancelReminderAsync(string path, string name, CancellationToken cancel)
+    public async Task<bool> CancelReminderAsync(JobAddress path, string name, CancellationToken cancel)
     {
-        JobKeys.RequireName(name, "name of a reminder");
+        JobAddress.RequireName(name, "name of a reminder");
         InboxRepairClient.RequireCancellableReminders(path);
-        var read = new TxnRequest { Success = { Op.Get(keys.Inbox.ReminderPointer(path, name)) } };
+        var read = new TxnRequest { Success = { Op.Get(layout.Inbox.ReminderPointer(path, name)) } };
         TxnResponse answer = await SendAsync(read, cancel).ConfigureAwait(false);
         bool hasExisted = false;
         while (answer.Responses[0].ResponseRange?.Kvs is [var pointer])
         {
             hasExisted = true;
             var request = new TxnRequest();
-            new InboxTxn(keys, request).CancelReminder(path, name, pointer.Value.ToStringUtf8());
+            new InboxTxn(layout.Inbox, request).CancelReminder(path, name, pointer.Value.ToStringUtf8());
             answer = await SendAsync(request, cancel).ConfigureAwait(false);
         }
 
         return hasExisted;
     }
 
-    public async Task<InboxStatus?> GetAsync(string path, CancellationToken cancel)
+    public async Task<InboxStatus?> GetAsync(JobAddress path, CancellationToken cancel)
     {
         var request = new TxnRequest { Success = { ReadsOf(path, isSummary: false) } };
-        request.Success.Add(TxnParts.Read(keys.Claims.At(path).Key));
-        request.Success.Add(TxnParts.Read(keys.Reports.At(path).Key, withValue: true));
+        Func<TxnResponse, RunningDelivery?> findRunning = layout.ReadRunningDelivery(path, request);
         TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
         InboxStatus? inbox = StatusOf(path, [.. read.Responses]);
-        long? token = StoredJob.StateOf(read.Responses[^2])?.CreateRevision;
-        var report = StoredJob.StateOf(read.Responses[^1])?.Read(keys.Reports.Form) as Lookup<JobReport>.Found;
-        if (inbox is null || report?.Value.Delivery is not { } running || report.Value.Token != token)
+        if (inbox is null || findRunning(read) is not { } running)
         {
             return inbox;
         }
@@ -77,15 +83,15 @@ internal sealed class InboxClient(
     public async Task<ImmutableArray<InboxStatus>> ListAsync(string? kind, CancellationToken cancel)
     {
         const string TailSuffix = "/tail";
-        string prefix = keys.Inbox.CursorsPrefix;
+        string prefix = layout.Inbox.CursorsPrefix;
         var cursors = KeyRange.Prefix(kind is null ? prefix : $"{prefix}{IdText.Escape(kind)}/");
         List<InboxStatus> inboxes = [];
         await foreach (RangePage page in etcd.Kv.RangePagesAsync(cursors, null, cancel).ConfigureAwait(false))
         {
-            IEnumerable<string> paths = page.Kvs.Select(kv => kv.Key.ToStringUtf8())
+            IEnumerable<JobAddress> paths = page.Kvs.Select(kv => kv.Key.ToStringUtf8())
                 .Where(key => key.EndsWith(TailSuffix, StringComparison.Ordinal))
-                .Select(key => key[prefix.Length..^TailSuffix.Length]);
-            foreach (string[] some in paths.Chunk(InboxesAtOnce))
+                .Select(key => JobAddress.FromPath(key[prefix.Length..^TailSuffix.Length]));
+            foreach (JobAddress[] some in paths.Chunk(InboxesAtOnce))
             {
                 // Not nested, because etcd passes a nested transaction through its log even if it only reads.
                 var request = new TxnRequest { Success = { some.SelectMany(path => ReadsOf(path, isSummary: true)) } };
@@ -105,7 +111,7 @@ internal sealed class InboxClient(
 
     /// <summary>Applies a change to those inboxes of a kind that need it, and adds up its results.</summary>
     public async Task<int> ChangeAllAsync(
-        string kind, Func<InboxStatus, bool> needsChange, Func<string, Task<int>> change, CancellationToken cancel)
+        string kind, Func<InboxStatus, bool> needsChange, Func<JobAddress, Task<int>> change, CancellationToken cancel)
     {
         ArgumentException.ThrowIfNullOrEmpty(kind);
         ImmutableArray<InboxStatus> inboxes = await ListAsync(kind, cancel).ConfigureAwait(false);
@@ -121,7 +127,7 @@ internal sealed class InboxClient(
         {
             try
             {
-                return await change(JobKeys.PathOf(kind, inbox.Id)).ConfigureAwait(false);
+                return await change(JobAddress.Of(kind, inbox.Id)).ConfigureAwait(false);
             }
             catch (JobException gone) when (gone.Code is JobException.NotFoundCode)
             {
@@ -131,42 +137,42 @@ internal sealed class InboxClient(
     }
 
     /// <summary>Removes the inbox that a process of release 0.3.0 has left when it deleted the job.</summary>
-    public async Task RemoveOrphanAsync(string path, CancellationToken cancel)
+    public async Task RemoveOrphanAsync(JobAddress path, CancellationToken cancel)
     {
         TxnResponse read = await SendAsync(new() { Success = { OwnerReads(path) } }, cancel).ConfigureAwait(false);
-        KeyState? spec = StoredJob.StateOf(read.Responses[0]), tail = StoredJob.StateOf(read.Responses[1]);
+        KeyState? spec = TxnParts.StateOf(read.Responses[0]), tail = TxnParts.StateOf(read.Responses[1]);
         if (tail is not null && !(tail.CreateRevision > spec?.CreateRevision))
         {
-            await SendAsync(new JobTxns(keys).RemoveInbox(path, tail), cancel).ConfigureAwait(false);
+            await SendAsync(InboxTxn.RemoveInbox(layout.Inbox, path, tail), cancel).ConfigureAwait(false);
         }
     }
 
     private static RequestOp First(KeyRange range, int limit, bool isKeysOnly = false) =>
         Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, Limit = limit, KeysOnly = isKeysOnly });
 
-    private RequestOp[] OwnerReads(string path) =>
-        [TxnParts.Read(keys.Specs.At(path).Key), TxnParts.Read(EtcdKey.Of(keys.Inbox.Tail(path)))];
+    private RequestOp[] OwnerReads(JobAddress path) =>
+        [TxnParts.Read(layout.ReceiverKey(path)), TxnParts.Read(EtcdKey.Of(layout.Inbox.Tail(path)))];
 
     // A summary needs only the values of the first command and the first reminder, for their times and errors.
-    private IEnumerable<RequestOp> ReadsOf(string path, bool isSummary) =>
+    private IEnumerable<RequestOp> ReadsOf(JobAddress path, bool isSummary) =>
     [
         .. OwnerReads(path),
         .. Groups.Select(group => First(
-            keys.Inbox.Entries(path, group.Group), isSummary ? 1 : EntriesShown,
+            layout.Inbox.Entries(path, group.Group), isSummary ? 1 : EntriesShown,
             isKeysOnly: isSummary && group.State is InboxEntryState.DeadLetter)),
     ];
 
-    private StoredMessage EntryOf(KeyValue kv) => StoredMessage.Of(keys.Inbox, kv);
+    private StoredMessage EntryOf(KeyValue kv) => StoredMessage.Of(layout.Inbox, kv);
 
-    private InboxStatus? StatusOf(string path, ResponseOp[] read)
+    private InboxStatus? StatusOf(JobAddress path, ResponseOp[] read)
     {
-        if (StoredJob.StateOf(read[0]) is not { } spec)
+        if (TxnParts.StateOf(read[0]) is not { } spec)
         {
             return null;
         }
 
-        var status = new InboxStatus(JobKeys.KindOf(path), JobKeys.IdOf(path));
-        if (!(StoredJob.StateOf(read[1])?.CreateRevision > spec.CreateRevision))
+        var status = new InboxStatus(path.Kind, path.Id);
+        if (!(TxnParts.StateOf(read[1])?.CreateRevision > spec.CreateRevision))
         {
             return status;
         }

@@ -3,8 +3,6 @@ using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Jobs.Ownership;
 using ActorOrchestrator.Keys;
 using ActorOrchestrator.Runtime;
 using Google.Protobuf;
@@ -16,21 +14,17 @@ namespace ActorOrchestrator.Inboxes;
 /// <remarks>A batch may be applied twice in a row, and the receiver of a command may acknowledge it in between. So the
 /// transaction requires that its <i>witness</i>, a key that it writes, is no newer than the job's last answer before
 /// the first attempt.</remarks>
-/// <param name="host">Of the process.</param>
-/// <param name="path">The job.</param>
 /// <param name="changes">What it adds and cancels.</param>
 /// <param name="reminders">The entries of the job's reminders as far as they are known, by name. It is updated.</param>
 internal sealed class InboxCommit(
-    JobHost host, string path, InboxChanges changes, Dictionary<string, string?> reminders)
+    InboxContext context, IInboxOwner owner, JobAddress path, InboxChanges changes,
+    Dictionary<string, string?> reminders)
 {
-    // Jobs must be able to work off a backlog that has filled the inboxes, so they may exceed what others may.
-    public const int HeadroomOfSaves = 2;
-
     // The checkpoint or the witness, the head, and up to three for the entry that was delivered.
     private const int OwnOperations = 6;
     private const int OperationsPerMessage = 5;
 
-    private readonly List<(string Path, InboxTail Tail)> _tails = [];
+    private readonly List<(JobAddress Path, InboxTail Tail)> _tails = [];
     private readonly List<(string Name, string? Entry)> _written = [];
     private List<string>? _closed;
     private bool _isReserved;
@@ -41,11 +35,11 @@ internal sealed class InboxCommit(
     {
         Committed,
         Retry,
-        ClaimLost,
+        Fenced,
     }
 
     /// <summary>Null if it records a failed delivery.</summary>
-    public JobInstance.PendingSave? Save { get; init; }
+    public PendingSave? Save { get; init; }
 
     /// <summary>The delivery that it ends, or whose handler has made it; null if there is none.</summary>
     public OpenDelivery? Delivery { get; init; }
@@ -62,7 +56,7 @@ internal sealed class InboxCommit(
     /// <summary>Why it will never be committed; null if it may be.</summary>
     public JobException? Refusal { get; private set; }
 
-    /// <summary>Set when the claim has ended, and nobody waits for it any more.</summary>
+    /// <summary>Set when the ownership has ended, and nobody waits for it any more.</summary>
     public bool IsAbandoned { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 
     public IEnumerable<OutgoingMessage> Messages => changes.Messages;
@@ -78,7 +72,7 @@ internal sealed class InboxCommit(
 
     /// <summary>The key of the delivered command, if this commit must not be applied after it was discarded.</summary>
     private string? RequiredEntry => Delivery is { IsNamed: false } && !(IsBare && Save?.Checkpoint is null)
-        ? host.Keys.Inbox.Entry(path, Delivery.Entry.Name)
+        ? context.Keys.Entry(path, Delivery.Entry.Name)
         : null;
 
     /// <summary>The delivered reminder, if other code has cancelled or replaced it since. That change counts as the
@@ -89,12 +83,12 @@ internal sealed class InboxCommit(
             : null;
 
     private EtcdKey Witness => Save?.Checkpoint is null
-        ? EtcdKey.Of(host.Keys.Inbox.Committed(path))
-        : host.Keys.Checkpoint(path);
+        ? EtcdKey.Of(context.Keys.Committed(path))
+        : owner.CheckpointKey;
 
-    /// <summary>Finds the inboxes that it adds to, and reserves room in them.</summary>
-    /// <param name="onDone">Called on the loop if it is not ready or refused when this returns.</param>
-    public void Prepare(Action onDone)
+    /// <summary>Finds the inboxes that it adds to, and reserves room in them. If that needs etcd, the owner is told
+    /// when it is done.</summary>
+    public void Prepare()
     {
         if (IsReady || Refusal is not null)
         {
@@ -113,10 +107,10 @@ internal sealed class InboxCommit(
         async Task ContinueAsync()
         {
             JobException? refusal = await prepared.ConfigureAwait(false);
-            host.Later(() =>
+            context.Loop.Later(() =>
             {
                 Take(refusal);
-                onDone();
+                owner.OnInboxChanged();
             });
         }
 
@@ -126,12 +120,19 @@ internal sealed class InboxCommit(
     public bool Fits(TxnBatch batch) => batch.Fits(Operations) && _tails.TrueForAll(tail => batch.MayAddTo(tail.Path));
 
     /// <param name="batch">That it goes into.</param>
-    /// <param name="token">Of the claim.</param>
     /// <param name="answeredAt">The revision of the last answer to this job.</param>
     /// <param name="head">The segment to store as the head; null if the stored one stays.</param>
-    public TxnRequest Build(TxnBatch batch, long token, long answeredAt, long? head)
+    public TxnRequest Build(TxnBatch batch, long answeredAt, long? head)
     {
-        TxnRequest request = host.Txns.Save(path, token, Save?.Checkpoint, report: null);
+        var request = new TxnRequest
+        {
+            Compare = { Guard.CreateRevision(KeyRange.Single(owner.FenceKey.Bytes)).EqualTo(owner.Token) },
+        };
+        if (Save?.Checkpoint is { } checkpoint)
+        {
+            request.Success.Add(TxnParts.Put(owner.CheckpointKey, checkpoint, lease: 0));
+        }
+
         _since ??= answeredAt;
         if (NeedsWitness)
         {
@@ -149,11 +150,11 @@ internal sealed class InboxCommit(
 
         if (head is { } segment)
         {
-            request.Success.Add(Op.Put(host.Keys.Inbox.Head(path), segment.ToString(CultureInfo.InvariantCulture)));
+            request.Success.Add(Op.Put(context.Keys.Head(path), segment.ToString(CultureInfo.InvariantCulture)));
         }
 
         request.Success.AddRange(changes.Writes);
-        var txn = new InboxTxn(host.Keys, request) { Detached = Replacement?.Name };
+        var txn = new InboxTxn(context.Keys, request) { Detached = Replacement?.Name };
         _written.Clear();
         AddMessages(txn, batch);
         if (Delivery is not null)
@@ -164,7 +165,7 @@ internal sealed class InboxCommit(
         return request;
     }
 
-    public Outcome OnAnswered(TxnResponse response, long token)
+    public Outcome OnAnswered(TxnResponse response)
     {
         if (!response.Succeeded)
         {
@@ -174,20 +175,20 @@ internal sealed class InboxCommit(
                 return Outcome.Retry;
             }
 
-            if (StoredJob.StateOf(response.Responses[0])?.CreateRevision != token)
+            if (TxnParts.StateOf(response.Responses[0])?.CreateRevision != owner.Token)
             {
-                return Outcome.ClaimLost;
+                return Outcome.Fenced;
             }
 
-            if (!(StoredJob.StateOf(response.Responses[1])?.ModRevision > _since))
+            if (!(TxnParts.StateOf(response.Responses[1])?.ModRevision > _since))
             {
                 return OnGuardsFailed(InboxTxn.Found(response));
             }
         }
 
-        foreach ((string target, InboxTail tail) in _tails.Where(tail => _closed?.Contains(tail.Path) is true))
+        foreach ((JobAddress target, InboxTail tail) in _tails.Where(tail => _closed?.Contains(tail.Path) is true))
         {
-            host.Inboxes.OnSegmentClosed(target, tail);
+            context.Gate.OnSegmentClosed(target, tail);
         }
 
         if (Delivery?.Reminder is { } name)
@@ -251,10 +252,10 @@ internal sealed class InboxCommit(
     private void AddMessages(InboxTxn txn, TxnBatch batch)
     {
         _closed = null;
-        foreach ((string target, InboxTail tail) in _tails)
+        foreach ((JobAddress target, InboxTail tail) in _tails)
         {
             batch.AddTo(target);
-            bool closesSegment = host.Inboxes.IsSegmentFull(target) && batch.TryCloseSegment(target);
+            bool closesSegment = context.Gate.IsSegmentFull(target) && batch.TryCloseSegment(target);
             txn.RequireTail(tail, closesSegment);
             if (closesSegment)
             {
@@ -267,7 +268,7 @@ internal sealed class InboxCommit(
         {
             if (message.Reminder is not { } name)
             {
-                InboxTail tail = _tails.Find(one => one.Path.Equals(message.Path, StringComparison.Ordinal)).Tail;
+                InboxTail tail = _tails.Find(one => one.Path == message.To).Tail;
                 txn.AddCommand(message, tail.Segment);
             }
             else if (!name.Equals(superseded, StringComparison.Ordinal))
@@ -329,12 +330,12 @@ internal sealed class InboxCommit(
         bool isExplained = false;
         foreach ((string name, _) in _written)
         {
-            string? entry = found.GetValueOrDefault(host.Keys.Inbox.ReminderPointer(path, name))?.Value.ToStringUtf8();
+            string? entry = found.GetValueOrDefault(context.Keys.ReminderPointer(path, name))?.Value.ToStringUtf8();
             isExplained |= !string.Equals(entry, reminders.GetValueOrDefault(name), StringComparison.Ordinal);
             reminders[name] = entry;
         }
 
-        host.Inboxes.OnGuardsFailed(_tails, found, isExplained);
+        context.Gate.OnGuardsFailed(_tails, found, isExplained);
         IsReady = changes.Messages.IsEmpty;
     }
 
@@ -356,8 +357,8 @@ internal sealed class InboxCommit(
             }
 
             // Short, and not cancelled: a cancelled delay would continue outside a simulation.
-            TimeSpan pause = host.Pauses.AfterFailures(Math.Min(failures, 4));
-            await Task.Delay(pause, host.Setting.Time, CancellationToken.None).ConfigureAwait(false);
+            TimeSpan pause = context.Loop.Pauses.AfterFailures(Math.Min(failures, 4));
+            await Task.Delay(pause, context.Loop.Setting.Time, CancellationToken.None).ConfigureAwait(false);
         }
 
         return null;
@@ -365,21 +366,21 @@ internal sealed class InboxCommit(
 
     private async Task<JobException?> TryPrepareAsync()
     {
-        InboxGate gate = host.Inboxes;
-        (string Path, int Weight, long Limit)[] demands =
+        InboxGate gate = context.Gate;
+        (JobAddress Path, int Weight, long Limit)[] demands =
         [
-            .. from same in changes.Messages.GroupBy(message => message.Path, StringComparer.Ordinal)
-               select (same.Key, _isReserved ? 0 : same.Sum(message => message.Weight), LimitOf(same.Key)),
+            .. from same in changes.Messages.GroupBy(message => message.To)
+               select (same.Key, _isReserved ? 0 : same.Sum(message => message.Weight), context.LimitOf(same.Key)),
         ];
         await gate.PrepareTotalAsync(demands.Sum(demand => demand.Weight)).ConfigureAwait(false);
         InboxTail?[] tails = await Task.WhenAll(
             demands.Select(demand => gate.PrepareAsync(demand.Path, demand.Weight, demand.Limit).AsTask()))
             .ConfigureAwait(false);
         _tails.Clear();
-        foreach (((string target, int weight, long limit), InboxTail? tail) in demands.Zip(tails))
+        foreach (((JobAddress target, int weight, long limit), InboxTail? tail) in demands.Zip(tails))
         {
             // A job that is being deleted may finish its last handler, which may set its own next reminder.
-            if (tail is { IsDeleted: true } && !target.Equals(path, StringComparison.Ordinal))
+            if (tail is { IsDeleted: true } && target != path)
             {
                 return InboxGate.BeingDeleted(target);
             }
@@ -394,13 +395,5 @@ internal sealed class InboxCommit(
 
         _isReserved = true;
         return null;
-    }
-
-    private long LimitOf(string target)
-    {
-        string kind = JobKeys.KindOf(target);
-        return (long)HeadroomOfSaves
-            * host.Setting.Options.Jobs.Find(added => added.Name.Equals(kind, StringComparison.Ordinal))!
-                .Options.InboxLimit;
     }
 }

@@ -1,7 +1,6 @@
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
@@ -9,13 +8,10 @@ namespace ActorOrchestrator.Inboxes;
 
 /// <summary>Tells a sender where the entries of a job go, and whether there is room for them. It asks etcd only when
 /// what it remembers has run out. Thread-safe.</summary>
-/// <param name="etcd">The store.</param>
-/// <param name="keys">Of the orchestrator.</param>
-/// <param name="time">The clock.</param>
 /// <param name="totalLimit">The weight that all inboxes together may have.</param>
 /// <param name="continuations">Where callers continue.</param>
 internal sealed class InboxGate(
-    IEtcdClient etcd, JobKeys keys, TimeProvider time, long totalLimit, TaskCreationOptions continuations)
+    ICommitStore store, IInboxLayout layout, TimeProvider time, long totalLimit, TaskCreationOptions continuations)
 {
     private const string Weights = "A message above 1 KiB counts as 4, 16 or 64.";
     private const int MaxTargets = 100_000;
@@ -25,7 +21,7 @@ internal sealed class InboxGate(
     private static readonly TimeSpan FullStoreAge = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
-    private readonly SharedTxnClient _shared = new(etcd, keys.PutMarker, continuations);
+    private readonly SharedTxnClient _shared = new(store, layout.PutMarker, continuations);
     private readonly Dictionary<string, Target> _targets = new(StringComparer.Ordinal);
     private readonly Allowance _total = new();
     private Task _totalCount = Task.CompletedTask;
@@ -40,7 +36,7 @@ internal sealed class InboxGate(
     /// <param name="limit">Of the job's inbox.</param>
     /// <returns>Null if there is no such job.</returns>
     /// <exception cref="EtcdException">It could not be read.</exception>
-    public async ValueTask<InboxTail?> PrepareAsync(string path, int weight, long limit)
+    public async ValueTask<InboxTail?> PrepareAsync(JobAddress path, int weight, long limit)
     {
         Target target;
         bool needsCount;
@@ -98,8 +94,7 @@ internal sealed class InboxGate(
         bool isFull = false;
         try
         {
-            StatusResponse status = await etcd.Maintenance.StatusAsync(new CallOptions { Repeat = RepeatRule.Never })
-                .ConfigureAwait(false);
+            StatusResponse status = await store.StatusAsync().ConfigureAwait(false);
 
             // A file that has outgrown the assumed quota shows that the real one is larger.
             var usage = StoreUsage.Of(status);
@@ -118,7 +113,7 @@ internal sealed class InboxGate(
     }
 
     /// <returns>Null if the weight is reserved, and otherwise why it is not.</returns>
-    public JobException? TryReserve(string path, int weight, long limit)
+    public JobException? TryReserve(JobAddress path, int weight, long limit)
     {
         lock (_lock)
         {
@@ -137,7 +132,7 @@ internal sealed class InboxGate(
     }
 
     /// <summary>Whether this sender has added so much to the job's segment that it should close it.</summary>
-    public bool IsSegmentFull(string path)
+    public bool IsSegmentFull(JobAddress path)
     {
         lock (_lock)
         {
@@ -145,18 +140,18 @@ internal sealed class InboxGate(
         }
     }
 
-    public void OnSegmentClosed(string path, InboxTail closed) => Advance(path, closed, closed.Segment + 1);
+    public void OnSegmentClosed(JobAddress path, InboxTail closed) => Advance(path, closed, closed.Segment + 1);
 
     /// <summary>A transaction that required tails has failed.</summary>
     /// <param name="required">By the paths of their jobs.</param>
     /// <param name="found">What it has read.</param>
     /// <param name="isExplained">Whether another of its guards is known to have failed.</param>
     public void OnGuardsFailed(
-        List<(string Path, InboxTail Tail)> required, Dictionary<string, KeyValue> found, bool isExplained)
+        List<(JobAddress Path, InboxTail Tail)> required, Dictionary<string, KeyValue> found, bool isExplained)
     {
-        foreach ((string path, InboxTail tail) in required)
+        foreach ((JobAddress path, InboxTail tail) in required)
         {
-            long segment = found.GetValueOrDefault(keys.Inbox.Tail(path))?.Version ?? 0;
+            long segment = found.GetValueOrDefault(layout.Inbox.Tail(path))?.Version ?? 0;
             if (segment > tail.Segment)
             {
                 isExplained = true;
@@ -174,12 +169,12 @@ internal sealed class InboxGate(
         }
     }
 
-    public static JobException NoSuchJob(string path) => new(
+    public static JobException NoSuchJob(JobAddress path) => new(
         "AO-JOB-0301",
-        $"There is no job {JobKeys.KindOf(path)}/{JobKeys.IdOf(path)}. Add it with PutAsync or TryAddAsync first.");
+        $"There is no job {path.Kind}/{path.Id}. Add it with PutAsync or TryAddAsync first.");
 
-    public static JobException BeingDeleted(string path) =>
-        new("AO-JOB-0301", $"The job {JobKeys.KindOf(path)}/{JobKeys.IdOf(path)} is being deleted.");
+    public static JobException BeingDeleted(JobAddress path) =>
+        new("AO-JOB-0301", $"The job {path.Kind}/{path.Id} is being deleted.");
 
     // Of several that await one task, all but the first continue on the thread pool, and so would leave a simulation.
     private static Task Join(Task shared) => shared.ContinueWith(
@@ -192,11 +187,11 @@ internal sealed class InboxGate(
     // A large entry is counted once among all entries, and for the rest of its weight by its marker.
     private IEnumerable<RequestOp> Counts(string? path) =>
     [
-        TxnParts.Count(path is null ? keys.Inbox.All.Range : keys.Inbox.Entries(path)),
-        .. InboxKeys.LargeWeights.Select(weight => TxnParts.Count(keys.Inbox.WeightMarkers(weight, path))),
+        TxnParts.Count(path is null ? layout.Inbox.All.Range : layout.Inbox.Entries(path)),
+        .. InboxKeys.LargeWeights.Select(weight => TxnParts.Count(layout.Inbox.WeightMarkers(weight, path))),
     ];
 
-    private string? WhyFull(string path, Target target, int weight, long limit)
+    private string? WhyFull(JobAddress path, Target target, int weight, long limit)
     {
         if (!target.Allowance.HasRoom(weight, limit))
         {
@@ -216,7 +211,7 @@ internal sealed class InboxGate(
                 + "reclaim. If it is older than 3.6 and its quota is not 2 GiB, set AssumedQuotaBytes.";
     }
 
-    private Target TargetOf(string path)
+    private Target TargetOf(JobAddress path)
     {
         if (!_targets.TryGetValue(path, out Target? target))
         {
@@ -231,7 +226,7 @@ internal sealed class InboxGate(
         return target;
     }
 
-    private void Advance(string path, InboxTail seen, long segment)
+    private void Advance(JobAddress path, InboxTail seen, long segment)
     {
         lock (_lock)
         {
@@ -245,8 +240,7 @@ internal sealed class InboxGate(
 
     private async Task CountTotalAsync()
     {
-        TxnResponse counts = await etcd.Kv.TxnAsync(
-            new TxnRequest { Success = { Counts(path: null) } }, new CallOptions { Repeat = RepeatRule.Idempotent })
+        TxnResponse counts = await store.TxnAsync(new TxnRequest { Success = { Counts(path: null) } })
             .ConfigureAwait(false);
         lock (_lock)
         {
@@ -254,16 +248,16 @@ internal sealed class InboxGate(
         }
     }
 
-    private async Task ProbeAsync(string path, Target target, bool needsCount)
+    private async Task ProbeAsync(JobAddress path, Target target, bool needsCount)
     {
-        EtcdKey specKey = keys.Specs.At(path).Key;
-        var tailKey = EtcdKey.Of(keys.Inbox.Tail(path));
+        EtcdKey specKey = layout.ReceiverKey(path);
+        var tailKey = EtcdKey.Of(layout.Inbox.Tail(path));
         while (true)
         {
             var read = new TxnRequest { Success = { TxnParts.Read(specKey, withValue: true), TxnParts.Read(tailKey) } };
             read.Success.AddRange(needsCount ? Counts(path) : []);
             TxnResponse found = await _shared.SendAsync(tailKey, read, CancellationToken.None).ConfigureAwait(false);
-            KeyState? spec = StoredJob.StateOf(found.Responses[0]), tail = StoredJob.StateOf(found.Responses[1]);
+            KeyState? spec = TxnParts.StateOf(found.Responses[0]), tail = TxnParts.StateOf(found.Responses[1]);
             if (spec is null || tail?.CreateRevision > spec.CreateRevision)
             {
                 InboxTail? probed = spec is null
@@ -271,13 +265,14 @@ internal sealed class InboxGate(
                     : new InboxTail(specKey.Bytes, spec.CreateRevision, tailKey.Bytes, tail!.Version)
                     {
                         SpecModified = spec.ModRevision,
-                        IsDeleted = spec.Read(keys.Specs.Form) is Lookup<JobSpec>.Found { Value.Deleted: true },
+                        IsDeleted = layout.IsBeingDeleted(spec),
                     };
                 OnProbed(target, probed, needsCount ? WeightOf(found.Responses.Skip(2)) : null);
                 return;
             }
 
-            TxnRequest repair = tail is null ? CreateTail(spec, tailKey) : new JobTxns(keys).RemoveInbox(path, tail);
+            TxnRequest repair =
+                tail is null ? CreateTail(spec, tailKey) : InboxTxn.RemoveInbox(layout.Inbox, path, tail);
             await _shared.SendAsync(tailKey, repair, CancellationToken.None).ConfigureAwait(false);
         }
 

@@ -1,7 +1,6 @@
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
@@ -11,7 +10,7 @@ namespace ActorOrchestrator.Inboxes;
 /// <remarks>The job may be running. Its owner learns of a change from its watch, and its commits require that their
 /// command still exists. A discard puts no key, so it works while etcd is full.</remarks>
 internal sealed class InboxRepairClient(
-    IEtcdClient etcd, JobKeys keys, TimeProvider time, MessageEncoder encoder, EnqueueClient sender)
+    IEtcdClient etcd, IInboxLayout layout, TimeProvider time, MessageEncoder encoder, EnqueueClient sender)
 {
     private const int DeadLettersAtOnce = 50;
 
@@ -22,9 +21,9 @@ internal sealed class InboxRepairClient(
 
     /// <summary>Without its reminder, a schedule would look healthy and never run.</summary>
     /// <exception cref="JobException">The job is a schedule.</exception>
-    public static void RequireCancellableReminders(string path)
+    public static void RequireCancellableReminders(JobAddress path)
     {
-        if (JobKeys.KindOf(path) is ScheduleDefinition.Kind)
+        if (path.Kind is ScheduleDefinition.Kind)
         {
             throw new JobException(
                 "AO-JOB-0341", "The reminder of a schedule cannot be cancelled. Pause the schedule instead.");
@@ -32,7 +31,7 @@ internal sealed class InboxRepairClient(
     }
 
     /// <summary>Makes dead letters the newest entries, in the order in which they were first stored.</summary>
-    public Task<int> RetryAsync(string path, string? key, CancellationToken cancel)
+    public Task<int> RetryAsync(JobAddress path, string? key, CancellationToken cancel)
     {
         return ForDeadLettersAsync(path, key, RetryPageAsync, cancel);
 
@@ -49,14 +48,14 @@ internal sealed class InboxRepairClient(
     }
 
     /// <summary>Ends the backoff of the first command and the first reminder.</summary>
-    public async Task<int> RetryNowAsync(string path, CancellationToken cancel)
+    public async Task<int> RetryNowAsync(JobAddress path, CancellationToken cancel)
     {
         List<KeyValue> first = [.. await ReadFirstAsync(InboxKeys.Reminders).ConfigureAwait(false)];
         if (await ReadFirstAsync(InboxKeys.Commands).ConfigureAwait(false) is [var command])
         {
             // Within a segment, the order of delivery is not that of the keys.
             long segment = InboxKeys.NumberOf(EntryOf(command).Name);
-            RangeRequest whole = RequestOf(keys.Inbox.Segments(path, segment, segment + 1), limit: 0);
+            RangeRequest whole = RequestOf(layout.Inbox.Segments(path, segment, segment + 1), limit: 0);
             first.AddRange((await ReadAsync(path, whole, cancel).ConfigureAwait(false)).Kvs);
         }
 
@@ -80,13 +79,13 @@ internal sealed class InboxRepairClient(
 
         async Task<IList<KeyValue>> ReadFirstAsync(string group)
         {
-            RangeRequest range = RequestOf(keys.Inbox.Entries(path, group), limit: 1);
+            RangeRequest range = RequestOf(layout.Inbox.Entries(path, group), limit: 1);
             return (await ReadAsync(path, range, cancel).ConfigureAwait(false)).Kvs;
         }
     }
 
     /// <summary>Deletes the entry with a key, whatever its state, or else all dead letters.</summary>
-    public async Task<int> DiscardAsync(string path, string? key, CancellationToken cancel)
+    public async Task<int> DiscardAsync(JobAddress path, string? key, CancellationToken cancel)
     {
         // In this order, an entry that becomes a dead letter meanwhile is found too.
         if (key is not null && await DiscardWaitingAsync(path, key, cancel).ConfigureAwait(false))
@@ -107,11 +106,11 @@ internal sealed class InboxRepairClient(
     private static RangeRequest RequestOf(KeyRange range, int limit) =>
         new() { Key = range.Key, RangeEnd = range.End, Limit = limit };
 
-    private StoredMessage EntryOf(KeyValue kv) => StoredMessage.Of(keys.Inbox, kv);
+    private StoredMessage EntryOf(KeyValue kv) => StoredMessage.Of(layout.Inbox, kv);
 
-    private async Task<bool> DiscardWaitingAsync(string path, string key, CancellationToken cancel)
+    private async Task<bool> DiscardWaitingAsync(JobAddress path, string key, CancellationToken cancel)
     {
-        RangeRequest all = RequestOf(keys.Inbox.Entries(path), limit: 0);
+        RangeRequest all = RequestOf(layout.Inbox.Entries(path), limit: 0);
         all.KeysOnly = true;
         RangeResponse names = await ReadAsync(path, all, cancel).ConfigureAwait(false);
         KeyValue? named = names.Kvs.FirstOrDefault(kv => EntryOf(kv).Stamp.Equals(key, StringComparison.Ordinal));
@@ -130,15 +129,15 @@ internal sealed class InboxRepairClient(
             && (await etcd.Kv.TxnAsync(RemovalOf(path, entry), Once, cancel).ConfigureAwait(false)).Succeeded;
     }
 
-    private TxnRequest RemovalOf(string path, KeyValue stored)
+    private TxnRequest RemovalOf(JobAddress path, KeyValue stored)
     {
         StoredMessage entry = EntryOf(stored);
         var request = new TxnRequest { Compare = { Guard.CreateRevision(KeyRange.Single(stored.Key)).NotEqualTo(0) } };
-        new InboxTxn(keys, request).Remove(path, entry.Name);
+        new InboxTxn(layout.Inbox, request).Remove(path, entry.Name);
         if (entry.Header?.Reminder is { } reminder)
         {
             // The name of a dead letter from release 0.4.0 may belong to a later reminder.
-            string pointer = keys.Inbox.ReminderPointer(path, reminder);
+            string pointer = layout.Inbox.ReminderPointer(path, reminder);
             request.Success.Add(Op.Txn(new TxnRequest
             {
                 Compare = { Guard.Value(pointer).EqualTo(entry.Name) },
@@ -150,11 +149,11 @@ internal sealed class InboxRepairClient(
     }
 
     private async Task<int> ForDeadLettersAsync(
-        string path, string? key, Func<IList<KeyValue>, Task<int>> change, CancellationToken cancel)
+        JobAddress path, string? key, Func<IList<KeyValue>, Task<int>> change, CancellationToken cancel)
     {
         KeyRange range = key is null
-            ? keys.Inbox.Entries(path, InboxKeys.DeadLetters)
-            : KeyRange.Single(keys.Inbox.Entry(path, InboxKeys.DeadLetterName(key)));
+            ? layout.Inbox.Entries(path, InboxKeys.DeadLetters)
+            : KeyRange.Single(layout.Inbox.Entry(path, InboxKeys.DeadLetterName(key)));
         RangeRequest next = RequestOf(range, DeadLettersAtOnce);
         int changed = 0;
         while (true)
@@ -174,14 +173,14 @@ internal sealed class InboxRepairClient(
 
     /// <returns>No keys if the inbox belongs to an earlier job with the same id.</returns>
     /// <exception cref="JobException">There is no such job.</exception>
-    private async Task<RangeResponse> ReadAsync(string path, RangeRequest range, CancellationToken cancel)
+    private async Task<RangeResponse> ReadAsync(JobAddress path, RangeRequest range, CancellationToken cancel)
     {
         var request = new TxnRequest
         {
-            Success = { TxnParts.Read(keys.Specs.At(path).Key), Op.Get(keys.Inbox.Cursors(path)), Op.Get(range) },
+            Success = { TxnParts.Read(layout.ReceiverKey(path)), Op.Get(layout.Inbox.Cursors(path)), Op.Get(range) },
         };
         TxnResponse read = await etcd.Kv.TxnAsync(request, Idempotent, cancel).ConfigureAwait(false);
-        KeyState spec = StoredJob.StateOf(read.Responses[0]) ?? throw InboxGate.NoSuchJob(path);
+        KeyState spec = TxnParts.StateOf(read.Responses[0]) ?? throw InboxGate.NoSuchJob(path);
         bool isOwn = InboxView.Exists(read.Responses[1].ResponseRange.Kvs, spec.CreateRevision);
         RangeResponse found = isOwn ? read.Responses[2].ResponseRange : new RangeResponse();
         found.Header = read.Header;

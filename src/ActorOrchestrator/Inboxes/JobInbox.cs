@@ -1,26 +1,21 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Jobs.Ownership;
 
 namespace ActorOrchestrator.Inboxes;
 
-/// <summary>The durable commands and reminders of one job under one claim: it delivers what <see cref="InboxView"/>
+/// <summary>The durable commands and reminders of one job under one owner: it delivers what <see cref="InboxView"/>
 /// chooses, and commits what comes of it. A job that has never had one has none of this.</summary>
-/// <param name="host">Of the process.</param>
-/// <param name="runner">Of the job.</param>
-/// <param name="onChanged">Called when a timer or an answer may have changed one of the properties.</param>
-internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged) : IDisposable
+internal sealed class JobInbox(InboxContext context, Activation activation, IInboxOwner owner) : IDisposable
 {
     // Reporting every delivery would double the writes.
     private static readonly TimeSpan LongDelivery = TimeSpan.FromSeconds(2);
 
     private readonly Dictionary<string, string?> _reminders = new(StringComparer.Ordinal);
-    private InboxView _view = new(host.Keys.Inbox, runner.Address);
+    private InboxView _view = new(context.Keys, activation.Address);
     private OpenDelivery? _open;
     private InboxAlarms.Alarm? _alarm;
-    private JobInstance? _saver;
+    private SaveQueue? _saver;
     private bool _isReading;
     private bool _isTimingDelivery;
 
@@ -29,9 +24,9 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
 
     public bool NeedsRead { get; private set; }
 
-    private DateTimeOffset Now => host.Setting.Time.GetUtcNow();
+    private DateTimeOffset Now => context.Loop.Setting.Time.GetUtcNow();
 
-    private string Kind => runner.Kind.Name;
+    private string Kind => activation.Kind.Name;
 
     public void TakeCursors(IList<KeyValue> cursors, long specCreated, long revision) =>
         _view.TakeCursors(cursors, specCreated, revision);
@@ -50,14 +45,14 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         bool isRecalled = open.Ticket.TryRecall();
         if (open.Ticket.IsOpen && open.Reminder is null)
         {
-            runner.Instance!.InterruptDelivery();
+            activation.Instance!.InterruptDelivery();
         }
 
         return isRecalled;
     }
 
     /// <summary>The watch may have missed entries.</summary>
-    public void Reload() => _view = new InboxView(host.Keys.Inbox, runner.Address);
+    public void Reload() => _view = new InboxView(context.Keys, activation.Address);
 
     /// <summary>Does what needs no etcd. Called only while the job is held.</summary>
     public void Advance()
@@ -65,7 +60,7 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         BeginCommit();
         DateTimeOffset? wakeAt = null;
         NeedsRead = false;
-        if (_open is null && !_isReading && runner.Deliveries.CanOffer)
+        if (_open is null && !_isReading && activation.Deliveries.CanOffer)
         {
             DateTimeOffset now = Now;
             if (_view.Next(now) is { } entry)
@@ -83,7 +78,7 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         SetAlarm(wakeAt);
     }
 
-    /// <summary>Adds the reads of <see cref="NeedsRead"/> to a transaction that the claim guards.</summary>
+    /// <summary>Adds the reads of <see cref="NeedsRead"/> to a transaction that the fence guards.</summary>
     public TxnBatch.Answered AddReads(TxnRequest request, long specCreated)
     {
         InboxView.ReadAnswered take = _view.AddReads(request, specCreated, Now);
@@ -99,31 +94,31 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
     }
 
     /// <inheritdoc cref="InboxCommit.Build"/>
-    public TxnRequest BuildCommit(TxnBatch batch, long token, long answeredAt) =>
-        Commit!.Build(batch, token, answeredAt, Commit.Delivery is { } open ? _view.HeadAfter(open.Entry) : null);
+    public TxnRequest BuildCommit(TxnBatch batch, long answeredAt) =>
+        Commit!.Build(batch, answeredAt, Commit.Delivery is { } open ? _view.HeadAfter(open.Entry) : null);
 
-    /// <returns>False if the claim is gone.</returns>
-    public bool OnCommitAnswered(TxnResponse? response, long token)
+    /// <returns>False if the fence has failed.</returns>
+    public bool OnCommitAnswered(TxnResponse? response)
     {
         if (Commit is not { } commit || response is null)
         {
-            return true; // The end of the claim or of the session has settled it.
+            return true; // The end of the ownership or of the session has settled it.
         }
 
-        InboxCommit.Outcome outcome = commit.OnAnswered(response, token);
+        InboxCommit.Outcome outcome = commit.OnAnswered(response);
         if (outcome is InboxCommit.Outcome.Retry)
         {
-            commit.Prepare(onChanged);
+            commit.Prepare();
         }
         else if (outcome is InboxCommit.Outcome.Committed)
         {
             OnCommitted(commit);
         }
 
-        return outcome is not InboxCommit.Outcome.ClaimLost;
+        return outcome is not InboxCommit.Outcome.Fenced;
     }
 
-    /// <summary>The claim has ended.</summary>
+    /// <summary>The ownership has ended.</summary>
     public void Dispose()
     {
         SetAlarm(null);
@@ -138,11 +133,11 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
     private void BeginCommit()
     {
         // Saves come before the record of a failure, because they decide whether the delivery may be repeated.
-        if (Commit is null && runner.Instance is { HasChanges: true } instance)
+        if (Commit is null && activation.Instance?.Saves is { HasChanges: true } saves)
         {
-            _saver = instance;
-            Commit = CommitOf(instance.TakeSave()!);
-            Commit.Prepare(onChanged);
+            _saver = saves;
+            Commit = CommitOf(saves.Take()!);
+            Commit.Prepare();
         }
 
         if (Commit is null && _open is { Ticket.IsWithdrawn: true })
@@ -160,13 +155,13 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         if (Commit is { Refusal: { } refusal, Save: { } refused })
         {
             Commit = null;
-            host.Telemetry.CountCommand(Kind, "refused");
-            runner.RefuseSave(refused, refusal);
+            context.Loop.Telemetry.CountCommand(Kind, "refused");
+            activation.RefuseSave(refused, refusal);
             BeginCommit();
         }
     }
 
-    private InboxCommit CommitOf(JobInstance.PendingSave save)
+    private InboxCommit CommitOf(PendingSave save)
     {
         InboxChanges changes = save.Changes ?? InboxChanges.None;
         OpenDelivery? delivery = save.Delivery == _open?.Ticket ? _open : null;
@@ -176,7 +171,7 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
             remaining = Redelivery.AfterSave(delivery.Entry, hasCheckpoint: save.Checkpoint is not null, changes);
         }
 
-        return new InboxCommit(host, runner.Address, changes, _reminders)
+        return new InboxCommit(context, owner, activation.Address, changes, _reminders)
         {
             Save = save,
             Delivery = delivery,
@@ -214,12 +209,12 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
             return;
         }
 
-        var envelope = new Envelope(runner.Address, header.Type, entry.Body.ToArray(), Ask: 0)
+        var envelope = new Envelope(activation.Address, header.Type, entry.Body.ToArray(), Ask: 0)
         {
             Trace = header.Trace,
             TraceState = header.TraceState,
         };
-        object delivery = host.Setting.Envelopes.UnpackDelivery(envelope, ticket);
+        object delivery = context.Codecs.UnpackDelivery(envelope, ticket);
         if (delivery is JobException unreadable)
         {
             RecordFailure(unreadable.Message);
@@ -228,11 +223,11 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
 
         if (header.Attempts == 0)
         {
-            host.Telemetry.RecordDelay(Kind, now - entry.ReadyAt);
+            context.Loop.Telemetry.RecordDelay(Kind, now - entry.ReadyAt);
         }
 
         TimeDelivery();
-        runner.Deliveries.Offer((IDelivery)delivery, envelope);
+        activation.Deliveries.Offer((IDelivery)delivery, envelope);
     }
 
     // One timer serves all deliveries of a busy job. A delivery is reported if it is open at both of its ends.
@@ -244,13 +239,13 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         }
 
         _isTimingDelivery = true;
-        host.After($"#running {runner.Address}", LongDelivery, () =>
+        context.Loop.After($"#running {activation.Address}", LongDelivery, () =>
         {
             _isTimingDelivery = false;
             if (timed == _open && timed.Ticket.IsOpen)
             {
-                ShowRunning(new RunningDelivery(timed.Entry.Stamp, timed.Since));
-                onChanged();
+                owner.ReportDelivery(new RunningDelivery(timed.Entry.Stamp, timed.Since));
+                owner.OnInboxChanged();
             }
             else
             {
@@ -259,26 +254,18 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         });
     }
 
-    private void ShowRunning(RunningDelivery? delivery)
-    {
-        if (runner.Failures.Report.Delivery != delivery)
-        {
-            runner.Failures.Report = runner.Failures.Report with { Delivery = delivery };
-        }
-    }
-
     private void Close()
     {
         _open = null;
-        ShowRunning(delivery: null);
+        owner.ReportDelivery(delivery: null);
     }
 
     private void RecordFailure(string error) =>
-        Commit = new InboxCommit(host, runner.Address, InboxChanges.None, _reminders)
+        Commit = new InboxCommit(context, owner, activation.Address, InboxChanges.None, _reminders)
         {
             Delivery = _open,
             Replacement =
-                Redelivery.AfterFailure(_open!.Entry, error, _open.Ticket.IsFailurePermanent, runner.Kind.Options, Now),
+                Redelivery.AfterFailure(_open!.Entry, error, _open.Ticket.IsFailurePermanent, owner.RetryOptions, Now),
         };
 
     private void OnCommitted(InboxCommit commit)
@@ -286,7 +273,7 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         Commit = null;
         foreach (OutgoingMessage message in commit.Messages)
         {
-            host.Telemetry.CountCommand(JobKeys.KindOf(message.Path), "stored");
+            context.Loop.Telemetry.CountCommand(message.To.Kind, "stored");
         }
 
         if (commit.Delivery is { } open)
@@ -310,7 +297,7 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
     {
         if (replacement is null)
         {
-            host.Telemetry.CountCommand(Kind, "acknowledged");
+            context.Loop.Telemetry.CountCommand(Kind, "acknowledged");
             return;
         }
 
@@ -323,34 +310,34 @@ internal sealed class JobInbox(JobHost host, JobRunner runner, Action onChanged)
         string error = replacement.Header?.Error ?? MessageHeader.Unreadable;
         if (Redelivery.IsDeadLetter(replacement))
         {
-            host.Telemetry.CountCommand(Kind, "dead_letter");
-            host.Telemetry.DeadLettered("AO-JOB-0332", what, runner.Address, ticket.Attempt, error);
+            context.Loop.Telemetry.CountCommand(Kind, "dead_letter");
+            context.Loop.Telemetry.DeadLettered("AO-JOB-0332", what, activation.Address, ticket.Attempt, error);
         }
         else
         {
-            host.Telemetry.CountCommand(Kind, "retried");
-            host.Telemetry.DeliveryFailed("AO-JOB-0331", what, runner.Address, ticket.Attempt, error);
+            context.Loop.Telemetry.CountCommand(Kind, "retried");
+            context.Loop.Telemetry.DeliveryFailed("AO-JOB-0331", what, activation.Address, ticket.Attempt, error);
         }
     }
 
     private void SetAlarm(DateTimeOffset? at)
     {
-        if (at == _alarm?.At)
+        if (at == _alarm?.At || context.Alarms is not { } alarms)
         {
             return;
         }
 
         if (_alarm is not null)
         {
-            host.Alarms.Remove(_alarm);
+            alarms.Remove(_alarm);
         }
 
-        _alarm = at is null ? null : host.Alarms.Add(at.Value, OnAlarm);
+        _alarm = at is null ? null : alarms.Add(at.Value, OnAlarm);
     }
 
     private void OnAlarm()
     {
         _alarm = null;
-        onChanged();
+        owner.OnInboxChanged();
     }
 }

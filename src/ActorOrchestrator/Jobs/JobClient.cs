@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Telemetry;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
@@ -46,7 +47,7 @@ public sealed class JobClient
         _etcd = etcd;
         _keys = new JobKeys(new ReservedKeys(root, reservedPath).Root);
         _txns = new JobTxns(_keys);
-        _shared = new SharedTxnClient(etcd, _keys.PutMarker, continuations);
+        _shared = new SharedTxnClient(new EtcdCommitStore(etcd), _keys.PutMarker, continuations);
         _continuations = continuations;
     }
 
@@ -88,7 +89,7 @@ public sealed class JobClient
 
     /// <inheritdoc cref="IJobs{TValue}.GetInboxAsync"/>
     public Task<InboxStatus?> GetInboxAsync(string kind, string id, CancellationToken cancel = default) =>
-        Guarded(mayWrite: false, () => Inboxes.GetAsync(JobKeys.PathOf(kind, id), cancel));
+        Guarded(mayWrite: false, () => Inboxes.GetAsync(JobAddress.Of(kind, id), cancel));
 
     /// <summary>Reads the inboxes that are not empty, without their entries, in the order of kinds and ids.</summary>
     /// <param name="kind">Null for all kinds.</param>
@@ -100,12 +101,12 @@ public sealed class JobClient
     /// <inheritdoc cref="IJobs{TValue}.RetryDeadLettersAsync" path="/summary|/returns"/>
     public Task<int> RetryDeadLettersAsync(
         string kind, string id, string? key = null, CancellationToken cancel = default) =>
-        Guarded(mayWrite: true, () => Inboxes.Repairs.RetryAsync(JobKeys.PathOf(kind, id), key, cancel));
+        Guarded(mayWrite: true, () => Inboxes.Repairs.RetryAsync(JobAddress.Of(kind, id), key, cancel));
 
     /// <inheritdoc cref="IJobs{TValue}.DiscardDeadLettersAsync" path="/summary|/returns"/>
     public Task<int> DiscardDeadLettersAsync(
         string kind, string id, string? key = null, CancellationToken cancel = default) =>
-        Guarded(mayWrite: true, () => Inboxes.Repairs.DiscardAsync(JobKeys.PathOf(kind, id), key, cancel));
+        Guarded(mayWrite: true, () => Inboxes.Repairs.DiscardAsync(JobAddress.Of(kind, id), key, cancel));
 
     /// <inheritdoc cref="IJobs{TValue}.RetryAllDeadLettersAsync"/>
     public Task<int> RetryAllDeadLettersAsync(string kind, CancellationToken cancel = default) =>
@@ -122,21 +123,21 @@ public sealed class JobClient
     {
         return Guarded(mayWrite: true, () => id is null
             ? Inboxes.ChangeAllAsync(kind, MayBeFailing, RetryAsync, cancel)
-            : RetryAsync(JobKeys.PathOf(kind, id)));
+            : RetryAsync(JobAddress.Of(kind, id)));
 
-        Task<int> RetryAsync(string path) => Inboxes.Repairs.RetryNowAsync(path, cancel);
+        Task<int> RetryAsync(JobAddress path) => Inboxes.Repairs.RetryNowAsync(path, cancel);
 
         static bool MayBeFailing(InboxStatus inbox) => inbox.Commands > 0 || inbox.LastError is not null;
     }
 
     /// <inheritdoc cref="IJobs{TValue}.CancelReminderAsync"/>
     public Task<bool> CancelReminderAsync(string kind, string id, string name, CancellationToken cancel = default) =>
-        Guarded(mayWrite: true, () => Inboxes.CancelReminderAsync(JobKeys.PathOf(kind, id), name, cancel));
+        Guarded(mayWrite: true, () => Inboxes.CancelReminderAsync(JobAddress.Of(kind, id), name, cancel));
 
     /// <summary>Stores a command that is encoded already, with the default limits.</summary>
     internal Task EnqueueAsync(string kind, string id, string typeName, byte[] body, CancellationToken cancel) =>
         Inboxes.EnqueueAsync(
-            new Envelope(JobKeys.PathOf(kind, id), typeName, body, Ask: 0), id: null, new JobOptions(), cancel);
+            new Envelope(JobAddress.Of(kind, id), typeName, body, Ask: 0), id: null, new JobOptions(), cancel);
 
     /// <inheritdoc cref="IJobs{TValue}.PauseAsync"/>
     public Task PauseAsync(string kind, string id, CancellationToken cancel = default) =>
@@ -220,7 +221,7 @@ public sealed class JobClient
     /// <param name="cancel">Cancels the read.</param>
     public Task<ImmutableArray<string>> ListMembersAsync(string kind, string id, CancellationToken cancel = default) =>
         Guarded<ImmutableArray<string>>(mayWrite: false, async () =>
-            (await ReadAsync(JobKeys.PathOf(kind, id), cancel).ConfigureAwait(false)).Spec is { } spec
+            (await ReadAsync(JobAddress.Of(kind, id), cancel).ConfigureAwait(false)).Spec is { } spec
                 ? [.. AbleToRun(kind, spec, await ReadAsync(_keys.Offers, null, cancel).ConfigureAwait(false))]
                 : []);
 
@@ -234,7 +235,7 @@ public sealed class JobClient
         string kind, string id, JobSpec wanted, CancellationToken cancel, JobOptions? options = null)
     {
         return UpdateAsync(
-            JobKeys.PathOf(kind, id),
+            JobAddress.Of(kind, id),
             job => job.Spec switch
             {
                 { Deleted: true } => throw Deleting(job),
@@ -257,7 +258,7 @@ public sealed class JobClient
     internal Task<FailureHistory> GetFailuresAsync(string kind, string id, CancellationToken cancel) =>
         Guarded(mayWrite: false, async () =>
         {
-            string path = JobKeys.PathOf(kind, id);
+            var path = JobAddress.Of(kind, id);
             var failures = new FailureKeys(_keys, path);
             var request = new TxnRequest { Success = { Op.Get(failures.Range), _txns.Reads(path) } };
             TxnResponse read = await SendAsync(request, cancel).ConfigureAwait(false);
@@ -268,7 +269,7 @@ public sealed class JobClient
     internal async Task<bool> TryAddAsync(string kind, string id, JobSpec wanted, CancellationToken cancel)
     {
         bool isAbsent = false;
-        await UpdateAsync(JobKeys.PathOf(kind, id), AddIfAbsent, cancel).ConfigureAwait(false);
+        await UpdateAsync(JobAddress.Of(kind, id), AddIfAbsent, cancel).ConfigureAwait(false);
         return isAbsent;
 
         JobSpec? AddIfAbsent(StoredJob job)
@@ -314,7 +315,7 @@ public sealed class JobClient
             for (int polls = 0; ; polls++)
             {
                 await ChangeAsync(kind, id, Pause, cancel).ConfigureAwait(false);
-                StoredJob job = await ReadAsync(JobKeys.PathOf(kind, id), cancel).ConfigureAwait(false);
+                StoredJob job = await ReadAsync(JobAddress.Of(kind, id), cancel).ConfigureAwait(false);
                 if (job is { ClaimKey: null, Spec: { Paused: true, Deleted: false } spec })
                 {
                     JobSpec restored = spec with { Paused = wasPaused is true || spec.Failed is not null };
@@ -356,7 +357,7 @@ public sealed class JobClient
         Guarded(mayWrite: true, async () =>
         {
             ArgumentNullException.ThrowIfNull(time);
-            string path = JobKeys.PathOf(kind, id);
+            var path = JobAddress.Of(kind, id);
             long? created = null;
             await UpdateAsync(path, Mark, cancel).ConfigureAwait(false);
             long start = time.GetTimestamp();
@@ -422,12 +423,16 @@ public sealed class JobClient
         return purge.Succeeded;
     }
 
+    internal static InboxClient InboxesOf(OrchestratorSetting setting) => InboxClient.Create(
+        setting.Etcd, new JobInboxLayout(new JobKeys(setting.Reserved.Root)), setting.Time, setting.Encoder,
+        setting.Options, setting.Continuations);
+
     private InboxClient MakeInboxClient()
     {
         TimeProvider time = (_etcd as EtcdClient)?.Time ?? new EtcdClientOptions().Time;
-        var sender = new EnqueueClient(_etcd, _keys, time, new OrchestratorOptions(), _continuations);
         var encoder = new MessageEncoder(RandomNumberGenerator.GetInt32(int.MaxValue));
-        return new InboxClient(_etcd, _keys, time, encoder, sender);
+        return InboxClient.Create(
+            _etcd, new JobInboxLayout(_keys), time, encoder, new OrchestratorOptions(), _continuations);
     }
 
     private async Task<bool> IsFullAsync(CancellationToken cancel)
@@ -448,12 +453,12 @@ public sealed class JobClient
     private Task<JobStatus?> ReadStatusAsync(string kind, string id, CancellationToken cancel) =>
         Guarded(mayWrite: false, async () =>
         {
-            string path = JobKeys.PathOf(kind, id);
+            var path = JobAddress.Of(kind, id);
             TxnResponse read = await SendAsync(
                 new() { Success = { TxnParts.Read(_keys.Waits.At(path).Key, withValue: true), _txns.Reads(path) } },
                 cancel).ConfigureAwait(false);
             var job = StoredJob.Of(_keys, path, read.Responses);
-            return job.SpecKey is null ? null : job.StatusOf(StoredJob.StateOf(read.Responses[0])) with
+            return job.SpecKey is null ? null : job.StatusOf(TxnParts.StateOf(read.Responses[0])) with
             {
                 Value = job.Spec?.Value.ToStringUtf8(),
                 Checkpoint = job.Checkpoint?.ToStringUtf8(),
@@ -469,7 +474,7 @@ public sealed class JobClient
 
     private Task ChangeAsync(string kind, string id, Func<JobSpec, JobSpec> change, CancellationToken cancel) =>
         UpdateAsync(
-            JobKeys.PathOf(kind, id),
+            JobAddress.Of(kind, id),
             job => job.Spec switch
             {
                 null => throw job.Malformed ?? new JobException("AO-JOB-0301", $"There is no job {kind}/{id}."),
@@ -487,7 +492,7 @@ public sealed class JobClient
             mayWrite: false, () => _shared.SendAsync(key, new() { Success = { read } }, cancel)).ConfigureAwait(false);
         do
         {
-            KeyState? stored = StoredJob.StateOf(answer.Responses[0]);
+            KeyState? stored = TxnParts.StateOf(answer.Responses[0]);
             if (change(new StoredJob(_keys, path, stored, null, null, null)) is not { } wanted
                 || (JobSpec.Codec.Encode(wanted) is var bytes && bytes == stored?.Value))
             {

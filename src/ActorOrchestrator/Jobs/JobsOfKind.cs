@@ -5,7 +5,7 @@ using ActorOrchestrator.Keys.Json;
 using ActorOrchestrator.Messaging;
 using Akka.Actor;
 using Google.Protobuf;
-using Envelope = ActorOrchestrator.Jobs.Envelope;
+using Envelope = ActorOrchestrator.Activations.Envelope;
 
 namespace ActorOrchestrator.Jobs;
 
@@ -83,7 +83,7 @@ internal class JobsOfKind<TValue>(
     }
 
     public Task SendAsync(string id, object message, CancellationToken cancel = default) =>
-        Own.Sender.SendAsync(JobKeys.PathOf(Own.Kind, id), message, wantsReply: false, limit: null, cancel);
+        Own.Sender.SendAsync(JobAddress.Of(Own.Kind, id), message, wantsReply: false, limit: null, cancel);
 
     public Task<bool> EnqueueAsync(
         string jobId, object command, string? id = null, CancellationToken cancel = default) =>
@@ -116,14 +116,14 @@ internal class JobsOfKind<TValue>(
     public Task<int> RetryNowAsync(string? jobId = null, CancellationToken cancel = default) =>
         Own.Client.RetryNowAsync(Own.Kind, jobId, cancel);
 
-    public IActorRef RefOf(string id) => Own.Sender.Refs?.Of(JobKeys.PathOf(Own.Kind, id))
+    public IActorRef RefOf(string id) => Own.Sender.Refs?.Of(JobAddress.Of(Own.Kind, id))
         ?? throw new NotSupportedException("An IActorRef needs an actor system. Test it with TestHosts.");
 
     private async Task<TReply> AskWithinAsync<TReply>(
         string id, object message, TimeSpan? limit, CancellationToken cancel)
     {
         object? reply = await Own.Sender
-            .SendAsync(JobKeys.PathOf(Own.Kind, id), message, wantsReply: true, limit, cancel).ConfigureAwait(false);
+            .SendAsync(JobAddress.Of(Own.Kind, id), message, wantsReply: true, limit, cancel).ConfigureAwait(false);
         return reply is TReply expected ? expected : throw new JobException(
             "AO-JOB-0323",
             $"{id} has replied with {TypeNames.Of(reply!.GetType())} instead of {TypeNames.Of(typeof(TReply))}.",
@@ -137,7 +137,7 @@ internal class JobsOfKind<TValue>(
         OrchestratorSetting setting = Own.Setting;
         try
         {
-            Envelope packed = setting.Envelopes.Pack(JobKeys.PathOf(Own.Kind, jobId), message);
+            Envelope packed = setting.Envelopes.Pack(JobAddress.Of(Own.Kind, jobId), message);
             if (!setting.DeclaredJobsStored.Task.IsCompleted
                 && Own.Options.Declared.TryGetValue(jobId, out object? value))
             {

@@ -14,6 +14,9 @@ internal static class TxnParts
     public static RequestOp Read(EtcdKey key, bool withValue = false) =>
         Op.Get(new RangeRequest { Key = key.Bytes, KeysOnly = !withValue });
 
+    /// <summary>The answer to a <see cref="Read"/>; null if the key is absent.</summary>
+    public static KeyState? StateOf(ResponseOp read) => read.ResponseRange.Kvs is [var kv] ? KeyState.Of(kv) : null;
+
     public static RequestOp Count(KeyRange range) =>
         Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, CountOnly = true });
 

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using ActorOrchestrator.Context;
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Runtime;
 using Akka.Actor;
 
@@ -26,11 +27,10 @@ internal sealed class JobRefs : MinimalActorRef
 
     public override IActorRefProvider Provider { get; }
 
-    /// <param name="address">The path of a job, or the name of a leader actor.</param>
-    public IActorRef Of(string address) => new JobRef(this, address);
+    public IActorRef Of(JobAddress address) => new JobRef(this, address);
 
     public override IActorRef GetChild(IReadOnlyList<string> name) =>
-        name is [{ Length: > 0 } only] ? Of(Uri.UnescapeDataString(only)) : base.GetChild(name);
+        name is [{ Length: > 0 } only] ? Of(JobAddress.FromPath(Uri.UnescapeDataString(only))) : base.GetChild(name);
 
     private void Log(JobException failure)
     {
@@ -45,7 +45,7 @@ internal sealed class JobRefs : MinimalActorRef
     }
 
     /// <summary>Sends the first reply to each message, or a <see cref="Status.Failure"/>, to its sender.</summary>
-    private sealed class JobRef(JobRefs refs, string address) : MinimalActorRef
+    private sealed class JobRef(JobRefs refs, JobAddress address) : MinimalActorRef
     {
         public override ActorPath Path => field ??= refs.Path / Uri.EscapeDataString(address);
 

@@ -2,9 +2,8 @@ using System.Diagnostics;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Inboxes;
-using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Jobs.Ownership;
-using static ActorOrchestrator.Jobs.Ownership.JobHostProtocol;
+using ActorOrchestrator.Keys;
+using static ActorOrchestrator.Messaging.MessagingProtocol;
 
 namespace ActorOrchestrator.Messaging;
 
@@ -27,16 +26,11 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
     public JobRefs? Refs { get; set; }
 
     /// <summary>For the durable messages of all kinds.</summary>
-    public InboxClient Inboxes => LazyInitializer.EnsureInitialized(ref field!, () =>
-    {
-        var keys = new JobKeys(setting.Reserved.Root);
-        var sender = new EnqueueClient(setting.Etcd, keys, setting.Time, setting.Options, setting.Continuations);
-        return new InboxClient(setting.Etcd, keys, setting.Time, setting.Encoder, sender);
-    });
+    public required InboxClient Inboxes { get; init; }
 
     /// <summary>See <see cref="Send"/>. A refusal is told before this returns.</summary>
     public void Send(
-        string to, object message, Action<JobException?> onOutcome, Replied? onReply, CancellationToken cancel,
+        JobAddress to, object message, Action<JobException?> onOutcome, Replied? onReply, CancellationToken cancel,
         TimeSpan? holdTime = null)
     {
         Envelope envelope;
@@ -73,14 +67,13 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
         }
     }
 
-    /// <param name="to">The path of a job.</param>
     /// <param name="message">Of a registered type.</param>
     /// <param name="wantsReply">Whether a reply is waited for.</param>
     /// <param name="limit">The time for delivery and reply together; null for the defaults of the two.</param>
     /// <param name="cancel">Stops waiting.</param>
     /// <returns>The reply; null if none is wanted.</returns>
     public async Task<object?> SendAsync(
-        string to, object message, bool wantsReply, TimeSpan? limit, CancellationToken cancel)
+        JobAddress to, object message, bool wantsReply, TimeSpan? limit, CancellationToken cancel)
     {
         ArgumentNullException.ThrowIfNull(message);
         cancel.ThrowIfCancellationRequested();

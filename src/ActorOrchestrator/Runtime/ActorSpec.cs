@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using ActorOrchestrator.Activations;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Runtime;
@@ -24,15 +22,3 @@ internal sealed record ActorSpec(Props Props) : GuestSpec;
 
 /// <summary>The actor of a reactor.</summary>
 internal sealed record ReactorActorSpec(Props Props) : GuestSpec;
-
-/// <summary>The actor of a job, or a leader's actor.</summary>
-/// <param name="Kind">Has its type or its Props, and its options.</param>
-/// <param name="Job">Makes its job. It runs users' codecs, so it is not called by a loop.</param>
-/// <param name="Mailbox">Has the messages that it is offered.</param>
-/// <param name="Activities">For the spans of those messages.</param>
-internal sealed record JobActorSpec(JobKind Kind, Func<IJob> Job, JobMailbox Mailbox, ActivitySource Activities)
-    : GuestSpec
-{
-    /// <summary>Called on any thread with an exception after which the actor continues.</summary>
-    public required Action<Exception> OnResumed { get; init; }
-}

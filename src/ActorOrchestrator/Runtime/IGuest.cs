@@ -1,6 +1,3 @@
-using ActorOrchestrator.Activations;
-using ActorOrchestrator.Jobs;
-
 namespace ActorOrchestrator.Runtime;
 
 /// <summary>A child that was started from a <see cref="GuestSpec"/>: an application's actor.</summary>
@@ -11,9 +8,6 @@ internal interface IGuest : IPeer
     /// exception. Null for no sender.</param>
     void Deliver(object message, Action<object>? onReply = null);
 
-    /// <summary>Queues a message of the job's mailbox. It stays in that mailbox until the actor begins it.</summary>
-    void Offer(JobMessage message);
-
     /// <summary>Stops the actor when its running handler has returned. The actor of a job gets no further message.
     /// </summary>
     /// <remarks>Akka's own stop drops the rest of an asynchronous handler, including its <c>finally</c> blocks. After
@@ -23,16 +17,4 @@ internal interface IGuest : IPeer
     /// <summary>For an owner that ends first, and so gets no <see cref="ChildEnded"/>: calls back once, on any thread,
     /// when the actor has ended.</summary>
     void WhenEnded(Action action);
-}
-
-/// <summary>What is to follow the failure of a job's actor.</summary>
-internal enum FailureResponse
-{
-    RestartWithBackoff,
-
-    /// <summary>A message from outside was at fault, so there is no reason to wait.</summary>
-    RestartAtOnce,
-
-    /// <summary>The application's decider has ended the job.</summary>
-    GiveUp,
 }

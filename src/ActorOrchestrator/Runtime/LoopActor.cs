@@ -1,4 +1,5 @@
 using System.Reflection;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Activations.Actors;
 using ActorOrchestrator.Campaign;
 using ActorOrchestrator.Jobs.Ownership;
@@ -53,10 +54,8 @@ internal abstract class LoopActor : UntypedActor, IWithTimers, ICarrier
             return new ActorPeer(Context.Watch(Context.ActorOf(PropsOf(spec), name)));
         }
 
-        var system = GuestSystem.Of(Context.System);
-        var guest = new ActorGuest(system, (GuestSpec)spec, Self);
+        var guest = ActorGuest.Start(Context.System, name, (GuestSpec)spec, Self);
         _guests.Add(guest);
-        system.Supervisor.Tell(new GuestSupervisorActor.Start(name, guest));
         return guest;
     }
 

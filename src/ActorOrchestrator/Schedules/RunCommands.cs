@@ -2,7 +2,7 @@ using System.Diagnostics;
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Inboxes;
-using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Schedules;
 
@@ -21,8 +21,8 @@ internal sealed class RunCommands(OrchestratorSetting setting, int unsent, long 
 
     public void Add(string kind, string jobId, object command)
     {
-        string path = JobKeys.PathOf(kind, jobId);
-        if (InboxChanges.RefusalOfKind(kind, setting.Options.Jobs) is { } refusal)
+        var path = JobAddress.Of(kind, jobId);
+        if (ChangeEncoder.RefusalOfKind(kind, setting.Options.Jobs) is { } refusal)
         {
             throw refusal;
         }

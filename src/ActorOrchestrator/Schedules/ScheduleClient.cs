@@ -3,7 +3,6 @@ using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
 using ActorOrchestrator.Schedules;
@@ -157,11 +156,9 @@ public sealed class ScheduleClient
         // A request is stamped by the orchestrator's clock, which a test may have moved.
         public static Store Of(OrchestratorSetting setting)
         {
-            var keys = new JobKeys(setting.Reserved.Root);
-            var sender = new EnqueueClient(setting.Etcd, keys, setting.Time, setting.Options, setting.Continuations);
             var jobs = new JobClient(setting.Etcd, setting.Root, setting.Options.ReservedPath, setting.Continuations)
             {
-                Inboxes = new InboxClient(setting.Etcd, keys, setting.Time, setting.Encoder, sender),
+                Inboxes = JobClient.InboxesOf(setting),
             };
             return new Store(setting.Etcd, jobs, setting.Reserved);
         }

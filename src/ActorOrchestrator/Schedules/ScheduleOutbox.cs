@@ -1,12 +1,13 @@
 using System.Globalization;
 using System.Text.Json;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Monitoring;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Schedules;
 
@@ -18,12 +19,12 @@ namespace ActorOrchestrator.Schedules;
 internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, OrchestratorSetting setting)
 {
     // One of a save's messages may be the schedule's reminder.
-    private const int SentAtOnce = InboxChanges.MaxMessages - 1;
+    private const int SentAtOnce = ChangeEncoder.MaxMessages - 1;
     private const int StagedAtOnce = 100;
     private const int BytesAtOnce = 128 * 1024;
 
     private readonly string _prefix =
-        new JobKeys(setting.Reserved.Root).OutboxOf(JobKeys.PathOf(ScheduleDefinition.Kind, job.Id));
+        new JobKeys(setting.Reserved.Root).OutboxOf(JobAddress.Of(ScheduleDefinition.Kind, job.Id));
 
     private readonly SortedDictionary<long, OutboxCommand> _commands = [];
     private long _end;
@@ -124,7 +125,7 @@ internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, Orchestrat
             return state with { Outbox = null };
         }
 
-        setting.Telemetry.Schedules.NotSent(ScheduleAlerts.CommandsCode, job.Id, Count, $"they wait. {first.Message}");
+        setting.Telemetry.Schedules.NotSent("AO-JOB-0344", job.Id, Count, $"they wait. {first.Message}");
         return OutboxPlanner.SendLater(state, Count, first.Message, job.Time.GetUtcNow());
 
         bool MayTry(OutboxCommand command) => !refusals.ContainsKey(command.Message.To);
@@ -135,7 +136,7 @@ internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, Orchestrat
         var changes = new JobChanges { ContinueOnRefusal = true, Writes = writes };
         foreach (Envelope message in messages)
         {
-            changes.Enqueue(JobKeys.KindOf(message.To), JobKeys.IdOf(message.To), message);
+            changes.Enqueue(message.To.Kind, message.To.Id, message);
         }
 
         return changes;
@@ -189,13 +190,13 @@ internal sealed class ScheduleOutbox(IJob<object, ScheduleState> job, Orchestrat
         await job.SaveAsync(counted, new JobChanges { Writes = [DeleteOf(command)] }).ConfigureAwait(true);
         _commands.Remove(command.Number);
         string why = $"{command.Message.Type} is dropped, because there is no job {command.Message.To}.";
-        setting.Telemetry.Schedules.NotSent(ScheduleAlerts.CommandsCode, job.Id, count: 1, why);
+        setting.Telemetry.Schedules.NotSent("AO-JOB-0344", job.Id, count: 1, why);
         return counted;
     }
 
     // After a deploy, the process may lack a kind whose jobs exist.
     private bool HasKindOf(OutboxCommand command) =>
-        InboxChanges.RefusalOfKind(JobKeys.KindOf(command.Message.To), setting.Options.Jobs) is null;
+        ChangeEncoder.RefusalOfKind(command.Message.To.Kind, setting.Options.Jobs) is null;
 
     private RequestOp PutOf(OutboxCommand command) =>
         Op.Put(KeyOf(command.Number), JsonSerializer.Serialize(command, ScheduleJson.Default.OutboxCommand));

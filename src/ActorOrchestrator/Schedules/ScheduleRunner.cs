@@ -3,7 +3,6 @@ using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Context.Options;
 using ActorOrchestrator.Context.Telemetry;
-using ActorOrchestrator.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorOrchestrator.Schedules;
@@ -124,7 +123,8 @@ internal sealed class ScheduleRunner(
 
         span?.SetStatus(ActivityStatusCode.Error, fault.Message);
         _telemetry.AttemptFailed("AO-JOB-0340", run.Attempts, schedule.Name, fault);
-        ScheduleState failed = _planner.End(state, JobFailures.TextOf(fault), Now, fault is PermanentFailureException);
+        ScheduleState failed =
+            _planner.End(state, FailureTracker.TextOf(fault), Now, fault is PermanentFailureException);
         return await SaveAsync(failed, new JobChanges()).ConfigureAwait(true);
     }
 

@@ -2,90 +2,133 @@ using System.Text.RegularExpressions;
 
 namespace ActorOrchestrator.Architecture.Tests.Rules;
 
-/// <summary>Inside the core, a folder uses only the folders before it.</summary>
-/// <remarks>
-/// In <c>Running/</c> an actor, its loop and its protocol share a folder, but not a layer. Messages go both ways
-/// between loops, so all protocols rank before all loops. <c>LoopActor</c> starts every actor and is the base class of
-/// each, so all actors rank with it, after the loops. A loop is used only in its own folder: others start it by its
-/// spec and talk to it by its protocol.
-/// </remarks>
+/// <summary>Inside the core, a subject uses only the subjects before it, and decisions use nothing that runs.</summary>
+/// <remarks><c>docs/contributing/core.md</c> explains the rules.</remarks>
 internal static partial class FolderArrows
 {
     public const string Core = "src/ActorOrchestrator/";
 
-    private const string Protocols = "Running/*/*Protocol.cs";
-    private const string Actors = "Running/Actors";
+    private const string Context = "Context";
 
-    /// <summary>What users see, what decides, what runs, hosting. The root holds limits and the list of errors.
-    /// </summary>
     private static readonly ImmutableArray<string> Order =
     [
-        "Api/Catalogue", "", "Api/Keys", "Api/Snapshots", "Api/Patches", "Api/Leading", "Api/Reactors", "Api/Jobs",
-        "Api/Schedules", "Api/Workloads", "Api/Options", "Api/Commands", "Operations",
-        "Deciding/Pacing", "Deciding/Campaign", "Deciding/Orders", "Deciding/Watcher", "Deciding/State",
-        "Deciding/Reactor", "Deciding/Txn", "Deciding/Forwarding", "Deciding/Jobs", "Deciding/Durable",
-        "Deciding/Schedules",
-        "Running/Mailbox", "Running/Loops", Protocols, "Running/Diagnostics", "Running/Context", "Running/Campaign",
-        "Running/Watcher", "Running/Mirror", "Running/State", "Running/Reactor", "Running/Txn", "Running/Tree",
-        "Running/Jobs", "Running/Schedules", "Running/Root", "Running/Monitoring",
-        Actors,
-        "Hosting",
+        "Runtime", "Keys", "Campaign", "Reactors", "Commits", "Activations", "Inboxes", "Messaging", "Jobs",
+        "Schedules", "Monitoring", "Configuration", "Hosting",
     ];
 
+    // Every subject sees the context, so a use from there would show these to all.
+    private static readonly ImmutableArray<string> HiddenFromContext =
+        ["Messaging", "Jobs", "Configuration", "Hosting"];
+
     public static IEnumerable<string> Violations(ImmutableArray<SourceFile> sources)
+    {
+        Use[] uses = [.. UsesOf(sources)];
+        HashSet<string> running = FindRunning(sources, uses);
+        IEnumerable<string> unplaced =
+            from source in sources
+            where SubjectOf(source) is not Context && !Order.Contains(SubjectOf(source))
+            select $"{source.Path}: give the folder {SubjectOf(source)} its place in {nameof(FolderArrows)}.";
+        IEnumerable<string> forbidden =
+            from use in uses
+            let why = WhyForbidden(use, running)
+            where why is not null
+            select $"{use.Source.Path}: uses {use.Type} of {FolderOf(use.Home)}, {why}.";
+        return unplaced.Concat(forbidden).Distinct();
+    }
+
+    private static IEnumerable<Use> UsesOf(ImmutableArray<SourceFile> sources)
     {
         ILookup<string, SourceFile> homes = sources
             .SelectMany(source => Declaration.Matches(CodeOf(source)), (source, type) => (source, type))
             .ToLookup(one => one.type.Groups["name"].Value, one => one.source, StringComparer.Ordinal);
-        foreach (SourceFile source in sources)
-        {
-            IEnumerable<string> found = !Order.Contains(FolderOf(source))
-                ? [$"{source.Path}: give the folder {FolderOf(source)} its place in {nameof(FolderArrows)}."]
-                : from name in Name.Matches(CodeOf(source)).Select(word => word.Value).Distinct()
-                  from home in homes[name]
-                  let why = WhyForbidden(source, name, home)
-                  where why is not null && Sees(source, home)
-                  select $"{source.Path}: uses {name} of {FolderOf(home)}, {why}.";
-            foreach (string violation in found.Distinct())
-            {
-                yield return violation;
-            }
-        }
+        return from source in sources
+               let code = CodeOf(source)
+               from name in Name.Matches(code).Select(word => word.Value).Distinct()
+               from home in homes[name]
+               where !ReferenceEquals(home, source) && Sees(code, home)
+               select new Use(source, name, home);
     }
 
-    private static string? WhyForbidden(SourceFile source, string name, SourceFile home)
+    /// <returns>The paths of the files that reach messages, etcd or telemetry, directly or through others.</returns>
+    private static HashSet<string> FindRunning(ImmutableArray<SourceFile> sources, Use[] uses)
     {
-        if (Order.IndexOf(LayerOf(home)) > Order.IndexOf(LayerOf(source)))
+        HashSet<string> running = new(StringComparer.Ordinal);
+        string[] found = [.. sources.Select(source => source.Path).Where(path => Runs.IsMatch(path))];
+        while (found.Length > 0)
+        {
+            running.UnionWith(found);
+            found =
+            [
+                .. from use in uses
+                   where running.Contains(use.Home.Path) && !running.Contains(use.Source.Path)
+                   where !IsDecision(use.Source) && !IsProtocol(use.Source)
+                   select use.Source.Path,
+            ];
+        }
+
+        return running;
+    }
+
+    private static string? WhyForbidden(Use use, HashSet<string> running)
+    {
+        (SourceFile source, string type, SourceFile home) = use;
+        if (ComesLater(home, source))
         {
             return "which comes later";
         }
 
-        bool isLoop = IsRunning(home) && name is not "Loop" && name.EndsWith("Loop", StringComparison.Ordinal);
+        bool isInternalProtocol = IsProtocol(home) && !IsPublic(home);
+        bool runs = running.Contains(home.Path);
+        if ((IsDecision(source) && (runs || isInternalProtocol)) || (IsProtocol(source) && runs && type is not "IPeer"))
+        {
+            return "which is not pure";
+        }
+
+        bool isLoop = type is not "Loop" && type.EndsWith("Loop", StringComparison.Ordinal);
         if (isLoop && !FolderOf(home).Equals(FolderOf(source), StringComparison.Ordinal))
         {
             return "which other folders know only by its spec and its protocol";
         }
 
-        return null;
+        bool mayStartActors = IsActor(source) || FolderOf(source) is "Hosting" or "Activations/Actors";
+        return IsActor(home) && !mayStartActors ? "which only actors and hosting start" : null;
     }
 
-    private static string LayerOf(SourceFile source) => source.Name switch
+    private static bool ComesLater(SourceFile home, SourceFile source)
     {
-        _ when !IsRunning(source) => FolderOf(source),
-        var name when name.EndsWith("Protocol.cs", StringComparison.Ordinal) => Protocols,
-        var name when name.EndsWith("Actor.cs", StringComparison.Ordinal) => Actors,
-        _ => FolderOf(source),
-    };
+        if (SubjectOf(source) is Context)
+        {
+            return HiddenFromContext.Contains(SubjectOf(home));
+        }
 
-    private static bool IsRunning(SourceFile source) =>
-        source.Path.StartsWith($"{Core}Running/", StringComparison.Ordinal);
+        // LoopActor is the base class of every actor, and also starts each of them.
+        return source.Name is not "LoopActor.cs" && Order.IndexOf(SubjectOf(home)) > Order.IndexOf(SubjectOf(source));
+    }
 
-    private static string FolderOf(SourceFile source) => string.Join('/', source.Path[Core.Length..].Split('/')[..^1]);
+    private static bool IsDecision(SourceFile source) =>
+        source.Path.Contains("/Decisions/", StringComparison.Ordinal) || SubjectOf(source) is "Keys";
+
+    private static bool IsProtocol(SourceFile source) => source.Name.EndsWith("Protocol.cs", StringComparison.Ordinal);
+
+    private static bool IsActor(SourceFile source) => source.Name.EndsWith("Actor.cs", StringComparison.Ordinal);
+
+    private static bool IsPublic(SourceFile source) => source.Says("namespace ActorOrchestrator;");
+
+    // The root has only the limits and the list of errors.
+    private static string SubjectOf(SourceFile source) =>
+        FolderOf(source) is "" ? "Runtime" : FolderOf(source).Split('/')[0];
+
+    // Decisions have the namespace of their parent.
+    private static string FolderOf(SourceFile source) =>
+        string.Join('/', source.Path[Core.Length..].Split('/')[..^1].Where(folder => folder is not "Decisions"));
 
     // A word means a type only where its namespace is known: the root's everywhere, others where they are named.
-    private static bool Sees(SourceFile source, SourceFile home) =>
-        home.Says("namespace ActorOrchestrator;")
-        || CodeOf(source).Contains(FolderOf(home).Replace('/', '.'), StringComparison.Ordinal);
+    private static bool Sees(string code, SourceFile home)
+    {
+        string space = FolderOf(home).Replace('/', '.');
+        return code.Contains($"ActorOrchestrator.{space}", StringComparison.Ordinal)
+            || code.Contains($"{space}.{home.Name.Split('.')[0]}", StringComparison.Ordinal) || IsPublic(home);
+    }
 
     private static string CodeOf(SourceFile source) => Prose.Replace(string.Join('\n', source.Lines), "");
 
@@ -96,6 +139,14 @@ internal static partial class FolderArrows
         @"^(public|internal) ([a-z]+ )+(?<name>[A-Z]\w+)", RegexOptions.ExplicitCapture | RegexOptions.Multiline, 1000)]
     private static partial Regex Declaration { get; }
 
-    [GeneratedRegex(@"\b[A-Z]\w+", RegexOptions.ExplicitCapture, 1000)]
+    // A member may be named like a type. This leaves out those that follow a built-in type, and those of enums.
+    [GeneratedRegex(
+        @"(?<!\b(long|int|bool|string|void) )\b[A-Z]\w+\b(?!(?<=\n +\w+),\n)", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Name { get; }
+
+    [GeneratedRegex(
+        @"/(IPeer|ICommitStore|OrchestratorSetting|\w+Client)\.cs$|/Telemetry/", RegexOptions.ExplicitCapture, 1000)]
+    private static partial Regex Runs { get; }
+
+    private sealed record Use(SourceFile Source, string Type, SourceFile Home);
 }

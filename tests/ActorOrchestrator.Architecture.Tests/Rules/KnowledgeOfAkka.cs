@@ -52,8 +52,10 @@ internal static partial class KnowledgeOfAkka
 
     // Beside hosting: where the core meets the application's own actors and tasks, and what Akka loads by its name.
     [GeneratedRegex(
-        @"/Hosting/|/Running/Actors/|/(IOrchestrator|OrchestratorOptions\.Adding|EventHub|LeadershipBoard)\.cs$"
-            + @"|/Jobs/(JobKind|JobOptions|TypedJob|JobInstance)\.cs$|/IJobs\.cs$"
+        @"/Hosting/(?!Root/)|^src/ActorOrchestrator/(Configuration|Activations/Actors)/"
+            + @"|/(TicklessScheduler|ReactorDispatcher|JobRefs|JobsOfKind)\.cs$"
+            + @"|/(IOrchestrator|OrchestratorOptions\.Adding|EventHub|LeadershipBoard)\.cs$"
+            + @"|/Activations/(JobKind|JobOptions)\.cs$|/IJobs\.cs$"
             + @"|\.Cluster/\w+/(Etcd(Lease|Arbiter|Discovery|Formation)|OwnerSerializer)\.cs$",
         RegexOptions.ExplicitCapture,
         1000)]
@@ -81,10 +83,11 @@ internal static partial class KnowledgeOfAkka
 
     // The folders that talk to etcd in packages with actors, and three older files that lie in pure folders.
     [GeneratedRegex(
-        @"^src/ActorOrchestrator(/(Running|Api/Commands|Api/Leading)/"
+        @"^src/ActorOrchestrator(/(Campaign|Commits|Activations|Inboxes|Messaging|Jobs|Schedules|Monitoring|Hosting)/"
+            + @"|/Context/(?!Options/)|/Reactors/(\w+/|ReactorService|ReactorInstance|Watchdog)"
             + @"|\.(DataMigration|ChangeCapture)/Commands/"
             + @"|\.Cluster/(Discovering|Downing|Forming|Leasing|Owning)/"
-            + @"|/Api/Snapshots/Snapshot\.Client\.cs|\.Cluster/SharedClient\.cs"
+            + @"|/Keys/Snapshots/Snapshot\.Client\.cs|\.Cluster/SharedClient\.cs"
             + @"|\.DataMigration/Workers/RunnerClient\.cs)",
         RegexOptions.ExplicitCapture,
         1000)]
@@ -93,7 +96,7 @@ internal static partial class KnowledgeOfAkka
     // What stays pure in a folder that does I/O. The core's loops also run in the simulation, which has no threads.
     [GeneratedRegex(
         @"((Plan|State|Clock|Position|Schedule|Requests|Endpoints|Backoff|Window|Buffer)\.cs$)|/Hpack/|/Model/Store/"
-            + @"|^src/ActorOrchestrator/Running/.*Loop(\.\w+)?\.cs$|/Downing/Split\.cs$",
+            + @"|^src/ActorOrchestrator/.*(/Decisions/|Loop(\.\w+)?\.cs$)|/Downing/Split\.cs$",
         RegexOptions.ExplicitCapture,
         1000)]
     private static partial Regex Decides { get; }

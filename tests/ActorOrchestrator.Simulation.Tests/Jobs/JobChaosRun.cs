@@ -1,4 +1,4 @@
-using ActorOrchestrator.Runtime;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Simulation.Tests.Chaos;
 using ActorOrchestrator.Testing.Model;
 

@@ -1,4 +1,4 @@
-using ActorOrchestrator.Runtime;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Testing.Model;
 
 namespace ActorOrchestrator.Simulation.Tests.Jobs;

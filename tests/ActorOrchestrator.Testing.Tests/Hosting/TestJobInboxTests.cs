@@ -123,6 +123,34 @@ public sealed class TestJobInboxTests() : TestKit("akka.loglevel = OFF")
         Assert.Equal((0, 0), (job.Saves.Count, job.Commands.Count));
     }
 
+    [Fact]
+    public void Each_save_is_committed_when_its_call_returns_and_its_commands_fill_no_inbox()
+    {
+        var job = new TestJob<string, long>("ann") { Options = { InboxLimit = 10 } };
+
+        for (int i = 1; i <= 300; i++)
+        {
+            Assert.True(job.SaveAsync(i, new JobChanges().Enqueue("test", job.Id, i)).IsCompletedSuccessfully);
+        }
+
+        Assert.Equal(300, job.Saves.Count);
+        Assert.Equal(Enumerable.Range(1, 300).Cast<object>(), job.Commands.Select(sent => sent.Command));
+        Assert.False(job.ReceiveAsync().IsCompleted);
+    }
+
+    [Fact]
+    public async Task A_backlog_of_commands_and_reminders_is_delivered_in_the_order_of_the_calls()
+    {
+        var job = new TestJob<string, long>("ann");
+        long[] numbers = [.. Enumerable.Range(1, 300).Select(number => (long)number)];
+        Task[] waiting = [.. numbers.Select(n => n % 3 == 0 ? job.RemindAsync("same", n) : job.DeliverAsync(n))];
+
+        _ = job.RunAsync(SumAsync);
+
+        await RealTime.Expect(Task.WhenAll(waiting), "all are acknowledged");
+        Assert.Equal(numbers.Select(n => n * (n + 1) / 2), job.Saves);
+    }
+
     private static Task<JobException> FailureOfAsync(Task task) =>
         Assert.ThrowsAsync<JobException>(() => RealTime.Expect(task, "it fails"));
 

@@ -40,13 +40,42 @@ public sealed class TestJobMessageTests() : TestKit("akka.loglevel = WARNING")
     }
 
     [Fact]
-    public async Task A_message_whose_codec_is_unknown_is_delivered_with_a_warning()
+    public async Task Without_a_registration_the_default_codec_refuses_what_it_would_in_production()
     {
         _job.Start<Tally>(Sys);
+        JobChanges large = new JobChanges().Schedule("r", new string('x', 1_000_000), default);
 
-        await EventFilter.Warning(contains: "$.cents").ExpectOneAsync(() => _job.DeliverAsync(Guarded.Of(5)));
+        JobException refusal = await Assert.ThrowsAsync<JobException>(() => _job.DeliverAsync(Guarded.Of(5)));
+        await RefusedAsync("AO-JOB-0302", () => _job.SaveAsync(1, large));
 
-        Assert.Equal([1], _job.Saves);
+        Assert.Contains("$.cents", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("WithMessages", refusal.Message, StringComparison.Ordinal);
+        Assert.Empty(_job.Saves);
+    }
+
+    [Fact]
+    public async Task A_message_that_can_only_have_a_codec_of_its_own_is_passed_as_an_object_with_a_warning()
+    {
+        _job.Start<Tally>(Sys);
+        var sent = new WithReference(TestActor);
+
+        await EventFilter.Warning(contains: "IActorRef")
+            .ExpectOneAsync(() => _job.CommitAsync(new JobChanges().Enqueue("k", "a", sent)));
+
+        Assert.Same(sent, _job.Commands[0].Command);
+    }
+
+    [Fact]
+    public async Task A_full_inbox_refuses_a_command()
+    {
+        _job.Options.InboxLimit = 2;
+        Task[] waiting = [_job.DeliverAsync(1), _job.DeliverAsync(2)];
+
+        Assert.Equal("AO-JOB-0330", Assert.Throws<JobException>(() => { _ = _job.DeliverAsync(3); }).Code);
+
+        _job.Start<Tally>(Sys);
+        await Task.WhenAll(waiting);
+        Assert.Equal([1, 2], _job.Saves);
     }
 
     [Fact]
@@ -64,20 +93,25 @@ public sealed class TestJobMessageTests() : TestKit("akka.loglevel = WARNING")
     [Fact]
     public async Task A_repeated_id_is_delivered_only_after_a_failure_or_the_duplicate_window()
     {
-        _job.Start<Tally>(Sys);
-        await RefusedAsync("AO-JOB-0331", () => _job.DeliverAsync("throw", "a"));
+        var clock = new HandClock();
+        var job = new TestJob<string, long>("ann") { Time = clock };
+        job.Start<Tally>(Sys);
+        await RefusedAsync("AO-JOB-0331", () => job.DeliverAsync("throw", "a"));
 
-        await _job.DeliverAsync(1, "a");
-        await _job.DeliverAsync(1, "a");
-        Assert.Equal([1], _job.Saves);
+        await job.DeliverAsync(1, "a");
+        clock.Advance(job.Options.DuplicateWindow);
+        await job.DeliverAsync(1, "a");
+        Assert.Equal([1], job.Saves);
 
-        _job.Options.DuplicateWindow = TimeSpan.MinValue;
-        await _job.DeliverAsync(1, "a");
-        Assert.Equal([1, 2], _job.Saves);
+        clock.Advance(job.Options.DuplicateWindow);
+        await job.DeliverAsync(1, "a");
+        Assert.Equal([1, 2], job.Saves);
     }
 
     private static async Task RefusedAsync(string code, Func<Task> call) =>
         Assert.Equal(code, (await Assert.ThrowsAsync<JobException>(call)).Code);
+
+    private sealed record WithReference(IActorRef ReplyTo);
 
     private sealed record Guarded
     {

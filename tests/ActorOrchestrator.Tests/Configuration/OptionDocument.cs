@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using ActorOrchestrator.Configuration;
-using ActorOrchestrator.Hosting;
 
 namespace ActorOrchestrator.Tests.Configuration;
 

@@ -1,6 +1,5 @@
 using System.Collections;
 using ActorOrchestrator.Configuration;
-using ActorOrchestrator.Tests.Hosting;
 
 namespace ActorOrchestrator.Tests.Configuration;
 

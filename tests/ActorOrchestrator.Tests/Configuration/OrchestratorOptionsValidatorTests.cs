@@ -1,7 +1,6 @@
 using System.Collections;
 using ActorOrchestrator.Configuration;
 using ActorOrchestrator.Hosting;
-using ActorOrchestrator.Tests.Hosting;
 using Microsoft.Extensions.Options;
 
 namespace ActorOrchestrator.Tests.Configuration;

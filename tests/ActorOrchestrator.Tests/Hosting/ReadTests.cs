@@ -1,7 +1,6 @@
 using ActorOrchestrator.Hosting;
 using ActorOrchestrator.Tests.Jobs;
 using Akka.Actor;
-using Akka.Streams;
 using Akka.Streams.Dsl;
 using Google.Protobuf;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Activations;
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Messaging;
 using ActorOrchestrator.Tests.Jobs;
 using Akka.Actor;
@@ -113,7 +114,8 @@ public sealed class MailboxTests
         Assert.Equal(all.Length, Backlog.Write([.. all, Message(256 * 1024)]).Count);
 
         static JobMessage Message(int bytes) => new(
-            "", new("work/x", "Add", new byte[bytes], long.MaxValue) { Trace = new string('0', 55) }, long.MaxValue);
+            "", new(JobAddress.Of("work", "x"), "Add", new byte[bytes], long.MaxValue) { Trace = new string('0', 55) },
+            long.MaxValue);
     }
 
     private static IEnumerable<string> Numbers(int count) => Enumerable.Range(0, count).Select(number => $"{number}");

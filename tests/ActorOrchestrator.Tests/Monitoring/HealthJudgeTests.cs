@@ -1,5 +1,4 @@
 using ActorOrchestrator.Monitoring;
-using ActorOrchestrator.Tests.Hosting;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace ActorOrchestrator.Tests.Monitoring;

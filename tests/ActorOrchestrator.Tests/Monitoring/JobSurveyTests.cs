@@ -1,7 +1,5 @@
 using System.Diagnostics.Metrics;
 using ActorOrchestrator.Context.Telemetry;
-using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Testing.Model;

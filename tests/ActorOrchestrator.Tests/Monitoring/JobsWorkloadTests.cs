@@ -1,5 +1,3 @@
-using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Testing.Model;
 

@@ -1,6 +1,4 @@
 using ActorOrchestrator.Commits;
-using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.EtcdServer;
 using ActorOrchestrator.Monitoring;
 using ActorOrchestrator.Testing.Model;

@@ -58,8 +58,8 @@ internal sealed class InboxShow() : OneJobVerb(
     ];
 
     public static string CountsOf(InboxStatus inbox) =>
-        $"{InboxAlerts.CountOf(inbox.DeadLetters, "dead letter")}, {InboxAlerts.CountOf(inbox.Commands, "command")} "
-        + $"and {InboxAlerts.CountOf(inbox.Reminders, "reminder")}";
+        $"{ListText.CountOf(inbox.DeadLetters, "dead letter")}, {ListText.CountOf(inbox.Commands, "command")} "
+        + $"and {ListText.CountOf(inbox.Reminders, "reminder")}";
 
     private static InboxEntry Shortened(InboxEntry entry) => entry.Body.Length > MaxBodyLength
         ? entry with { Body = $"{ExceptionChain.Truncate(entry.Body, MaxBodyLength)} (-o json prints all)" }

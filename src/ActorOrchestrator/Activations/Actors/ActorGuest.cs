@@ -1,5 +1,4 @@
 using ActorOrchestrator.Context.Options;
-using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Runtime;
 using Akka.Actor;
 using Akka.Dispatch;
@@ -11,7 +10,7 @@ namespace ActorOrchestrator.Activations.Actors;
 /// <param name="system">Of the actor system.</param>
 /// <param name="spec">A <see cref="JobActorSpec"/> or a <see cref="ReactorActorSpec"/>.</param>
 /// <param name="owner">Gets the <see cref="ChildEnded"/>.</param>
-internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef owner) : IGuest, ILocalMessage
+internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef owner) : IJobActor, ILocalMessage
 {
     private readonly Lock _lock = new();
     private readonly JobActorSpec? _job = spec as JobActorSpec;
@@ -35,6 +34,14 @@ internal sealed class ActorGuest(GuestSystem system, GuestSpec spec, IActorRef o
 
     /// <summary>Whether the actor is to get no further message.</summary>
     public bool IsClosed => _isClosed;
+
+    public static ActorGuest Start(ActorSystem actors, string name, GuestSpec spec, IActorRef owner)
+    {
+        var system = GuestSystem.Of(actors);
+        var guest = new ActorGuest(system, spec, owner);
+        system.Supervisor.Tell(new GuestSupervisorActor.Start(name, guest), owner);
+        return guest;
+    }
 
     public void Tell(ILocalMessage message, IPeer from) => Send(message, ((ActorPeer)from).Actor);
 

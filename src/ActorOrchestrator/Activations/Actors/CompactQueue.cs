@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Dispatch.MessageQueues;
+using AkkaEnvelope = Akka.Actor.Envelope;
 
 namespace ActorOrchestrator.Activations.Actors;
 
@@ -10,7 +11,7 @@ internal sealed class CompactQueue : IMessageQueue
 {
     private const int MaxIdleCapacity = 32;
 
-    private readonly Queue<Envelope> _messages = new();
+    private readonly Queue<AkkaEnvelope> _messages = new();
 
     public bool HasMessages => Count > 0;
 
@@ -25,7 +26,7 @@ internal sealed class CompactQueue : IMessageQueue
         }
     }
 
-    public void Enqueue(IActorRef receiver, Envelope envelope)
+    public void Enqueue(IActorRef receiver, AkkaEnvelope envelope)
     {
         lock (_messages)
         {
@@ -33,7 +34,7 @@ internal sealed class CompactQueue : IMessageQueue
         }
     }
 
-    public bool TryDequeue(out Envelope envelope)
+    public bool TryDequeue(out AkkaEnvelope envelope)
     {
         lock (_messages)
         {
@@ -49,7 +50,7 @@ internal sealed class CompactQueue : IMessageQueue
 
     public void CleanUp(IActorRef owner, IMessageQueue deadletters)
     {
-        while (TryDequeue(out Envelope envelope))
+        while (TryDequeue(out AkkaEnvelope envelope))
         {
             deadletters.Enqueue(owner, envelope);
         }

@@ -1,10 +1,9 @@
 using System.Diagnostics;
-using ActorOrchestrator.Jobs;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Dispatch;
 using Akka.Dispatch.MessageQueues;
-using Envelope = Akka.Actor.Envelope;
+using AkkaEnvelope = Akka.Actor.Envelope;
 
 namespace ActorOrchestrator.Activations.Actors;
 
@@ -14,12 +13,12 @@ namespace ActorOrchestrator.Activations.Actors;
 internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue inner)
     : IMessageQueue, IUnboundedDequeBasedMessageQueueSemantics, IBoundedDequeBasedMessageQueueSemantics
 {
-    private readonly Stack<Envelope> _unstashed = new();
+    private readonly Stack<AkkaEnvelope> _unstashed = new();
     private readonly DeliveryTracker _deliveries = new();
     private volatile MessageTicket? _current;
     private volatile bool _hasBegun;
     private Activity? _span;
-    private Envelope? _stop;
+    private AkkaEnvelope? _stop;
     private bool _hasRepeatedStop;
 
     /// <summary>Whether the actor's constructor and <c>PreStart</c> have returned.</summary>
@@ -40,7 +39,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
 
     private JobMailbox Mailbox => guest.Job.Mailbox;
 
-    public void Enqueue(IActorRef receiver, Envelope envelope)
+    public void Enqueue(IActorRef receiver, AkkaEnvelope envelope)
     {
         _deliveries.OnEnqueued(envelope.Message);
         inner.Enqueue(receiver, envelope);
@@ -51,7 +50,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
 
     public void OnProduced(ActorBase actor) => _deliveries.Actor = actor as IWithTimers;
 
-    public void EnqueueFirst(Envelope envelope)
+    public void EnqueueFirst(AkkaEnvelope envelope)
     {
         // A stashed message has not been handled yet. Akka also unstashes when the actor stops.
         if (TicketOf(envelope) is { } ticket && ReferenceEquals(ticket.Delivered, envelope.Message))
@@ -63,7 +62,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
         _unstashed.Push(envelope);
     }
 
-    public bool TryDequeue(out Envelope envelope)
+    public bool TryDequeue(out AkkaEnvelope envelope)
     {
         EndCurrent();
         if (!_hasBegun)
@@ -74,7 +73,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
 
         if (guest.IsClosed)
         {
-            envelope = new Envelope(PoisonPill.Instance, cell.System.DeadLetters);
+            envelope = new AkkaEnvelope(PoisonPill.Instance, cell.System.DeadLetters);
             return true;
         }
 
@@ -108,7 +107,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
     public void CleanUp(IActorRef owner, IMessageQueue deadletters)
     {
         EndCurrent();
-        while (TryTakeNext(out Envelope envelope))
+        while (TryTakeNext(out AkkaEnvelope envelope))
         {
             // The messages of the job's mailbox are not lost: the next instance gets them.
             if (TicketOf(envelope)?.Carries(envelope.Message) is not true)
@@ -118,13 +117,13 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
         }
     }
 
-    private bool TryTakeNext(out Envelope envelope) =>
+    private bool TryTakeNext(out AkkaEnvelope envelope) =>
         _unstashed.TryPop(out envelope) || inner.TryDequeue(out envelope);
 
-    private MessageTicket? TicketOf(Envelope envelope) =>
+    private MessageTicket? TicketOf(AkkaEnvelope envelope) =>
         envelope.Sender is MessageTicket ticket && ticket.Guest == guest ? ticket : null;
 
-    private MessageOrigin OriginOf(Envelope envelope)
+    private MessageOrigin OriginOf(AkkaEnvelope envelope)
     {
         if (envelope.Sender is MessageTicket || guest.IsStopMessage(envelope.Message))
         {
@@ -143,7 +142,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
         (_current, _span) = (null, null);
     }
 
-    private bool TryBegin(MessageTicket ticket, ref Envelope envelope)
+    private bool TryBegin(MessageTicket ticket, ref AkkaEnvelope envelope)
     {
         ticket.IsQueued = false;
         if (Mailbox.TryBegin(ticket.Message) && (ticket.Message.Ticket?.TryEnterHandler() ?? true))
@@ -165,7 +164,7 @@ internal sealed class GuestQueue(ActorGuest guest, ActorCell cell, IMessageQueue
         return false;
     }
 
-    private bool TryPassOn(Envelope envelope)
+    private bool TryPassOn(AkkaEnvelope envelope)
     {
         if (!guest.IsStopMessage(envelope.Message))
         {

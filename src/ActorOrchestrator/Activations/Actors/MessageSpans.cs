@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorOrchestrator.Jobs;
 
 namespace ActorOrchestrator.Activations.Actors;
 
@@ -19,6 +18,6 @@ internal static class MessageSpans
         // Without a listener there is still an activity, so that logs and outgoing requests have the trace id.
         Activity span = source.CreateActivity(Name, ActivityKind.Consumer, parent)
             ?? new Activity(Name) { TraceStateString = parent.TraceState }.SetParentId(message.Trace!);
-        return span.SetTag("job", message.To).SetTag("message", message.Type).Start();
+        return span.SetTag("job", message.To.Path).SetTag("message", message.Type).Start();
     }
 }

@@ -1,11 +1,9 @@
 using System.Buffers;
 using System.Diagnostics;
 using System.Text;
-using System.Text.Json;
 using ActorOrchestrator.Context.Options;
-using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Keys.Json;
-using Google.Protobuf;
 
 namespace ActorOrchestrator.Activations;
 
@@ -13,21 +11,6 @@ namespace ActorOrchestrator.Activations;
 /// </summary>
 internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
 {
-    /// <summary>The receiver has taken the message.</summary>
-    public const char Taken = 'D';
-
-    /// <summary>The receiver does not run there, or is ending.</summary>
-    public const char NotHere = 'N';
-
-    /// <summary>The receiver's mailbox is full.</summary>
-    public const char Full = 'F';
-
-    /// <summary>The type is not registered there, or the message cannot be decoded.</summary>
-    public const char Unreadable = 'T';
-
-    /// <summary>The job is a method.</summary>
-    public const char NoActor = 'M';
-
     // W3C Trace Context asks for this much to be passed on.
     private const int MaxTraceStateLength = 512;
 
@@ -36,26 +19,6 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
 
     private readonly Dictionary<Type, InputCodec> _byType =
         codecs.DistinctBy(codec => codec.Type).ToDictionary(codec => codec.Type);
-
-    public static ByteString Write(JobLetter letter) =>
-        UnsafeByteOperations.UnsafeWrap(JsonSerializer.SerializeToUtf8Bytes(letter, JobJson.Default.JobLetter));
-
-    /// <returns>Null if it is no letter of this format.</returns>
-    public static JobLetter? Read(ByteString value)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(value.Span, JobJson.Default.JobLetter)
-                is { Version: JobLetter.Format, Messages: not null } letter
-                && letter.Messages.All(one => one is { To: not null, Type: not null, Body: not null })
-                ? letter
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
 
     /// <summary>Adds the sender's trace, if it has one.</summary>
     public static Envelope Traced(Envelope envelope, Activity? span) => span is { IdFormat: ActivityIdFormat.W3C }
@@ -67,7 +30,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
         : envelope;
 
     /// <exception cref="JobException">It cannot travel.</exception>
-    public Envelope Pack(string to, object message)
+    public Envelope Pack(JobAddress to, object message)
     {
         if (!_byType.TryGetValue(message.GetType(), out InputCodec? codec))
         {
@@ -101,7 +64,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
         {
             if (reply is not (Exception or MessageFailure))
             {
-                return Pack("", reply) with { Ask = ask };
+                return Pack(JobAddress.None, reply) with { Ask = ask };
             }
 
             failure = reply as MessageFailure ?? MessageFailure.Of(MessageFailure.Rejected, (Exception)reply);
@@ -111,7 +74,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
             failure = new MessageFailure(Outcome: null, $"its reply cannot be sent. {refused.Message}");
         }
 
-        return new Envelope("", "", Encoding.UTF8.GetBytes(Shortened(failure.Text)), ask)
+        return new Envelope(JobAddress.None, "", Encoding.UTF8.GetBytes(Shortened(failure.Text)), ask)
         {
             Outcome = failure.Outcome,
             ExceptionType = failure.ExceptionType is { } type ? Shortened(type) : null,
@@ -130,7 +93,7 @@ internal sealed class Envelopes(IReadOnlyList<InputCodec> codecs)
     /// <returns>The message, or a <see cref="JobException"/> that says why there is none.</returns>
     public object Unpack(Envelope envelope)
     {
-        bool isReply = envelope.To is "";
+        bool isReply = envelope.To == JobAddress.None;
         if (envelope.Type is "")
         {
             string text = Encoding.UTF8.GetString(envelope.Body);

@@ -1,5 +1,3 @@
-using ActorOrchestrator.Jobs;
-
 namespace ActorOrchestrator.Activations;
 
 /// <summary>The messages that a job has accepted and that no instance has begun, in order. Thread-safe.</summary>

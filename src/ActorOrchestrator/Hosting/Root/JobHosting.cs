@@ -1,5 +1,6 @@
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Messaging;
 using ActorOrchestrator.Runtime;
 using static ActorOrchestrator.Jobs.Ownership.JobHostProtocol;
 
@@ -31,7 +32,7 @@ internal sealed class JobHosting(
     {
         switch (message)
         {
-            case Send send:
+            case MessagingProtocol.Send send:
                 carrier.Send(_host!, send);
                 return true;
             case HandedOver handed when state.HasJobs:

@@ -1,18 +1,24 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Inboxes;
 
 /// <summary>Adds changes of inboxes to a transaction. Each guard also reads its key if the transaction fails, so that
 /// the next attempt knows what to expect. Pure.</summary>
-internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
+internal readonly struct InboxTxn(InboxKeys keys, TxnRequest request)
 {
     /// <summary>The entry that stays although its reminder is set again or cancelled; null if none does.</summary>
     public string? Detached { get; init; }
 
-    private InboxKeys Inbox => keys.Inbox;
+    /// <summary>Removes an inbox that has outlived its job, unless another has taken its place.</summary>
+    /// <param name="tail">As it was read.</param>
+    public static TxnRequest RemoveInbox(InboxKeys keys, string path, KeyState tail) => new()
+    {
+        Compare = { Guard.CreateRevision(KeyRange.Single(tail.Key.Bytes)).EqualTo(tail.CreateRevision) },
+        Success = { keys.RangesOf(path).Select(range => Op.Delete(range)) },
+    };
 
     /// <summary>What a failed transaction has read, by key.</summary>
     public static Dictionary<string, KeyValue> Found(TxnResponse failed) => failed.Responses
@@ -42,7 +48,7 @@ internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
     /// <param name="entry">Null if the reminder must not exist.</param>
     public void RequireReminder(string path, string reminder, string? entry)
     {
-        string pointer = Inbox.ReminderPointer(path, reminder);
+        string pointer = keys.ReminderPointer(path, reminder);
         request.Compare.Add(entry is null ? Guard.IsAbsent(pointer) : Guard.Value(pointer).EqualTo(entry));
         request.Failure.Add(Op.Get(pointer));
     }
@@ -58,10 +64,10 @@ internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
     public string SetReminder(OutgoingMessage message, string? replaced)
     {
         string name = InboxKeys.ReminderName(message.DueAt, message.Stamp);
-        RequireReminder(message.Path, message.Reminder!, replaced);
-        RemoveNamed(message.Path, replaced);
+        RequireReminder(message.To, message.Reminder!, replaced);
+        RemoveNamed(message.To, replaced);
         Add(message, name);
-        Point(message.Path, message.Reminder!, name);
+        Point(message.To, message.Reminder!, name);
         return name;
     }
 
@@ -80,14 +86,14 @@ internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
 
     public void Point(string path, string reminder, string? entry)
     {
-        string pointer = Inbox.ReminderPointer(path, reminder);
+        string pointer = keys.ReminderPointer(path, reminder);
         request.Success.Add(entry is null ? Op.Delete(pointer) : Op.Put(pointer, entry));
     }
 
     public void Remove(string path, string name)
     {
-        request.Success.Add(Op.Delete(Inbox.Entry(path, name)));
-        if (Inbox.WeightMarker(path, name) is { } marker)
+        request.Success.Add(Op.Delete(keys.Entry(path, name)));
+        if (keys.WeightMarker(path, name) is { } marker)
         {
             request.Success.Add(Op.Delete(marker));
         }
@@ -98,10 +104,10 @@ internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
     {
         if (!next.Name.Equals(old.Name, StringComparison.Ordinal))
         {
-            request.Success.Add(Op.Delete(Inbox.Entry(path, old.Name)));
+            request.Success.Add(Op.Delete(keys.Entry(path, old.Name)));
         }
 
-        request.Success.Add(Op.Put(ByteString.CopyFromUtf8(Inbox.Entry(path, next.Name)), next.Value));
+        request.Success.Add(Op.Put(ByteString.CopyFromUtf8(keys.Entry(path, next.Name)), next.Value));
     }
 
     private void RemoveNamed(string path, string? entry)
@@ -114,8 +120,8 @@ internal readonly struct InboxTxn(JobKeys keys, TxnRequest request)
 
     private void Add(OutgoingMessage message, string name)
     {
-        request.Success.Add(Op.Put(ByteString.CopyFromUtf8(Inbox.Entry(message.Path, name)), message.Value));
-        if (Inbox.WeightMarker(message.Path, name) is { } marker)
+        request.Success.Add(Op.Put(ByteString.CopyFromUtf8(keys.Entry(message.To, name)), message.Value));
+        if (keys.WeightMarker(message.To, name) is { } marker)
         {
             request.Success.Add(Op.Put(marker, ""));
         }

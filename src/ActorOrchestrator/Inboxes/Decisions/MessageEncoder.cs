@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Inboxes;
@@ -24,7 +24,7 @@ internal sealed class MessageEncoder(int sender)
     {
         if (id is not null)
         {
-            JobKeys.RequireName(id, "id of a command");
+            JobAddress.RequireName(id, "id of a command");
         }
 
         message = Envelopes.Traced(message, span);
@@ -40,23 +40,25 @@ internal sealed class MessageEncoder(int sender)
     /// <exception cref="JobException">It exceeds a limit.</exception>
     public OutgoingMessage Reminder(Envelope message, string name, DateTimeOffset dueAt, DateTimeOffset now)
     {
-        JobKeys.RequireName(name, "name of a reminder");
+        JobAddress.RequireName(name, "name of a reminder");
         return Encode(
             message, new MessageHeader(MessageHeader.Format, message.Type, now) { Reminder = name, DueAt = dueAt });
     }
 
     /// <summary>A dead letter as the newest entry. A reminder stays one, so that it can still be cancelled. An entry
     /// that cannot be read keeps its bytes.</summary>
-    public OutgoingMessage Revived(string path, StoredMessage dead, DateTimeOffset now)
+    public OutgoingMessage Revived(JobAddress path, StoredMessage dead, DateTimeOffset now)
     {
-        string stamp = NextStamp(now, InboxKeys.WeightOf(dead.Name));
+        int weight = InboxKeys.WeightOf(dead.Name);
+        string stamp = NextStamp(now, weight);
         if (dead.Header is not { } header)
         {
-            return new OutgoingMessage(path, stamp, dead.Value);
+            return new OutgoingMessage(path, stamp, dead.Value, weight);
         }
 
         header = header with { Id = header.Id ?? dead.Stamp, StoredAt = now, Attempts = 0, Error = null };
-        return new OutgoingMessage(path, stamp, StoredMessage.Encode(header with { IsSaved = false }, dead.Body))
+        ByteString value = StoredMessage.Encode(header with { IsSaved = false }, dead.Body);
+        return new OutgoingMessage(path, stamp, value, weight)
         {
             Reminder = header.IsDetached ? null : header.Reminder,
             DueAt = header.DueAt ?? default,
@@ -76,7 +78,7 @@ internal sealed class MessageEncoder(int sender)
 
         int weight = bytes <= 1024 ? 1 : InboxKeys.LargeWeights.First(large => bytes <= large * 1024);
         return new OutgoingMessage(
-            message.To, NextStamp(header.StoredAt, weight), StoredMessage.Encode(header, message.Body))
+            message.To, NextStamp(header.StoredAt, weight), StoredMessage.Encode(header, message.Body), weight)
         {
             Id = header.Id,
             Reminder = header.Reminder,
@@ -95,21 +97,4 @@ internal sealed class MessageEncoder(int sender)
 
         return InboxKeys.Stamp(ticks, sender, weight);
     }
-}
-
-/// <summary>A durable message that is encoded, and not yet stored.</summary>
-/// <param name="Path">Of the job that gets it.</param>
-/// <param name="Stamp">Unique; see <see cref="InboxKeys.Stamp"/>.</param>
-/// <param name="Value">See <see cref="StoredMessage"/>.</param>
-internal sealed record OutgoingMessage(string Path, string Stamp, ByteString Value)
-{
-    /// <summary>By which a repetition is recognized; null if the sender gave none.</summary>
-    public string? Id { get; init; }
-
-    /// <summary>The name of the reminder; null for a command.</summary>
-    public string? Reminder { get; init; }
-
-    public DateTimeOffset DueAt { get; init; }
-
-    public int Weight => InboxKeys.WeightOf(Stamp);
 }

@@ -1,8 +1,6 @@
 using System.Globalization;
-using System.Text;
 using ActorOrchestrator.Inboxes;
 using ActorOrchestrator.Keys;
-using ActorOrchestrator.Messaging;
 
 namespace ActorOrchestrator.Jobs;
 
@@ -12,8 +10,6 @@ internal sealed class JobKeys
 {
     /// <summary>The name of the cordon among a member's assignments. No job has it, because it has no slash.</summary>
     public const string CordonName = "cordon";
-
-    private const int MaxIdLength = 256;
 
     private readonly string _root;
 
@@ -57,44 +53,11 @@ internal sealed class JobKeys
     /// <summary>Rewritten with every change of a spec.</summary>
     public EtcdKey PutMarker => EtcdKey.Of($"{_root}put");
 
-    /// <exception cref="JobException">It is no id.</exception>
-    public static string PathOf(string kind, string id)
-    {
-        ArgumentException.ThrowIfNullOrEmpty(kind);
-        ArgumentNullException.ThrowIfNull(id);
-        RequireName(id, "id of a job");
-        return $"{IdText.Escape(kind)}/{IdText.Escape(id)}";
-    }
-
-    /// <param name="name">Becomes a segment of a key.</param>
-    /// <param name="what">For the message, such as "id of a job".</param>
-    /// <exception cref="JobException">It cannot be part of a key.</exception>
-    public static void RequireName(string name, string what)
-    {
-        ArgumentNullException.ThrowIfNull(name);
-        if (name.Length is 0 or > MaxIdLength)
-        {
-            throw new JobException(
-                "AO-JOB-0302", $"The {what} has {name.Length} characters. Allowed: 1 to {MaxIdLength}.");
-        }
-
-        // Half a character has no bytes in a key.
-        if (name.AsSpan().ContainsAnyInRange('\ud800', '\udfff')
-            && !Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(name)).Equals(name, StringComparison.Ordinal))
-        {
-            throw new JobException("AO-JOB-0302", $"The {what} has half of a surrogate pair.");
-        }
-    }
-
     /// <summary>The first segment of a path, and the rest.</summary>
     public static (string First, string Others) Split(string path) =>
         path.IndexOf('/', StringComparison.Ordinal) is >= 0 and var slash
             ? (path[..slash], path[(slash + 1)..])
             : (path, "");
-
-    public static string KindOf(string path) => Split(path).First;
-
-    public static string IdOf(string path) => IdText.Unescape(Split(path).Others) ?? Split(path).Others;
 
     /// <summary>Where a job is assigned to a member, or waits if there is none.</summary>
     public SingleKey<Assignment> Assignment(string? member, string path) =>

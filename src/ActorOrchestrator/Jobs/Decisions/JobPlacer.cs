@@ -106,7 +106,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
     }
 
     private bool Exists(string path) =>
-        _kinds.GetValueOrDefault(JobKeys.KindOf(path))?.GetValueOrDefault(path)?.Spec is not null;
+        _kinds.GetValueOrDefault(JobAddress.FromPath(path).Kind)?.GetValueOrDefault(path)?.Spec is not null;
 
     private void Take(EtcdKey key, KeyState? state, TimeSpan now)
     {
@@ -167,7 +167,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
                 || !string.Equals(spec.Pin, job.Pin, StringComparison.Ordinal);
             if (job.Spec is { ShouldRun: true } && changesLoad && !hasEnded)
             {
-                _uneven.Add(JobKeys.KindOf(path));
+                _uneven.Add(JobAddress.FromPath(path).Kind);
             }
 
             job.Want(spec, stored?.ModRevision);
@@ -272,7 +272,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
         {
             Move? move = moves.GetValueOrDefault(job);
             bool isUnplacedSchedule = kind is ScheduleDefinition.Kind && move is { To: null };
-            if (isUnplacedSchedule && !_schedules.IsOffered(JobKeys.IdOf(job.Path)))
+            if (isUnplacedSchedule && !_schedules.IsOffered(JobAddress.FromPath(job.Path).Id))
             {
                 move = move! with { Why = ScheduleOffers.NotOffered };
             }

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Messaging;
+using ActorOrchestrator.Inboxes;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Jobs;
@@ -165,41 +165,6 @@ internal sealed record JobReport(
     public RunningDelivery? Delivery { get; init; }
 }
 
-/// <summary>A delivery that has begun, by the stamp of its entry.</summary>
-internal sealed record RunningDelivery(string Stamp, DateTimeOffset Since);
-
-/// <summary>Messages from one session to another.</summary>
-/// <param name="Version">Of the format.</param>
-/// <param name="From">The lease of the session that gets the replies.</param>
-/// <param name="Messages">In their order.</param>
-internal sealed record JobLetter(int Version, long From, Envelope[] Messages)
-{
-    public const int Format = 1;
-
-    /// <summary>Whether the sender understands the verdict <see cref="Envelopes.Full"/>; release 0.3.0 does not.
-    /// </summary>
-    public bool ReadsFull { get; init; }
-}
-
-/// <summary>One message or reply.</summary>
-/// <param name="To">The path of a job, or the name of a leader's actor; empty for a reply.</param>
-/// <param name="Type">The name from <c>AddMessage</c>; empty for a failure, whose body is its text.</param>
-/// <param name="Body">As the type's codec made it.</param>
-/// <param name="Ask">Pairs a reply with its message; 0 if none is wanted.</param>
-internal sealed record Envelope(string To, string Type, byte[] Body, long Ask)
-{
-    /// <summary>The sender's W3C <c>traceparent</c>.</summary>
-    public string? Trace { get; init; }
-
-    public string? TraceState { get; init; }
-
-    /// <summary>Of a failure; see <see cref="MessageFailure"/>.</summary>
-    public string? Outcome { get; init; }
-
-    /// <summary>Of a failure; see <see cref="MessageFailure"/>.</summary>
-    public string? ExceptionType { get; init; }
-}
-
 /// <summary>The stored forms of jobs.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
@@ -212,6 +177,4 @@ internal sealed record Envelope(string To, string Type, byte[] Body, long Ask)
 [JsonSerializable(typeof(JobReport))]
 [JsonSerializable(typeof(FailedAttempt))]
 [JsonSerializable(typeof(ExceptionChain))]
-[JsonSerializable(typeof(JobLetter))]
-[JsonSerializable(typeof(Backlog))]
 internal sealed partial class JobJson : JsonSerializerContext;

@@ -129,18 +129,9 @@ internal sealed class JobTxns(JobKeys keys)
     /// <summary>How many commands, reminders and dead letters a <see cref="Purge"/> has deleted. The inbox of a
     /// schedule has none of the application's.</summary>
     public static long EntriesPurgedBy(TxnResponse purge, string path) =>
-        purge.Succeeded && JobKeys.KindOf(path) is not ScheduleDefinition.Kind
+        purge.Succeeded && JobAddress.FromPath(path).Kind is not ScheduleDefinition.Kind
             ? purge.Responses[0].ResponseDeleteRange.Deleted
             : 0;
-
-    /// <summary>Removes an inbox that has outlived its job, unless another has taken its place.</summary>
-    /// <param name="path">The job.</param>
-    /// <param name="tail">As it was read.</param>
-    public TxnRequest RemoveInbox(string path, KeyState tail) => new()
-    {
-        Compare = { Created(tail.Key).EqualTo(tail.CreateRevision) },
-        Success = { keys.Inbox.RangesOf(path).Select(range => Op.Delete(range)) },
-    };
 
     private static NumberGuard Created(EtcdKey key) => Guard.CreateRevision(KeyRange.Single(key.Bytes));
 

@@ -32,7 +32,7 @@ internal sealed class ScheduleOffers(IReadOnlyCollection<Offer> offers)
         select PatchGroup.Named($"restore {name}").Mutate(
             keys.Specs.At(PathOf(name)), stored => stored.TryGet(out _) ? Patch.Ignore : Patch.Set(SpecOf(name)));
 
-    private static string PathOf(string name) => JobKeys.PathOf(ScheduleDefinition.Kind, name);
+    private static string PathOf(string name) => JobAddress.Of(ScheduleDefinition.Kind, name);
 
     private static JobSpec SpecOf(string name) => new(Needs: [name])
     {

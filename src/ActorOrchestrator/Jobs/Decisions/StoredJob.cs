@@ -1,5 +1,6 @@
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Jobs;
@@ -30,8 +31,8 @@ internal sealed record StoredJob(
     public static StoredJob OfClaim(JobKeys keys, string path, IList<ResponseOp> responses) =>
         Of(keys, path, responses) with
         {
-            WasAbandoned = StateOf(responses[^6]) is { Version: > 1 },
-            BacklogKey = StateOf(responses[^5]),
+            WasAbandoned = TxnParts.StateOf(responses[^6]) is { Version: > 1 },
+            BacklogKey = TxnParts.StateOf(responses[^5]),
         };
 
     /// <summary>The keys of <see cref="InboxKeys.Cursors"/> in the answer to <see cref="JobTxns.Claim"/>.</summary>
@@ -40,11 +41,9 @@ internal sealed record StoredJob(
     /// <summary>From an answer that ends with <see cref="JobTxns.Reads"/>.</summary>
     public static StoredJob Of(JobKeys keys, string path, IEnumerable<ResponseOp> responses)
     {
-        KeyState?[] found = [.. responses.TakeLast(4).Select(StateOf)];
+        KeyState?[] found = [.. responses.TakeLast(4).Select(TxnParts.StateOf)];
         return new StoredJob(keys, path, found[0], found[1], found[2], found[3]?.Value);
     }
-
-    public static KeyState? StateOf(ResponseOp read) => read.ResponseRange.Kvs is [var kv] ? KeyState.Of(kv) : null;
 
     /// <param name="wait">Its key among <see cref="JobKeys.Waits"/>.</param>
     public JobStatus StatusOf(KeyState? wait)
@@ -73,7 +72,7 @@ internal sealed record StoredJob(
             _ when isCurrent && report.NextTry is not null => (JobState.Retrying, claim?.Why ?? ""),
             _ => (JobState.Running, claim?.Why ?? ""),
         };
-        return new JobStatus(JobKeys.KindOf(Path), JobKeys.IdOf(Path), state)
+        return new JobStatus(JobAddress.FromPath(Path).Kind, JobAddress.FromPath(Path).Id, state)
         {
             Member = claim?.Member,
             Token = ClaimKey?.CreateRevision ?? 0,

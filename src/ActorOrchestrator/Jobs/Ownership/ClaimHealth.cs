@@ -5,10 +5,11 @@ namespace ActorOrchestrator.Jobs.Ownership;
 /// <summary>What the leader must know about a job under one claim: whether it fails here, whether it can be moved, and
 /// whether it crashes its process.</summary>
 /// <param name="host">Of the process.</param>
-/// <param name="runner">Of the job.</param>
+/// <param name="activation">Of the job.</param>
 /// <param name="fitness">Of this process, for the job's kind.</param>
 /// <param name="onChanged">Called when a timer has changed the report or the claim.</param>
-internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fitness, Action onChanged)
+internal sealed class ClaimHealth(
+    JobHost host, Activation activation, JobReporter reporter, KindFitness fitness, Action onChanged)
 {
     // With the default backoff, the job has then failed for three seconds.
     private const int FailuresBeforeMove = 3;
@@ -37,12 +38,12 @@ internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fi
     /// <summary>Whether the job is to be quarantined.</summary>
     public bool IsGuilty { get; private set; }
 
-    private JobFailures Failures => runner.Failures;
+    private FailureTracker Failures => activation.Failures;
 
     private CrashRecord? Crash
     {
-        get => Failures.Report.Crash;
-        set => Failures.Report = Failures.Report with { Crash = value };
+        get => reporter.Report.Crash;
+        set => reporter.Report = reporter.Report with { Crash = value };
     }
 
     private bool IsFailing => Failures.Consecutive >= (_isOnTrial ? 1 : FailuresBeforeMove);
@@ -52,7 +53,7 @@ internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fi
     public void Begin(bool wasAbandoned, ProbationSchedule probations)
     {
         _isOnTrial = fitness.Fitness is Fitness.OnTrial;
-        _isWitness = _isOnTrial || !(host.Setting.Time.GetUtcNow() - Failures.Report.FailedAt < RecentFailure);
+        _isWitness = _isOnTrial || !(host.Setting.Time.GetUtcNow() - reporter.Report.FailedAt < RecentFailure);
         bool isAfterOutage = host.Setting.Now - host.ReconnectedAt < AfterOutage;
         bool hasCrashed = wasAbandoned && !isAfterOutage && host.Setting.Options.FindsCrashingJobs;
         Crash = CrashRecord.ForNextOwner(Crash, hasCrashed);
@@ -71,9 +72,9 @@ internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fi
 
     public Claim Annotate(Claim claim)
     {
-        bool runsToItsEnd = runner.Kind.Options.Lifetime is { } lifetime
+        bool runsToItsEnd = activation.Kind.Options.Lifetime is { } lifetime
             ? lifetime is JobLifetime.Once
-            : runner.Instance is { HasReadStopping: false };
+            : activation.Instance is { HasReadStopping: false };
         bool isImmovable = (_hasRunUnstoppably && runsToItsEnd) || Crash is { Probation: not Probation.None };
         return (claim.IsFailing, claim.IsImmovable) == (IsFailing, isImmovable)
             ? claim
@@ -82,9 +83,9 @@ internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fi
 
     public void OnStarted()
     {
-        if (!runner.Kind.IsActor)
+        if (!activation.Kind.IsActor)
         {
-            After("#stoppable", StoppableAfter, () => _hasRunUnstoppably = runner.IsRunning);
+            After("#stoppable", StoppableAfter, () => _hasRunUnstoppably = activation.IsRunning);
         }
 
         if (Crash is not null)
@@ -94,9 +95,9 @@ internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fi
         }
     }
 
-    public void OnRunnerChanged()
+    public void OnActivationChanged()
     {
-        if (runner.HasFinished)
+        if (activation.HasFinished)
         {
             fitness.OnSuccess();
         }
@@ -105,7 +106,7 @@ internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fi
         if (_isWitness && IsFailing)
         {
             _isWitness = false;
-            fitness.OnFailing(runner.Address, Failures.Lifetime, Failures.Report.Error ?? "");
+            fitness.OnFailing(activation.Address, Failures.Lifetime, reporter.Report.Error ?? "");
         }
     }
 
@@ -131,7 +132,7 @@ internal sealed class ClaimHealth(JobHost host, JobRunner runner, KindFitness fi
 
     private void After(string timer, TimeSpan time, Action action)
     {
-        host.After($"{timer} {runner.Address}", time, () =>
+        host.After($"{timer} {activation.Address}", time, () =>
         {
             if (!_hasEnded)
             {

@@ -1,7 +1,9 @@
 using ActorOrchestrator.Activations;
+using ActorOrchestrator.Campaign;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Inboxes;
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Messaging;
 using Google.Protobuf;
 
@@ -9,36 +11,33 @@ namespace ActorOrchestrator.Jobs.Ownership;
 
 /// <summary>One job on this member, from its assignment until its claim is gone. It does what <see cref="JobPlan"/>
 /// says.</summary>
-internal sealed class HeldJob : IDisposable
+internal sealed class HeldJob : IActivationOwner, IInboxOwner, IDisposable
 {
-    // Writing the time with every save would double what a busy job adds to etcd's history.
-    private static readonly TimeSpan SavedAtInterval = TimeSpan.FromSeconds(5);
-
     // What a read of an inbox usually returns at most, so that a failover does not read all backlogs in one answer.
     private const int InboxReadBytes = 16 * 1024;
 
     private readonly JobHost _host;
-    private readonly JobRunner _runner;
+    private readonly Activation _activation;
+    private readonly JobReporter _reporter;
     private readonly Action<HeldJob> _onChanged;
     private StoredJob? _stored;
-    private JobReport _written = JobReport.Empty;
     private Claim? _claim;
     private ClaimHealth? _health;
     private ClaimWatchClient? _rival;
     private JobInbox? _inbox;
-    private long _token;
     private long _answeredAt;
     private long _readAt;
-    private bool _hasJustCommitted;
+    private JobStep _lastRequest;
     private long _generation;
-    private DateTimeOffset? _unreportedSave;
     private bool _isStale = true;
     private bool _isInBatch;
 
-    public HeldJob(JobHost host, JobKind kind, string path, Action<HeldJob> onChanged)
+    public HeldJob(JobHost host, JobKind kind, JobAddress address, Action<HeldJob> onChanged)
     {
-        (_host, Path, _onChanged) = (host, path, onChanged);
-        _runner = new JobRunner(host, kind, path, OnRunnerChanged);
+        _host = host;
+        _onChanged = onChanged;
+        _activation = new Activation(host.Activations, kind, address, this);
+        _reporter = new JobReporter(host, _activation, NotifyChanged);
     }
 
     public required Backlogs Backlogs { get; init; }
@@ -47,48 +46,63 @@ internal sealed class HeldJob : IDisposable
 
     public required ProbationSchedule Probations { get; init; }
 
-    public string Path { get; }
+    public JobAddress Address => _activation.Address;
+
+    /// <summary>The create revision of the claim; 0 without one.</summary>
+    public long Token { get; private set; }
 
     /// <summary>Null if it is not assigned to this member.</summary>
     public Assignment? Assignment { get; set; }
 
     /// <summary>Whether an instance runs, and was not asked to end.</summary>
-    public bool IsRunning => _runner.IsRunning;
+    public bool IsRunning => _activation.IsRunning;
 
     /// <summary>Whether its instance runs on although the member is draining; see <see cref="JobDrain"/>.</summary>
     public bool IsKept { get; set; }
 
+    FenceGate IActivationOwner.Gate => _host.Session!.Gate;
+
+    EtcdKey IInboxOwner.FenceKey => _host.Keys.Claims.At(Address).Key;
+
+    EtcdKey IInboxOwner.CheckpointKey => _host.Keys.Checkpoint(Address);
+
+    JobOptions IInboxOwner.RetryOptions => _activation.Kind.Options;
+
+    private OwnershipState State { get; set => field = field.TransitionTo(value); }
+
+    private SaveQueue? Saves => _activation.Instance?.Saves;
+
     private JobTxns Txns => _host.Txns;
 
-    private JobFailures Failures => _runner.Failures;
+    private FailureTracker Failures => _activation.Failures;
 
-    private JobInbox JobInbox => _inbox ??= new JobInbox(_host, _runner, () => _onChanged(this));
+    private JobInbox JobInbox => _inbox ??= new JobInbox(_host.Inboxes, _activation, this);
 
     // A save must not overtake an earlier one that waits with its changes.
-    private bool HasPlainSave => _runner.Instance is { HasSave: true, HasChanges: false } && _inbox?.Commit is null;
+    private bool HasPlainSave => Saves is { HasSave: true, HasChanges: false } && _inbox?.Commit is null;
 
     private Claim? WantedClaim => _health?.Annotate(_claim!);
 
     private JobFacts Facts => new()
     {
         IsWanted = _host.Session is not null && (_host.IsDraining ? IsKept && IsRunning : Assignment is not null),
-        IsHeld = _token != 0,
+        Ownership = State,
         IsStale = _isStale,
         Exists = _stored?.SpecKey is not null,
         Spec = _stored?.Spec,
-        HasInstance = !_runner.IsIdle,
-        IsOutdated = _stored?.Spec is { } spec && _runner.Instance is { } last
+        HasInstance = !_activation.IsIdle,
+        IsOutdated = _stored?.Spec is { } spec && _activation.Instance is { } last
             && (last.Value != spec.Value || _generation != spec.Generation),
-        HasFinished = _runner.HasFinished || Failures.FinalFailure is not null,
-        HasWrites = HasPlainSave || Failures.Report != _written || (_health is not null && WantedClaim != _claim)
-            || _inbox is { NeedsRead: true },
-        HasCommit = _token != 0 && (_inbox?.Commit is not null || _runner.Instance is { HasChanges: true }),
+        HasFinished = _activation.HasFinished || Failures.FinalFailure is not null,
+        HasWrites = HasPlainSave || _reporter.HasChanged || (_health is not null && WantedClaim != _claim),
+        NeedsInboxRead = _inbox is { NeedsRead: true },
+        HasCommit = State.HasClaim() && (_inbox?.Commit is not null || Saves is { HasChanges: true }),
         IsCommitReady = _inbox?.Commit is { IsReady: true },
-        HasJustCommitted = _hasJustCommitted,
+        LastRequest = _lastRequest,
         IsBackingOff = Failures.IsBackingOff,
-        HasMessages = _runner.IsIdle && !_runner.Mailbox.IsEmpty,
+        HasMessages = _activation.IsIdle && !_activation.Mailbox.IsEmpty,
         HasBacklog = _stored?.BacklogKey is not null,
-        IsWaitingForProbation = Failures.Report.Crash is { IsWaiting: true },
+        IsWaitingForProbation = _reporter.Report.Crash is { IsWaiting: true },
     };
 
     public bool HasRunFor(TimeSpan time) => IsRunning && _host.Setting.Now - Failures.StartedAt >= time;
@@ -97,13 +111,13 @@ internal sealed class HeldJob : IDisposable
     public void Refresh()
     {
         _isStale = true;
-        _onChanged(this);
+        NotifyChanged();
     }
 
     public void OnEntryCreated(StoredMessage entry, long revision)
     {
         JobInbox.OnCreated(entry, revision);
-        _onChanged(this);
+        NotifyChanged();
     }
 
     public void OnEntryRewritten(StoredMessage entry)
@@ -111,7 +125,7 @@ internal sealed class HeldJob : IDisposable
         if (_inbox is not null && Redelivery.HasLostBackoff(entry))
         {
             _inbox.Reload();
-            _onChanged(this);
+            NotifyChanged();
         }
     }
 
@@ -119,7 +133,7 @@ internal sealed class HeldJob : IDisposable
     {
         if (_inbox is not null && _inbox.OnRemoved(name))
         {
-            _onChanged(this);
+            NotifyChanged();
         }
     }
 
@@ -130,7 +144,7 @@ internal sealed class HeldJob : IDisposable
         if (_inbox is not null)
         {
             _inbox.Reload();
-            _onChanged(this);
+            NotifyChanged();
         }
         else if (_readAt < revision)
         {
@@ -142,7 +156,7 @@ internal sealed class HeldJob : IDisposable
     public void Lose()
     {
         EndClaim();
-        _runner.Lose();
+        _activation.Lose();
         Refresh();
     }
 
@@ -153,10 +167,10 @@ internal sealed class HeldJob : IDisposable
         JobFacts facts = Facts;
         if (JobPlan.MustStop(facts))
         {
-            _runner.Stop(_runner.Kind.Options.StopTimeout);
+            _activation.Stop(_activation.Kind.Options.StopTimeout);
         }
 
-        if (_token != 0 && (_inbox is not null || facts.HasCommit))
+        if (State.HasClaim() && (_inbox is not null || facts.HasCommit))
         {
             JobInbox.Advance();
             facts = Facts;
@@ -173,15 +187,17 @@ internal sealed class HeldJob : IDisposable
                 Failures.Fail(malformed, maxAttempts: null);
                 return Advance();
             case JobStep.Start:
-                (_generation, Failures.FinalFailure) = (_stored.Spec!.Generation, null);
-                Failures.Report = Failures.Report with { Generation = _generation };
-                _runner.Start(_host.Session!.Gate, _token, _stored.Spec.Value, _stored.Checkpoint);
+                _generation = _stored.Spec!.Generation;
+                Failures.FinalFailure = null;
+                _reporter.Report = _reporter.Report with { Generation = _generation };
+                _activation.Start();
                 _health!.OnStarted();
                 return Advance();
             case JobStep.Forget:
+                State = OwnershipState.Removed;
                 _rival?.Dispose();
                 Failures.Recover();
-                _host.Forget(Path);
+                _host.Forget(Address);
                 return step;
             default:
                 return step;
@@ -192,7 +208,7 @@ internal sealed class HeldJob : IDisposable
     public bool Fits(JobStep step, TxnBatch batch) => step switch
     {
         JobStep.Commit => _inbox!.Commit!.Fits(batch),
-        JobStep.Purge => batch.MayPurge(Path),
+        JobStep.Purge => batch.MayPurge(Address),
         _ => true,
     };
 
@@ -202,21 +218,23 @@ internal sealed class HeldJob : IDisposable
         (TxnRequest request, TxnBatch.Answered then) = step switch
         {
             JobStep.Claim => Claim(),
-            JobStep.TakeBacklog => (Txns.TakeBacklog(Path, _token), OnBacklogTaken),
-            JobStep.Save => Save(batch),
+            JobStep.Reload => Read(),
+            JobStep.TakeBacklog => (Txns.TakeBacklog(Address, Token), OnBacklogTaken),
+            JobStep.ReadInbox or JobStep.Save => SaveAndReadInbox(batch),
             JobStep.Commit => Commit(batch),
-            JobStep.Finish => (Txns.Finish(Path, _token, _stored!.SpecKey!, Ended(_stored.Spec!)), OnFinished),
+            JobStep.Finish => (Txns.Finish(Address, Token, _stored!.SpecKey!, Ended(_stored.Spec!)), OnFinished),
             JobStep.Purge => Purge(batch),
             JobStep.Release => Release(),
             _ => throw new InvalidOperationException($"{step} writes nothing."),
         };
-        (_isInBatch, _hasJustCommitted) = (true, step is JobStep.Commit);
+        _isInBatch = true;
+        _lastRequest = step;
         batch.Add(request, (response, revision) =>
         {
             _isInBatch = false;
             then(response, revision);
             _answeredAt = revision;
-            _onChanged(this);
+            NotifyChanged();
         });
     }
 
@@ -226,43 +244,81 @@ internal sealed class HeldJob : IDisposable
         _inbox?.Dispose();
     }
 
-    // The next instance needs the checkpoint that this one has saved.
-    private void OnRunnerChanged()
+    (ByteString Value, ByteString? Checkpoint) IActivationOwner.Load() => (_stored!.Spec!.Value, _stored.Checkpoint);
+
+    InboxChanges IActivationOwner.Encode(JobChanges changes) => _host.Inboxes.Encode(changes, Address);
+
+    void IActivationOwner.OnFailed(Exception fault, DateTimeOffset at) => _reporter.OnFailed(fault, at);
+
+    void IActivationOwner.OnActivationChanged()
     {
-        _isStale |= _runner.IsIdle;
-        _health?.OnRunnerChanged();
-        _onChanged(this);
+        // The next instance needs the checkpoint that this one has saved.
+        _isStale |= _activation.IsIdle;
+        _health?.OnActivationChanged();
+        NotifyChanged();
     }
+
+    void IInboxOwner.OnInboxChanged() => NotifyChanged();
+
+    void IInboxOwner.ReportDelivery(RunningDelivery? delivery)
+    {
+        if (_reporter.Report.Delivery != delivery)
+        {
+            _reporter.Report = _reporter.Report with { Delivery = delivery };
+        }
+    }
+
+    private void NotifyChanged() => _onChanged(this);
 
     private void EndClaim()
     {
+        if (State.HasClaim())
+        {
+            State = OwnershipState.Unclaimed;
+        }
+
         _health?.End();
         _inbox?.Dispose();
-        (_token, _health, _inbox) = (0, null, null);
+        Token = 0;
+        _health = null;
+        _inbox = null;
     }
 
     private (TxnRequest, TxnBatch.Answered) Claim()
+    {
+        State = OwnershipState.Claiming;
+        return Read();
+    }
+
+    // The request is that of a claim, so a claim that was deleted by hand is taken again.
+    private (TxnRequest, TxnBatch.Answered) Read()
     {
         _isStale = false;
         _rival?.Dispose();
         _rival = null;
         var claim = new Claim(_host.Setting.MemberId, _host.Setting.Time.GetUtcNow(), Assignment?.Why ?? "");
-        return (Txns.Claim(Path, claim, _host.Lease), OnRead);
+        return (Txns.Claim(Address, claim, _host.Lease), OnRead);
     }
 
     private void OnRead(TxnResponse? response, long revision)
     {
         if (response is null)
         {
+            if (State is OwnershipState.Claiming)
+            {
+                State = OwnershipState.Unclaimed;
+            }
+
             return;
         }
 
-        (StoredJob? before, _stored) = (_stored, StoredJob.OfClaim(_host.Keys, Path, response.Responses));
+        StoredJob? before = _stored;
+        _stored = StoredJob.OfClaim(_host.Keys, Address, response.Responses);
         long token = _stored.ClaimKey is { } own && own.LeaseId == _host.Lease ? own.CreateRevision : 0;
         bool hasHeardOfEntries = _inbox is not null;
-        if (token != _token)
+        if (token != Token)
         {
-            BeginClaim(token);
+            OnTokenChanged(token);
         }
 
         _readAt = revision;
@@ -273,12 +329,17 @@ internal sealed class HeldJob : IDisposable
 
         if (token == 0 && _stored.ClaimKey is { } other)
         {
+            State = OwnershipState.Contended;
             _rival = new ClaimWatchClient(_host, other, revision, Refresh);
+        }
+        else if (token == 0)
+        {
+            State = OwnershipState.Unclaimed;
         }
 
         // These two are decoded, and their bytes would stay for as long as the job runs.
         _stored = _stored with { ClaimKey = null, ReportKey = null };
-        _runner.HasFinished &= _stored.Spec is not { Finished: true };
+        _activation.HasFinished &= _stored.Spec is not { Finished: true };
         if (_stored.Spec is { } spec && (spec.Value, spec.Generation) != (before?.Spec?.Value, before?.Spec?.Generation)
             && Facts.IsOutdated)
         {
@@ -299,31 +360,39 @@ internal sealed class HeldJob : IDisposable
         }
     }
 
-    private void BeginClaim(long token)
+    private void OnTokenChanged(long token)
     {
+        bool wasHeld = State.HasClaim();
         EndClaim();
-        _runner.Lose();
-        _runner.HasFinished = false;
-        Failures.Adopt(_stored!.Report);
-        (_token, _claim) = (token, _stored.Claim);
-        _written = Failures.Report.Stuck ? Failures.Report with { Stuck = false } : Failures.Report;
+        if (wasHeld)
+        {
+            // The reload has found the claim gone, and has thereby been a request for a new one.
+            State = OwnershipState.Claiming;
+        }
+
+        _activation.Lose();
+        _activation.HasFinished = false;
+        _reporter.Adopt(_stored!.Report);
+        _claim = _stored.Claim;
         if (token != 0)
         {
-            _health = new ClaimHealth(_host, _runner, Fitness, () => _onChanged(this));
+            State = OwnershipState.Held;
+            Token = token;
+            _health = new ClaimHealth(_host, _activation, _reporter, Fitness, NotifyChanged);
             _health.Begin(_stored.WasAbandoned, Probations);
         }
     }
 
     private void OnSpecChanged(JobSpec spec)
     {
-        Failures.Report = Failures.Report with { Attempts = 0 };
-        if (_runner.IsIdle)
+        Failures.ResetAttempts();
+        if (_activation.IsIdle)
         {
             Failures.Recover();
         }
-        else if (!_runner.Kind.Options.RestartOnChange && _runner.IsRunning && _generation == spec.Generation)
+        else if (!_activation.Kind.Options.RestartOnChange && _activation.IsRunning && _generation == spec.Generation)
         {
-            _runner.Change(spec.Value);
+            _activation.Change(spec.Value);
         }
     }
 
@@ -333,12 +402,12 @@ internal sealed class HeldJob : IDisposable
         {
             Lose();
         }
-        else if (response is not null && _token != 0)
+        else if (response is not null && State.HasClaim())
         {
             // Release 0.3.0 deletes a job without its backlog, which a later job of the same id must not get.
             if (_stored!.BacklogKey!.ModRevision > _stored.SpecKey!.CreateRevision)
             {
-                Backlogs.Unpack(_runner, _stored.BacklogKey.Value);
+                Backlogs.Unpack(_activation, _stored.BacklogKey.Value);
             }
 
             _stored = _stored with { BacklogKey = null };
@@ -347,38 +416,38 @@ internal sealed class HeldJob : IDisposable
 
     private (TxnRequest, TxnBatch.Answered) Commit(TxnBatch batch)
     {
-        (JobInbox inbox, long token) = (_inbox!, _token);
+        JobInbox inbox = _inbox!;
         InboxCommit commit = inbox.Commit!;
-        return (inbox.BuildCommit(batch, token, _answeredAt), OnCommitted);
+        return (inbox.BuildCommit(batch, _answeredAt), OnCommitted);
 
         void OnCommitted(TxnResponse? response, long revision)
         {
-            if (!inbox.OnCommitAnswered(response, token))
+            if (!inbox.OnCommitAnswered(response))
             {
                 Lose();
             }
             else if (commit.Save is { Checkpoint: not null, Done.Task.IsCompletedSuccessfully: true })
             {
-                NoteSave();
-                _host.Telemetry.Saved(_runner.Kind.Name);
+                _reporter.OnSave();
+                _host.Telemetry.Saved(_activation.Kind.Name);
             }
         }
     }
 
-    private (TxnRequest, TxnBatch.Answered) Save(TxnBatch batch)
+    private (TxnRequest, TxnBatch.Answered) SaveAndReadInbox(TxnBatch batch)
     {
-        JobInstance? instance = _runner.Instance;
-        JobInstance.PendingSave? save = _inbox?.Commit is null ? instance?.TakePlainSave() : null;
+        SaveQueue? saves = Saves;
+        PendingSave? save = _inbox?.Commit is null ? saves?.TakeCheckpointOnly() : null;
         if (save is not null)
         {
-            NoteSave();
+            _reporter.OnSave();
         }
 
-        TxnRequest request = Txns.Save(Path, _token, save?.Checkpoint, TakeReport());
-        request.Success.AddRange(Failures.TakeHistoryWrites());
+        TxnRequest request = Txns.Save(Address, Token, save?.Checkpoint, _reporter.TakeReport(Token));
+        request.Success.AddRange(_reporter.TakeHistoryWrites());
         if (WantedClaim is { } claim && claim != _claim)
         {
-            request.Success.Add(Txns.PutClaim(Path, _claim = claim, _host.Lease));
+            request.Success.Add(Txns.PutClaim(Address, _claim = claim, _host.Lease));
         }
 
         TxnBatch.Answered? onRead = null;
@@ -386,7 +455,7 @@ internal sealed class HeldJob : IDisposable
         {
             onRead = _inbox.AddReads(request, _stored!.SpecKey?.CreateRevision ?? long.MaxValue);
             batch.ExpectAnswer(InboxReadBytes);
-            batch.Read(Path);
+            batch.Read(Address);
         }
 
         return (request, OnSaved);
@@ -401,43 +470,11 @@ internal sealed class HeldJob : IDisposable
             }
             else if (isWritten && save is not null)
             {
-                _host.Telemetry.Saved(_runner.Kind.Name);
+                _host.Telemetry.Saved(_activation.Kind.Name);
             }
 
-            instance?.Settle(save, isWritten);
+            saves?.Settle(save, isWritten);
         }
-    }
-
-    private JobReport? TakeReport()
-    {
-        JobReport? report = Failures.Report == _written ? null : Failures.Report with { Token = _token };
-        _written = Failures.Report;
-        return report;
-    }
-
-    private void NoteSave()
-    {
-        DateTimeOffset now = _host.Setting.Time.GetUtcNow();
-        bool hasTimer = _unreportedSave is not null;
-        _unreportedSave = now;
-        if (Failures.Report.SavedAt is not { } reported || (now - reported).Duration() >= SavedAtInterval)
-        {
-            ReportSave();
-        }
-        else if (!hasTimer)
-        {
-            _host.After($"#saved {Path}", SavedAtInterval, () =>
-            {
-                ReportSave();
-                _onChanged(this);
-            });
-        }
-    }
-
-    private void ReportSave()
-    {
-        Failures.Report = Failures.Report with { SavedAt = _unreportedSave ?? Failures.Report.SavedAt };
-        _unreportedSave = null;
     }
 
     private JobSpec Ended(JobSpec spec) => Failures.FinalFailure is { } why
@@ -445,7 +482,7 @@ internal sealed class HeldJob : IDisposable
         : spec with
         {
             Finished = true,
-            ExpiresAt = _host.Setting.Time.GetUtcNow() + _runner.Kind.Options.KeepFinished,
+            ExpiresAt = _host.Setting.Time.GetUtcNow() + _activation.Kind.Options.KeepFinished,
         };
 
     private void OnFinished(TxnResponse? response, long revision)
@@ -458,7 +495,7 @@ internal sealed class HeldJob : IDisposable
 
         if (Failures.FinalFailure is { } why)
         {
-            _host.Telemetry.GivenUp(_health is { IsGuilty: true } ? "AO-JOB-0315" : "AO-JOB-0311", Path, why);
+            _host.Telemetry.GivenUp(_health is { IsGuilty: true } ? "AO-JOB-0315" : "AO-JOB-0311", Address, why);
         }
 
         if (_health is { IsGuilty: true })
@@ -466,31 +503,33 @@ internal sealed class HeldJob : IDisposable
             _health.OnQuarantined(Probations);
         }
 
-        (_runner.HasFinished, Failures.FinalFailure) = (false, null);
+        _activation.HasFinished = false;
+        Failures.FinalFailure = null;
     }
 
     private (TxnRequest, TxnBatch.Answered) Purge(TxnBatch batch)
     {
-        batch.Purge(Path);
-        _runner.Discard(_runner.Mailbox.TakeAll(), "the job was deleted");
-        return (Txns.Purge(Path, _token, _stored!.SpecKey!), OnPurged);
+        batch.Purge(Address);
+        _activation.Discard(_activation.Mailbox.TakeAll(), "the job was deleted");
+        return (Txns.Purge(Address, Token, _stored!.SpecKey!), OnPurged);
 
         void OnPurged(TxnResponse? response, long revision)
         {
             _isStale = true;
-            if (response is not null && JobTxns.EntriesPurgedBy(response, Path) is > 0 and var count)
+            if (response is not null && JobTxns.EntriesPurgedBy(response, Address) is > 0 and var count)
             {
-                _host.Telemetry.InboxDeleted("AO-JOB-0334", Path, count);
+                _host.Telemetry.InboxDeleted("AO-JOB-0334", Address, count);
             }
         }
     }
 
     private (TxnRequest, TxnBatch.Answered) Release()
     {
-        string? whyOff = _stored?.Spec is { ShouldRun: false } spec ? Post.WhyOff(spec) : null;
-        (ByteString Value, int Count)? backlog = Backlogs.Pack(_runner, whyOff);
-        ReportSave();
-        return (Txns.Release(Path, _token, backlog?.Value, TakeReport()), OnReleased);
+        State = OwnershipState.Releasing;
+        string? whyOff = _stored?.Spec is { ShouldRun: false } spec ? OwnerDirectory.WhyOff(spec) : null;
+        (ByteString Value, int Count)? backlog = Backlogs.Pack(_activation, whyOff);
+        _reporter.IncludeLastSave();
+        return (Txns.Release(Address, Token, backlog?.Value, _reporter.TakeReport(Token)), OnReleased);
 
         void OnReleased(TxnResponse? response, long revision)
         {
@@ -498,7 +537,7 @@ internal sealed class HeldJob : IDisposable
             _isStale = true;
             if (backlog is var (_, count) && response is not { Succeeded: true })
             {
-                Backlogs.OnUnconfirmed(_runner, count);
+                Backlogs.OnUnconfirmed(_activation, count);
             }
         }
     }

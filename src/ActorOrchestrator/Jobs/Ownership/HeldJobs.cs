@@ -190,15 +190,16 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         if (!_jobs.TryGetValue(path, out HeldJob? job))
         {
             // What was assigned to an earlier program of this name, the leader takes back when it sees the offer.
-            if (JobKeys.Split(path) is not (var name, not "") || !_kinds.TryGetValue(name, out JobKind? kind))
+            var address = JobAddress.FromPath(path);
+            if (!address.IsJob || address.Id is "" || !_kinds.TryGetValue(address.Kind, out JobKind? kind))
             {
                 return;
             }
 
-            _jobs[path] = job = new HeldJob(host, kind, path, _advance ??= Advance)
+            _jobs[path] = job = new HeldJob(host, kind, address, _advance ??= Advance)
             {
                 Backlogs = backlogs,
-                Fitness = FitnessOf(name),
+                Fitness = FitnessOf(kind.Name),
                 Probations = _probation,
             };
         }
@@ -225,7 +226,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
 
     private JobStep Step(HeldJob job)
     {
-        if (!ReferenceEquals(_jobs.GetValueOrDefault(job.Path), job))
+        if (!ReferenceEquals(_jobs.GetValueOrDefault(job.Address), job))
         {
             return JobStep.Forget;
         }
@@ -233,7 +234,7 @@ internal sealed class HeldJobs(JobHost host, Backlogs backlogs, OtherMembers mem
         JobStep step = job.Advance();
         if (step is JobStep.Forget)
         {
-            _jobs.Remove(job.Path);
+            _jobs.Remove(job.Address);
         }
 
         return step;

@@ -63,7 +63,7 @@ internal sealed class JobDrain(JobHost host, Func<bool> isReassigned, Action<Hel
     {
         if (response is null || !response.Responses[0].ResponseRange.Kvs.Any(Stays))
         {
-            host.HasStoppedHolding |= response is not null;
+            host.Activations.HasStoppedHolding |= response is not null;
             EndWait(_kept.Count);
         }
         else if (isReassigned())

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Activations;
+using ActorOrchestrator.Campaign;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Messaging;
@@ -25,10 +26,10 @@ internal sealed class JobHostLoop : Loop
     private readonly HeldJobs _jobs;
     private readonly LeaderJob[] _leaders;
     private readonly OtherMembers _members;
-    private readonly Inbox _inbox;
-    private readonly Post _post;
+    private readonly MessageReceiver _receiver;
+    private readonly MessageRouter _router;
     private readonly QuotaClient _quota;
-    private BatchClient? _batches;
+    private SessionWriter? _writer;
     private Standing? _standing;
     private Draining _draining;
     private bool _hasAbandonedClaims;
@@ -39,13 +40,14 @@ internal sealed class JobHostLoop : Loop
     {
         _carrier = carrier;
         _host = new JobHost(carrier, setting);
-        _inbox = new Inbox(_host);
-        var backlogs = new Backlogs(_host, _inbox);
+        var owners = new OwnerDirectory(_host);
+        _receiver = new MessageReceiver(_host, _host.Activations, owners);
+        var backlogs = new Backlogs(_host, _host.Activations, owners, _receiver);
         _members = new OtherMembers(_host, () => _jobs!.RenewOffer());
         _jobs = new HeldJobs(_host, backlogs, _members);
         _leaders = [.. setting.Options.LeaderActors.Select(kind => new LeaderJob(_host, backlogs, _members, kind))];
-        _post = new Post(_host, _inbox);
-        _inbox.Reply = _post.Reply;
+        _router = new MessageRouter(_host, _host.Activations, owners, _receiver);
+        _receiver.Reply = _router.Reply;
         _quota = new QuotaClient(_host);
     }
 
@@ -62,11 +64,11 @@ internal sealed class JobHostLoop : Loop
     {
         switch (message)
         {
-            case JobHost.Continuation continuation:
+            case LoopContext.Continuation continuation:
                 continuation.Action();
                 break;
-            case Send send:
-                _post.Add(send);
+            case MessagingProtocol.Send send:
+                _router.Add(send);
                 break;
             case ChildEnded ended:
                 _host.OnChildEnded(ended);
@@ -102,15 +104,15 @@ internal sealed class JobHostLoop : Loop
     {
         // Nothing may start while those who wait are told.
         _host.Session = null;
-        foreach (JobRunner runner in _host.Running.Values)
+        foreach (Activation activation in _host.Activations.Running.Values)
         {
-            runner.Abandon();
+            activation.Abandon();
         }
 
         Array.ForEach(_leaders, leader => leader.End());
         _jobs.End();
-        _batches?.Close();
-        _post.Dispose();
+        _writer?.Close();
+        _router.Dispose();
     }
 
     private void OnStanding(Standing standing)
@@ -118,7 +120,8 @@ internal sealed class JobHostLoop : Loop
         _standing = standing = _hasAbandonedClaims ? standing with { Session = null } : standing;
         bool isNewSession = !ReferenceEquals(standing.Session, _host.Session);
         bool isNewDrain = standing.IsDraining != _host.IsDraining;
-        (_host.Session, _host.IsDraining) = (standing.Session, standing.IsDraining);
+        _host.Session = standing.Session;
+        _host.Activations.IsDraining = standing.IsDraining;
         _host.IsCandidate = standing.IsCandidate;
         _jobs.RenewOffer();
         if (isNewSession || isNewDrain)
@@ -128,10 +131,10 @@ internal sealed class JobHostLoop : Loop
 
         if (isNewSession)
         {
-            _batches?.Close();
-            _batches = standing.Session is null ? null : new BatchClient(_host, standing.Session);
-            _batches?.Watch();
-            _inbox.OnSession();
+            _writer?.Close();
+            _writer = standing.Session is null ? null : WriterOf(standing.Session);
+            _writer?.Watch();
+            _receiver.OnSession();
             _members.OnSession();
             _host.ReconnectedAt = _hasHadSession ? _host.Setting.Now : null;
             _hasHadSession |= standing.Session is not null;
@@ -141,24 +144,28 @@ internal sealed class JobHostLoop : Loop
         Array.ForEach(_leaders, leader => leader.OnTenure(standing.Tenure));
     }
 
+    // After a restore, all instances are lost at once, and the root opens another session.
+    private SessionWriter WriterOf(CampaignProtocol.SessionStarted session) => new(
+        _host, session, _host.Keys.Marker(_host.Lease), reason => _host.TellRoot(new Restored(session, reason)));
+
     private void Flush()
     {
         if (_draining is Draining.Over)
         {
-            _post.Refuse();
+            _router.Refuse();
             return;
         }
 
-        _post.Flush();
-        if (_batches is { IsBusy: false })
+        _router.Flush();
+        if (_writer is { IsBusy: false })
         {
             var batch = new TxnBatch();
-            _inbox.Fill(batch);
+            _receiver.Fill(batch);
             Array.ForEach(_leaders, leader => leader.Fill(batch));
             _jobs.Fill(batch);
             if (batch.Parts.Count > 0)
             {
-                _batches.Send(batch);
+                _writer.Send(batch);
                 _quota.OnWrite();
             }
         }
@@ -171,10 +178,10 @@ internal sealed class JobHostLoop : Loop
 
     private void ContinueDrain()
     {
-        if (_batches is { IsRefused: true } && _host.Running.Count == 0)
+        if (_writer is { IsRefused: true } && _host.Activations.Running.Count == 0)
         {
             // The claims cannot be released. They end with the session, which even a full etcd lets this process close.
-            (_hasAbandonedClaims, _host.IsCutOff) = (true, true);
+            (_hasAbandonedClaims, _host.Activations.IsCutOff) = (true, true);
             OnStanding(_standing!);
         }
 
@@ -184,7 +191,7 @@ internal sealed class JobHostLoop : Loop
             _host.After("#drain", LastMessages, HandOver);
         }
 
-        if (_draining is Draining.Messages && (_post.IsIdle || _host.Session is null))
+        if (_draining is Draining.Messages && (_router.IsIdle || _host.Session is null))
         {
             HandOver();
         }
@@ -195,8 +202,8 @@ internal sealed class JobHostLoop : Loop
         if (_draining is not Draining.Over)
         {
             _draining = Draining.Over;
-            _post.Refuse();
-            _carrier.TellParent(new HandedOver(!_host.IsCutOff));
+            _router.Refuse();
+            _carrier.TellParent(new HandedOver(!_host.Activations.IsCutOff));
         }
     }
 

@@ -1,12 +1,11 @@
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator.Jobs.Ownership;
 
 /// <summary>Decides whether this process reports that a leader actor keeps failing here.</summary>
 /// <remarks>The report outlasts the leadership term, so that the leadership comes to rest if the actor fails
 /// everywhere. A follower cannot see that the cause is gone, so its report expires, with exponential backoff.</remarks>
-internal sealed class LeaderActorHealth(JobHost host, JobRunner runner, OtherMembers members)
+internal sealed class LeaderActorHealth(JobHost host, Activation activation, OtherMembers members)
 {
     private const int FailuresBeforeMove = 3;
 
@@ -14,7 +13,7 @@ internal sealed class LeaderActorHealth(JobHost host, JobRunner runner, OtherMem
     private static readonly TimeSpan FirstExpiry = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan MaxExpiry = TimeSpan.FromHours(6);
 
-    private readonly string _timer = $"#health {runner.Address}";
+    private readonly string _timer = $"#health {activation.Address}";
     private bool _isOnTrial;
     private int _expiries;
 
@@ -31,20 +30,20 @@ internal sealed class LeaderActorHealth(JobHost host, JobRunner runner, OtherMem
     /// <summary>Called only during a term, because stopping the actor resets its count of failures.</summary>
     public void Update()
     {
-        if (runner.Failures.Consecutive >= FailuresBeforeMove)
+        if (activation.Failures.Consecutive >= FailuresBeforeMove)
         {
-            members.ReportLeaderActor(runner.Address, isFailing: true);
+            members.ReportLeaderActor(activation.Address, isFailing: true);
         }
-        else if (runner.Failures.Consecutive == 0 && !_isOnTrial)
+        else if (activation.Failures.Consecutive == 0 && !_isOnTrial)
         {
             _expiries = 0;
-            members.ReportLeaderActor(runner.Address, isFailing: false);
+            members.ReportLeaderActor(activation.Address, isFailing: false);
         }
     }
 
     public void OnTermEnded() => host.After(_timer, Backoff.Doubled(FirstExpiry, MaxExpiry, _expiries), () =>
     {
-        if (members.ReportLeaderActor(runner.Address, isFailing: false))
+        if (members.ReportLeaderActor(activation.Address, isFailing: false))
         {
             _expiries++;
         }

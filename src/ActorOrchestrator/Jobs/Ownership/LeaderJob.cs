@@ -12,14 +12,14 @@ namespace ActorOrchestrator.Jobs.Ownership;
 
 /// <summary>Runs one leader's actor while this process leads. The leadership term is its claim: the leadership is not
 /// given back while an instance runs, or while accepted messages are not yet stored for the next leader.</summary>
-internal sealed class LeaderJob
+internal sealed class LeaderJob : IActivationOwner
 {
     // The leadership goes after ResignDrain in any case, so an actor that is late is lost a little earlier.
     private const double ShareOfResignDrain = 0.8;
 
     private readonly JobHost _host;
     private readonly Backlogs _backlogs;
-    private readonly JobRunner _runner;
+    private readonly Activation _activation;
     private readonly LeaderActorHealth _health;
     private readonly EtcdKey _backlogKey;
 
@@ -33,13 +33,17 @@ internal sealed class LeaderJob
     public LeaderJob(JobHost host, Backlogs backlogs, OtherMembers members, JobKind kind)
     {
         (_host, _backlogs) = (host, backlogs);
-        _runner = new JobRunner(host, kind, kind.Name, Advance);
-        _health = new LeaderActorHealth(host, _runner, members);
+        _activation = new Activation(host.Activations, kind, JobAddress.OfLeaderActor(kind.Name), this);
+        _health = new LeaderActorHealth(host, _activation, members);
         _backlogKey = host.Keys.Backlog(kind.Name);
     }
 
     /// <summary>Whether nothing of a leadership term is left.</summary>
     public bool IsIdle => _term is null;
+
+    FenceGate IActivationOwner.Gate => _term!.Gate;
+
+    long IActivationOwner.Token => _term!.Token.CreateRevision;
 
     private bool IsTermOver => _term is not null && !ReferenceEquals(_term, _wanted);
 
@@ -49,7 +53,7 @@ internal sealed class LeaderJob
         if (!ReferenceEquals(tenure, _wanted))
         {
             _wanted = tenure;
-            _runner.Stop(_host.Setting.Options.ResignDrain * ShareOfResignDrain);
+            _activation.Stop(_host.Setting.Options.ResignDrain * ShareOfResignDrain);
         }
 
         Advance();
@@ -62,17 +66,29 @@ internal sealed class LeaderJob
             return;
         }
 
-        if (IsTermOver && _runner.IsIdle && !_runner.Mailbox.HasReservations)
+        if (IsTermOver && _activation.IsIdle && !_activation.Mailbox.HasReservations)
         {
             Store(batch);
         }
-        else if (!IsTermOver && _runner.AwaitsBacklog && _term.Gate.IsOpen)
+        else if (!IsTermOver && _activation.AwaitsBacklog && _term.Gate.IsOpen)
         {
             Load(batch);
         }
     }
 
     public void End() => _work?.Dispose();
+
+    (ByteString Value, ByteString? Checkpoint) IActivationOwner.Load() => (ByteString.Empty, null);
+
+    InboxChanges IActivationOwner.Encode(JobChanges changes) =>
+        throw new NotSupportedException("A leader actor cannot save.");
+
+    void IActivationOwner.OnActivationChanged() => Advance();
+
+    void IActivationOwner.OnFailed(Exception fault, DateTimeOffset at)
+    {
+        // A leader actor has no stored history; its failures are in the log.
+    }
 
     private void Advance()
     {
@@ -81,46 +97,46 @@ internal sealed class LeaderJob
             _health.Update();
         }
 
-        if (!_runner.IsIdle || (IsTermOver && !TryEndTerm()))
+        if (!_activation.IsIdle || (IsTermOver && !TryEndTerm()))
         {
             return;
         }
 
-        if (_wanted is { Gate.IsOpen: true } && !_runner.Failures.IsBackingOff
+        if (_wanted is { Gate.IsOpen: true } && !_activation.Failures.IsBackingOff
             && (_work ??= ((ILeaderWorks)_host.Setting.Board).Begin()) is not null)
         {
             if (_term is null)
             {
                 // The actor does not wait for the backlog; only new messages do.
-                _runner.AwaitsBacklog = true;
+                _activation.AwaitsBacklog = true;
                 _health.OnTermBegun(Advance);
             }
 
             _term = _wanted;
-            _runner.Start(_term.Gate, _term.Token.CreateRevision, ByteString.Empty, checkpoint: null);
+            _activation.Start();
         }
     }
 
     private bool TryEndTerm()
     {
-        if (_isInBatch || _runner.Mailbox.HasReservations)
+        if (_isInBatch || _activation.Mailbox.HasReservations)
         {
             return false;
         }
 
         if (!_term!.Gate.IsOpen || _host.Session is null)
         {
-            _runner.Lose();
+            _activation.Lose();
         }
 
-        if (!_runner.Mailbox.IsEmpty)
+        if (!_activation.Mailbox.IsEmpty)
         {
             return false;
         }
 
         _work?.Dispose();
         (_work, _term, _backlog) = (null, null, null);
-        _runner.Failures.Recover();
+        _activation.Failures.Recover();
         _health.OnTermEnded();
         return true;
     }
@@ -143,20 +159,20 @@ internal sealed class LeaderJob
             }
             else if (_backlog is { } taken)
             {
-                _backlogs.Unpack(_runner, taken);
-                (_backlog, _runner.AwaitsBacklog) = (null, false);
+                _backlogs.Unpack(_activation, taken);
+                (_backlog, _activation.AwaitsBacklog) = (null, false);
             }
             else
             {
-                _backlog = StoredJob.StateOf(response.Responses[0])?.Value;
-                _runner.AwaitsBacklog = _backlog is not null;
+                _backlog = TxnParts.StateOf(response.Responses[0])?.Value;
+                _activation.AwaitsBacklog = _backlog is not null;
             }
         });
     }
 
     private void Store(TxnBatch batch)
     {
-        if (_backlogs.Pack(_runner, whyOff: null) is not var (value, count))
+        if (_backlogs.Pack(_activation, whyOff: null) is not var (value, count))
         {
             Advance();
             return;
@@ -166,7 +182,7 @@ internal sealed class LeaderJob
         {
             if (response is not { Succeeded: true })
             {
-                _backlogs.OnUnconfirmed(_runner, count);
+                _backlogs.OnUnconfirmed(_activation, count);
             }
         });
     }

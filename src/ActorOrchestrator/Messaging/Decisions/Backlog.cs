@@ -1,6 +1,6 @@
 using System.Text.Json;
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 using Google.Protobuf;
 
 namespace ActorOrchestrator.Messaging;
@@ -23,8 +23,8 @@ internal sealed record Backlog(int Version, BacklogEntry[] Messages)
         foreach (JobMessage message in messages)
         {
             // The key names the receiver.
-            var entry = new BacklogEntry(message.From, message.Envelope with { To = "" });
-            bytes += JsonSerializer.SerializeToUtf8Bytes(entry, JobJson.Default.BacklogEntry).Length + 1;
+            var entry = new BacklogEntry(message.From, message.Envelope with { To = JobAddress.None });
+            bytes += JsonSerializer.SerializeToUtf8Bytes(entry, MessagingJson.Default.BacklogEntry).Length + 1;
             if (bytes > MaxBytes)
             {
                 break;
@@ -33,7 +33,8 @@ internal sealed record Backlog(int Version, BacklogEntry[] Messages)
             entries.Add(entry);
         }
 
-        byte[] json = JsonSerializer.SerializeToUtf8Bytes(new Backlog(Format, [.. entries]), JobJson.Default.Backlog);
+        byte[] json =
+            JsonSerializer.SerializeToUtf8Bytes(new Backlog(Format, [.. entries]), MessagingJson.Default.Backlog);
         return (UnsafeByteOperations.UnsafeWrap(json), entries.Count);
     }
 
@@ -42,7 +43,7 @@ internal sealed record Backlog(int Version, BacklogEntry[] Messages)
     {
         try
         {
-            Backlog? backlog = JsonSerializer.Deserialize(value.Span, JobJson.Default.Backlog);
+            Backlog? backlog = JsonSerializer.Deserialize(value.Span, MessagingJson.Default.Backlog);
             bool isWhole = backlog is { Version: Format, Messages: not null }
                 && backlog.Messages.All(entry => entry?.Message is { Type.Length: > 0, Body: not null });
             return isWhole ? backlog : null;

@@ -1,4 +1,4 @@
-using System.Globalization;
+using static ActorOrchestrator.ListText;
 
 namespace ActorOrchestrator.Monitoring;
 
@@ -51,9 +51,6 @@ internal static class InboxAlerts
     }
 
     /// <summary>Such as "1 dead letter" or "1,200 dead letters".</summary>
-    public static string CountOf(long count, string noun) =>
-        string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");
-
     private static DateTimeOffset? WaitingSince(InboxStatus inbox) =>
         new[] { inbox.OldestCommandAt, inbox.NextReminderAt }.Min();
 

@@ -41,7 +41,7 @@ internal static class JobAlerts
     {
         foreach (IGrouping<string, InboxStatus> kind in inboxes.GroupBy(inbox => inbox.Kind, StringComparer.Ordinal))
         {
-            string jobs = InboxAlerts.CountOf(kind.Count(), "finished job");
+            string jobs = ListText.CountOf(kind.Count(), "finished job");
             string text = $"{jobs}, such as {kind.First().Id}, cannot expire while the inbox is not empty. "
                 + "Run `ao inbox list`.";
             yield return new Alert(Severity.Warning, Area.Job, kind.Key, text) { Code = KeptCode };

@@ -44,7 +44,7 @@ internal static class ScheduleAlerts
 
         if (schedule.RefusedSince is { } since)
         {
-            string unsent = InboxAlerts.CountOf(schedule.UnsentCommands, "unsent command");
+            string unsent = ListText.CountOf(schedule.UnsentCommands, "unsent command");
             return WarningOf(schedule, CommandsCode, $"The schedule has {unsent}: {schedule.Reason}", since);
         }
 

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Etcd.Protocol;
 
 namespace ActorOrchestrator.Monitoring;
 

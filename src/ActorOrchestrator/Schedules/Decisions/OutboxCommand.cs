@@ -1,4 +1,4 @@
-using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Activations;
 
 namespace ActorOrchestrator.Schedules;
 

@@ -1,5 +1,4 @@
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Monitoring;
 
 namespace ActorOrchestrator.Schedules;
 
@@ -34,7 +33,7 @@ internal static class OutboxPlanner
 
         ScheduleRunRecord Count(ScheduleRunRecord run)
         {
-            string commands = InboxAlerts.CountOf(run.DroppedCommands + 1, "command");
+            string commands = ListText.CountOf(run.DroppedCommands + 1, "command");
             return run with
             {
                 DroppedCommands = run.DroppedCommands + 1,

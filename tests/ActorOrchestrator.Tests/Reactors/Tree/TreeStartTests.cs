@@ -3,7 +3,6 @@ using ActorOrchestrator.Reactors.Tree;
 using ActorOrchestrator.Runtime;
 using ActorOrchestrator.Testing;
 using ActorOrchestrator.Tests.Hand;
-using ActorOrchestrator.Tests.Hosting;
 
 namespace ActorOrchestrator.Tests.Reactors.Tree;
 

@@ -11,21 +11,56 @@ internal static class JobPlan
     /// <summary>Whether an instance that runs is to be asked to end.</summary>
     public static bool MustStop(in JobFacts job) => !job.IsWanted || job.Spec is { ShouldRun: false } || job.IsOutdated;
 
-    public static JobStep Next(in JobFacts job) => job switch
+    /// <summary>Asked only while no request of the job is in flight.</summary>
+    public static JobStep Next(in JobFacts job)
+    {
+        if (job.Ownership is OwnershipState.Held)
+        {
+            JobStep? pending = NextPendingRequest(job);
+            if (job.HasInstance)
+            {
+                return pending ?? (job.IsStale ? JobStep.Reload : JobStep.Wait);
+            }
+
+            return pending ?? NextWithoutInstance(job);
+        }
+
+        // The instance of a lost claim must end before the job is claimed again.
+        if (job.HasInstance)
+        {
+            return JobStep.Wait;
+        }
+
+        if (!job.IsWanted)
+        {
+            return JobStep.Forget;
+        }
+
+        return job.IsStale ? JobStep.Claim : JobStep.Wait;
+    }
+
+    private static JobStep? NextPendingRequest(in JobFacts job)
     {
         // A job that commits without a pause must still report, read its inbox, and notice a change of its spec.
-        { IsHeld: true, IsCommitReady: true } when !job.HasJustCommitted || !(job.HasWrites || job.IsStale) =>
-            JobStep.Commit,
-        { IsHeld: true, IsStale: true, HasJustCommitted: true } => JobStep.Claim,
-        { IsHeld: true, HasWrites: true } => JobStep.Save,
-        { HasInstance: true, IsHeld: true, IsStale: true } => JobStep.Claim,
-        { HasInstance: true } or { HasCommit: true } => JobStep.Wait,
-        { IsHeld: false, IsWanted: false } => JobStep.Forget,
-        { IsHeld: false } => job.IsStale ? JobStep.Claim : JobStep.Wait,
+        bool hasJustCommitted = job.LastRequest is JobStep.Commit;
+        bool othersWait = job.HasWrites || job.NeedsInboxRead || job.IsStale;
+        return job switch
+        {
+            { IsCommitReady: true } when !(hasJustCommitted && othersWait) => JobStep.Commit,
+            { IsStale: true } when hasJustCommitted => JobStep.Reload,
+            { HasWrites: true } => JobStep.Save,
+            { NeedsInboxRead: true } => JobStep.ReadInbox,
+            _ => null,
+        };
+    }
+
+    private static JobStep NextWithoutInstance(in JobFacts job) => job switch
+    {
+        { HasCommit: true } => JobStep.Wait,
 
         // That a job has finished or was deleted is settled before it is handed over. What becomes of its messages
         // depends on its spec too.
-        { IsStale: true } when job.IsWanted || job.HasFinished || job.HasMessages => JobStep.Claim,
+        { IsStale: true } when job.IsWanted || job.HasFinished || job.HasMessages => JobStep.Reload,
         { Spec.Deleted: true, IsStale: false } => JobStep.Purge,
         { HasFinished: true, IsOutdated: false, Spec: { Finished: false, Failed: null } } => JobStep.Finish,
         { IsWanted: false } => JobStep.Release,
@@ -42,8 +77,7 @@ internal readonly record struct JobFacts
     /// <summary>Whether it is assigned to this member, which has a session and is not draining.</summary>
     public bool IsWanted { get; init; }
 
-    /// <summary>Whether this member has the claim.</summary>
-    public bool IsHeld { get; init; }
+    public OwnershipState Ownership { get; init; }
 
     /// <summary>Whether its keys may differ from what was read last.</summary>
     public bool IsStale { get; init; }
@@ -61,8 +95,10 @@ internal readonly record struct JobFacts
     /// <summary>Whether the last instance has said that the job is done, or the job has failed for good.</summary>
     public bool HasFinished { get; init; }
 
-    /// <summary>Whether a checkpoint, a report or a read of the inbox waits.</summary>
+    /// <summary>Whether a checkpoint, a report or a change of the claim waits.</summary>
     public bool HasWrites { get; init; }
+
+    public bool NeedsInboxRead { get; init; }
 
     /// <summary>Whether a transaction waits that changes inboxes.</summary>
     public bool HasCommit { get; init; }
@@ -70,8 +106,7 @@ internal readonly record struct JobFacts
     /// <summary>Whether that transaction has found the inboxes that it adds to.</summary>
     public bool IsCommitReady { get; init; }
 
-    /// <summary>Whether the last step was such a transaction.</summary>
-    public bool HasJustCommitted { get; init; }
+    public JobStep LastRequest { get; init; }
 
     public bool IsBackingOff { get; init; }
 
@@ -90,8 +125,14 @@ internal enum JobStep
 
     /// <summary>Claim it if it is free, and read it.</summary>
     Claim,
+
+    /// <summary>Read the keys of a held job again.</summary>
+    Reload,
     TakeBacklog,
     Start,
+    ReadInbox,
+
+    /// <summary>Write the checkpoint and the report. A read of the inbox that is due shares the request.</summary>
     Save,
 
     /// <summary>A save with changes of inboxes, or the record of a failed delivery.</summary>

@@ -1,5 +1,4 @@
-using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Context;
 
 namespace ActorOrchestrator.Activations;
 
@@ -7,19 +6,19 @@ namespace ActorOrchestrator.Activations;
 /// </summary>
 /// <remarks>The job's code may have applied a message in memory before it failed. So every failure ends the instance,
 /// and the next attempt meets one that has started from the checkpoint.</remarks>
-internal sealed class JobDeliveries(JobHost host, JobRunner runner)
+internal sealed class DeliveryMonitor(LoopContext loop, Activation activation)
 {
     private DeliveryTicket? _ticket;
     private JobMessage? _queued;
     private bool _hasTimer;
 
-    public bool CanOffer => runner.TakesMessages && (runner.Kind.IsActor || runner.Instance!.IsReceiving);
+    public bool CanOffer => activation.TakesMessages && (activation.Kind.IsActor || activation.Instance!.IsReceiving);
 
     public bool HasPending => _ticket is { IsPending: true };
 
-    private string Timer => $"#delivery {runner.Address}";
+    private string Timer => $"#delivery {activation.Address}";
 
-    private string DeadlineTimer => $"#deadline {runner.Address}";
+    private string DeadlineTimer => $"#deadline {activation.Address}";
 
     /// <param name="delivery">Made by the library.</param>
     /// <param name="envelope">Has its type and its trace.</param>
@@ -27,34 +26,33 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
     {
         EndPrevious();
         DeliveryTicket ticket = _ticket = DeliveryTicket.Of(delivery);
-        runner.Instance!.Adopt(ticket);
-        if (runner.Kind.Options.DeliveryTimeout is { } limit)
+        activation.Instance!.Adopt(ticket);
+        if (activation.Kind.Options.DeliveryTimeout is { } limit)
         {
-            ticket.OnBegun = () => host.Later(() => StartDeadline(ticket, limit, envelope.Type));
+            ticket.OnBegun = () => loop.Later(() => StartDeadline(ticket, limit, envelope.Type));
         }
 
         ticket.OnLeftOpen = () =>
         {
             int handlers = ticket.Handlers;
-            host.Later(() => StartTimer(ticket, handlers, envelope.Type));
+            loop.Later(() => StartTimer(ticket, handlers, envelope.Type));
         };
-        ticket.OnUnhandled = () => host.Later(() => Abort(
+        ticket.OnUnhandled = () => loop.Later(() => Abort(
             ticket,
             $"The actor has no handler for Delivery<{envelope.Type}>. Add ReceiveAsync<Delivery<{envelope.Type}>>."));
-        ticket.OnTaskFailed = cause => host.Later(() => Abort(ticket, cause));
-        if (runner.Kind.IsActor)
+        ticket.OnTaskFailed = cause => loop.Later(() => Abort(ticket, cause));
+        if (activation.Kind.IsActor)
         {
-            runner.Accept(_queued = new JobMessage(delivery, envelope, from: 0) { Ticket = ticket });
+            activation.Accept(_queued = new JobMessage(delivery, envelope, from: 0) { Ticket = ticket });
         }
         else
         {
-            runner.Instance.Offer(delivery);
+            activation.Instance.Offer(delivery);
         }
     }
 
     /// <param name="fault">What has ended the instance; null if it has ended well.</param>
-    /// <param name="isOfUnknownOrigin">Whether a method has failed, or an actor has stopped without an exception. That
-    /// cannot be told from a failure of the delivery's handler.</param>
+    /// <param name="isOfUnknownOrigin">See <see cref="InstanceEnd.IsOfUnknownOrigin"/>.</param>
     /// <returns>Whether the fault counts against the delivery.</returns>
     public bool OnInstanceEnded(Exception? fault, bool isOfUnknownOrigin)
     {
@@ -65,7 +63,7 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
             return false;
         }
 
-        ticket.Failure = JobFailures.TextOf(fault);
+        ticket.Failure = FailureTracker.TextOf(fault);
         ticket.IsFailurePermanent =
             fault is PermanentFailureException or AggregateException { InnerExceptions: [PermanentFailureException] };
         return true;
@@ -76,7 +74,7 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
         if (ReferenceEquals(ticket, _ticket))
         {
             _hasTimer = true;
-            host.After(
+            loop.After(
                 DeadlineTimer, limit, () => Abort(ticket, $"{type} has exceeded its DeliveryTimeout of {limit}."));
         }
     }
@@ -88,9 +86,9 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
             return;
         }
 
-        TimeSpan timeout = runner.Kind.Options.AcknowledgeTimeout;
+        TimeSpan timeout = activation.Kind.Options.AcknowledgeTimeout;
         _hasTimer = true;
-        host.After(Timer, timeout, () =>
+        loop.After(Timer, timeout, () =>
         {
             // A stashed delivery may be in a handler again, and a handler may take as long as it needs.
             if (ticket.Handlers == handlers)
@@ -107,15 +105,15 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
     {
         if (_queued is not null)
         {
-            runner.Mailbox.Remove(_queued);
+            activation.Mailbox.Remove(_queued);
             _queued = null;
         }
 
         if (_hasTimer)
         {
             _hasTimer = false;
-            host.Forget(Timer);
-            host.Forget(DeadlineTimer);
+            loop.Forget(Timer);
+            loop.Forget(DeadlineTimer);
         }
     }
 
@@ -126,7 +124,7 @@ internal sealed class JobDeliveries(JobHost host, JobRunner runner)
         if (ReferenceEquals(ticket, _ticket) && ticket.IsOpen)
         {
             ticket.IsAtFault = true;
-            runner.Abort(cause);
+            activation.Abort(cause);
         }
     }
 }

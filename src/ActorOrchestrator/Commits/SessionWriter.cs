@@ -1,8 +1,6 @@
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Jobs.Ownership;
 using ActorOrchestrator.Keys;
 using ActorOrchestrator.Runtime;
 using Google.Protobuf;
@@ -23,7 +21,9 @@ namespace ActorOrchestrator.Commits;
 /// session, its marker is older. Then others may hold this member's jobs, so the session ends.
 /// </para>
 /// </remarks>
-internal sealed class BatchClient(JobHost host, SessionStarted session)
+/// <param name="onRestored">Gets the reason on any thread, after the session's gate was closed.</param>
+internal sealed class SessionWriter(
+    LoopContext loop, SessionStarted session, EtcdKey markerKey, Action<string> onRestored)
 {
     private const string Subject = "writes";
     private const int FailuresTold = 3;
@@ -31,10 +31,10 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
     // Jobs that do not save would otherwise never learn of a restore.
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(5);
 
-    private readonly OrchestratorSetting _setting = host.Setting;
-    private readonly EtcdKey _marker = host.Keys.Marker(session.Session.LeaseId);
+    private readonly OrchestratorSetting _setting = loop.Setting;
     private TxnBatch? _open;
     private long _markerRevision;
+    private bool _isClosed;
 
     public bool IsBusy => _open is not null;
 
@@ -48,12 +48,14 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
     }
 
     /// <summary>Reads the marker now and then, for as long as the session holds.</summary>
-    public void Watch() => host.After("#marker", CheckInterval, () => _ = CheckAsync());
+    public void Watch() => loop.After("#marker", CheckInterval, () => _ = CheckAsync());
 
     /// <summary>Tells all who wait that the session has ended.</summary>
     public void Close()
     {
-        (TxnBatch? open, _open) = (_open, null);
+        TxnBatch? open = _open;
+        _open = null;
+        _isClosed = true;
         open?.Parts.ForEach(part => part.Then(null, 0));
         _setting.Jobs.Clear("AO-JOB-0305", Subject);
     }
@@ -70,7 +72,7 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
                 if (answer.Succeeded)
                 {
                     _markerRevision = batch.HasWrites ? answer.Header.Revision : _markerRevision;
-                    host.Later(() => OnAnswered(batch, answer));
+                    loop.Later(() => OnAnswered(batch, answer));
                     return;
                 }
 
@@ -80,18 +82,18 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
                     return;
                 }
 
-                _markerRevision = StoredJob.StateOf(answer.Responses[0])?.ModRevision ?? 0;
+                _markerRevision = TxnParts.StateOf(answer.Responses[0])?.ModRevision ?? 0;
             }
             catch (Exception fault) when (StoreFailure.Of(fault) is var failure)
             {
                 if (failure.Class is ErrorClass.Permanent || failures >= FailuresTold)
                 {
-                    host.Later(() => OnFailed(batch, failure));
+                    loop.Later(() => OnFailed(batch, failure));
                 }
             }
 
             // Short, and not cancelled: a cancelled delay would continue outside a simulation.
-            await Task.Delay(host.Pauses.AfterFailures(Math.Min(failures, 4)), _setting.Time, CancellationToken.None)
+            await Task.Delay(loop.Pauses.AfterFailures(Math.Min(failures, 4)), _setting.Time, CancellationToken.None)
                 .ConfigureAwait(false);
         }
     }
@@ -102,7 +104,7 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
         try
         {
             RangeResponse read = await _setting.Etcd.Kv
-                .RangeAsync(new RangeRequest { Key = _marker.Bytes }, default, session.Gate.Closed)
+                .RangeAsync(new RangeRequest { Key = markerKey.Bytes }, default, session.Gate.Closed)
                 .ConfigureAwait(false);
             if (read.Kvs is [var marker] && IsRestored(marker, written))
             {
@@ -114,9 +116,9 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
             // The session says when etcd has been away for too long.
         }
 
-        host.Later(() =>
+        loop.Later(() =>
         {
-            if (ReferenceEquals(session, host.Session))
+            if (!_isClosed)
             {
                 Watch();
             }
@@ -127,7 +129,8 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
     {
         if (marker.ModRevision < written)
         {
-            host.EndSession(session, $"etcd was restored, and lacks what this process wrote at revision {written}");
+            session.Gate.Close();
+            onRestored($"etcd was restored, and lacks what this process wrote at revision {written}");
         }
 
         return marker.ModRevision < written;
@@ -141,16 +144,16 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
             Compare =
             {
                 new FencingToken(member.Key.Bytes, member.CreateRevision, member.LeaseId).Guard(),
-                TxnParts.IsAt(_marker, _markerRevision),
+                TxnParts.IsAt(markerKey, _markerRevision),
             },
             Success = { batch.Parts.Select(part => Op.Txn(part.Request)) },
-            Failure = { TxnParts.Read(_marker) },
+            Failure = { TxnParts.Read(markerKey) },
         };
 
         // A request that only reads does no harm if it arrives late.
         if (batch.HasWrites)
         {
-            request.Success.Add(TxnParts.Put(_marker, ByteString.Empty, member.LeaseId));
+            request.Success.Add(TxnParts.Put(markerKey, ByteString.Empty, member.LeaseId));
         }
 
         return request;
@@ -162,7 +165,7 @@ internal sealed class BatchClient(JobHost host, SessionStarted session)
         {
             // An outage ends the session, but these leave jobs running that cannot save.
             IsRefused = failure.Class is ErrorClass.Permanent || failure.Is(EtcdErrorTexts.NoSpace);
-            host.Trouble(
+            loop.Trouble(
                 "AO-JOB-0305", Subject, $"claims and checkpoints cannot be written: {failure.Text}", IsRefused);
         }
     }

@@ -1,27 +1,26 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Jobs.Ownership;
 using ActorOrchestrator.Keys;
 using Google.Protobuf;
 using static ActorOrchestrator.Reactors.Mirror.MirrorProtocol;
 
 namespace ActorOrchestrator.Messaging;
 
-/// <summary>Takes the letters of this session's mailbox, and gives their messages to the actors.</summary>
-/// <remarks>A letter is answered first, with a verdict for each message, and only if its sender has not withdrawn it.
-/// Its messages are delivered when that answer is committed. So a sender that could withdraw a letter knows that
+/// <summary>Takes the batches of this session's mailbox, and gives their messages to the actors.</summary>
+/// <remarks>A batch is answered first, with a verdict for each message, and only if its sender has not withdrawn it.
+/// Its messages are delivered when that answer is committed. So a sender that could withdraw a batch knows that
 /// nothing of it was delivered, and may send it to the job's next owner.</remarks>
-internal sealed class Inbox(JobHost host)
+internal sealed class MessageReceiver(LoopContext loop, ActivationTable activations, IOwnerDirectory owners)
 {
     // Replies that are waited for; beyond that the oldest is forgotten. Many senders never get one.
     private const int MaxAsks = 100_000;
 
-    // Half of a batch is left for claims and saves.
-    private const int LettersPerBatch = 50;
+    // Half of a request is left for claims and saves.
+    private const int BatchesPerRequest = 50;
 
-    private readonly Dictionary<EtcdKey, KeyState> _letters = [];
+    private readonly Dictionary<EtcdKey, KeyState> _batches = [];
     private readonly Dictionary<long, Replied> _asks = [];
     private Action? _close;
     private long _lastAsk;
@@ -32,8 +31,9 @@ internal sealed class Inbox(JobHost host)
     public void OnSession()
     {
         _close?.Invoke();
-        _letters.Clear();
-        _close = host.Session is null ? null : host.Follow("mailbox", host.Keys.Mailbox(host.Lease), OnLetters);
+        _batches.Clear();
+        long lease = owners.LocalLease;
+        _close = lease == 0 ? null : loop.Follow("mailbox", owners.MailboxOf(lease), OnBatches);
     }
 
     /// <returns>The number that the reply will have.</returns>
@@ -52,34 +52,34 @@ internal sealed class Inbox(JobHost host)
     /// <returns>The verdict, and what delivers the message or gives it up.</returns>
     public (char Verdict, Action<bool>? Settle) Judge(Envelope envelope, long from)
     {
-        if (envelope.To is "")
+        if (envelope.To == JobAddress.None)
         {
-            return (Envelopes.Taken, OnReply);
+            return (Verdict.Taken, OnReply);
         }
 
-        if (host.Running.GetValueOrDefault(envelope.To) is not { TakesMessages: true } runner)
+        if (activations.Running.GetValueOrDefault(envelope.To) is not { TakesMessages: true } activation)
         {
-            return (Envelopes.NotHere, null);
+            return (Verdict.NotHere, null);
         }
 
-        if (!runner.Kind.IsActor)
+        if (!activation.Kind.IsActor)
         {
-            return (Envelopes.NoActor, null);
+            return (Verdict.NoActor, null);
         }
 
-        if (!runner.Mailbox.HasRoom)
+        if (!activation.Mailbox.HasRoom)
         {
-            return (Envelopes.Full, null);
+            return (Verdict.Full, null);
         }
 
         JobMessage message = Decode(envelope, from);
         if (message.Payload is JobException unreadable)
         {
-            host.Telemetry.Troubled(unreadable.Code, $"a message for {envelope.To} is refused. {unreadable.Message}");
-            return (Envelopes.Unreadable, null);
+            loop.Telemetry.Troubled(unreadable.Code, $"a message for {envelope.To} is refused. {unreadable.Message}");
+            return (Verdict.Unreadable, null);
         }
 
-        return (Envelopes.Taken, runner.Reserve(message));
+        return (Verdict.Taken, activation.Reserve(message));
 
         void OnReply(bool isSent)
         {
@@ -92,18 +92,18 @@ internal sealed class Inbox(JobHost host)
 
     /// <returns>A message whose payload is a <see cref="JobException"/> if it cannot be decoded.</returns>
     public JobMessage Decode(Envelope envelope, long from) =>
-        new(host.Setting.Envelopes.Unpack(envelope), envelope, from)
+        new(loop.Setting.Envelopes.Unpack(envelope), envelope, from)
         {
             Reply = envelope.Ask == 0 ? null : ReplyTo(envelope.Ask, from),
         };
 
-    public void Fill(TxnBatch batch)
+    public void Fill(TxnBatch request)
     {
-        foreach (KeyState state in _letters.Values.OrderBy(one => one.CreateRevision).Take(LettersPerBatch).ToList())
+        foreach (KeyState state in _batches.Values.OrderBy(one => one.CreateRevision).Take(BatchesPerRequest).ToList())
         {
-            _letters.Remove(state.Key);
-            (char Verdict, Action<bool>? Settle)[] judged = Envelopes.Read(state.Value) is { } letter
-                ? JudgeAll(letter)
+            _batches.Remove(state.Key);
+            (char Verdict, Action<bool>? Settle)[] judged = MessageBatch.Decode(state.Value) is { } batch
+                ? JudgeAll(batch)
                 : [];
             var answer = new TxnRequest
             {
@@ -116,28 +116,28 @@ internal sealed class Inbox(JobHost host)
                 },
                 Failure = { TxnParts.Read(state.Key) },
             };
-            batch.Add(answer, (response, _) =>
+            request.Add(answer, (response, _) =>
             {
-                // Only this session answers: a second version is that of an earlier attempt of this batch.
+                // Only this session answers: a second version is that of an earlier attempt of this request.
                 bool isTaken = response is { Succeeded: true }
-                    || (response is not null && StoredJob.StateOf(response.Responses[0]) is { Version: 2 });
+                    || (response is not null && TxnParts.StateOf(response.Responses[0]) is { Version: 2 });
                 Array.ForEach(judged, one => one.Settle?.Invoke(isTaken));
             });
         }
     }
 
     // The actor empties its mailbox meanwhile, and a later message must not overtake one that was refused.
-    private (char Verdict, Action<bool>? Settle)[] JudgeAll(JobLetter letter)
+    private (char Verdict, Action<bool>? Settle)[] JudgeAll(MessageBatch batch)
     {
         HashSet<string> full = new(StringComparer.Ordinal);
-        var judged = new (char Verdict, Action<bool>? Settle)[letter.Messages.Length];
-        foreach ((int index, Envelope envelope) in letter.Messages.Index())
+        var judged = new (char Verdict, Action<bool>? Settle)[batch.Messages.Length];
+        foreach ((int index, Envelope envelope) in batch.Messages.Index())
         {
-            judged[index] = full.Contains(envelope.To) ? (Envelopes.Full, null) : Judge(envelope, letter.From);
-            if (judged[index].Verdict is Envelopes.Full)
+            judged[index] = full.Contains(envelope.To) ? (Verdict.Full, null) : Judge(envelope, batch.From);
+            if (judged[index].Verdict is Verdict.Full)
             {
                 full.Add(envelope.To);
-                judged[index].Verdict = letter.ReadsFull ? Envelopes.Full : Envelopes.NotHere;
+                judged[index].Verdict = batch.ReadsFull ? Verdict.Full : Verdict.NotHere;
             }
         }
 
@@ -147,11 +147,11 @@ internal sealed class Inbox(JobHost host)
     // A sender in this process gets its reply also after the end of the session.
     private Action<object> ReplyTo(long ask, long from)
     {
-        bool isLocal = from == host.Lease;
+        bool isLocal = from == owners.LocalLease;
         return reply =>
         {
-            Envelope packed = host.Setting.Envelopes.PackReply(ask, reply);
-            host.Later(isLocal ? () => Resolve(packed) : () => Reply(from, packed));
+            Envelope packed = loop.Setting.Envelopes.PackReply(ask, reply);
+            loop.Later(isLocal ? () => Resolve(packed) : () => Reply(from, packed));
         };
     }
 
@@ -159,18 +159,18 @@ internal sealed class Inbox(JobHost host)
     {
         if (_asks.Remove(reply.Ask, out Replied? onReply))
         {
-            onReply(host.Setting.Envelopes.Unpack(reply));
+            onReply(loop.Setting.Envelopes.Unpack(reply));
         }
     }
 
-    private void OnLetters(Mirrored mirrored)
+    private void OnBatches(Mirrored mirrored)
     {
         foreach (KeyChange change in mirrored.Changes)
         {
-            _letters.Remove(change.Key);
-            if (change.After is { Version: 1 } letter)
+            _batches.Remove(change.Key);
+            if (change.After is { Version: 1 } batch)
             {
-                _letters[change.Key] = letter;
+                _batches[change.Key] = batch;
             }
         }
     }

@@ -1,9 +1,8 @@
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Messaging.Mailboxes;
-using ActorOrchestrator.Runtime;
-using static ActorOrchestrator.Jobs.Ownership.JobHostProtocol;
+using static ActorOrchestrator.Messaging.MessagingProtocol;
 
 namespace ActorOrchestrator.Messaging;
 
@@ -11,13 +10,14 @@ namespace ActorOrchestrator.Messaging;
 /// <remarks>
 /// Each receiver has a queue, of which at most one stretch is on its way. What comes back untaken goes to the front
 /// again, and the owner is looked up anew. So messages keep their order through a move, and none is sent again that may
-/// have been taken. Each session has at most one letter from here under way, which carries all that waits for it.
+/// have been taken. Each session has at most one batch from here under way, which carries all that waits for it.
 /// </remarks>
-internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
+internal sealed class MessageRouter(
+    LoopContext loop, ActivationTable activations, IOwnerDirectory owners, MessageReceiver receiver) : IDisposable
 {
-    // In Base64, with one more of the largest messages, a letter is still below etcd's 1.5 MiB.
-    private const int LetterBytes = 512 * 1024;
-    private const int LetterMessages = 2_000;
+    // In Base64, with one more of the largest messages, a batch is still below etcd's 1.5 MiB.
+    private const int BatchBytes = 512 * 1024;
+    private const int BatchMessages = 2_000;
 
     // Owners that are remembered while nothing waits for them.
     private const int MaxIdleRoutes = 20_000;
@@ -31,15 +31,15 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     // Each try is a write to etcd.
     private static readonly TimeSpan LastPauseIfFull = TimeSpan.FromSeconds(1);
 
-    // A dead owner shows only by its silence: the letter is withdrawn, and the owner looked up again.
+    // A dead owner shows only by its silence: the batch is withdrawn, and the owner looked up again.
     private static readonly TimeSpan FirstTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LastTimeout = TimeSpan.FromSeconds(2);
 
     // Without an expiry, the owners of deleted jobs would take all places in time.
     private static readonly TimeSpan RouteLifetime = TimeSpan.FromMinutes(1);
 
-    private readonly PostClient _client = new(host);
-    private readonly Dictionary<string, Route> _routes = new(StringComparer.Ordinal);
+    private readonly MessageTransport _transport = new(loop, owners);
+    private readonly Dictionary<RouteKey, Route> _routes = [];
     private readonly List<Route> _due = [];
     private readonly Queue<Route> _unknown = new();
     private readonly Dictionary<long, Queue<Route>> _ready = [];
@@ -47,23 +47,23 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     private bool _isLookingUp;
     private bool _hasSkippedBacklogs;
     private int _waiting;
-    private TimeSpan _expiredAt = host.Setting.Now;
+    private TimeSpan _expiredAt = loop.Setting.Now;
 
     public bool IsIdle => _waiting == 0;
 
     public void Add(Send send)
     {
-        long ask = send.OnReply is null ? 0 : inbox.Expect(send.OnReply);
-        Add(send.Envelope.To, replyTo: null, send with { Envelope = send.Envelope with { Ask = ask } });
+        long ask = send.OnReply is null ? 0 : receiver.Expect(send.OnReply);
+        Add(new RouteKey(send.Envelope.To, ReplyTo: null), send with { Envelope = send.Envelope with { Ask = ask } });
     }
 
     /// <summary>Its asker learns of a reply that is lost by its own timeout.</summary>
     public void Reply(long lease, Envelope reply)
     {
-        string address = $"#{lease}";
-        if (_routes.GetValueOrDefault(address) is not { Waiting.Count: >= MaxReplies })
+        var key = new RouteKey(JobAddress.None, lease);
+        if (_routes.GetValueOrDefault(key) is not { Waiting.Count: >= MaxReplies })
         {
-            Add(address, lease, new Send(reply, static _ => { }, null, CancellationToken.None));
+            Add(key, new Send(reply, static _ => { }, null, CancellationToken.None));
         }
     }
 
@@ -81,7 +81,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         LookUp();
         foreach (long lease in _ready.Keys.Where(_writingTo.Add).ToList())
         {
-            SendLetter(lease);
+            SendBatch(lease);
         }
     }
 
@@ -93,25 +93,26 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
             Refuse(route, route.Waiting.Count, "this process is stopping");
         }
 
-        _client.CloseWhenIdle();
+        _transport.CloseWhenIdle();
     }
 
     public void Dispose()
     {
         Refuse();
-        _client.Dispose();
+        _transport.Dispose();
     }
 
-    private void Add(string address, long? replyTo, Send send)
+    private void Add(RouteKey key, Send send)
     {
-        if (!_routes.TryGetValue(address, out Route? route))
+        if (!_routes.TryGetValue(key, out Route? route))
         {
-            _routes[address] = route = new Route(address, replyTo);
+            route = new Route(key);
+            _routes[key] = route;
         }
 
         _waiting++;
-        TimeSpan now = route.UsedAt = host.Setting.Now;
-        route.Waiting.AddLast((send, now + (send.HoldTime ?? host.Setting.ForwardTimeout)));
+        TimeSpan now = route.UsedAt = loop.Setting.Now;
+        route.Waiting.AddLast((send, now + (send.HoldTime ?? loop.Setting.ForwardTimeout)));
         MakeDue(route);
         if (now - _expiredAt >= RouteLifetime)
         {
@@ -126,7 +127,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         {
             if (route is { IsBusy: false, IsDue: false, Waiting.Count: 0 } && now - route.UsedAt >= RouteLifetime)
             {
-                _routes.Remove(route.Address);
+                _routes.Remove(route.Key);
             }
         }
     }
@@ -148,33 +149,33 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         }
 
         DropExpired(route);
-        bool isFullHere = DeliverHere(route) is Envelopes.Full;
+        bool isFullHere = DeliverHere(route) is Verdict.Full;
         if (route.Waiting.Count == 0)
         {
             route.Tries = 0;
             if (route.Owner is null || _routes.Count > MaxIdleRoutes)
             {
-                _routes.Remove(route.Address);
+                _routes.Remove(route.Key);
             }
 
             return;
         }
 
         route.IsBusy = true;
-        long? owner = route.ReplyTo ?? (route.IsJob ? route.Owner : host.Setting.Board.Leader?.Token.LeaseId);
+        long? owner = route.ReplyTo ?? (route.Address.IsJob ? route.Owner : loop.Setting.Board.Leader?.Token.LeaseId);
         if (isFullHere)
         {
-            WaitForRoom(route, host.Running[route.Address].Mailbox);
+            WaitForRoom(route, activations.Running[route.Address].Mailbox);
         }
-        else if (host.Session is null)
+        else if (owners.LocalLease == 0)
         {
             Retry(route, "this process has no session with etcd");
         }
-        else if (owner is null && route.IsJob)
+        else if (owner is null && route.Address.IsJob)
         {
             _unknown.Enqueue(route);
         }
-        else if (owner is not { } lease || lease == host.Lease)
+        else if (owner is not { } lease || lease == owners.LocalLease)
         {
             Retry(route, "it is not running");
         }
@@ -187,7 +188,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     private void DropExpired(Route route)
     {
         while (route.Waiting.First?.Value is var (send, deadline)
-            && (send.Cancel.IsCancellationRequested || deadline <= host.Setting.Now))
+            && (send.Cancel.IsCancellationRequested || deadline <= loop.Setting.Now))
         {
             route.Waiting.RemoveFirst();
             Settle(send, NotDelivered(route, $"{route.Why}, and the time to hold the message is over"));
@@ -197,10 +198,10 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     /// <returns>The verdict on the first message that is left.</returns>
     private char DeliverHere(Route route)
     {
-        while ((route.ReplyTo ?? host.Lease) == host.Lease && route.Waiting.First?.Value is var (send, _))
+        while ((route.ReplyTo ?? owners.LocalLease) == owners.LocalLease && route.Waiting.First?.Value is var (send, _))
         {
-            (char verdict, Action<bool>? settle) = inbox.Judge(send.Envelope, host.Lease);
-            if (verdict is Envelopes.NotHere or Envelopes.Full)
+            (char verdict, Action<bool>? settle) = receiver.Judge(send.Envelope, owners.LocalLease);
+            if (verdict is Verdict.NotHere or Verdict.Full)
             {
                 return verdict;
             }
@@ -210,7 +211,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
             Settle(send, FailureOf(verdict, route, send));
         }
 
-        return Envelopes.NotHere;
+        return Verdict.NotHere;
     }
 
     // The timer is for messages that expire, and for a job that leaves this process.
@@ -218,8 +219,8 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
     {
         bool isWaiting = true;
         route.Why = "its mailbox is full";
-        host.After($"#post {route.Address}", LastPause, Wake);
-        mailbox.NotifyOnRoom(() => host.Later(Wake));
+        loop.After(route.Timer, LastPause, Wake);
+        mailbox.NotifyOnRoom(() => loop.Later(Wake));
 
         void Wake()
         {
@@ -237,13 +238,13 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         (route.Window, route.Why) = (Math.Max(1, 2 * accepted), "its mailbox is full");
         route.Tries = accepted > 0 ? Math.Max(0, route.Tries - 1) : route.Tries + 1;
         TimeSpan pause = Backoff.Doubled(FirstPause, LastPauseIfFull, route.Tries);
-        host.After($"#post {route.Address}", pause, () => Free(route));
+        loop.After(route.Timer, pause, () => Free(route));
     }
 
     private void Retry(Route route, string why)
     {
         (route.Owner, route.Why) = (null, why);
-        if (host.HasStoppedHolding && route.ReplyTo is null)
+        if (activations.HasStoppedHolding && route.ReplyTo is null)
         {
             SkipBacklogs();
             Refuse(route, route.Waiting.Count, $"{why}, and this process is stopping");
@@ -251,7 +252,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
             return;
         }
 
-        host.After($"#post {route.Address}", Backoff.Doubled(FirstPause, LastPause, route.Tries++), () => Free(route));
+        loop.After(route.Timer, Backoff.Doubled(FirstPause, LastPause, route.Tries++), () => Free(route));
     }
 
     // The sender may be a handler, and then each further message of its job would fail in the same way.
@@ -260,9 +261,9 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         if (!_hasSkippedBacklogs)
         {
             _hasSkippedBacklogs = true;
-            foreach (JobRunner runner in host.Running.Values)
+            foreach (Activation activation in activations.Running.Values)
             {
-                runner.SkipBacklog();
+                activation.SkipBacklog();
             }
         }
     }
@@ -281,58 +282,40 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         }
 
         _isLookingUp = true;
-        Route[] routes = [.. Enumerable.Range(0, Math.Min(_unknown.Count, PostClient.MaxLookups))
+        Route[] routes = [.. Enumerable.Range(0, Math.Min(_unknown.Count, owners.MaxLookups))
             .Select(_ => _unknown.Dequeue())];
         Array.ForEach(routes, route => route.LookedUpFor = route.Waiting.Count);
-        bool isDeclaring = !host.Setting.DeclaredJobsStored.Task.IsCompleted;
-        _client.LookUp([.. routes.Select(route => route.Address)], (jobs, failure) =>
+        owners.LookUp([.. routes.Select(route => route.Address)], OnResults, _transport.Stopping);
+
+        void OnResults(OwnerLookup[] results)
         {
             _isLookingUp = false;
             for (int i = 0; i < routes.Length; i++)
             {
-                OnLookedUp(routes[i], jobs?[i], failure, isDeclaring);
+                OnLookedUp(routes[i], results[i]);
             }
-        });
-    }
-
-    private bool IsDeclaredHere(string path) => host.Setting.Options.Jobs.Exists(kind =>
-        path.StartsWith($"{kind.Name}/", StringComparison.Ordinal)
-        && kind.Options.Declared.ContainsKey(JobKeys.IdOf(path)));
-
-    private void OnLookedUp(Route route, StoredJob? job, StoreFailure? failure, bool wasDeclaring)
-    {
-        switch (job)
-        {
-            case null:
-                Retry(route, $"etcd has failed ({failure!.Text})");
-                return;
-            case { SpecKey: null } when wasDeclaring && IsDeclaredHere(route.Address):
-                Retry(route, "it is not stored yet");
-                return;
-            case { SpecKey: null } or { Spec.ShouldRun: false }:
-                Refuse(route, route.LookedUpFor, WhyOff(job.Spec), job.SpecKey is null ? "AO-JOB-0301" : "AO-JOB-0321");
-                break;
-            case { ClaimKey: { } claim }:
-                route.Owner = claim.LeaseId;
-                break;
-            default:
-                Retry(route, "it is not running");
-                return;
         }
-
-        Free(route);
     }
 
-    public static string WhyOff(JobSpec? spec) => spec switch
+    private void OnLookedUp(Route route, OwnerLookup result)
     {
-        null => "there is no such job",
-        { Deleted: true } => "it is being deleted",
-        { Finished: true } => "it has finished",
-        { Failed: not null } => "it has failed",
-        _ => "it is paused",
-    };
+        switch (result)
+        {
+            case OwnerLookup.Found found:
+                route.Owner = found.Lease;
+                Free(route);
+                break;
+            case OwnerLookup.Refused refused:
+                Refuse(route, route.LookedUpFor, refused.Why, refused.Code);
+                Free(route);
+                break;
+            case OwnerLookup.Unavailable unavailable:
+                Retry(route, unavailable.Why);
+                break;
+        }
+    }
 
-    private void SendLetter(long lease)
+    private void SendBatch(long lease)
     {
         Queue<Route> ready = _ready[lease];
         List<(Route Route, Send Send, TimeSpan Deadline)> sent = [];
@@ -342,7 +325,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         {
             routes.Add(route);
             DropExpired(route);
-            int window = route.ReplyTo is null ? route.Window : LetterMessages;
+            int window = route.ReplyTo is null ? route.Window : BatchMessages;
             while (window-- > 0 && HasRoom() && route.Waiting.First?.Value is var (send, deadline))
             {
                 route.Waiting.RemoveFirst();
@@ -350,7 +333,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
 
                 // JSON may escape each character of a name as six.
                 Envelope envelope = send.Envelope;
-                int names = envelope.To.Length + envelope.Type.Length + (envelope.TraceState?.Length ?? 0)
+                int names = envelope.To.Path.Length + envelope.Type.Length + (envelope.TraceState?.Length ?? 0)
                     + (envelope.ExceptionType?.Length ?? 0);
                 bytes += envelope.Body.Length + (6 * names) + 128;
             }
@@ -362,8 +345,8 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         }
 
         Envelope[] messages = [.. sent.Select(one => one.Send.Envelope)];
-        _client.Send(
-            lease, new JobLetter(JobLetter.Format, host.Lease, messages) { ReadsFull = true },
+        _transport.Send(
+            lease, new MessageBatch(MessageBatch.Format, owners.LocalLease, messages) { ReadsFull = true },
             routes.Exists(route => route.Tries > 0) ? LastTimeout : FirstTimeout,
             delivery =>
             {
@@ -371,7 +354,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
                 OnDelivered(routes, sent, delivery);
             });
 
-        bool HasRoom() => bytes < LetterBytes && sent.Count < LetterMessages;
+        bool HasRoom() => bytes < BatchBytes && sent.Count < BatchMessages;
     }
 
     private void OnDelivered(
@@ -383,7 +366,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         for (int i = 0; i < sent.Count; i++)
         {
             (Route route, Send send, _) = sent[i];
-            char verdict = i < verdicts.Length ? verdicts[i] : Envelopes.Unreadable;
+            char verdict = i < verdicts.Length ? verdicts[i] : Verdict.Unreadable;
             if (delivery is Delivery.Failed { MayBeDone: true } lost)
             {
                 Settle(send, new JobException(
@@ -391,14 +374,14 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
                     $"The message for {route.Address} may have been delivered; etcd has failed: {lost.Failure.Message}",
                     isOutcomeUnknown: true, lost.Failure));
             }
-            else if (delivery is Delivery.Answered && verdict is not (Envelopes.NotHere or Envelopes.Full))
+            else if (delivery is Delivery.Answered && verdict is not (Verdict.NotHere or Verdict.Full))
             {
                 Settle(send, FailureOf(verdict, route, send));
             }
             else
             {
                 back.Add(sent[i]);
-                if (verdict is Envelopes.Full)
+                if (verdict is Verdict.Full)
                 {
                     full.Add(route);
                 }
@@ -430,8 +413,8 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
 
     private static JobException? FailureOf(char verdict, Route route, Send send) => verdict switch
     {
-        Envelopes.Taken => null,
-        Envelopes.NoActor => NotDelivered(route, "it is a method, and only actors take messages"),
+        Verdict.Taken => null,
+        Verdict.NoActor => NotDelivered(route, "it is a method, and only actors take messages"),
         _ => new JobException(
             "AO-JOB-0320",
             $"The process that runs {route.Address} cannot read the message {send.Envelope.Type}; its log says why. "
@@ -455,29 +438,32 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
         _waiting--;
         if (failure is not null && send.OnReply is not null)
         {
-            inbox.Forget(send.Envelope.Ask);
+            receiver.Forget(send.Envelope.Ask);
         }
 
         send.OnOutcome(failure);
     }
 
-    /// <summary>The messages for one receiver.</summary>
-    /// <param name="address">The path of a job, the name of a leader's actor, or a name for a session.</param>
-    /// <param name="replyTo">For replies: the lease of that session.</param>
-    private sealed class Route(string address, long? replyTo)
+    /// <param name="ReplyTo">For replies: the lease of their session.</param>
+    private readonly record struct RouteKey(JobAddress Address, long? ReplyTo);
+
+    /// <summary>The messages for one receiver, or the replies for one session.</summary>
+    private sealed class Route(RouteKey key)
     {
-        public string Address => address;
+        public RouteKey Key => key;
 
-        public long? ReplyTo => replyTo;
+        public JobAddress Address => key.Address;
 
-        public bool IsJob { get; } = address.Contains('/', StringComparison.Ordinal);
+        public long? ReplyTo => key.ReplyTo;
+
+        public string Timer => $"#route {key.ReplyTo} {key.Address}";
 
         public LinkedList<(Send Send, TimeSpan Deadline)> Waiting { get; } = [];
 
         /// <summary>The lease of the session that held the job when it was last looked up.</summary>
         public long? Owner { get; set; }
 
-        /// <summary>Whether it waits for a lookup, a letter or a pause.</summary>
+        /// <summary>Whether it waits for a lookup, a batch or a pause.</summary>
         public bool IsBusy { get; set; }
 
         public bool IsDue { get; set; }
@@ -486,7 +472,7 @@ internal sealed class Post(JobHost host, Inbox inbox) : IDisposable
 
         public TimeSpan UsedAt { get; set; }
 
-        /// <summary>How many messages one letter carries for this receiver.</summary>
+        /// <summary>How many messages one batch carries for this receiver.</summary>
         public int Window { get; set; } = JobMailbox.MaxMessages;
 
         /// <summary>Why the last try has failed.</summary>

@@ -1,16 +1,11 @@
-using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Runtime;
 
 namespace ActorOrchestrator.Activations;
 
 /// <summary>Counts and reports the failures of one job, and paces its restarts.</summary>
-/// <param name="host">Of the process.</param>
-/// <param name="kind">What runs.</param>
-/// <param name="address">The job's path, or the name of the leader's actor.</param>
-/// <param name="onChanged">Called when a timer or the actor has changed one of the properties.</param>
-internal sealed class JobFailures(JobHost host, JobKind kind, string address, Action onChanged)
+internal sealed class FailureTracker(LoopContext loop, JobKind kind, JobAddress address, IActivationOwner owner)
 {
     private const int MaxErrorLength = 1_000;
 
@@ -26,11 +21,8 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     private bool _isRestartAfterMessage;
     private DateTimeOffset? _inheritedFailingSince;
 
-    // Most jobs never fail, and need none.
-    private FailureRecorder? _recorder;
-
-    /// <summary>An equal value does not replace it, so a job does not keep a copy of what it has written.</summary>
-    public JobReport Report { get; set => field = value == field ? field : value; } = JobReport.Empty;
+    /// <summary>An equal value does not replace it, so the jobs that never fail share one.</summary>
+    public FailureSummary Summary { get; private set => field = value == field ? field : value; } = FailureSummary.None;
 
     /// <summary>The consecutive failures of the job's start or own work in this process.</summary>
     public int Consecutive { get; private set; }
@@ -45,35 +37,34 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     /// <summary>How long the last run lasted that has failed.</summary>
     public TimeSpan Lifetime { get; private set; }
 
-    public bool IsBackingOff => Report.NextTry is not null;
+    public bool IsBackingOff => Summary.NextTry is not null;
 
     public static string TextOf(Exception fault) =>
         fault is JobException ? fault.Message : $"{fault.GetType().Name}: {fault.Message}";
 
-    /// <summary>Begins with a new claim, and continues counting from what earlier holders have reported.</summary>
-    public void Adopt(JobReport stored)
+    /// <summary>Continues counting from what earlier owners have reported.</summary>
+    public void Adopt(FailureSummary stored)
     {
-        bool isRecent = host.Setting.Time.GetUtcNow() - (stored.NextTry ?? stored.FailedAt) < MaxHandover;
+        bool isRecent = loop.Setting.Time.GetUtcNow() - (stored.NextTry ?? stored.FailedAt) < MaxHandover;
         _inheritedFailingSince = isRecent ? stored.FailingSince : null;
-        stored = stored with { Delivery = null };
-        (Report, FinalFailure, _recorder) =
-            (stored with { Token = 0, NextTry = null, FailingSince = null, Stuck = Report.Stuck }, null, null);
+        Summary = stored with { NextTry = null, FailingSince = null, Stuck = Summary.Stuck };
+        FinalFailure = null;
     }
 
-    /// <summary>The writes that add the new failures to the job's history. They go with <see cref="Report"/>.</summary>
-    public List<RequestOp> TakeHistoryWrites() =>
-        _recorder?.TakeWrites(new FailureKeys(host.Keys, address), Report) ?? [];
+    public void ResetAttempts() => Summary = Summary with { Attempts = 0 };
+
+    public void OnStuck() => Summary = Summary with { Stuck = true };
 
     public void OnStarted()
     {
-        Report = Report with { NextTry = null };
+        Summary = Summary with { NextTry = null };
         if (_isRestartAfterMessage)
         {
             _isRestartAfterMessage = false;
             return;
         }
 
-        StartedAt = host.Setting.Now;
+        StartedAt = loop.Setting.Now;
         if (Consecutive > 0)
         {
             Remind(Stable, Recover);
@@ -85,7 +76,7 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     /// <param name="isFinished">Whether the job is done.</param>
     public void OnEnded(Exception? fault, FailureResponse? response, bool isFinished)
     {
-        Report = Report with { Stuck = false, Attempts = isFinished ? 0 : Report.Attempts };
+        Summary = Summary with { Stuck = false, Attempts = isFinished ? 0 : Summary.Attempts };
         if (fault is not null && response is FailureResponse.RestartWithBackoff)
         {
             Fail(fault, kind.Options.MaxAttempts);
@@ -101,7 +92,7 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
         if (fault is not null)
         {
             Note(fault, restarts: 1);
-            FinalFailure = response is FailureResponse.GiveUp ? $"its decider has stopped it: {Report.Error}" : null;
+            FinalFailure = response is FailureResponse.GiveUp ? $"its decider has stopped it: {Summary.Error}" : null;
         }
     }
 
@@ -109,36 +100,36 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     public void OnResumed(Exception fault)
     {
         Note(fault, restarts: 0);
-        onChanged();
+        owner.OnActivationChanged();
     }
 
     /// <summary>Reports a failure, and lets the next instance wait.</summary>
     public void Fail(Exception fault, int? maxAttempts)
     {
         Note(fault, restarts: 1);
-        Lifetime = host.Setting.Now - StartedAt;
+        Lifetime = loop.Setting.Now - StartedAt;
         if (maxAttempts is { } limit)
         {
-            int attempts = Report.Attempts + 1;
-            Report = Report with { Attempts = attempts < limit ? attempts : 0 };
+            int attempts = Summary.Attempts + 1;
+            Summary = Summary with { Attempts = attempts < limit ? attempts : 0 };
             if (attempts >= limit)
             {
                 Recover();
-                FinalFailure = $"attempt {attempts} of {limit} has failed: {Report.Error}";
+                FinalFailure = $"attempt {attempts} of {limit} has failed: {Summary.Error}";
                 return;
             }
         }
 
         TimeSpan first = kind.Options.RestartDelay;
-        TimeSpan delay = host.Pauses.Around(Backoff.Doubled(first, first > MaxDelay ? first : MaxDelay, Consecutive++));
+        TimeSpan delay = loop.Pauses.Around(Backoff.Doubled(first, first > MaxDelay ? first : MaxDelay, Consecutive++));
         DateTimeOffset? inherited = Lifetime < Stable ? _inheritedFailingSince : null;
-        Report = Report with
+        Summary = Summary with
         {
-            NextTry = Report.FailedAt + delay,
-            FailingSince = Report.FailingSince ?? inherited ?? Report.FailedAt,
+            NextTry = Summary.FailedAt + delay,
+            FailingSince = Summary.FailingSince ?? inherited ?? Summary.FailedAt,
         };
-        host.Setting.Jobs.Set("AO-JOB-0311", address, $"{address} has failed: {Report.Error}");
-        Remind(delay, () => Report = Report with { NextTry = null });
+        loop.Setting.Jobs.Set("AO-JOB-0311", address, $"{address} has failed: {Summary.Error}");
+        Remind(delay, () => Summary = Summary with { NextTry = null });
     }
 
     /// <summary>Forgets the failures: the job has run well for a while, has another value, or is not here any more.
@@ -146,35 +137,35 @@ internal sealed class JobFailures(JobHost host, JobKind kind, string address, Ac
     public void Recover()
     {
         (Consecutive, _isRestartAfterMessage, _inheritedFailingSince) = (0, false, null);
-        Report = Report with { NextTry = null, FailingSince = null };
+        Summary = Summary with { NextTry = null, FailingSince = null };
         _timers++;
-        host.Setting.Jobs.Clear("AO-JOB-0311", address);
+        loop.Setting.Jobs.Clear("AO-JOB-0311", address);
     }
 
     private void Note(Exception fault, int restarts)
     {
         string error = TextOf(fault);
-        host.Telemetry.Failed("AO-JOB-0311", address, fault);
-        DateTimeOffset now = host.Setting.Time.GetUtcNow();
-        Report = Report with
+        loop.Telemetry.Failed("AO-JOB-0311", address, fault);
+        DateTimeOffset now = loop.Setting.Time.GetUtcNow();
+        Summary = Summary with
         {
-            Restarts = Report.Restarts + restarts,
-            Failures = Report.Failures + 1,
+            Restarts = Summary.Restarts + restarts,
+            Failures = Summary.Failures + 1,
             Error = ExceptionChain.Truncate(error, MaxErrorLength),
             FailedAt = now,
         };
-        (_recorder ??= new FailureRecorder()).Add(fault, new FailedAttempt(now, host.Setting.MemberId, error));
+        owner.OnFailed(fault, now);
     }
 
     private void Remind(TimeSpan after, Action action)
     {
         int timer = ++_timers;
-        host.After($"#failures {address}", after, () =>
+        loop.After($"#failures {address}", after, () =>
         {
             if (timer == _timers)
             {
                 action();
-                onChanged();
+                owner.OnActivationChanged();
             }
         });
     }

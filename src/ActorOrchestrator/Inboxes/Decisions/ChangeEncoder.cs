@@ -1,38 +1,16 @@
 using System.Diagnostics;
 using ActorOrchestrator.Activations;
-using ActorOrchestrator.Etcd.Protocol;
-using ActorOrchestrator.Jobs;
+using ActorOrchestrator.Keys;
 
 namespace ActorOrchestrator.Inboxes;
 
-/// <summary>The <see cref="JobChanges"/> of one save, checked and encoded.</summary>
-/// <param name="Acknowledged">Null if the save acknowledges nothing.</param>
-/// <param name="Messages">The commands in their order, and the reminders that are set.</param>
-/// <param name="Cancelled">The names of the reminders that are cancelled.</param>
-internal sealed record InboxChanges(
-    DeliveryTicket? Acknowledged, ImmutableArray<OutgoingMessage> Messages, ImmutableArray<string> Cancelled)
+/// <summary>Checks and encodes the <see cref="JobChanges"/> of one save.</summary>
+internal static class ChangeEncoder
 {
     // Each takes up to four of the 128 operations that etcd allows in a transaction.
     public const int MaxMessages = 20;
 
     private const int MaxBytes = 256 * 1024;
-
-    public static InboxChanges None { get; } = new(Acknowledged: null, [], []);
-
-    /// <inheritdoc cref="JobChanges.ContinueOnRefusal"/>
-    public bool ContinueOnRefusal { get; init; }
-
-    /// <inheritdoc cref="JobChanges.Writes"/>
-    public ImmutableArray<RequestOp> Writes { get; init; } = [];
-
-    /// <summary>Whether it sets or cancels the reminder with this name.</summary>
-    public bool ChangesReminder(string name) => Cancelled.Contains(name, StringComparer.Ordinal)
-        || Messages.Any(message => name.Equals(message.Reminder, StringComparison.Ordinal));
-
-    public InboxChanges WithoutSetting(string reminder) => this with
-    {
-        Messages = Messages.RemoveAll(message => reminder.Equals(message.Reminder, StringComparison.Ordinal)),
-    };
 
     /// <returns>Null if the kind is among those that the process has added.</returns>
     public static JobException? RefusalOfKind(string kind, List<JobKind> kinds) =>
@@ -42,7 +20,7 @@ internal sealed record InboxChanges(
                 "AO-JOB-0301", $"This process has no kind of jobs \"{kind}\". Add it with AddJobs or AddJobClient.");
 
     /// <exception cref="JobException">The save has too many messages.</exception>
-    private static void RequireCount(JobChanges changes, string path)
+    private static void RequireCount(JobChanges changes, JobAddress path)
     {
         int count = changes.Commands.Count + changes.Reminders.Count;
         if (count > MaxMessages)
@@ -54,15 +32,11 @@ internal sealed record InboxChanges(
         }
     }
 
-    /// <param name="changes">As the job has made them.</param>
-    /// <param name="path">Of the job.</param>
     /// <param name="kinds">Those that the process has added.</param>
     /// <param name="envelopes">Runs the application's codecs.</param>
-    /// <param name="encoder">Of the process.</param>
-    /// <param name="now">The time of the process.</param>
     /// <exception cref="JobException">A message cannot be stored.</exception>
-    public static InboxChanges Of(
-        JobChanges changes, string path, List<JobKind> kinds, Envelopes envelopes, MessageEncoder encoder,
+    public static InboxChanges Encode(
+        JobChanges changes, JobAddress path, List<JobKind> kinds, Envelopes envelopes, MessageEncoder encoder,
         DateTimeOffset now)
     {
         DeliveryTicket? ticket = changes.Acknowledged is { } delivery ? DeliveryTicket.Of(delivery) : null;
@@ -81,7 +55,7 @@ internal sealed record InboxChanges(
                 throw refusal;
             }
 
-            Envelope packed = command as Envelope ?? envelopes.Pack(JobKeys.PathOf(kind, jobId), command);
+            Envelope packed = command as Envelope ?? envelopes.Pack(JobAddress.Of(kind, jobId), command);
             messages.Add(encoder.Command(packed, id: null, now, Activity.Current));
         }
 
@@ -89,7 +63,7 @@ internal sealed record InboxChanges(
         {
             if (message is null)
             {
-                JobKeys.RequireName(name, "name of a reminder");
+                JobAddress.RequireName(name, "name of a reminder");
                 cancelled.Add(name);
             }
             else

@@ -1,6 +1,5 @@
-using ActorOrchestrator.Campaign;
-using ActorOrchestrator.Jobs;
-using ActorOrchestrator.Jobs.Ownership;
+using ActorOrchestrator.Context;
+using ActorOrchestrator.Keys;
 using ActorOrchestrator.Runtime;
 using Google.Protobuf;
 
@@ -10,54 +9,39 @@ namespace ActorOrchestrator.Activations;
 /// </summary>
 /// <remarks>An instance ends in steps: it is asked; after its timeout it is lost; a moment later it is stuck. It counts
 /// as running until its code has ended and its services are disposed of.</remarks>
-/// <param name="host">Of the process.</param>
-/// <param name="kind">What runs.</param>
-/// <param name="address">The job's path, or the name of the leader's actor.</param>
-/// <param name="onChanged">Called whenever one of the properties may have changed.</param>
-internal sealed class JobRunner(JobHost host, JobKind kind, string address, Action onChanged)
+internal sealed class Activation(ActivationTable table, JobKind kind, JobAddress address, IActivationOwner owner)
 {
     // Code that observes Lost needs a moment to return.
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
-    private Phase _phase;
-    private IGuest? _actor;
+    private IJobActor? _actor;
     private object _stopMessage = kind.Options.StopMessage;
 
     // Counts the losses of the job, so that a message accepted before one is not delivered after it.
     private int _losses;
-    private bool _isLost;
+    private int _lossesAtStart;
     private Exception? _abortedBy;
-    private JobDeliveries? _deliveries;
-
-    private enum Phase
-    {
-        Idle,
-        Running,
-
-        /// <summary>It is asked to stop as soon as it has got the messages that were taken for it.</summary>
-        Closing,
-        Asked,
-        Lost,
-        Disposing,
-    }
+    private DeliveryMonitor? _deliveries;
 
     public JobKind Kind => kind;
 
-    public string Address => address;
+    public JobAddress Address => address;
+
+    public ActivationState State { get; private set => field = field.TransitionTo(value); }
 
     public JobMailbox Mailbox { get; } = new();
 
-    public JobFailures Failures { get; } = new(host, kind, address, onChanged);
+    public FailureTracker Failures { get; } = new(table.Loop, kind, address, owner);
 
-    public JobDeliveries Deliveries => _deliveries ??= new JobDeliveries(host, this);
+    public DeliveryMonitor Deliveries => _deliveries ??= new DeliveryMonitor(Loop, this);
 
     /// <summary>The one that runs, or that ran last: its save may still wait.</summary>
     public JobInstance? Instance { get; private set; }
 
-    public bool IsIdle => _phase is Phase.Idle;
+    public bool IsIdle => State is ActivationState.Idle;
 
     /// <summary>Whether an instance runs, and was not asked to end.</summary>
-    public bool IsRunning => _phase is Phase.Running && Instance!.IsHeld;
+    public bool IsRunning => State is ActivationState.Running && Instance!.IsHeld;
 
     /// <summary>While it is set, new messages stay with their senders, so that they cannot overtake a backlog.
     /// </summary>
@@ -68,34 +52,33 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     /// <summary>Whether the last instance has said that the job is done.</summary>
     public bool HasFinished { get; set; }
 
-    private bool IsLeaderActor => !address.Contains('/', StringComparison.Ordinal);
+    private LoopContext Loop => table.Loop;
 
-    public void Start(FenceGate gate, long token, ByteString value, ByteString? checkpoint)
+    public void Start()
     {
-        JobInstance? instance = null;
-        Instance = instance = new JobInstance(host.Setting, gate, value, () => host.Later(() => Wake(instance!)))
+        State = ActivationState.Running;
+        var instance = new JobInstance(Loop.Setting, address, owner, changed => Loop.Later(() => Wake(changed)))
         {
-            Id = IsLeaderActor ? address : JobKeys.IdOf(address),
-            Address = address,
             IsActor = kind.IsActor,
-            Token = token,
-            Checkpoint = checkpoint,
         };
-        (_phase, HasFinished, _isLost, Mailbox.IsSuspended) = (Phase.Running, false, false, false);
+        Instance = instance;
+        HasFinished = false;
+        Mailbox.IsSuspended = false;
+        _lossesAtStart = _losses;
         Failures.OnStarted();
-        host.Running[address] = this;
-        host.Telemetry.Started(kind.Name, address, token);
+        table.Running[address] = this;
+        Loop.Telemetry.Started(kind.Name, address, instance.Token);
         if (!kind.IsActor)
         {
-            _ = instance.RunAsync(kind, fault => host.Later(() => OnEnded(fault, FailureResponse.RestartWithBackoff)));
+            _ = instance.RunAsync(kind, fault => Loop.Later(() => OnEnded(fault, FailureResponse.RestartWithBackoff)));
             return;
         }
 
-        var spec = new JobActorSpec(kind, () => kind.Bind(instance), Mailbox, host.Telemetry.Activities)
+        var spec = new JobActorSpec(kind, () => kind.Bind(instance), Mailbox, Loop.Telemetry.Activities)
         {
-            OnResumed = fault => host.Later(() => Failures.OnResumed(fault)),
+            OnResumed = fault => Loop.Later(() => Failures.OnResumed(fault)),
         };
-        _actor = (IGuest)host.Start(address, spec, ended => OnEnded(ended.Cause, ended.Response));
+        _actor = (IJobActor)Loop.Start(address, spec, ended => OnEnded(ended.Cause, ended.Response));
         Array.ForEach(Mailbox.ToArray(), _actor.Offer);
     }
 
@@ -106,12 +89,13 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     /// <param name="message">Null for the stop message of the kind.</param>
     public void Stop(TimeSpan timeout, object? message = null)
     {
-        if (_phase is not Phase.Running)
+        if (State is not ActivationState.Running)
         {
             return;
         }
 
-        (_phase, _stopMessage) = (Phase.Closing, message ?? kind.Options.StopMessage);
+        State = ActivationState.Draining;
+        _stopMessage = message ?? kind.Options.StopMessage;
         Remind(timeout / 2, () =>
         {
             Mailbox.IsSuspended = true;
@@ -119,7 +103,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
             AskIfDelivered();
             Remind(timeout / 4, () =>
             {
-                host.HasStoppedHolding |= host.IsDraining;
+                table.HasStoppedHolding |= table.IsDraining;
                 Remind(timeout / 4, () => OnStopTimedOut(timeout));
             });
         });
@@ -129,33 +113,33 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     /// <summary>Continues a stop that waits for accepted messages, or for an acknowledgement.</summary>
     public void AskIfDelivered()
     {
-        if (_phase is not Phase.Closing || Mailbox.HasReservations)
+        if (State is not ActivationState.Draining || Mailbox.HasReservations)
         {
             return;
         }
 
         // A delivery that is acknowledged in a later message may be half applied, and the stop handler may save.
         bool awaitsDelivery = kind.IsActor && _deliveries is { HasPending: true } && !Mailbox.IsSuspended;
-        _phase = awaitsDelivery ? Phase.Closing : Phase.Asked;
         Instance!.AskToStop();
         if (!awaitsDelivery)
         {
+            State = ActivationState.Stopping;
             _actor?.Deliver(_stopMessage);
         }
     }
 
     /// <summary>If the instance is stopping, it begins no further message, and leaves them to the next one.</summary>
-    public void SkipBacklog() => Mailbox.IsSuspended |= _phase is Phase.Closing or Phase.Asked;
+    public void SkipBacklog() => Mailbox.IsSuspended |= State.IsStoppingGracefully();
 
     /// <summary>Ends the instance at once, since another process may have the job.</summary>
     public void Lose()
     {
-        (_isLost, Mailbox.IsSuspended) = (true, true);
+        Mailbox.IsSuspended = true;
         _losses++;
         Instance?.Lose();
-        Instance?.DropSaves();
+        Instance?.Saves.DropAll();
         DiscardAsLost(Mailbox.TakeAll());
-        if (_phase is not (Phase.Idle or Phase.Disposing))
+        if (State.RunsCode())
         {
             CutOff();
         }
@@ -166,21 +150,22 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     public void Abort(Exception cause)
     {
         Instance!.Lose();
-        Instance.DropSaves();
-        if (_phase is Phase.Running or Phase.Closing or Phase.Asked)
+        Instance.Saves.DropAll();
+        if (State.IsActive())
         {
-            (_phase, _abortedBy, Mailbox.IsSuspended) = (Phase.Lost, cause, true);
+            State = ActivationState.Aborting;
+            _abortedBy = cause;
+            Mailbox.IsSuspended = true;
             _actor?.StopAfterHandler();
             Remind(kind.Options.StopTimeout + Grace, OnStuck);
         }
     }
 
     /// <summary>A save will never be committed, and later ones of its instance may build on it.</summary>
-    public void RefuseSave(JobInstance.PendingSave save, JobException refusal)
+    public void RefuseSave(PendingSave save, JobException refusal)
     {
         save.Changes?.Acknowledged?.RevokeAcknowledgement();
-        if (save.Changes is { ContinueOnRefusal: true } && _phase is not (Phase.Idle or Phase.Disposing)
-            && !Instance!.HasSave)
+        if (save.Changes is { ContinueOnRefusal: true } && State.RunsCode() && !Instance!.Saves.HasSave)
         {
             // Its handler may have returned without awaiting the save.
             save.Changes.Acknowledged?.OnLeftOpen?.Invoke();
@@ -190,11 +175,11 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
 
         save.Delivery?.IsAtFault = true;
         Abort(refusal);
-        if (_phase is Phase.Idle or Phase.Disposing)
+        if (!State.RunsCode())
         {
             // The instance has ended without awaiting its saves.
             _deliveries?.OnInstanceEnded(refusal, isOfUnknownOrigin: false);
-            host.Telemetry.Failed(refusal.Code, address, refusal);
+            Loop.Telemetry.Failed(refusal.Code, address, refusal);
         }
 
         save.Done.TrySetException(refusal);
@@ -203,12 +188,12 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     /// <summary>The host has ended. Its carrier stops the instance's actor.</summary>
     public void Abandon()
     {
-        host.Setting.Jobs.Clear("AO-JOB-0311", address);
-        host.Setting.Jobs.Clear("AO-JOB-0312", address);
-        host.Telemetry.Ended(kind.Name, address, "lost");
+        Loop.Setting.Jobs.Clear("AO-JOB-0311", address);
+        Loop.Setting.Jobs.Clear("AO-JOB-0312", address);
+        Loop.Telemetry.Ended(kind.Name, address, "lost");
         DiscardAsLost(Mailbox.TakeAll());
         Instance!.Lose();
-        Instance.DropSaves();
+        Instance.Saves.DropAll();
         if (_actor is null)
         {
             DisposeServices();
@@ -222,7 +207,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         {
             if (thrown is not null)
             {
-                host.Telemetry.Failed("AO-JOB-0311", address, thrown);
+                Loop.Telemetry.Failed("AO-JOB-0311", address, thrown);
             }
         });
     }
@@ -237,7 +222,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
     public void Accept(JobMessage message)
     {
         Mailbox.Add(message);
-        if (_phase is Phase.Running or Phase.Closing)
+        if (State is ActivationState.Running or ActivationState.Draining)
         {
             _actor?.Offer(message);
         }
@@ -264,7 +249,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
             AskIfDelivered();
             if (IsIdle)
             {
-                onChanged();
+                owner.OnActivationChanged();
             }
         };
     }
@@ -281,7 +266,7 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
 
         if (messages.Count(message => message.Reply is null) is > 0 and var unheard)
         {
-            host.Telemetry.MessagesDropped("AO-JOB-0321", unheard, address, why);
+            Loop.Telemetry.MessagesDropped("AO-JOB-0321", unheard, address, why);
         }
     }
 
@@ -305,23 +290,23 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
         }
 
         AskIfDelivered();
-        onChanged();
+        owner.OnActivationChanged();
     }
 
     private void OnStopTimedOut(TimeSpan timeout)
     {
-        host.Telemetry.StopTimedOut("AO-JOB-0310", address, timeout);
+        Loop.Telemetry.StopTimedOut("AO-JOB-0310", address, timeout);
         Instance!.Lose();
-        Instance.StopWaitingForSaves();
+        Instance.Saves.StopWaiting();
         CutOff();
     }
 
     private void CutOff()
     {
-        host.IsCutOff |= host.IsDraining;
-        if (_phase is not Phase.Lost)
+        table.IsCutOff |= table.IsDraining;
+        if (State is not ActivationState.Aborting)
         {
-            _phase = Phase.Lost;
+            State = ActivationState.Aborting;
             _actor?.StopAfterHandler();
             Remind(Grace, OnStuck);
         }
@@ -329,117 +314,85 @@ internal sealed class JobRunner(JobHost host, JobKind kind, string address, Acti
 
     private void OnStuck()
     {
-        Failures.Report = Failures.Report with { Stuck = true };
-        host.Telemetry.Stuck("AO-JOB-0312", address);
-        host.Setting.Jobs.Set("AO-JOB-0312", address, $"{address} was asked to stop, and does not end", isFatal: true);
+        Failures.OnStuck();
+        Loop.Telemetry.Stuck("AO-JOB-0312", address);
+        Loop.Setting.Jobs.Set("AO-JOB-0312", address, $"{address} was asked to stop, and does not end", isFatal: true);
     }
 
-    private void OnEnded(Exception? fault, FailureResponse response)
+    private void OnEnded(Exception? thrown, FailureResponse ofSupervisor)
     {
         JobInstance instance = Instance!;
-        bool isHeld = instance.IsHeld;
-        bool isUnasked = !instance.WasAskedToStop && isHeld && !instance.IsFinished;
+        var end = new InstanceEnd(kind, address, thrown)
+        {
+            WasHeld = instance.IsHeld,
+            WasAskedToStop = instance.WasAskedToStop,
+            HasCalledFinish = instance.IsFinished,
+            HasReadStopping = instance.HasReadStopping,
+            AbortedBy = _abortedBy,
+        };
 
         // From here on no save is accepted, which could no longer be attributed to the delivery that ends below.
         instance.Lose();
-        bool isOfUnknownOrigin = _abortedBy is null && (!kind.IsActor || fault is null);
-        bool hasReturned = !kind.IsActor && fault is null && isHeld && ReturnFinishes(isUnasked);
-        if (hasReturned && !instance.IsFinished)
+        if (end.IsFinishedByReturn)
         {
             ReportIfFinishedByShutdown();
         }
 
-        if (isUnasked && kind.Options.Lifetime is JobLifetime.Continuous)
-        {
-            fault ??= new InvalidOperationException(
-                "The continuous job has returned without being asked to stop. If it is done, call job.Finish().");
-        }
-
-        if (isUnasked && kind.IsActor)
-        {
-            fault ??= new InvalidOperationException(
-                "The actor has stopped without being asked. If Akka has stopped it, the log says why."
-                + (IsLeaderActor ? "" : " If the job is done, call job.Finish()."));
-        }
-
-        // Whoever is asked to end may do so by the exception of a token.
-        fault = fault is OperationCanceledException && !isUnasked ? null : fault;
-        bool isFinished = instance.IsFinished || hasReturned;
-        if (_abortedBy is not null)
-        {
-            (fault, isUnasked, isFinished, response) = (_abortedBy, true, false, FailureResponse.RestartWithBackoff);
-        }
-
-        // A delivery has its own backoff, and the job's other work need not wait for it.
-        bool hasDeliveryFailed = _deliveries?.OnInstanceEnded(fault, isOfUnknownOrigin) ?? false;
-        if (hasDeliveryFailed && (!kind.IsActor || _abortedBy is not null))
-        {
-            response = FailureResponse.RestartAtOnce;
-        }
-
-        (_phase, _actor, _abortedBy) = (Phase.Disposing, null, null);
+        Exception? fault = end.FindFault();
+        bool hasDeliveryFailed = _deliveries?.OnInstanceEnded(fault, end.IsOfUnknownOrigin) ?? false;
+        FailureResponse? response = end.ChooseResponse(ofSupervisor, hasDeliveryFailed);
+        State = ActivationState.Disposing;
+        _actor = null;
+        _abortedBy = null;
         instance.ForgetUnseenValue();
         Remind(kind.Options.StopTimeout + Grace, OnStuck);
-        _ = instance.EndAsync(thrown => host.Later(
-            () => OnDisposed(fault ?? thrown, isHeld, isFinished, isUnasked && !isFinished ? response : null)));
+        _ = instance.EndAsync(ofServices => Loop.Later(() => OnDisposed(end, fault ?? ofServices, response)));
     }
-
-    private bool ReturnFinishes(bool isUnasked) => kind.Options.Lifetime switch
-    {
-        JobLifetime.Once => true,
-        JobLifetime.Continuous => false,
-
-        // A method that has never looked at Stopping cannot have returned because of it.
-        _ => isUnasked || !Instance!.HasReadStopping,
-    };
 
     private void ReportIfFinishedByShutdown()
     {
-        bool isShuttingDown = Instance!.IsHostStopping || host.IsDraining;
+        bool isShuttingDown = Instance!.IsHostStopping || table.IsDraining;
         if (isShuttingDown && kind.Options.Lifetime is null && kind.Options.Declared.ContainsKey(Instance.Id))
         {
-            host.Telemetry.FinishedByShutdown("AO-JOB-0319", address);
+            Loop.Telemetry.FinishedByShutdown("AO-JOB-0319", address);
         }
     }
 
-    /// <param name="fault">What the instance or its services have thrown.</param>
-    /// <param name="wasHeld">Whether it had the job until its end.</param>
-    /// <param name="isFinished">Whether the job is done.</param>
-    /// <param name="response">What follows a fault; null if the instance was to end anyway.</param>
-    private void OnDisposed(Exception? fault, bool wasHeld, bool isFinished, FailureResponse? response)
+    private void OnDisposed(InstanceEnd end, Exception? fault, FailureResponse? response)
     {
-        (_phase, HasFinished) = (Phase.Idle, isFinished);
-        host.Running.Remove(address);
-        host.Forget(address);
-        host.Setting.Jobs.Clear("AO-JOB-0312", address);
-        host.Telemetry.Ended(kind.Name, address, (fault, wasHeld) switch
+        State = ActivationState.Idle;
+        HasFinished = end.IsFinished;
+        table.Running.Remove(address);
+        Loop.Forget(address);
+        Loop.Setting.Jobs.Clear("AO-JOB-0312", address);
+        Loop.Telemetry.Ended(kind.Name, address, (fault, end.WasHeld) switch
         {
             (not null, _) => "failed",
             (_, false) => "lost",
             _ => HasFinished ? "finished" : "stopped",
         });
-        if (_isLost)
+        if (_losses != _lossesAtStart)
         {
             // The actor's stash has come back since the loss.
             DiscardAsLost(Mailbox.TakeAll());
         }
 
-        // A leader actor has no status in which it could stay failed.
-        bool mustRetry = IsLeaderActor && response is FailureResponse.GiveUp;
-        Failures.OnEnded(fault, mustRetry ? FailureResponse.RestartWithBackoff : response, isFinished);
-        onChanged();
+        Failures.OnEnded(fault, response, end.IsFinished);
+        owner.OnActivationChanged();
     }
 
-    // An instance has one timer: each phase replaces that of the one before.
+    // An instance has one timer: each state replaces that of the one before.
     private void Remind(TimeSpan after, Action action)
     {
-        (Phase phase, JobInstance? instance) = (_phase is Phase.Closing ? Phase.Asked : _phase, Instance);
-        host.After(address, after, () =>
+        ActivationState state = State;
+        JobInstance? instance = Instance;
+        Loop.After(address, after, () =>
         {
-            if (ReferenceEquals(instance, Instance) && phase == (_phase is Phase.Closing ? Phase.Asked : _phase))
+            bool isSameStop = state.IsStoppingGracefully() && State.IsStoppingGracefully();
+            if (ReferenceEquals(instance, Instance) && (state == State || isSameStop))
             {
                 action();
-                onChanged();
+                owner.OnActivationChanged();
             }
         });
     }

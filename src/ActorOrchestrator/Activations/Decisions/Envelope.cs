@@ -1,0 +1,22 @@
+using ActorOrchestrator.Keys;
+
+namespace ActorOrchestrator.Activations;
+
+/// <summary>One message or reply.</summary>
+/// <param name="To"><see cref="JobAddress.None"/> for a reply.</param>
+/// <param name="Type">The name from <c>AddMessage</c>; empty for a failure, whose body is its text.</param>
+/// <param name="Body">As the type's codec made it.</param>
+/// <param name="Ask">Pairs a reply with its message; 0 if none is wanted.</param>
+internal sealed record Envelope(JobAddress To, string Type, byte[] Body, long Ask)
+{
+    /// <summary>The sender's W3C <c>traceparent</c>.</summary>
+    public string? Trace { get; init; }
+
+    public string? TraceState { get; init; }
+
+    /// <summary>Of a failure; see <see cref="MessageFailure"/>.</summary>
+    public string? Outcome { get; init; }
+
+    /// <summary>Of a failure; see <see cref="MessageFailure"/>.</summary>
+    public string? ExceptionType { get; init; }
+}

@@ -1,0 +1,19 @@
+using ActorOrchestrator.Keys;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Activations;
+
+/// <summary>A durable message that is encoded, and not yet stored.</summary>
+/// <param name="Stamp">Unique, and ordered within a process.</param>
+/// <param name="Value">The value of its key.</param>
+/// <param name="Weight">What it counts towards the limits of inboxes.</param>
+internal sealed record OutgoingMessage(JobAddress To, string Stamp, ByteString Value, int Weight)
+{
+    /// <summary>By which a repetition is recognized; null if the sender gave none.</summary>
+    public string? Id { get; init; }
+
+    /// <summary>The name of the reminder; null for a command.</summary>
+    public string? Reminder { get; init; }
+
+    public DateTimeOffset DueAt { get; init; }
+}

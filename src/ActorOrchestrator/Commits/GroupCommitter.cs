@@ -1,0 +1,137 @@
+namespace ActorOrchestrator.Commits;
+
+/// <summary>Group commit: one request is in flight, and the next has all parts that arrived meanwhile, so a single
+/// caller does not wait. Thread-safe.</summary>
+/// <param name="commit">Commits one group. The parts that it leaves unsettled are the first of the next group.</param>
+internal sealed class GroupCommitter<TPart>(Func<List<TPart>, Task> commit)
+    where TPart : IGroupPart
+{
+    private readonly Lock _lock = new();
+    private readonly LinkedList<TPart> _waiting = [];
+    private long _waitingBytes;
+    private bool _isSending;
+
+    /// <summary>Gets the number and the payload bytes of the waiting parts, and returns why no more may wait; null if
+    /// there is room.</summary>
+    public Func<int, long, Exception?>? CheckRoom { get; init; }
+
+    /// <returns>Null if the part was added, and otherwise the result of <see cref="CheckRoom"/>.</returns>
+    public Exception? Add(TPart part)
+    {
+        bool wasSending;
+        lock (_lock)
+        {
+            if (CheckRoom?.Invoke(_waiting.Count, _waitingBytes) is { } refusal)
+            {
+                return refusal;
+            }
+
+            _waiting.AddLast(part);
+            _waitingBytes += part.PayloadBytes;
+            wasSending = _isSending;
+            _isSending = true;
+        }
+
+        if (!wasSending)
+        {
+            _ = SendAllAsync();
+        }
+
+        return null;
+    }
+
+    private async Task SendAllAsync()
+    {
+        while (TakeGroup() is { Count: > 0 } group)
+        {
+            try
+            {
+                await commit(group).ConfigureAwait(false);
+                ReturnUnsettled(group);
+            }
+            catch (Exception failure)
+            {
+                // Otherwise the last of many callers would wait for a deadline of each request before its own.
+                group.AddRange(TakeAll());
+                group.ForEach(part => part.Fail(failure));
+            }
+        }
+    }
+
+    private List<TPart> TakeGroup()
+    {
+        List<TPart> group = [];
+        HashSet<string> keys = new(StringComparer.Ordinal);
+        long bytes = 0;
+        lock (_lock)
+        {
+            while (_waiting.First is { Value: var next })
+            {
+                if (!next.Cancel.IsCancellationRequested)
+                {
+                    if (!TxnBatch.HasRoomAfter(group.Count, bytes) || !keys.Add(next.ContestedKey))
+                    {
+                        break;
+                    }
+
+                    group.Add(next);
+                    bytes += next.RequestBytes;
+                }
+
+                _waiting.RemoveFirst();
+                _waitingBytes -= next.PayloadBytes;
+            }
+
+            _isSending = group.Count > 0;
+        }
+
+        return group;
+    }
+
+    private List<TPart> TakeAll()
+    {
+        lock (_lock)
+        {
+            List<TPart> all = [.. _waiting.Where(part => !part.Cancel.IsCancellationRequested)];
+            _waiting.Clear();
+            _waitingBytes = 0;
+            return all;
+        }
+    }
+
+    private void ReturnUnsettled(List<TPart> group)
+    {
+        lock (_lock)
+        {
+            for (int i = group.Count - 1; i >= 0; i--)
+            {
+                if (!group[i].IsSettled)
+                {
+                    _waiting.AddFirst(group[i]);
+                    _waitingBytes += group[i].PayloadBytes;
+                }
+            }
+        }
+    }
+}
+
+/// <summary>One caller's transaction in a <see cref="GroupCommitter{TPart}"/>.</summary>
+internal interface IGroupPart
+{
+    /// <summary>Parts with the same key never share a request: etcd refuses one that writes a key twice, and checks all
+    /// guards before it applies any part.</summary>
+    string ContestedKey { get; }
+
+    int PayloadBytes { get; }
+
+    /// <summary>The most that the part adds to a request.</summary>
+    int RequestBytes { get; }
+
+    /// <summary>A part that is cancelled while it waits is not sent.</summary>
+    CancellationToken Cancel { get; }
+
+    bool IsSettled { get; }
+
+    /// <summary>Its request has failed, or the request that it waited for.</summary>
+    void Fail(Exception failure);
+}

@@ -1,0 +1,28 @@
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+
+namespace ActorOrchestrator.Commits;
+
+/// <summary>The calls that the writers of inboxes make to etcd. The test kit answers them from memory.</summary>
+internal interface ICommitStore
+{
+    /// <param name="request">It may be applied twice, because it is sent again after a lost answer.</param>
+    ValueTask<TxnResponse> TxnAsync(TxnRequest request);
+
+    ValueTask<LeaseGrantResponse> GrantLeaseAsync(LeaseGrantRequest request);
+
+    ValueTask<StatusResponse> StatusAsync();
+}
+
+internal sealed class EtcdCommitStore(IEtcdClient etcd) : ICommitStore
+{
+    private static readonly CallOptions Idempotent = new() { Repeat = RepeatRule.Idempotent };
+    private static readonly CallOptions Once = new() { Repeat = RepeatRule.Never };
+
+    public ValueTask<TxnResponse> TxnAsync(TxnRequest request) => etcd.Kv.TxnAsync(request, Idempotent);
+
+    public ValueTask<LeaseGrantResponse> GrantLeaseAsync(LeaseGrantRequest request) =>
+        etcd.Lease.GrantAsync(request, Idempotent);
+
+    public ValueTask<StatusResponse> StatusAsync() => etcd.Maintenance.StatusAsync(Once);
+}

@@ -1,0 +1,37 @@
+using ActorOrchestrator.Activations;
+using ActorOrchestrator.Jobs.Ownership;
+
+namespace ActorOrchestrator.Tests.Jobs;
+
+/// <summary>
+/// Goal: the lifecycles allow exactly the transitions that the contributors' page shows.
+/// Method: every pair of states is tried.
+/// </summary>
+public sealed class LifecycleTests
+{
+    [Fact]
+    public void An_activation_follows_its_diagram() => Check<ActivationState>(ActivationTransitions.TransitionTo);
+
+    [Fact]
+    public void A_claim_follows_its_diagram() => Check<OwnershipState>(OwnershipTransitions.TransitionTo);
+
+    private static void Check<TState>(Func<TState, TState, TState> transition)
+        where TState : struct, Enum
+    {
+        string page = File.ReadAllText(Checkout.PathOf("docs/contributing/jobs.md"));
+        foreach (TState from in Enum.GetValues<TState>())
+        {
+            foreach (TState to in Enum.GetValues<TState>())
+            {
+                if (page.Contains($" {from} --> {to}:", StringComparison.Ordinal))
+                {
+                    Assert.Equal(to, transition(from, to));
+                }
+                else
+                {
+                    Assert.Throws<InvalidOperationException>(() => transition(from, to));
+                }
+            }
+        }
+    }
+}
