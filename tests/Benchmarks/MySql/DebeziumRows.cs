@@ -17,13 +17,13 @@ internal static class DebeziumRows
     private const int KafkaRows = 600_000;
     private const int RoundTripMilliseconds = 5;
     private const string Topic = "b.shop.orders";
-    private const string Released = ReleasedProgram.Version;
 
+    private static readonly string Released = ReleasedProgram.V030.Version;
     private static readonly string CurrentTool = Path.Combine(AppContext.BaseDirectory, "ao.dll");
 
     public static async IAsyncEnumerable<Figure> CpuAsync()
     {
-        string releasedTool = await ReleasedProgram.BuildToolAsync(SourceTree.PathOf(""));
+        string releasedTool = await ReleasedProgram.V030.BuildToolAsync(SourceTree.PathOf(""));
         await using ServerPair pair = await CaptureBenchmarks.StartAsync();
         string start = await FillAsync(pair, FileRows);
         await using CaptureNode current = await CaptureNode.StartAsync(CurrentTool, pair.Source);
@@ -48,7 +48,7 @@ internal static class DebeziumRows
 
     public static async IAsyncEnumerable<Figure> KafkaAsync()
     {
-        string releasedTool = await ReleasedProgram.BuildToolAsync(SourceTree.PathOf(""));
+        string releasedTool = await ReleasedProgram.V030.BuildToolAsync(SourceTree.PathOf(""));
         await using ServerPair pair = await CaptureBenchmarks.StartAsync();
         string start = await FillAsync(pair, KafkaRows);
         foreach (bool hasSchemas in (bool[])[false, true])

@@ -12,8 +12,12 @@ public static class BuildTools
         // A build server would outlive the build, and keep its output open.
         await RunAsync(
             folder, "dotnet", "build", "-c", "Release", "-v", "q", "--disable-build-servers", "-p:RunAnalyzers=false");
-        return Path.Combine(folder, "bin", "Release", "net10.0", $"{Path.GetFileName(folder)}.dll");
+        return AssemblyOf(folder);
     }
+
+    /// <summary>Where <see cref="BuildAsync"/> puts the assembly.</summary>
+    public static string AssemblyOf(string folder) =>
+        Path.Combine(folder, "bin", "Release", "net10.0", $"{Path.GetFileName(folder)}.dll");
 
     /// <summary>Runs a command in a folder to its end, without a time limit.</summary>
     /// <returns>Its standard output.</returns>

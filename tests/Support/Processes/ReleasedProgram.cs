@@ -1,50 +1,74 @@
 namespace ActorOrchestrator.TestSupport;
 
-/// <summary>Builds a program of one source file against release 0.3.0, which it takes from the Git history.</summary>
-public static class ReleasedProgram
+/// <summary>Builds programs against an earlier release, which it takes from the Git history.</summary>
+public sealed class ReleasedProgram
 {
-    public const string Version = "0.3.0";
+    private static readonly TimeSpan LockRetryInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LockTimeout = TimeSpan.FromMinutes(10);
 
-    private const string Commit = "e2013f2";
+    private readonly string _commit;
+    private readonly string _folder;
 
-    private const string Project = """
-        <Project Sdk="Microsoft.NET.Sdk">
-          <PropertyGroup>
-            <OutputType>Exe</OutputType>
-            <UsesAkka>true</UsesAkka>
-            <GenerateDocumentationFile>false</GenerateDocumentationFile>
-          </PropertyGroup>
-          <ItemGroup>
-            <ProjectReference Include="../../src/ActorOrchestrator/ActorOrchestrator.csproj" />
-            <ProjectReference Include="../../src/ActorOrchestrator.EtcdServer/ActorOrchestrator.EtcdServer.csproj" />
-            <PackageReference Include="Microsoft.Extensions.Hosting" />
-          </ItemGroup>
-        </Project>
-        """;
-
-    /// <summary>The first call compiles the release, which takes about a minute.</summary>
-    /// <param name="source">A file whose class has the file's name, and a method <c>RunAsync(string[])</c>.</param>
-    /// <param name="typeNamespace">The namespace of that class.</param>
-    /// <returns>The assembly to start with <c>dotnet</c>.</returns>
-    /// <exception cref="InvalidOperationException">The clone lacks the release, or the build has failed.</exception>
-    public static async Task<string> BuildAsync(string source, string typeNamespace)
+    private ReleasedProgram(string version, string commit)
     {
-        string name = Path.GetFileNameWithoutExtension(source);
-        string release = await UnpackAsync(Path.GetDirectoryName(source)!);
-        string folder = Directory.CreateDirectory(Path.Combine(release, "programs", name)).FullName;
-        File.Copy(source, Path.Combine(folder, $"{name}.cs"), overwrite: true);
-        await File.WriteAllTextAsync(Path.Combine(folder, $"{name}.csproj"), Project);
-        await File.WriteAllTextAsync(
-            Path.Combine(folder, "Program.cs"), $"await {typeNamespace}.{name}.RunAsync(args);");
-        return await BuildTools.BuildAsync(folder);
+        string home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
+        Version = version;
+        _commit = commit;
+        _folder = Path.Combine(home, ".cache", "actororchestrator", $"release-{version}");
+    }
+
+    public static ReleasedProgram V030 { get; } = new("0.3.0", "e2013f2");
+
+    public static ReleasedProgram V040 { get; } = new("0.4.0", "de188427");
+
+    public string Version { get; }
+
+    /// <summary>The first call compiles the release's core library, which takes up to a minute.</summary>
+    /// <param name="program">A class with a static method <c>RunAsync(string[])</c>.</param>
+    /// <param name="sources">The paths of its file, and of the files that it needs.</param>
+    /// <param name="packages">The release's projects that it needs beside the core library.</param>
+    /// <returns>The assembly to start with <c>dotnet</c>.</returns>
+    /// <exception cref="MissingPrerequisiteException">The clone lacks the release.</exception>
+    /// <exception cref="InvalidOperationException">The build has failed.</exception>
+    public async Task<string> BuildAsync(Type program, string[] sources, params string[] packages)
+    {
+        Dictionary<string, string> files =
+            sources.ToDictionary(source => Path.GetFileName(source), File.ReadAllText, StringComparer.Ordinal);
+        files.Add($"{program.Name}.csproj", ProjectOf(["ActorOrchestrator", .. packages]));
+        files.Add("Program.cs", $"await {program.FullName}.RunAsync(args);");
+
+        await using FileStream buildLock = await LockAsync();
+        await UnpackAsync(Path.GetDirectoryName(sources[0])!);
+        string folder = Path.Combine(_folder, "programs", program.Name);
+
+        // An unchanged program is not built again, because a parallel run may be executing it.
+        string stamp = Path.Combine(folder, "built-from.txt");
+        string inputs = string.Concat(files.Values);
+        if (File.Exists(stamp) && inputs.Equals(await File.ReadAllTextAsync(stamp), StringComparison.Ordinal))
+        {
+            return BuildTools.AssemblyOf(folder);
+        }
+
+        Directory.CreateDirectory(folder).Delete(recursive: true);
+        Directory.CreateDirectory(folder);
+        foreach ((string name, string text) in files)
+        {
+            await File.WriteAllTextAsync(Path.Combine(folder, name), text);
+        }
+
+        string assembly = await BuildTools.BuildAsync(folder);
+        await File.WriteAllTextAsync(stamp, inputs);
+        return assembly;
     }
 
     /// <summary>The release's <c>ao</c>. Only the first call compiles it.</summary>
     /// <param name="inCheckout">Any folder of the clone.</param>
     /// <returns>The assembly to start with <c>dotnet</c>.</returns>
-    public static async Task<string> BuildToolAsync(string inCheckout)
+    public async Task<string> BuildToolAsync(string inCheckout)
     {
-        string project = Path.Combine(await UnpackAsync(inCheckout), "src", "ActorOrchestrator.Cli");
+        await using FileStream buildLock = await LockAsync();
+        await UnpackAsync(inCheckout);
+        string project = Path.Combine(_folder, "src", "ActorOrchestrator.Cli");
         string tool = Path.Combine(project, "bin", "Release", "net10.0", "ao.dll");
         if (!File.Exists(tool))
         {
@@ -54,22 +78,66 @@ public static class ReleasedProgram
         return tool;
     }
 
-    private static async Task<string> UnpackAsync(string inCheckout)
+    private static string ProjectOf(string[] packages)
     {
-        string home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
-        string release = Path.Combine(home, ".cache", "actororchestrator", $"release-{Version}");
-        if (!Directory.Exists(release))
+        string references = string.Join(';', packages.Select(name => $"../../src/{name}/{name}.csproj"));
+        return $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <OutputType>Exe</OutputType>
+                <UsesAkka>true</UsesAkka>
+                <GenerateDocumentationFile>false</GenerateDocumentationFile>
+              </PropertyGroup>
+              <ItemGroup>
+                <ProjectReference Include="{references}" />
+                <PackageReference Include="Microsoft.Extensions.Hosting" />
+              </ItemGroup>
+            </Project>
+            """;
+    }
+
+    // All test runs of a user share the release's folder, and --repeat starts two runs at once.
+    private async Task<FileStream> LockAsync()
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(_folder)!);
+        for (TimeSpan waited = TimeSpan.Zero; ; waited += LockRetryInterval)
         {
-            // Under another name until it is complete, so that an interrupted run leaves no half of a release.
-            string partial = Directory.CreateDirectory($"{release}.{Environment.ProcessId}").FullName;
-            string archive = Path.Combine(partial, "sources.tar");
-            string root = (await BuildTools.RunAsync(inCheckout, "git", "rev-parse", "--show-toplevel")).Trim();
-            await BuildTools.RunAsync(root, "git", "archive", "--output", archive, Commit);
-            await BuildTools.RunAsync(partial, "tar", "-xf", archive);
-            File.Delete(archive);
-            Directory.Move(partial, release);
+            try
+            {
+                return File.Open($"{_folder}.lock", FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+            }
+            catch (IOException) when (waited < LockTimeout)
+            {
+                await Task.Delay(LockRetryInterval, TimeProvider.System);
+            }
+        }
+    }
+
+    private async Task UnpackAsync(string inCheckout)
+    {
+        if (Directory.Exists(_folder))
+        {
+            return;
         }
 
-        return release;
+        // Under another name until it is complete, so that an interrupted run leaves no half of a release.
+        string partial = Directory.CreateDirectory($"{_folder}.{Environment.ProcessId}").FullName;
+        string archive = Path.Combine(partial, "sources.tar");
+        try
+        {
+            string root = (await BuildTools.RunAsync(inCheckout, "git", "rev-parse", "--show-toplevel")).Trim();
+            await BuildTools.RunAsync(root, "git", "archive", "--output", archive, _commit);
+        }
+        catch (InvalidOperationException failure)
+        {
+            Directory.Delete(partial, recursive: true);
+            throw new MissingPrerequisiteException(
+                $"Release {Version} is built from the Git history. Use a full clone, or run git fetch --unshallow. "
+                + failure.Message);
+        }
+
+        await BuildTools.RunAsync(partial, "tar", "-xf", archive);
+        File.Delete(archive);
+        Directory.Move(partial, _folder);
     }
 }

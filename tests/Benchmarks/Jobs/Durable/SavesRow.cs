@@ -14,7 +14,8 @@ internal static class SavesRow
     public static async IAsyncEnumerable<Figure> RunAsync(StoreKind kind)
     {
         string source = SourceTree.PathOf($"Jobs/Durable/{nameof(SavesProgram)}.cs");
-        string releasedProgram = await ReleasedProgram.BuildAsync(source, typeof(SavesProgram).Namespace!);
+        string releasedProgram =
+            await ReleasedProgram.V030.BuildAsync(typeof(SavesProgram), [source], "ActorOrchestrator.EtcdServer");
         using DiskStore releasedStore = await DiskStore.ForOneHostAsync(kind);
         using DiskStore currentStore = await DiskStore.ForOneHostAsync(kind);
         using var released = new SavesProcess([releasedProgram], releasedStore);

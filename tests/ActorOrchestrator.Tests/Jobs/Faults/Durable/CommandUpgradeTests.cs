@@ -19,7 +19,7 @@ public sealed class CommandUpgradeTests
     public async Task Commands_wait_while_release_0_3_0_holds_their_job_and_arrive_when_it_moves_to_a_new_member()
     {
         string source = Checkout.PathOf("tests/ActorOrchestrator.Tests/Jobs/Faults/Durable/ReleasedAccounts.cs");
-        string program = await ReleasedProgram.BuildAsync(source, typeof(ReleasedAccounts).Namespace!);
+        string program = await ReleasedProgram.V030.BuildAsync(typeof(ReleasedAccounts), [source]);
         await using ServerProcess etcd = await ServerProcess.StartAsync();
         await using var client = EtcdClient.Connect($"{etcd.Endpoint}");
         await using var old = ToolProcess.Start("dotnet", [program, $"{etcd.Endpoint}"]);
@@ -97,7 +97,7 @@ public sealed class CommandUpgradeTests
         {
             if (!TestRun.IsLong)
             {
-                Skip = $"It compiles release {ReleasedProgram.Version} from the Git history; set AO_LONG=1.";
+                Skip = $"It compiles release {ReleasedProgram.V030.Version} from the Git history; set AO_LONG=1.";
             }
         }
     }
