@@ -32,6 +32,8 @@ jobs:
           apt-get install -y --no-install-recommends bzip2 ca-certificates curl git iproute2 libicu72 openssl procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # The test of the rolling upgrade builds the last release.
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json

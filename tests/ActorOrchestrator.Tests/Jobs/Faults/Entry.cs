@@ -49,6 +49,12 @@ internal enum Act
 
     /// <summary>The process submits no further transfers.</summary>
     Closed,
+
+    /// <summary>The process is the leader.</summary>
+    Led,
+
+    /// <summary>The library has accepted this message, command or reminder, so it must arrive.</summary>
+    Confirmed,
 }
 
 /// <summary>One line of the witness.</summary>
@@ -68,7 +74,7 @@ internal sealed record Entry(TimeSpan At, string Process, Act Act, string Job = 
     /// </summary>
     public bool IsHeld { get; init; }
 
-    /// <summary>The process that a message is from.</summary>
+    /// <summary>The process that a message is from, or the stream that it belongs to.</summary>
     public string Sender { get; init; } = "";
 
     public static Entry Parse(string line)

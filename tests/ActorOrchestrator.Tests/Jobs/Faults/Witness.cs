@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text;
 
 namespace ActorOrchestrator.Tests.Jobs.Faults;
@@ -13,13 +14,14 @@ internal sealed class Witness(string folder, string process) : IDisposable
 
     private long _instances;
 
-    public static TimeSpan Now => RealTime.Clock.GetElapsedTime(0);
+    public static TimeSpan Now => Stopwatch.GetElapsedTime(0);
 
     public string Process => process;
 
     public long NextInstance() => Interlocked.Increment(ref _instances);
 
-    public void Write(Act act, string job = "", long number = 0) => Append(new Entry(Now, process, act, job, number));
+    public void Write(Act act, string job = "", long number = 0, string sender = "") =>
+        Append(new Entry(Now, process, act, job, number) { Sender = sender });
 
     public void Write(Act act, IJob job, long instance, long number, string sender = "") =>
         Append(new Entry(Now, process, act, job.Id, number)

@@ -1,0 +1,91 @@
+using Xunit.Abstractions;
+using static ActorOrchestrator.Tests.Jobs.Faults.Upgrade.UpgradeCluster;
+
+namespace ActorOrchestrator.Tests.Jobs.Faults.Upgrade;
+
+/// <summary>
+/// Goal: a rolling upgrade from the last release, and its rollback, lose, repeat and reorder nothing.
+/// Method: three real processes of <see cref="UpgradeNode"/> are replaced one at a time, as in a StatefulSet, while
+/// they send every kind of <see cref="Traffic"/>. <see cref="UpgradeAudit"/> judges what they have recorded.
+/// </summary>
+[Trait(Tier.Name, Tier.Slow)]
+public sealed class RollingUpgradeTests(ITestOutputHelper output)
+{
+    private static readonly string[] Members = ["m1", "m2", "m3"];
+
+    [UnixFact]
+    public async Task A_cluster_of_0_4_0_is_upgraded_and_rolled_back_without_losing_or_repeating_anything()
+    {
+        string releasedProgram = await BuildReleaseAsync();
+        var ledger = new UpgradeLedger(Directory.CreateTempSubdirectory("ao-upgrade-").FullName);
+        output.WriteLine($"The ledger is in {ledger.Folder}.");
+        await using ServerProcess etcd = await ServerProcess.StartAsync();
+        await using var client = EtcdClient.Connect($"{etcd.Endpoint}");
+        var jobs = new JobClient(client, KeyPrefix.Of("/app/"));
+        await using var cluster = new UpgradeCluster(etcd, ledger, releasedProgram);
+        foreach (string member in Members)
+        {
+            cluster.Start(member, Released);
+        }
+
+        await UntilProgressAsync(cluster);
+
+        // A deploy prefers its new processes. The pin lets the outgoing release own a job until its last process stops.
+        await jobs.MoveAsync(UpgradeNode.Kind, UpgradeNode.Jobs[0], Members[^1]);
+
+        await DeployAsync(cluster, ledger, from: Released, to: Current);
+        await DeployAsync(cluster, ledger, from: Current, to: Released);
+
+        ledger.Close();
+        await cluster.UntilAsync(
+            "all senders end", entries => UpgradeAudit.MissingAct(entries, Act.Closed, cluster.Processes));
+        await cluster.UntilAsync("all confirmed items arrive", UpgradeAudit.Unmatched);
+        await UntilInboxesAreEmptyAsync(jobs);
+        foreach (string member in Members)
+        {
+            await cluster.StopAsync(member);
+        }
+
+        Entry[] all = ledger.Read();
+        Assert.Empty(UpgradeAudit.Unmatched(all));
+        Assert.Empty(UpgradeAudit.DuplicatedOrReordered(all));
+        Assert.Empty(UpgradeAudit.BrokenCheckpoints(all));
+        IEnumerable<Entry> received = all.Where(entry => entry.Act is Act.Received);
+        output.WriteLine($"Received: {JobFaultTests.Counts(received.Select(entry => Item.TrafficOf(entry.Sender)))}");
+        Directory.Delete(ledger.Folder, recursive: true);
+    }
+
+    private static async Task UntilInboxesAreEmptyAsync(JobClient jobs)
+    {
+        await RealTime.Eventually(async () => Assert.DoesNotContain(
+            await jobs.ListInboxesAsync(UpgradeNode.Kind), inbox => inbox.Commands + inbox.Reminders > 0));
+        Assert.DoesNotContain(await jobs.ListInboxesAsync(), inbox => inbox.DeadLetters > 0);
+    }
+
+    private async Task DeployAsync(UpgradeCluster cluster, UpgradeLedger ledger, string from, string to)
+    {
+        List<string> leaders = [];
+        foreach (string member in Members)
+        {
+            await cluster.StopAsync(member);
+            cluster.Start(member, to);
+            await UntilProgressAsync(cluster);
+            await cluster.UntilAsync(
+                "every process is refused an id of the other release",
+                entries => UpgradeAudit.MissingAct(entries, Act.Repeated, cluster.Processes));
+            leaders.Add(UpgradeLedger.ReleaseOf(ledger.Read().Last(entry => entry.Act is Act.Led).Process));
+        }
+
+        // The oldest process leads. So each release places the jobs of a mixed cluster, and succeeds the other.
+        Assert.Equal([from, from, to], leaders);
+    }
+
+    private async Task UntilProgressAsync(UpgradeCluster cluster)
+    {
+        TimeSpan since = Witness.Now;
+        output.WriteLine($"{RealTime.Clock.GetUtcNow():mm:ss.f} {string.Join(", ", cluster.Processes)}");
+        await cluster.UntilAsync(
+            "all traffic makes progress",
+            entries => UpgradeAudit.MissingProgress([.. entries.Where(entry => entry.At > since)], cluster.Processes));
+    }
+}
