@@ -66,10 +66,8 @@ internal sealed class SimulatedProcess : IPeer, IDisposable
             Fail = (code, reason, exit) => Failure = new MemberFailure(code, reason, exit),
         };
         _root = Loops.Start(new OrchestratorSpec(Setting), this);
-        _sender = new MessageSender(Setting, send => _root.Tell(send, this), CancellationToken.None)
-        {
-            Inboxes = JobClient.InboxesOf(Setting),
-        };
+        _sender = new MessageSender(
+            Setting, send => _root.Tell(send, this), JobClient.InboxesOf, CancellationToken.None);
         _ = DeclaredJobs.PutAsync(Setting, CancellationToken.None);
     }
 

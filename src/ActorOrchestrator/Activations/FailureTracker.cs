@@ -136,7 +136,9 @@ internal sealed class FailureTracker(LoopContext loop, JobKind kind, JobAddress 
     /// </summary>
     public void Recover()
     {
-        (Consecutive, _isRestartAfterMessage, _inheritedFailingSince) = (0, false, null);
+        Consecutive = 0;
+        _isRestartAfterMessage = false;
+        _inheritedFailingSince = null;
         Summary = Summary with { NextTry = null, FailingSince = null };
         _timers++;
         loop.Setting.Jobs.Clear("AO-JOB-0311", address);

@@ -98,10 +98,8 @@ internal sealed class Orchestrator : IOrchestrator, IAsyncDisposable
         _setting = (_setting ?? Make(_options())) with { ActorAddress = address.HasGlobalScope ? $"{address}" : null };
         _root = system.ActorOf(OrchestratorActor.Props(new OrchestratorSpec(_setting)), "ao-" + IdText.Escape(Name));
         _systemEnded = SystemOrchestrators.Of(system).Ended;
-        Sender = new MessageSender(_setting, send => _root.Tell(send, ActorRefs.NoSender), _systemEnded)
-        {
-            Inboxes = JobClient.InboxesOf(_setting),
-        };
+        Sender = new MessageSender(
+            _setting, send => _root.Tell(send, ActorRefs.NoSender), JobClient.InboxesOf, _systemEnded);
         if (_setting.Options.HasJobs)
         {
             StartJobs(system);

@@ -12,7 +12,10 @@ namespace ActorOrchestrator.Messaging;
 /// <param name="setting">Of the orchestrator.</param>
 /// <param name="tell">Passes a message to its root.</param>
 /// <param name="ended">Fires when nothing answers any more.</param>
-internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> tell, CancellationToken ended)
+/// <param name="makeInboxes">Called at the first use, because an orchestrator may have no jobs.</param>
+internal sealed class MessageSender(
+    OrchestratorSetting setting, Action<Send> tell, Func<OrchestratorSetting, InboxClient> makeInboxes,
+    CancellationToken ended)
 {
     private const long MaxBytes = 64 * 1024 * 1024;
 
@@ -26,7 +29,7 @@ internal sealed class MessageSender(OrchestratorSetting setting, Action<Send> te
     public JobRefs? Refs { get; set; }
 
     /// <summary>For the durable messages of all kinds.</summary>
-    public required InboxClient Inboxes { get; init; }
+    public InboxClient Inboxes => LazyInitializer.EnsureInitialized(ref field!, () => makeInboxes(setting));
 
     /// <summary>See <see cref="Send"/>. A refusal is told before this returns.</summary>
     public void Send(

@@ -53,7 +53,7 @@ internal sealed class JobKeys
     /// <summary>Rewritten with every change of a spec.</summary>
     public EtcdKey PutMarker => EtcdKey.Of($"{_root}put");
 
-    /// <summary>The first segment of a path, and the rest.</summary>
+    /// <summary>Splits the path of an assignment into its escaped member id and the rest.</summary>
     public static (string First, string Others) Split(string path) =>
         path.IndexOf('/', StringComparison.Ordinal) is >= 0 and var slash
             ? (path[..slash], path[(slash + 1)..])

@@ -191,7 +191,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
 
     private void Change(string path, Action<Entry> change, bool isDue = true)
     {
-        if (JobKeys.Split(path) is not (var kind, not ""))
+        if (JobAddress.FromPath(path) is not { IsJob: true, Id: not "", Kind: var kind })
         {
             return;
         }

@@ -72,7 +72,8 @@ internal sealed record StoredJob(
             _ when isCurrent && report.NextTry is not null => (JobState.Retrying, claim?.Why ?? ""),
             _ => (JobState.Running, claim?.Why ?? ""),
         };
-        return new JobStatus(JobAddress.FromPath(Path).Kind, JobAddress.FromPath(Path).Id, state)
+        var address = JobAddress.FromPath(Path);
+        return new JobStatus(address.Kind, address.Id, state)
         {
             Member = claim?.Member,
             Token = ClaimKey?.CreateRevision ?? 0,

@@ -50,7 +50,6 @@ internal static class InboxAlerts
         }
     }
 
-    /// <summary>Such as "1 dead letter" or "1,200 dead letters".</summary>
     private static DateTimeOffset? WaitingSince(InboxStatus inbox) =>
         new[] { inbox.OldestCommandAt, inbox.NextReminderAt }.Min();
 
