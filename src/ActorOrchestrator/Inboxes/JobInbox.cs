@@ -290,6 +290,7 @@ internal sealed class JobInbox(InboxContext context, Activation activation, IInb
             }
         }
 
+        _view.OnSaved(commit.Save?.Changes ?? InboxChanges.None);
         _saver?.Settle(commit.Save, isWritten: true);
     }
 

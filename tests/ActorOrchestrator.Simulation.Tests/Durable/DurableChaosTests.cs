@@ -10,7 +10,9 @@ public sealed class DurableChaosTests
     public void No_fault_breaks_an_invariant_of_durable_messages()
     {
         (int transfers, int repetitions) = (0, 0);
-        Seeds.ForEach(10, test: seed =>
+
+        // 595: of two overlapping reads of a watcher, the older answer was taken for a restore.
+        Seeds.ForEach(10, regressions: [595], test: seed =>
         {
             var run = new DurableChaosRun(seed);
             run.RunAsync(TimeSpan.FromMinutes(1)).GetAwaiter().GetResult();
@@ -26,7 +28,10 @@ public sealed class DurableChaosTests
     public void An_inbox_follows_its_sequential_model_through_outages_retries_and_cancellations()
     {
         int applied = 0;
-        Seeds.ForEach(8, test: seed => applied += new InboxModelRun(seed).RunAsync().GetAwaiter().GetResult());
+
+        // 288: a command overtook a due reminder, behind one that a save had cancelled.
+        Seeds.ForEach(
+            8, regressions: [288], test: seed => applied += new InboxModelRun(seed).RunAsync().GetAwaiter().GetResult());
 
         Assert.True(Seeds.AreChosen || applied > 100, $"Too little has happened to show anything: {applied}.");
     }

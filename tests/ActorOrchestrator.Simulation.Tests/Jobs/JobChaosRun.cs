@@ -55,6 +55,7 @@ internal sealed class JobChaosRun
 
         _etcd.EndFaults();
         Step(TimeSpan.FromSeconds(90));
+        ResumeQuarantined();
         CheckMessages();
         CheckCalm();
     }
@@ -145,6 +146,18 @@ internal sealed class JobChaosRun
 
         Exception? fault = _all.SelectMany(process => process.Loops.Faults).FirstOrDefault();
         Laws.Hold(fault is null, $"A loop threw {fault}");
+    }
+
+    // Random faults can hit a job's process just after each of its starts, which looks like a crash that it causes.
+    private void ResumeQuarantined()
+    {
+        var jobs = new SimulatedJobs<long>(Live[0].Jobs<long>(), _etcd.Time);
+        foreach (JobStatus job in jobs.ListAsync().GetAwaiter().GetResult().Where(job => job.IsQuarantined))
+        {
+            Laws.Hold(job.Crashes >= 4, $"J5 {job} is quarantined too early");
+            jobs.ResumeAsync(job.Id).GetAwaiter().GetResult();
+            Step(TimeSpan.FromSeconds(90));
+        }
     }
 
     private void CheckMessages()

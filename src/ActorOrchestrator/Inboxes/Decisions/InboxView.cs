@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Etcd;
 using ActorOrchestrator.Etcd.Protocol;
 
@@ -139,6 +140,15 @@ internal sealed class InboxView(InboxKeys keys, string path)
         }
 
         return false;
+    }
+
+    /// <summary>A save is committed. The watch may show too late that it has removed the first reminder.</summary>
+    public void OnSaved(InboxChanges changes)
+    {
+        if (_firstReminder is { Header.Reminder: { } name } first && changes.ChangesReminder(name))
+        {
+            OnRemoved(first.Name);
+        }
     }
 
     public bool NeedsRead(DateTimeOffset now) => _dueReminder is null && (NeedsCommands || NeedsReminder(now));

@@ -21,7 +21,8 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
     public string? StoreChange => etcd.Status.StoreChanged;
 
     /// <summary>Reads a page.</summary>
-    public void Read(long number, RangeRequest request) => _ = ReadAsync(number, request);
+    public void Read(long number, RangeRequest request, long askedAt = 0) =>
+        _ = ReadAsync(number, request, askedAt: askedAt);
 
     /// <summary>Reads the first page of a listing, which then shows the hold if the store was restored.</summary>
     public void ReadFirst(long number, RangeRequest request, RestoreClient? restore) =>
@@ -65,7 +66,7 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
         }
     }
 
-    private async Task ReadAsync(long number, RangeRequest request, RestoreClient? restore = null)
+    private async Task ReadAsync(long number, RangeRequest request, RestoreClient? restore = null, long askedAt = 0)
     {
         WatcherProtocol.PageRead read;
         try
@@ -85,7 +86,7 @@ internal sealed class FeedClient(IEtcdClient etcd, KeyRange range, TimeSpan time
             read = new WatcherProtocol.PageRead(number, null, StoreFailure.Of(failure));
         }
 
-        Tell(read);
+        Tell(read with { AskedAt = askedAt });
     }
 
     private async Task NextAsync(long number, IAsyncEnumerator<WatchBatch> batches)

@@ -11,7 +11,6 @@ internal sealed partial class WatchLoop
     private TimeSpan _heardAt;
     private bool _isAsking;
     private bool _isProbed;
-    private long _askedAt;
 
     private void Watch()
     {
@@ -141,9 +140,7 @@ internal sealed partial class WatchLoop
         _carrier.Remind(nameof(Silence), next - silent, new Silence());
     }
 
-    private void AskForTheRevision()
-    {
-        _askedAt = _cursor.Watermark;
-        _client.Read(_number, new RangeRequest { Key = _tree.Keys.Marker.Bytes, KeysOnly = true });
-    }
+    // Several of these reads may be in flight, so each carries the revision that was known when it was sent.
+    private void AskForTheRevision() => _client.Read(
+        _number, new RangeRequest { Key = _tree.Keys.Marker.Bytes, KeysOnly = true }, askedAt: _cursor.Watermark);
 }

@@ -145,7 +145,8 @@ internal sealed partial class WatchLoop : Loop
         }
 
         // Only the first page is of now; the others are of its revision.
-        CheckStore(page.Header, _phase is Phase.Watching ? _askedAt : _pages.Revision == 0 ? _cursor.Watermark : 0);
+        bool isFirstPage = _phase is Phase.Listing && _pages.Revision == 0;
+        CheckStore(page.Header, isFirstPage ? _cursor.Watermark : read.AskedAt);
         if (_phase is Phase.Watching)
         {
             return; // It was only to show whether the store went back.

@@ -51,7 +51,11 @@ internal static class WatcherProtocol
     public sealed record Probe(bool Reconnect) : IInnerMessage;
 
     /// <summary>etcd's answer to a page.</summary>
-    public sealed record PageRead(long Number, RangeResponse? Page, StoreFailure? Failure) : IInnerMessage;
+    public sealed record PageRead(long Number, RangeResponse? Page, StoreFailure? Failure) : IInnerMessage
+    {
+        /// <summary>The revision that the store must have reached; 0 for the page of a list.</summary>
+        public long AskedAt { get; init; }
+    }
 
     /// <summary>What a watch delivers, or why it has ended.</summary>
     public sealed record BatchRead(long Number, WatchBatch? Batch, StoreFailure? Failure) : IInnerMessage;
