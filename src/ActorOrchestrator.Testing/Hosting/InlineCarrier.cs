@@ -1,3 +1,4 @@
+using ActorOrchestrator.Activations;
 using ActorOrchestrator.Activations.Actors;
 using ActorOrchestrator.Context;
 using ActorOrchestrator.Runtime;
@@ -15,11 +16,14 @@ internal sealed class InlineCarrier(TimeProvider time, Func<bool> advance) : ICa
     private readonly Queue<Action> _waiting = [];
     private readonly Dictionary<string, (ILocalMessage Message, Action Cancel)> _timers = new(StringComparer.Ordinal);
     private IActorRef? _anchor;
-    private ActorGuest? _guest;
+    private DeferredGuest? _guest;
     private bool _isClosed;
 
     /// <summary>Null until the test starts an actor.</summary>
     public ActorSystem? ActorSystem { get; private set; }
+
+    /// <summary>What <see cref="Start"/> has returned last.</summary>
+    public IPeer? Child => _guest;
 
     public IPeer Self => this;
 
@@ -87,7 +91,7 @@ internal sealed class InlineCarrier(TimeProvider time, Func<bool> advance) : ICa
 
     public IPeer Start(string name, LoopSpec spec)
     {
-        _guest = ActorGuest.Start(ActorSystem!, name, (GuestSpec)spec, _anchor!);
+        _guest = new DeferredGuest(ActorGuest.Start(ActorSystem!, name, (GuestSpec)spec, _anchor!), _anchor!);
         return _guest;
     }
 
@@ -103,7 +107,7 @@ internal sealed class InlineCarrier(TimeProvider time, Func<bool> advance) : ICa
         _timers.Keys.ToList().ForEach(Forget);
         if (stopsActor)
         {
-            _guest?.StopAfterHandler();
+            _guest?.Actor.StopAfterHandler();
         }
 
         _anchor?.Tell(PoisonPill.Instance, ActorRefs.NoSender);
@@ -133,5 +137,23 @@ internal sealed class InlineCarrier(TimeProvider time, Func<bool> advance) : ICa
         }
 
         return ActorSystem.Scheduler.Advanced.ScheduleOnceCancelable(after, fire).Cancel;
+    }
+
+    /// <summary>Lets the anchor send the messages. TestKit's <c>CallingThreadDispatcher</c> would run their handlers
+    /// inside the loop, where a save cannot complete.</summary>
+    private sealed record DeferredGuest(ActorGuest Actor, IActorRef Anchor) : IJobActor
+    {
+        public void Tell(ILocalMessage message, IPeer from) => Defer(() => Actor.Tell(message, from));
+
+        public void Deliver(object message, Action<object>? onReply = null) =>
+            Defer(() => Actor.Deliver(message, onReply));
+
+        public void Offer(JobMessage message) => Defer(() => Actor.Offer(message));
+
+        public void StopAfterHandler() => Defer(Actor.StopAfterHandler);
+
+        public void WhenEnded(Action action) => Actor.WhenEnded(action);
+
+        private void Defer(Action send) => Anchor.Tell(new LoopContext.Continuation(send), ActorRefs.NoSender);
     }
 }

@@ -33,7 +33,6 @@ internal sealed class MemoryStore : ICommitStore
     public TxnResponse Apply(TxnRequest request)
     {
         RequestCheck.Check(request, MaxTxnOps);
-        ExpireLeases();
         TxnResponse response = _keys.Txn(request);
         foreach (Record change in _keys.Changed)
         {
@@ -63,7 +62,8 @@ internal sealed class MemoryStore : ICommitStore
     // Memory has no quota.
     public ValueTask<StatusResponse> StatusAsync() => new(new StatusResponse());
 
-    private void ExpireLeases()
+    /// <summary>Not part of a request, because a test's clock may leap between a grant and its use.</summary>
+    public void ExpireLeases()
     {
         while (_expiries.TryPeek(out _, out TimeSpan expiry) && expiry <= Now)
         {

@@ -183,6 +183,7 @@ internal sealed class TestInboxOwner : IInboxOwner, IInboxLayout
             return Task.FromException(EndedException());
         }
 
+        _store.ExpireLeases();
         Task<bool> stored = _sender.SendAsync(
             message with { Reminder = null }, _activation.Kind.Options, revived: null, CancellationToken.None);
         bool isRepeated = !stored.GetAwaiter().GetResult();

@@ -1,9 +1,11 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Context.Options;
+using ActorOrchestrator.Jobs;
 using ActorOrchestrator.Keys;
 using ActorOrchestrator.Keys.Json;
 using ActorOrchestrator.Testing.Hosting;
 using Akka.Actor;
+using Google.Protobuf;
 
 namespace ActorOrchestrator.Testing;
 
@@ -53,7 +55,7 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
             values ?? SingletonCodec<TValue>.TryCreate() ?? (ICodec<TValue>)new CheckedJson<TValue>(),
             checkpoints ?? new CheckedJson<TCheckpoint>());
         _recorded = new RecordedJob(
-            this, Options, _values.Encode(value), checkpoint is null ? null : _checkpoints.Encode(checkpoint));
+            this, Options, EncodeValue(value), checkpoint is null ? null : _checkpoints.Encode(checkpoint));
         _typed = new TypedJob<TValue, TCheckpoint>(_recorded, _values, _checkpoints);
     }
 
@@ -239,8 +241,20 @@ public sealed class TestJob<TValue, TCheckpoint> : IJob<TValue, TCheckpoint>
     public void Change(TValue value)
     {
         ArgumentNullException.ThrowIfNull(value);
-        _recorded.Value = _values.Encode(value);
+        _recorded.Value = EncodeValue(value);
         Owner.OnValueChanged();
+    }
+
+    private ByteString EncodeValue(TValue value)
+    {
+        ByteString bytes = _values.Encode(value);
+        if (bytes.Length > JobSpecs.MaxValueBytes)
+        {
+            throw new JobException(
+                "AO-JOB-0302", $"The job's value has {bytes.Length} bytes. Allowed: up to {JobSpecs.MaxValueBytes}.");
+        }
+
+        return bytes;
     }
 
     private IActorRef Run(ActorSystem system, JobKind kind)

@@ -1,10 +1,11 @@
+using ActorOrchestrator.Context;
 using ActorOrchestrator.Runtime;
 using Akka.Actor;
 
 namespace ActorOrchestrator.Testing.Hosting;
 
-/// <summary>Stands for a test job in the actor system: it reports the end of each instance, and terminates with the
-/// job.</summary>
+/// <summary>Stands for a test job in the actor system: it sends the messages of each instance, reports its end, and
+/// terminates with the job.</summary>
 internal sealed class TestJobActor : ReceiveActor
 {
     private readonly TestJobOwner _owner;
@@ -13,6 +14,7 @@ internal sealed class TestJobActor : ReceiveActor
     {
         _owner = owner;
         Receive<ChildEnded>(owner.OnActorEnded);
+        Receive<LoopContext.Continuation>(send => send.Action());
     }
 
     public static Props Props(TestJobOwner owner) =>

@@ -161,7 +161,7 @@ internal sealed class TestJobOwner : IActivationOwner
             ended = ended with { Cause = new ActorInitializationException(cause.Message, cause) };
         }
 
-        _table.Loop.OnChildEnded(ended);
+        _table.Loop.OnChildEnded(ended with { Child = _carrier.Child! });
     });
 
     /// <summary>The job's reference was stopped, or its actor system has ended.</summary>

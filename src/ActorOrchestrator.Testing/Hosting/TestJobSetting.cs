@@ -46,6 +46,12 @@ internal static class TestJobSetting
             LogLevel logLevel, EventId eventId, TState state, Exception? exception,
             Func<TState, Exception?, string> formatter)
         {
+            // The failure itself is logged, and the test gets an exception in place of a dead letter.
+            if (eventId.Name is nameof(JobTelemetry.DeadLettered))
+            {
+                return;
+            }
+
             string text = formatter(state, exception);
             system()?.EventStream.Publish(logLevel >= LogLevel.Error
                 ? new Error(exception, nameof(TestJob), typeof(TestJob), exception?.Message ?? text)

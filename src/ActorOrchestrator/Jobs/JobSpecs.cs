@@ -6,7 +6,7 @@ namespace ActorOrchestrator.Jobs;
 /// <summary>Makes the stored form of a job from its value. Pure.</summary>
 internal static class JobSpecs
 {
-    private const int MaxValueBytes = 64 * 1024;
+    public const int MaxValueBytes = 64 * 1024;
     private const int MaxWeight = 1_000_000;
     private const int MaxNeedsLength = 4_096;
 

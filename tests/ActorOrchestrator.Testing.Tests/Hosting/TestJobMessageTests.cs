@@ -108,6 +108,15 @@ public sealed class TestJobMessageTests() : TestKit("akka.loglevel = WARNING")
         Assert.Equal([1, 2], job.Saves);
     }
 
+    [Fact]
+    public void A_value_that_could_not_be_put_is_refused()
+    {
+        string large = new('x', 70_000);
+
+        Assert.Equal("AO-JOB-0302", Assert.Throws<JobException>(() => TestJob.Of(large)).Code);
+        Assert.Equal("AO-JOB-0302", Assert.Throws<JobException>(() => _job.Change(large)).Code);
+    }
+
     private static async Task RefusedAsync(string code, Func<Task> call) =>
         Assert.Equal(code, (await Assert.ThrowsAsync<JobException>(call)).Code);
 

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Akka.Actor;
+using Akka.Dispatch.SysMsg;
 
 namespace ActorOrchestrator.Activations.Actors;
 
@@ -12,7 +13,7 @@ internal sealed class DeliveryTracker
     private ConditionalWeakTable<object, DeliveryTicket>? _followUps;
     private volatile DeliveryTicket? _last;
     private volatile object? _currentMessage;
-    private DeliveryTicket? _startedTimer;
+    private volatile DeliveryTicket? _startedTimer;
     private object[] _timersBeforeHandler = [];
 
     /// <summary>Null if the actor has no timers.</summary>
@@ -71,8 +72,17 @@ internal sealed class DeliveryTracker
     }
 
     /// <returns>The delivery for which the running handler has got this message; null if there is none.</returns>
-    public DeliveryTicket? DeliveryOf(object? message) =>
-        message is not null && ReferenceEquals(message, _currentMessage) ? _last : null;
+    public DeliveryTicket? DeliveryOf(object? message)
+    {
+        // A system message, such as a child's failure, comes between two handlers.
+        if (message is null or ISystemMessage || _currentMessage is null)
+        {
+            return null;
+        }
+
+        // Akka unwraps the message of a timer after it has left the queue.
+        return ReferenceEquals(message, _currentMessage) || _startedTimer == _last ? _last : null;
+    }
 }
 
 /// <summary>Where a message in the queue of a job's actor comes from, as far as its sender shows that.</summary>
