@@ -32,7 +32,8 @@ internal sealed class RecordedJob(IJob owner, JobOptions options, ByteString val
 
     public IServiceProvider Services => owner.Services;
 
-    public TimeProvider Time => owner.Time;
+    // The inbox measures durations, which a mock that sets up only GetUtcNow cannot.
+    public TimeProvider Time => owner.Time.TimestampFrequency > 0 ? owner.Time : new TimeOfDayClock(owner.Time);
 
     public bool IsFinished => _isFinished;
 
@@ -97,5 +98,10 @@ internal sealed class RecordedJob(IJob owner, JobOptions options, ByteString val
 
             _saves.Enqueue(_checkpoint = saved);
         }
+    }
+
+    private sealed class TimeOfDayClock(TimeProvider mock) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => mock.GetUtcNow();
     }
 }

@@ -52,6 +52,27 @@ public sealed class TestJobTestKitTests() : TestKit("akka.loglevel = WARNING")
         Assert.True(delivered.IsCompletedSuccessfully);
     }
 
+    [Fact]
+    public async Task A_mocked_clock_needs_only_the_time_of_day()
+    {
+        var job = new TestJob<string, long>("ann") { Time = new MockedClock() };
+
+        _ = job.DeliverAsync(1);
+
+        Assert.Equal(DateTimeOffset.UnixEpoch, (await job.ReceiveAsync())!.StoredAt);
+    }
+
+    /// <summary>As a mocking library makes it: what is not set up returns its default.</summary>
+    private sealed class MockedClock : TimeProvider
+    {
+        public override long TimestampFrequency => 0;
+
+        public override DateTimeOffset GetUtcNow() => DateTimeOffset.UnixEpoch;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            null!;
+    }
+
     private sealed class LeapingClock : TimeProvider
     {
         private long _seconds;
