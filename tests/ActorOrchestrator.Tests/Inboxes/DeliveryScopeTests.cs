@@ -101,7 +101,9 @@ public sealed class DeliveryScopeTests
 
         await service.Jobs().SendAsync("x", new Do("save and throw"));
         await journal.UntilAsync("call 2 is attempt 1");
-        actor!.Tell(new Do("start a timer"));
+
+        // Another test's TestKit may have left its implicit sender on this thread, which would count as a child.
+        actor!.Tell(new Do("start a timer"), ActorRefs.NoSender);
 
         await journal.UntilAsync("call 3 is attempt 1");
         Assert.Empty((await UntilHandledAsync(service)).Entries);
