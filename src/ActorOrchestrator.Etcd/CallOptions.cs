@@ -27,6 +27,14 @@ public readonly record struct CallOptions
 
     /// <summary>Sent instead of the client's own auth token.</summary>
     public string? Token { get; init; }
+
+    /// <summary>Whether the caller resolves a lost answer itself, and so wants to know at once that an election has
+    /// probably dropped its request.</summary>
+    internal bool EndsAtElection { get; init; }
+
+    /// <summary>Whether a member answers the call without a quorum, so that an answer does not show that it works.
+    /// </summary>
+    internal bool IsProbe { get; init; }
 }
 
 /// <summary>Which failed calls the client retries automatically.</summary>

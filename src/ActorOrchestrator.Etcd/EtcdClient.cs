@@ -34,6 +34,7 @@ public sealed class EtcdClient : IEtcdClient
         ArgumentNullException.ThrowIfNull(transport);
         _ = Checked(options);
         KeyFile = options.Tls?.KeyFile;
+        HasLogin = options.User is not null || options.Tls?.CertificateFile is not null;
         _calls = new Calls(options, transport);
         _watch = new WatchClient(_calls);
         _lease = new LeaseClient(_calls);
@@ -57,6 +58,9 @@ public sealed class EtcdClient : IEtcdClient
 
     /// <inheritdoc cref="EtcdTlsOptions.KeyFile"/>
     internal string? KeyFile { get; }
+
+    /// <summary>Whether it names a user, by a password or by a certificate.</summary>
+    internal bool HasLogin { get; }
 
     /// <inheritdoc/>
     public IEtcdKv Kv { get; }

@@ -51,4 +51,9 @@ public class EtcdException : Exception
 
     /// <summary>For a compacted revision (AO-ETC-0520) of a watch: the oldest revision that is left. Else 0.</summary>
     public long CompactRevision { get; init; }
+
+    /// <summary>The failure of a request that has waited for this one.</summary>
+    internal EtcdException AsNotSent() => new(
+        Code, Status, Text, Class is ErrorClass.Ambiguous ? ErrorClass.Transient : Class, SendState.NotSent,
+        $"{Code}  It was not sent, because an earlier request to etcd has failed: {Text}.", this);
 }

@@ -27,6 +27,7 @@ internal sealed class Calls : IEtcdCalls, IAsyncDisposable
         Wheel = new DeadlineWheel(options.Time);
         Failures = new CallFailures(ExplainEndpoints);
         Store = new StoreView(options.Log);
+        Terms = new TermProbe(this);
 
         // Without a password, the certificate says who the user is: a token would hide it.
         bool isCertified = options is { Password: null, Tls.CertificateFile: not null };
@@ -43,6 +44,8 @@ internal sealed class Calls : IEtcdCalls, IAsyncDisposable
     public CallFailures Failures { get; }
 
     public StoreView Store { get; }
+
+    public TermProbe Terms { get; }
 
     public TokenSource Tokens { get; }
 

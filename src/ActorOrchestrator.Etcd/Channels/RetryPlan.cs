@@ -29,6 +29,14 @@ internal static class RetryPlan
         return left == Timeout.InfiniteTimeSpan || wait < left ? wait : null;
     }
 
+    /// <summary>Whether a try without an answer is sent again when etcd has elected a new leader. Maintenance can take
+    /// long, and a call to a given endpoint is about that member. The term cannot be asked for before a login.
+    /// </summary>
+    public static bool RepeatsAtElection(EtcdMethod method, in CallOptions options) =>
+        options is { Endpoint: null, Repeat: not RepeatRule.Never }
+        && (options.Repeat is RepeatRule.Idempotent || IsRepeatable(method))
+        && method.Name is not ("Compact" or "Defragment" or "Hash" or "HashKV" or "Authenticate");
+
     /// <summary>Whether doing it twice is as good as doing it once (X2).</summary>
     public static bool IsRepeatable(EtcdMethod method) =>
         IsRead(method) || method.Name is "Compact" or "Authenticate" or "Defragment";

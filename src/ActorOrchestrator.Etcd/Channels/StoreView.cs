@@ -10,10 +10,14 @@ internal sealed partial class StoreView(ILogger log)
     private ulong _clusterId;
     private ulong _memberId;
     private long _revision;
+    private ulong _term;
     private string? _changed;
 
     /// <summary>The highest revision of an answer.</summary>
     public long Revision => Volatile.Read(ref _revision);
+
+    /// <summary>The highest Raft term of an answer.</summary>
+    public ulong Term => Volatile.Read(ref _term);
 
     public (ulong ClusterId, ulong MemberId, long Revision, string? Changed) Picture()
     {
@@ -47,6 +51,7 @@ internal sealed partial class StoreView(ILogger log)
             _clusterId = header.ClusterId != 0 ? header.ClusterId : _clusterId;
             _memberId = header.MemberId != 0 ? header.MemberId : _memberId;
             _changed = changed ?? _changed;
+            Volatile.Write(ref _term, changed is null ? Math.Max(_term, header.RaftTerm) : header.RaftTerm);
             Volatile.Write(ref _revision, Math.Max(_revision, header.Revision));
         }
 

@@ -11,6 +11,88 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
     /// <inheritdoc/>
     protected internal override void OnDeadline()
     {
+        TimeSpan left = Left();
+        if (!_checksTerm || left <= TimeSpan.Zero)
+        {
+            TimeOut();
+            return;
+        }
+
+        bool isSent;
+        bool isOutdated;
+        // Outside the wheel, this object is not used again. Once it is back there, it may become another call.
+        lock (_gate)
+        {
+            if (_ended)
+            {
+                return;
+            }
+
+            isSent = _call is not null;
+            isOutdated = isSent && _calls.Store.Term > _termAtSend;
+            if (!isOutdated)
+            {
+                _checksTerm = left > TermProbe.Interval;
+                _calls.Wheel.Add(this, _checksTerm ? TermProbe.Interval : left);
+            }
+        }
+
+        if (isOutdated)
+        {
+            OnElection(left);
+        }
+        else if (isSent)
+        {
+            _calls.Terms.Ask();
+        }
+    }
+
+    private void OnElection(TimeSpan left)
+    {
+        if (!TryEnd(out IEtcdCall? call))
+        {
+            return;
+        }
+
+        call?.Abort();
+        SendState sent = call is { MayHaveLeft: true } ? SendState.MaybeSent : SendState.NotSent;
+        var end = new CallEnd(
+            GrpcStatusCode.Unavailable, "no answer, and etcd has elected a new leader", sent, CallFailure.Lost);
+        EtcdException failure = OfAllTries(CallFailures.Of(Facts(), end));
+        _calls.EndpointFailed(_endpoint!, failure.Text);
+        Finish(failure.Class.ToString(), reusable: false);
+        _isInDoubt = failure.Class is ErrorClass.Ambiguous;
+        if (RetryPlan.RepeatsAtElection(_method, _options) || (!_isInDoubt && _options.Repeat is not RepeatRule.Never))
+        {
+            _calls.Instruments.Repeated(_method);
+            _ = RepeatAsNewCallAsync(left);
+        }
+        else
+        {
+            _source.SetException(failure);
+        }
+    }
+
+    // After the abort, the transport may still call this object, so the next try needs another.
+    private async Task RepeatAsNewCallAsync(TimeSpan left)
+    {
+        TResponse response;
+        try
+        {
+            response = await _calls.UnaryAsync(_method, _request!, _options with { Deadline = left }, _cancellation)
+                .ConfigureAwait(false);
+        }
+        catch (Exception failure)
+        {
+            _source.SetException(failure is EtcdException failed ? OfAllTries(failed) : failure);
+            return;
+        }
+
+        _source.SetResult(response);
+    }
+
+    private void TimeOut()
+    {
         if (!TryEnd(out IEtcdCall? call))
         {
             return;
@@ -48,7 +130,11 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
 
     private void Succeed(TResponse response)
     {
-        _calls.EndpointAnswered(_endpoint!);
+        if (!_options.IsProbe)
+        {
+            _calls.EndpointAnswered(_endpoint!);
+        }
+
         if (!TryEnd(out _))
         {
             return;
@@ -71,7 +157,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse>
         {
             _calls.EndpointFailed(_endpoint!, failure.Text);
         }
-        else
+        else if (!_options.IsProbe)
         {
             _calls.EndpointAnswered(_endpoint!);
         }

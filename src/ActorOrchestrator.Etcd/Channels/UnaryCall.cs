@@ -34,6 +34,8 @@ internal sealed partial class UnaryCall<TRequest, TResponse> : DeadlineNode, ICa
     private TimeSpan _deadline;
     private long _startedAt;
     private long _revisionAtStart;
+    private ulong _termAtSend;
+    private bool _checksTerm;
     private Activity? _activity;
 
     private EtcdEndpoint? _endpoint;
@@ -77,7 +79,9 @@ internal sealed partial class UnaryCall<TRequest, TResponse> : DeadlineNode, ICa
 
         if (_deadline != Timeout.InfiniteTimeSpan)
         {
-            _calls.Wheel.Add(this, _deadline);
+            _checksTerm = _deadline > TermProbe.Interval
+                && (options.EndsAtElection || RetryPlan.RepeatsAtElection(_method, options));
+            _calls.Wheel.Add(this, _checksTerm ? TermProbe.Interval : _deadline);
         }
 
         TryOnce();
@@ -170,7 +174,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse> : DeadlineNode, ICa
         if (left <= TimeSpan.Zero && left != Timeout.InfiniteTimeSpan)
         {
             // G6: a deadline that is already past is answered here. The wheel would come up to a tick later.
-            OnDeadline();
+            TimeOut();
             return;
         }
 
@@ -194,6 +198,7 @@ internal sealed partial class UnaryCall<TRequest, TResponse> : DeadlineNode, ICa
 
             _endpoint = endpoint;
             _token = token;
+            _termAtSend = _calls.Store.Term;
             request = _request!;
             call = _calls.Transport.Open(endpoint, head, this);
             _call = call;

@@ -18,7 +18,7 @@ internal sealed class LeaseRepeats
     {
         TimeSpan deadline = options.Deadline ?? calls.CallDeadline;
         _calls = calls;
-        _options = options;
+        _options = options with { EndsAtElection = options.Repeat is not RepeatRule.Never };
         _until = deadline == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : calls.Time.Instant() + deadline;
     }
 

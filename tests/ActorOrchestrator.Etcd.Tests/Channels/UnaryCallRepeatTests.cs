@@ -153,10 +153,10 @@ public sealed class UnaryCallRepeatTests
         await using EtcdClient client = _wire.Client(_time);
         Task<RangeResponse> range = client.Kv.RangeAsync(Range, Deadline(1_000)).AsTask();
         _time.Advance(TimeSpan.FromMilliseconds(600));
-        _wire.Last.Fail(EtcdErrorTexts.NoLeader);
+        _wire.Calls[0].Fail(EtcdErrorTexts.NoLeader);
         _time.Advance(TimeSpan.FromMilliseconds(100));
 
-        Assert.Equal(2, _wire.Calls.Count);
+        Assert.Equal(2, _wire.Calls.Count(call => call.Sent is [RangeRequest]));
         Assert.InRange(_wire.Last.Head.Timeout.TotalMilliseconds, 300, 400);
         _time.Advance(TimeSpan.FromMilliseconds(300));
         await Assert.ThrowsAsync<EtcdException>(() => range);
