@@ -162,6 +162,8 @@ internal sealed class TestInboxOwner : IInboxOwner, IInboxLayout
 
     public bool IsBeingDeleted(KeyState receiver) => false;
 
+    public bool ShouldRun(KeyState receiver) => true;
+
     public Func<TxnResponse, RunningDelivery?> ReadRunningDelivery(JobAddress address, TxnRequest request) =>
         static _ => null;
 
@@ -183,7 +185,8 @@ internal sealed class TestInboxOwner : IInboxOwner, IInboxLayout
             return Task.FromException(EndedException());
         }
 
-        _store.ExpireLeases();
+        new IdExpiryClient(_store, Inbox).ExpireAsync(_job.Time.GetUtcNow(), _store.Revision, CancellationToken.None)
+            .GetAwaiter().GetResult();
         Task<bool> stored = _sender.SendAsync(
             message with { Reminder = null }, _activation.Kind.Options, revived: null, CancellationToken.None);
         bool isRepeated = !stored.GetAwaiter().GetResult();
@@ -270,7 +273,7 @@ internal sealed class TestInboxOwner : IInboxOwner, IInboxLayout
         if (_awaitedByStamp.Remove(entry.Stamp, out AwaitedDelivery? awaited))
         {
             // A test plays a retry by delivering a failed command again.
-            _store.Apply(Op.Delete(Inbox.Seen(Address, awaited.Id, entry.Stamp)));
+            _store.Apply(Op.Delete(Inbox.Seen(Address, InboxKeys.SeenName(awaited.Id, entry.Stamp))));
             awaited.Done.SetException(failure);
         }
     }

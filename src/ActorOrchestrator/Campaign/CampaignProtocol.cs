@@ -12,7 +12,8 @@ internal static class CampaignProtocol
     /// <param name="Gate">Closed at the instant at which the session can no longer be relied on.</param>
     /// <param name="Incarnation">New for each session.</param>
     public sealed record SessionStarted(
-        EtcdSession Session, FenceToken? Member, FenceGate Gate, string Incarnation) : IInnerMessage;
+        EtcdSession Session, FenceToken? Member, FenceGate Gate, string Incarnation, ExtraLeases ExtraLeases)
+        : IInnerMessage;
 
     /// <summary>The session is over. Its gate was closed before this was sent.</summary>
     public sealed record SessionLost(string Code, string Reason) : IInnerMessage;

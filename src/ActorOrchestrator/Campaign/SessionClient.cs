@@ -19,6 +19,8 @@ internal sealed class SessionClient(IEtcdClient etcd, SessionOptions options, Et
     /// fill the new Raft log, whose shortness may be the only sign of that restore.</summary>
     public ImmutableArray<RestoreClient> Restores { get; init; } = [];
 
+    public ExtraLeases ExtraLeases => field ??= new ExtraLeases(etcd, options, lease => _ = TellEndAsync(lease));
+
     /// <param name="value">Of the member key.</param>
     public void Open(ByteString value) => _ = OpenAsync(value);
 
@@ -136,7 +138,7 @@ internal sealed class SessionClient(IEtcdClient etcd, SessionOptions options, Et
 
     private async Task CloseAsync(EtcdSession session)
     {
-        await session.CloseAsync().ConfigureAwait(false);
+        await Task.WhenAll(ExtraLeases.CloseAsync(), session.CloseAsync()).ConfigureAwait(false);
         loop.Tell(new SessionClosed(), loop);
     }
 }

@@ -97,7 +97,8 @@ internal sealed class SessionLoop : Loop
         if (opened.Session is { } session)
         {
             _session = session;
-            _gate = new FenceGate(null, () => !session.IsLost, session.Lost);
+            ExtraLeases extra = _client.ExtraLeases;
+            _gate = new FenceGate(null, () => !session.IsLost && !extra.IsAnyLost, session.Lost);
             if (_isOver)
             {
                 _client.Close(session);
@@ -106,7 +107,7 @@ internal sealed class SessionLoop : Loop
 
             _setting.Telemetry.SessionStarted(_spec.Incarnation, session.LeaseId, _spec.IsMember);
             _carrier.Parent.Tell(
-                new SessionStarted(session, opened.Member, _gate, _spec.Incarnation), _carrier.Self);
+                new SessionStarted(session, opened.Member, _gate, _spec.Incarnation, extra), _carrier.Self);
             return;
         }
 

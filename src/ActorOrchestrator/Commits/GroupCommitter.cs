@@ -1,3 +1,5 @@
+using ActorOrchestrator.Etcd;
+
 namespace ActorOrchestrator.Commits;
 
 /// <summary>Group commit: one request is in flight, and the next has all parts that arrived meanwhile, so a single
@@ -51,9 +53,12 @@ internal sealed class GroupCommitter<TPart>(Func<List<TPart>, Task> commit)
             }
             catch (Exception failure)
             {
-                // Otherwise the last of many callers would wait for a deadline of each request before its own.
-                group.AddRange(TakeAll());
+                // Those that wait fail too. Otherwise they would overtake the failed ones, and the last of many callers
+                // would wait for a deadline of each request before its own.
+                List<TPart> unsent = TakeAll();
+                Exception ofUnsent = (failure as EtcdException)?.AsNotSent() ?? failure;
                 group.ForEach(part => part.Fail(failure));
+                unsent.ForEach(part => part.Fail(ofUnsent));
             }
         }
     }

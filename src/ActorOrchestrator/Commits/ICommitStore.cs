@@ -9,8 +9,6 @@ internal interface ICommitStore
     /// <param name="request">It may be applied twice, because it is sent again after a lost answer.</param>
     ValueTask<TxnResponse> TxnAsync(TxnRequest request);
 
-    ValueTask<LeaseGrantResponse> GrantLeaseAsync(LeaseGrantRequest request);
-
     ValueTask<StatusResponse> StatusAsync();
 }
 
@@ -20,9 +18,6 @@ internal sealed class EtcdCommitStore(IEtcdClient etcd) : ICommitStore
     private static readonly CallOptions Once = new() { Repeat = RepeatRule.Never };
 
     public ValueTask<TxnResponse> TxnAsync(TxnRequest request) => etcd.Kv.TxnAsync(request, Idempotent);
-
-    public ValueTask<LeaseGrantResponse> GrantLeaseAsync(LeaseGrantRequest request) =>
-        etcd.Lease.GrantAsync(request, Idempotent);
 
     public ValueTask<StatusResponse> StatusAsync() => etcd.Maintenance.StatusAsync(Once);
 }

@@ -66,9 +66,9 @@ internal sealed class SessionWriter(
         {
             try
             {
-                TxnResponse answer = await _setting.Etcd.Kv.TxnAsync(
-                    RequestOf(batch), new CallOptions { Deadline = _setting.Options.RequestTimeout }, closed)
-                    .ConfigureAwait(false);
+                var call = new CallOptions { Deadline = _setting.Options.RequestTimeout, EndsAtElection = true };
+                TxnResponse answer =
+                    await _setting.Etcd.Kv.TxnAsync(RequestOf(batch), call, closed).ConfigureAwait(false);
                 if (answer.Succeeded)
                 {
                     _markerRevision = batch.HasWrites ? answer.Header.Revision : _markerRevision;
@@ -153,7 +153,7 @@ internal sealed class SessionWriter(
         // A request that only reads does no harm if it arrives late.
         if (batch.HasWrites)
         {
-            request.Success.Add(TxnParts.Put(markerKey, ByteString.Empty, member.LeaseId));
+            request.Success.Add(TxnParts.Put(markerKey, ByteString.Empty, member.LeaseId, _markerRevision > 0));
         }
 
         return request;

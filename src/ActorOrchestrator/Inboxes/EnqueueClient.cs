@@ -1,7 +1,6 @@
 using ActorOrchestrator.Activations;
 using ActorOrchestrator.Commits;
 using ActorOrchestrator.Etcd;
-using ActorOrchestrator.Etcd.Leasing;
 using ActorOrchestrator.Etcd.Protocol;
 using ActorOrchestrator.Keys;
 using Google.Protobuf;
@@ -10,19 +9,17 @@ namespace ActorOrchestrator.Inboxes;
 
 /// <summary>Stores the durable messages that come from outside of jobs, by group commit, each with its own guards
 /// and its own result. Thread-safe.</summary>
-/// <remarks>Each message puts a key for its id, with its stamp as the value. That key refuses a repeated id, and tells
-/// a request that is sent again after a lost answer that it was applied.</remarks>
+/// <remarks>Each message puts a key for its id, whose value has its stamp. That key refuses a repeated id, and tells a
+/// request that is sent again after a lost answer that it was applied. <see cref="IdExpiryClient"/> deletes it.
+/// </remarks>
 internal sealed class EnqueueClient(
     ICommitStore store, IInboxLayout layout, TimeProvider time, OrchestratorOptions limits,
     TaskCreationOptions continuations)
 {
     private const long MaxWaitingBytes = 64 * 1024 * 1024;
 
-    // Without an id, the key must only outlast the repetitions of one request.
-    private static readonly TimeSpan WindowWithoutId = TimeSpan.FromSeconds(30);
-
     private readonly InboxGate _gate = new(store, layout, time, limits.TotalInboxLimit, continuations);
-    private readonly DuplicateLeases _leases = new(store, time);
+    private long _requests;
 
     private GroupCommitter<Part> Committer => field ?? LazyInitializer.EnsureInitialized(
         ref field!, () => new GroupCommitter<Part>(AttemptAsync) { CheckRoom = CheckRoom });
@@ -36,9 +33,15 @@ internal sealed class EnqueueClient(
     public Task<bool> SendAsync(
         OutgoingMessage message, JobOptions options, KeyValue? revived, CancellationToken cancel)
     {
+        string? retriedId = revived is null ? null : StoredMessage.Of(layout.Inbox, revived).Header?.Id;
+        string seenName = retriedId is null
+            ? InboxKeys.SeenName(message.Id, message.Stamp)
+            : InboxKeys.SeenNameOfRetry(retriedId, message.Stamp);
         var part = new Part(message, options, revived, new TaskCompletionSource<bool>(continuations), cancel)
         {
-            SeenKey = layout.Inbox.Seen(message.To, message.Id, message.Stamp),
+            SeenName = seenName,
+            SeenKey = layout.Inbox.Seen(message.To, seenName),
+            HasId = message.Reminder is null && (message.Id ?? retriedId) is not null,
             PointerKey = message.Reminder is { } name ? layout.Inbox.ReminderPointer(message.To, name) : null,
         };
         Exception? refusal = Committer.Add(part);
@@ -61,42 +64,38 @@ internal sealed class EnqueueClient(
         await PrepareAsync(parts).ConfigureAwait(false);
         parts.RemoveAll(part => part.IsSettled);
         parts.ForEach(part => part.IsInFlight = true);
-        try
-        {
-            await CommitAsync(parts).ConfigureAwait(false);
-        }
-        catch (EtcdException gone) when (gone.IsLeaseGone())
-        {
-            _leases.Forget();
-        }
-
+        await CommitAsync(parts).ConfigureAwait(false);
         parts.ForEach(part => part.IsInFlight = false);
     }
 
     private async Task PrepareAsync(List<Part> parts)
     {
-        // All probes begin before the first is awaited, so that they share requests.
-        Dictionary<JobAddress, Task<InboxTail?>> tails = [];
+        List<InboxDemand> demands = [];
         foreach (IGrouping<JobAddress, Part> same in parts.GroupBy(part => part.Message.To))
         {
-            tails[same.Key] = _gate
-                .PrepareAsync(same.Key, same.Sum(part => part.Unreserved), same.First().Options.InboxLimit).AsTask();
+            var demand = new InboxDemand(same.Key, same.Sum(part => part.Unreserved), same.First().Options.InboxLimit)
+            {
+                Reminders = same.Count(part => part.Message.Reminder is not null),
+            };
+            demands.Add(demand);
         }
 
-        Task total = _gate.PrepareTotalAsync(parts.Sum(part => part.Unreserved));
-        Task space = _gate.CheckSpaceAsync(limits.AssumedQuotaBytes).AsTask();
-        await Task.WhenAll([.. tails.Values, total, space]).ConfigureAwait(false);
+        Dictionary<JobAddress, InboxTail?> tails = await _gate.PrepareAsync(demands).ConfigureAwait(false);
+        await _gate.CheckSpaceAsync(limits.AssumedQuotaBytes).ConfigureAwait(false);
         foreach (Part part in parts)
         {
             JobAddress path = part.Message.To;
-            part.Tail = await tails[path].ConfigureAwait(false);
+            part.Tail = tails[path];
             if (part.Tail is null or { IsDeleted: true })
             {
                 part.Done.TrySetException(part.Tail is null ? InboxGate.NoSuchJob(path) : InboxGate.BeingDeleted(path));
                 continue;
             }
 
-            part.Refusal = _gate.TryReserve(path, part.Unreserved, part.Options.InboxLimit);
+            part.Refusal = _gate.TryReserve(new InboxDemand(path, part.Unreserved, part.Options.InboxLimit)
+            {
+                Reminders = part.Message.Reminder is null ? 0 : 1,
+            });
             if (part.Refusal is not null && part.Message is { Id: null, Reminder: null })
             {
                 part.Done.TrySetException(part.Refusal);
@@ -104,12 +103,6 @@ internal sealed class EnqueueClient(
             else if (part.Refusal is null)
             {
                 part.Unreserved = 0;
-            }
-
-            if (!part.Done.Task.IsCompleted)
-            {
-                TimeSpan window = part.Message.Id is null ? WindowWithoutId : part.Options.DuplicateWindow;
-                part.Lease = await _leases.TakeAsync(window).ConfigureAwait(false);
             }
         }
     }
@@ -125,10 +118,13 @@ internal sealed class EnqueueClient(
             request.Success.Add(Op.Txn(part.OnlyLooks ? LookFor(part) : RequestOf(part)));
         }
 
-        if (parts.Exists(part => !part.OnlyLooks))
+        DateTimeOffset now = time.GetUtcNow();
+        List<RememberedId> ids = [.. parts.Where(part => !part.OnlyLooks).Select(part => part.RememberedFrom(now))];
+        if (ids.Count > 0)
         {
-            // etcd looks for puts only at the top of a request when it enforces its quota.
-            request.Success.Add(Op.Put(layout.PutMarker.Bytes, ByteString.Empty));
+            // This also makes etcd enforce its quota, for which it looks at the puts at the top of a request.
+            string name = FormattableString.Invariant($"{parts[0].Message.Stamp}-{++_requests:x}");
+            request.Success.Add(RememberedId.PutRecord(layout.Inbox, name, ids));
         }
 
         if (parts.Count > 0)
@@ -151,7 +147,7 @@ internal sealed class EnqueueClient(
         var request = new TxnRequest
         {
             Compare = { Guard.CreateRevision(seen).EqualTo(0) },
-            Success = { Op.Put(seen.Key, ByteString.CopyFromUtf8(message.Stamp), part.Lease) },
+            Success = { Op.Put(seen.Key, ByteString.CopyFromUtf8(part.Entry ?? message.Stamp)) },
         };
         if (part.ReadsGuards)
         {
@@ -206,7 +202,7 @@ internal sealed class EnqueueClient(
             || found.GetValueOrDefault(part.Tail!.SpecKey.ToStringUtf8())?.CreateRevision == part.Tail.SpecCreated;
         if (isSameJob && found.TryGetValue(part.SeenKey, out KeyValue? seen))
         {
-            part.Done.TrySetResult(seen.Value.ToStringUtf8().Equals(part.Message.Stamp, StringComparison.Ordinal));
+            part.Done.TrySetResult(seen.Value.ToStringUtf8().EndsWith(part.Message.Stamp, StringComparison.Ordinal));
             return;
         }
 
@@ -244,7 +240,14 @@ internal sealed class EnqueueClient(
         OutgoingMessage Message, JobOptions Options, KeyValue? Revived, TaskCompletionSource<bool> Done,
         CancellationToken Cancel) : IGroupPart
     {
+        public required string SeenName { get; init; }
+
         public required string SeenKey { get; init; }
+
+        public required bool HasId { get; init; }
+
+        /// <summary>The entry for which its id is kept; null if it has no id.</summary>
+        public string? Entry => HasId ? InboxKeys.CommandName(Tail!.Segment, Message.Stamp) : null;
 
         /// <summary>The key that has the reminder's name; null for a command.</summary>
         public required string? PointerKey { get; init; }
@@ -265,8 +268,6 @@ internal sealed class EnqueueClient(
 
         public InboxTail? Tail { get; set; }
 
-        public long Lease { get; set; }
-
         public bool ClosesSegment { get; set; }
 
         /// <summary>Whether a failure shows which guard has failed. etcd's work grows with the branch that is not taken
@@ -281,12 +282,21 @@ internal sealed class EnqueueClient(
 
         public bool OnlyLooks => Refusal is not null;
 
+        public RememberedId RememberedFrom(DateTimeOffset now)
+        {
+            // Without an id, the key must only outlast the repetitions of one request.
+            DateTimeOffset end = Message.Id is null ? now : now + Options.DuplicateWindow;
+            return new RememberedId(Message.To, SeenName, Entry, end.ToUnixTimeSeconds() + RememberedId.SlackSeconds);
+        }
+
         public void Fail(Exception failure)
         {
             // etcd may apply the request that fills it, and still answer that it is full.
             bool isFull = !IsInFlight && failure is EtcdException refused && refused.Is(EtcdErrorTexts.NoSpace);
             string code = isFull ? "AO-JOB-0330" : "AO-JOB-0305";
-            Done.TrySetException(new JobException(code, failure.Message, isOutcomeUnknown: IsInFlight, failure));
+            bool wasSent = IsInFlight && failure is not EtcdException { Sent: SendState.NotSent };
+            string text = !IsInFlight && failure is EtcdException other ? other.AsNotSent().Message : failure.Message;
+            Done.TrySetException(new JobException(code, text, isOutcomeUnknown: wasSent, failure));
         }
     }
 }

@@ -8,7 +8,7 @@ internal interface IInboxLayout
 {
     InboxKeys Inbox { get; }
 
-    /// <summary>Put by each request that adds entries, so that etcd enforces its quota.</summary>
+    /// <summary>Put by each request that creates an inbox, so that etcd enforces its quota.</summary>
     EtcdKey PutMarker { get; }
 
     /// <summary>The key that exists as long as the receiver does. An inbox that is older belongs to an earlier one.
@@ -16,6 +16,9 @@ internal interface IInboxLayout
     EtcdKey ReceiverKey(JobAddress address);
 
     bool IsBeingDeleted(KeyState receiver);
+
+    /// <summary>False if the receiver is paused or has ended, so that its commands would pile up.</summary>
+    bool ShouldRun(KeyState receiver);
 
     /// <summary>Adds reads to the end of a transaction.</summary>
     /// <returns>Finds in the answer what the receiver has reported of a long delivery.</returns>

@@ -367,25 +367,28 @@ internal sealed class InboxCommit(
     private async Task<JobException?> TryPrepareAsync()
     {
         InboxGate gate = context.Gate;
-        (JobAddress Path, int Weight, long Limit)[] demands =
+        InboxDemand[] demands =
         [
             .. from same in changes.Messages.GroupBy(message => message.To)
-               select (same.Key, _isReserved ? 0 : same.Sum(message => message.Weight), context.LimitOf(same.Key)),
+               let weight = _isReserved ? 0 : same.Sum(message => message.Weight)
+               select new InboxDemand(same.Key, weight, context.LimitOf(same.Key))
+               {
+                   Reminders = same.Count(message => message.Reminder is not null),
+               },
         ];
-        await gate.PrepareTotalAsync(demands.Sum(demand => demand.Weight)).ConfigureAwait(false);
-        InboxTail?[] tails = await Task.WhenAll(
-            demands.Select(demand => gate.PrepareAsync(demand.Path, demand.Weight, demand.Limit).AsTask()))
-            .ConfigureAwait(false);
+        Dictionary<JobAddress, InboxTail?> tails = await gate.PrepareAsync(demands).ConfigureAwait(false);
         _tails.Clear();
-        foreach (((JobAddress target, int weight, long limit), InboxTail? tail) in demands.Zip(tails))
+        foreach (InboxDemand demand in demands)
         {
+            JobAddress target = demand.Path;
+            InboxTail? tail = tails[target];
             // A job that is being deleted may finish its last handler, which may set its own next reminder.
             if (tail is { IsDeleted: true } && target != path)
             {
                 return InboxGate.BeingDeleted(target);
             }
 
-            if ((tail is null ? InboxGate.NoSuchJob(target) : gate.TryReserve(target, weight, limit)) is { } refusal)
+            if ((tail is null ? InboxGate.NoSuchJob(target) : gate.TryReserve(demand)) is { } refusal)
             {
                 return refusal;
             }

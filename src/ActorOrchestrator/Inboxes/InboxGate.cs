@@ -30,52 +30,22 @@ internal sealed class InboxGate(
 
     private TimeSpan Now => time.GetElapsedTime(0);
 
+    // Then each count of all inboxes is both expensive and soon used up.
+    private bool IsCrowded => _total.Counted >= totalLimit * 4 / 5;
+
     /// <summary>Learns what <see cref="TryReserve"/> needs.</summary>
-    /// <param name="path">The job.</param>
-    /// <param name="weight">Of all that is about to be added to it; 0 if that is reserved already.</param>
-    /// <param name="limit">Of the job's inbox.</param>
-    /// <returns>Null if there is no such job.</returns>
-    /// <exception cref="EtcdException">It could not be read.</exception>
-    public async ValueTask<InboxTail?> PrepareAsync(JobAddress path, int weight, long limit)
+    /// <param name="demands">One for each job.</param>
+    /// <returns>The tails of those jobs; null for one that does not exist.</returns>
+    /// <exception cref="EtcdException">They could not be read.</exception>
+    public async Task<Dictionary<JobAddress, InboxTail?>> PrepareAsync(IReadOnlyList<InboxDemand> demands)
     {
-        Target target;
-        bool needsCount;
-        Task? running;
-        lock (_lock)
-        {
-            target = TargetOf(path);
-            needsCount = weight > 0 && target.Allowance.NeedsCount(weight, limit, Now);
-            if (target.Tail is { IsDeleted: false } known && !needsCount)
-            {
-                return known;
-            }
-
-            running = target.Probe;
-        }
-
-        // The saves of many jobs may wait for the same target.
-        if (running is not { IsCompleted: false })
-        {
-            target.Probe = running = ProbeAsync(path, target, needsCount);
-        }
-
-        await Join(running).ConfigureAwait(false);
-        return target.Probed;
-    }
-
-    /// <summary>Counts all inboxes, if that is due.</summary>
-    /// <exception cref="EtcdException">They could not be counted.</exception>
-    public Task PrepareTotalAsync(int weight)
-    {
-        lock (_lock)
-        {
-            if (weight == 0 || !_total.NeedsCount(weight, totalLimit, Now))
-            {
-                return Task.CompletedTask;
-            }
-        }
-
-        return Join(_totalCount.IsCompleted ? _totalCount = CountTotalAsync() : _totalCount);
+        int weight = demands.Sum(demand => demand.Weight);
+        await CountTotalIfAsync(weight, () => !IsCrowded).ConfigureAwait(false);
+        // All probes begin before the first is awaited, so that they share requests.
+        InboxTail?[] tails =
+            await Task.WhenAll(demands.Select(one => FindTailAsync(one, weight))).ConfigureAwait(false);
+        await CountTotalIfAsync(weight, () => IsCrowded && !demands.All(IsExempt)).ConfigureAwait(false);
+        return demands.Zip(tails).ToDictionary(pair => pair.First.Path, pair => pair.Second);
     }
 
     /// <summary>Asks how full etcd is, if that is due. From then on <see cref="TryReserve"/> refuses what would take
@@ -96,10 +66,8 @@ internal sealed class InboxGate(
         {
             StatusResponse status = await store.StatusAsync().ConfigureAwait(false);
 
-            // A file that has outgrown the assumed quota shows that the real one is larger.
-            var usage = StoreUsage.Of(status);
-            bool isAsAssumed = usage.IsAssumed && status.DbSize <= assumedQuotaBytes;
-            isFull = (isAsAssumed ? usage with { QuotaBytes = assumedQuotaBytes } : usage).IsNearlyFull;
+            var quota = new StoreQuota(store, layout.Inbox.Quota, assumedQuotaBytes);
+            isFull = (await quota.UsageOfAsync(status).ConfigureAwait(false)).IsNearlyFull;
         }
         catch (EtcdException)
         {
@@ -113,12 +81,13 @@ internal sealed class InboxGate(
     }
 
     /// <returns>Null if the weight is reserved, and otherwise why it is not.</returns>
-    public JobException? TryReserve(JobAddress path, int weight, long limit)
+    public JobException? TryReserve(InboxDemand demand)
     {
+        int weight = demand.Weight;
         lock (_lock)
         {
-            Target target = TargetOf(path);
-            if (weight > 0 && WhyFull(path, target, weight, limit) is { } why)
+            Target target = TargetOf(demand.Path);
+            if (weight > 0 && WhyFull(demand, target) is { } why)
             {
                 return new JobException("AO-JOB-0330", why);
             }
@@ -126,6 +95,7 @@ internal sealed class InboxGate(
             target.Allowance.Spend(weight);
             _total.Spend(weight);
             target.SegmentUse += weight;
+            target.AddedReminders += demand.Reminders;
             _weightSinceSpaceCheck += weight;
             return null;
         }
@@ -184,24 +154,34 @@ internal sealed class InboxGate(
     private static long WeightOf(IEnumerable<ResponseOp> counts) =>
         counts.Zip([2, .. InboxKeys.LargeWeights], (count, weight) => count.ResponseRange.Count * (weight - 1)).Sum();
 
+    private static RequestOp CountWithFirstKey(KeyRange range) =>
+        Op.Get(new RangeRequest { Key = range.Key, RangeEnd = range.End, KeysOnly = true, Limit = 1 });
+
     // A large entry is counted once among all entries, and for the rest of its weight by its marker.
     private IEnumerable<RequestOp> Counts(string? path) =>
     [
-        TxnParts.Count(path is null ? layout.Inbox.All.Range : layout.Inbox.Entries(path)),
+        path is null ? TxnParts.Count(layout.Inbox.All.Range) : CountWithFirstKey(layout.Inbox.Entries(path)),
         .. InboxKeys.LargeWeights.Select(weight => TxnParts.Count(layout.Inbox.WeightMarkers(weight, path))),
     ];
 
-    private string? WhyFull(JobAddress path, Target target, int weight, long limit)
+    private bool IsExempt(InboxDemand demand)
     {
+        Target target = TargetOf(demand.Path);
+        return demand.Weight == 0 || demand.IsExempt(target.KeepsUp, target.Reminders + target.AddedReminders);
+    }
+
+    private string? WhyFull(InboxDemand demand, Target target)
+    {
+        (JobAddress path, int weight, long limit) = demand;
         if (!target.Allowance.HasRoom(weight, limit))
         {
             return $"The inbox of {path} has reached its limit of {limit} (JobOptions.InboxLimit). {Weights}";
         }
 
-        if (!_total.HasRoom(weight, totalLimit))
+        if (!_total.HasRoom(weight, totalLimit) && !IsExempt(demand))
         {
             return $"The inboxes of all jobs together have reached their limit of {totalLimit} (TotalInboxLimit). "
-                + Weights;
+                + $"Only jobs that keep up with their commands take more of them. {Weights}";
         }
 
         return _foundFullAt is null
@@ -238,6 +218,53 @@ internal sealed class InboxGate(
         }
     }
 
+    /// <param name="totalWeight">Of this demand and those that go with it.</param>
+    private async Task<InboxTail?> FindTailAsync(InboxDemand demand, int totalWeight)
+    {
+        Target target;
+        bool needsCount;
+        Task? running;
+        lock (_lock)
+        {
+            target = TargetOf(demand.Path);
+            target.KeepsUp = Now < target.KeepsUpUntil;
+            bool needsExemption = IsCrowded || !_total.HasRoom(totalWeight, totalLimit);
+            // Added reminders may have replaced others, so only a count can show that they are too many.
+            bool mayBecomeExempt = target.Allowance.IsPauseOver(Now)
+                || demand.IsExempt(target.KeepsUp, target.Reminders);
+            needsCount = (demand.Weight > 0 && target.Allowance.NeedsCount(demand.Weight, demand.Limit, Now))
+                || (needsExemption && !IsExempt(demand) && mayBecomeExempt);
+            if (target.Tail is { IsDeleted: false } known && !needsCount)
+            {
+                return known;
+            }
+
+            running = target.Probe;
+        }
+
+        // The saves of many jobs may wait for the same target.
+        if (running is not { IsCompleted: false })
+        {
+            target.Probe = running = ProbeAsync(demand.Path, target, needsCount);
+        }
+
+        await Join(running).ConfigureAwait(false);
+        return target.Probed;
+    }
+
+    private Task CountTotalIfAsync(int weight, Func<bool> isWanted)
+    {
+        lock (_lock)
+        {
+            if (weight == 0 || !_total.NeedsCount(weight, totalLimit, Now) || !isWanted())
+            {
+                return Task.CompletedTask;
+            }
+        }
+
+        return Join(_totalCount.IsCompleted ? _totalCount = CountTotalAsync() : _totalCount);
+    }
+
     private async Task CountTotalAsync()
     {
         TxnResponse counts = await store.TxnAsync(new TxnRequest { Success = { Counts(path: null) } })
@@ -252,10 +279,11 @@ internal sealed class InboxGate(
     {
         EtcdKey specKey = layout.ReceiverKey(path);
         var tailKey = EtcdKey.Of(layout.Inbox.Tail(path));
+        KeyRange reminders = layout.Inbox.Entries(path, InboxKeys.Reminders);
         while (true)
         {
             var read = new TxnRequest { Success = { TxnParts.Read(specKey, withValue: true), TxnParts.Read(tailKey) } };
-            read.Success.AddRange(needsCount ? Counts(path) : []);
+            read.Success.AddRange(needsCount ? [.. Counts(path), TxnParts.Count(reminders)] : []);
             TxnResponse found = await _shared.SendAsync(tailKey, read, CancellationToken.None).ConfigureAwait(false);
             KeyState? spec = TxnParts.StateOf(found.Responses[0]), tail = TxnParts.StateOf(found.Responses[1]);
             if (spec is null || tail?.CreateRevision > spec.CreateRevision)
@@ -266,8 +294,9 @@ internal sealed class InboxGate(
                     {
                         SpecModified = spec.ModRevision,
                         IsDeleted = layout.IsBeingDeleted(spec),
+                        ShouldRun = layout.ShouldRun(spec),
                     };
-                OnProbed(target, probed, needsCount ? WeightOf(found.Responses.Skip(2)) : null);
+                OnProbed(target, probed, [.. found.Responses.Skip(2)]);
                 return;
             }
 
@@ -287,8 +316,18 @@ internal sealed class InboxGate(
         };
     }
 
-    private void OnProbed(Target target, InboxTail? tail, long? weight)
+    // Commands come first in an inbox, and those of the oldest segment first among them.
+    private TimeSpan LongestWait(RangeResponse entries)
     {
+        string? name = entries.Kvs is [var first] ? layout.Inbox.Parse(first.Key.ToStringUtf8())?.Name : null;
+        bool isCommand = name?.StartsWith(InboxKeys.Commands, StringComparison.Ordinal) is true;
+        return isCommand ? time.GetUtcNow() - InboxKeys.StampedAt(name!) : TimeSpan.Zero;
+    }
+
+    /// <param name="counts">Empty if the inbox was not counted.</param>
+    private void OnProbed(Target target, InboxTail? tail, ResponseOp[] counts)
+    {
+        long? weight = counts is [] ? null : WeightOf(counts);
         lock (_lock)
         {
             // A backlog that short-lived senders build up must be cut into segments too.
@@ -301,6 +340,10 @@ internal sealed class InboxGate(
             if (weight is { } counted)
             {
                 target.Allowance.OnCounted(counted, Now);
+                target.Reminders = counts[^1].ResponseRange.Count;
+                target.AddedReminders = 0;
+                target.KeepsUpUntil = Now + InboxDemand.MaxWait - LongestWait(counts[0].ResponseRange);
+                target.KeepsUp = Now < target.KeepsUpUntil;
             }
         }
     }
@@ -316,6 +359,17 @@ internal sealed class InboxGate(
         public InboxTail? Probed { get; set; }
 
         public Task? Probe { get; set; }
+
+        /// <summary>As last counted.</summary>
+        public long Reminders { get; set; }
+
+        public int AddedReminders { get; set; }
+
+        /// <summary>Until then, none of its commands can have waited for too long.</summary>
+        public TimeSpan KeepsUpUntil { get; set; }
+
+        /// <summary>As of the last preparation, so that the time does not run out before the reservation.</summary>
+        public bool KeepsUp { get => field && Probed is { ShouldRun: true }; set; }
 
         /// <summary>The weight that this sender has added to the open segment.</summary>
         public int SegmentUse { get; set; }

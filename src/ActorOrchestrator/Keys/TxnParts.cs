@@ -22,6 +22,13 @@ internal static class TxnParts
 
     public static RequestOp Put(EtcdKey key, ByteString value, long lease) => Op.Put(key.Bytes, value, lease);
 
+    /// <summary>Puts a key without naming the lease that it has already. For a login other than root, etcd checks the
+    /// permission for every key of a lease that a put names, and a session's lease can have thousands.</summary>
+    /// <param name="hasLease">Whether the transaction's guards ensure that the key exists under this lease.</param>
+    public static RequestOp Put(EtcdKey key, ByteString value, long lease, bool hasLease) => hasLease && lease != 0
+        ? Op.Put(new PutRequest { Key = key.Bytes, Value = value, IgnoreLease = true })
+        : Put(key, value, lease);
+
     public static RequestOp Delete(EtcdKey key) => Op.Delete(KeyRange.Single(key.Bytes));
 
     /// <summary>The key of a range that was written last.</summary>

@@ -77,7 +77,7 @@ public sealed class CommandTests
     [Fact]
     public async Task Lost_answers_neither_repeat_a_command_without_an_id_nor_one_that_a_save_has_enqueued()
     {
-        FaultPlan faults = new FaultPlan(1, [])
+        FaultPlan faults = new FaultPlan(2, [])
             .With(new FaultTrigger.Chance(0.3), new Fault.DropResponse(), new FaultMatch(Method: "Txn"));
         await using Mailroom room = await Mailroom.StartAsync(members: 2, etcd: new() { Faults = faults });
         await room.Jobs.MoveAsync("a", "node-1");
@@ -93,16 +93,6 @@ public sealed class CommandTests
 
         await room.WaitAsync(120);
         Assert.Equal(60, await room.CountedAsync("b"));
-    }
-
-    [Fact]
-    public async Task A_command_is_stored_although_the_lease_of_the_ids_was_revoked()
-    {
-        await using Mailroom room = await Mailroom.StartAsync();
-        await room.Jobs.EnqueueAsync("a", new Note("1"), id: "1");
-        room.Cluster.Etcd.RevokeLease(room.Cluster.Find(EtcdKey.Of($"{Mailroom.Root}seen/boxes/a/1"))!.LeaseId);
-
-        Assert.True(await room.Jobs.EnqueueAsync("a", new Note("2"), id: "2"));
     }
 
     [Fact]

@@ -47,7 +47,8 @@ public sealed class ReminderTests
         await room.WaitAsync(100);
         Assert.Equal(["x"], room.Texts);
 
-        int Transactions() => room.Cluster.Etcd.History.Calls.Count(call => call.Request is TxnRequest);
+        int Transactions() => room.Cluster.Etcd.History.Calls.Count(call => call.Request is TxnRequest txn
+            && !txn.Success.All(op => op.RequestRange?.Key.Span.IndexOf("/expiry/"u8) >= 0));
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using ActorOrchestrator.Monitoring;
+using ActorOrchestrator.Simulation.Tests.Durable;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using static ActorOrchestrator.OrchestratorProtocol;
 
@@ -25,6 +26,30 @@ public sealed class StoreSpaceTests
         long[] revisions = Compactions(cluster);
         Assert.Equal(4, revisions.Length);
         Assert.InRange(cluster.Etcd.Revision - revisions[^1], 55, 120);
+    }
+
+    [Fact]
+    public async Task The_leader_compacts_before_its_interval_when_history_has_filled_half_of_the_assumed_quota()
+    {
+        await using Mailroom room = await StartSmallAsync(o => o.CompactionInterval = Second * 3_600);
+
+        await SendLargeCommandsAsync(room, count: 300);
+
+        Assert.InRange(Compactions(room.Cluster).Length, 3, 12);
+    }
+
+    [Fact]
+    public async Task A_member_without_the_option_goes_by_the_assumed_quota_of_the_leader()
+    {
+        await using Mailroom room = await StartSmallAsync(_ => { });
+        TestMember other = await room.Cluster.AddMemberAsync(o => o.Advanced.AssumedQuotaBytes = 2L << 30);
+        await room.WaitAsync(10);
+
+        await Assert.ThrowsAsync<JobException>(() => SendLargeCommandsAsync(room, count: 300));
+
+        JobException refused =
+            await Assert.ThrowsAsync<JobException>(() => other.Jobs<int>().EnqueueAsync("a", new Note("x")));
+        Assert.Contains("four fifths of its quota", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -73,6 +98,18 @@ public sealed class StoreSpaceTests
         await cluster.StopAsync(cluster.Members[0]);
 
         Assert.InRange(cluster.Time.Elapsed - before, Second * 10, Second * 14);
+    }
+
+    private static Task<Mailroom> StartSmallAsync(Action<OrchestratorOptions> configure) => Mailroom.StartAsync(
+        options: configure + (o => o.Advanced.AssumedQuotaBytes = 8 << 20), etcd: new() { QuotaBytes = 8 << 20 });
+
+    private static async Task SendLargeCommandsAsync(Mailroom room, int count)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            await room.Jobs.EnqueueAsync("a", new Note(new string('x', 60_000)));
+            await room.WaitAsync(0.1);
+        }
     }
 
     private static long[] Compactions(TestCluster cluster) =>

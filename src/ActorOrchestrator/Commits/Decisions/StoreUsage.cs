@@ -9,7 +9,7 @@ namespace ActorOrchestrator.Commits;
 internal sealed record StoreUsage(long UsedBytes, long QuotaBytes, bool IsAssumed)
 {
     // etcd's default, and for a store above that the largest quota that it advises.
-    private const long DefaultQuota = 2L << 30;
+    public const long DefaultQuota = 2L << 30;
     private const long LargestQuota = 8L << 30;
 
     public double Share => QuotaBytes > 0 ? (double)UsedBytes / QuotaBytes : 0;
@@ -17,10 +17,12 @@ internal sealed record StoreUsage(long UsedBytes, long QuotaBytes, bool IsAssume
     /// <summary>The embedded etcd lets history fill three quarters, so less is no sign of trouble.</summary>
     public bool IsNearlyFull => Share >= 0.8;
 
-    public static StoreUsage Of(StatusResponse status)
+    /// <param name="assumedBytes">The quota of an etcd that does not report it.</param>
+    public static StoreUsage Of(StatusResponse status, long assumedBytes = DefaultQuota)
     {
         long used = status.DbSizeInUse > 0 ? status.DbSizeInUse : status.DbSize;
-        long assumed = status.DbSize > DefaultQuota ? LargestQuota : DefaultQuota;
+        // If nobody has stated a quota, a file that has outgrown the default shows that the real one is larger.
+        long assumed = assumedBytes == DefaultQuota && status.DbSize > DefaultQuota ? LargestQuota : assumedBytes;
         bool isAssumed = status.DbSizeQuota == 0;
         return new StoreUsage(used, isAssumed ? assumed : status.DbSizeQuota, isAssumed);
     }

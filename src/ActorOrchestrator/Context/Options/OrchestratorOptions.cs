@@ -101,14 +101,15 @@ public sealed partial class OrchestratorOptions
     public int RestartBurst { get; set => field = Sources.ByCode(value); } = 2;
 
     /// <summary>How many durable commands, reminders and dead letters all jobs together may have. One above 1 KiB
-    /// counts as 4, 16 or 64.</summary>
+    /// counts as 4, 16 or 64. Beyond it, only jobs that keep up with their commands take more.</summary>
     /// <value>The default is 250,000; 1 to 100,000,000.</value>
     [Allowed("1", "100000000")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public int TotalInboxLimit { get; set => field = Sources.ByCode(value); } = 250_000;
 
     /// <summary>The quota of an etcd that does not report it, as before 3.6. Durable commands and reminders are refused
-    /// while etcd uses four fifths of it.</summary>
+    /// while etcd uses four fifths of it, and an alert says so. A process that has the default uses the leader's value.
+    /// </summary>
     /// <value>The default is 2 GiB, as in etcd; 1 MiB to 1024 GiB.</value>
     [Allowed("1MiB", "1024GiB")]
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -140,9 +141,10 @@ public sealed partial class OrchestratorOptions
     [EditorBrowsable(EditorBrowsableState.Never)]
     public TimeSpan DrainDelay { get; set => field = Sources.ByCode(value); } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How often the leader compacts etcd, each time to the revision of one interval ago. That removes the
-    /// history of all keys, also those of other applications. The embedded etcd does not need it. With authentication
-    /// it needs the role root, so prefer etcd's own <c>--auto-compaction-retention</c>.</summary>
+    /// <summary>How often the leader compacts etcd, each time to the revision of one interval ago. It compacts
+    /// sooner when etcd uses half of its quota. That removes the history of all keys, also those of other applications.
+    /// The embedded etcd does not need it. With authentication it needs the role root, so prefer etcd's own
+    /// <c>--auto-compaction-retention</c>.</summary>
     /// <value>The default is null: never. 1 second to 24 hours.</value>
     [Allowed("1s", "24h")]
     public TimeSpan? CompactionInterval { get; set => field = Sources.ByCode(value); }
@@ -194,6 +196,9 @@ public sealed partial class OrchestratorOptions
     internal List<ReactorRegistration> Reactors { get; } = [];
 
     internal MonitorOptions Monitor { get; } = new();
+
+    /// <summary>Lets a test spread a few claims over leases, also without a login.</summary>
+    internal int? ClaimsPerLease { get; set; }
 
     /// <summary>See <c>AddInput</c>.</summary>
     internal List<InputCodec> Inputs { get; } = [];

@@ -21,10 +21,6 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
     /// <summary>Brings the stored keys to this program's version; then <see cref="MigrationEnded"/>.</summary>
     public void Migrate(SchemaMigrationClient migration, FenceGate gate) => _ = MigrateAsync(migration, gate);
 
-    /// <summary>Reads the current revision, and compacts; then <see cref="HistoryCompactor.Compacted"/>.</summary>
-    /// <param name="revision">0 to only read.</param>
-    public void Compact(long revision) => _ = CompactAsync(revision);
-
     public void Dispose()
     {
         _stopping.Cancel();
@@ -62,29 +58,6 @@ internal sealed class OrchestratorClient(OrchestratorSetting setting, IPeer loop
         }
 
         loop.Tell(read, loop);
-    }
-
-    private async Task CompactAsync(long revision)
-    {
-        var compacted = new HistoryCompactor.Compacted(Current: null, Failure: null);
-        try
-        {
-            CancellationToken stopping = _stopping.Token;
-            var read = new RangeRequest { Key = setting.Reserved.SchemaVersion.Bytes, CountOnly = true };
-            RangeResponse found = await setting.Etcd.Kv.RangeAsync(read, default, stopping).ConfigureAwait(false);
-            compacted = compacted with { Current = found.Header.Revision };
-            if (revision > 0)
-            {
-                await setting.Etcd.Kv.CompactAsync(new() { Revision = revision }, default, stopping)
-                    .ConfigureAwait(false);
-            }
-        }
-        catch (Exception failure)
-        {
-            compacted = compacted with { Failure = StoreFailure.Of(failure) };
-        }
-
-        loop.Tell(compacted, loop);
     }
 
     private async Task MigrateAsync(SchemaMigrationClient migration, FenceGate gate)

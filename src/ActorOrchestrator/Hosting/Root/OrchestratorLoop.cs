@@ -32,7 +32,7 @@ internal sealed class OrchestratorLoop : Loop
     private readonly CommandRouter _router;
     private readonly JobHosting _jobs;
     private readonly Mirrors _mirrors;
-    private readonly HistoryCompactor _compactor;
+    private readonly StoreUpkeep _upkeep;
 
     public OrchestratorLoop(ICarrier carrier, OrchestratorSetting setting)
     {
@@ -52,7 +52,7 @@ internal sealed class OrchestratorLoop : Loop
         _router = new CommandRouter(carrier, _state, _trees, _orders);
         _jobs = new JobHosting(carrier, setting, _state, _trees, _shutdown, _supervisor);
         _mirrors = new Mirrors(carrier, _state);
-        _compactor = new HistoryCompactor(carrier, setting, _state, _client);
+        _upkeep = new StoreUpkeep(carrier, setting, _state);
     }
 
     public override void Begin()
@@ -66,7 +66,7 @@ internal sealed class OrchestratorLoop : Loop
         _listeners.StartActors();
         _jobs.Begin();
         _sessions.OpenMember();
-        _compactor.Begin();
+        _upkeep.Begin();
         if (_trees.Slots.Any(slot => slot.Scope is ReactorScope.Standalone))
         {
             _sessions.OpenStandalone();
@@ -78,7 +78,7 @@ internal sealed class OrchestratorLoop : Loop
         bool isKnown = _orders.Handle(message) || _jobs.Handle(message) || _mirrors.Handle(message)
             || _subscriptions.Handle(message, sender) || _supervisor.Handle(message, sender)
             || HandleRequest(message, sender) || HandleLife(message, sender) || _candidacy.Handle(message, sender)
-            || _shutdown.Handle(message, sender) || _status.Handle(message, sender) || _compactor.Handle(message);
+            || _shutdown.Handle(message, sender) || _status.Handle(message, sender) || _upkeep.Handle(message);
         _subscriptions.Update();
         _jobs.Update();
         return isKnown;
@@ -89,6 +89,7 @@ internal sealed class OrchestratorLoop : Loop
         _setting.Board.End();
         _client.Dispose();
         _orders.Dispose();
+        _upkeep.Dispose();
         _candidacy.EndResign(TenureEnd.SessionLost);
         _shutdown.End();
         _subscriptions.End();

@@ -2,13 +2,19 @@ namespace ActorOrchestrator.Inboxes;
 
 /// <summary>Estimates how much an inbox holds, or all of them, between two counts. Pure.</summary>
 /// <remarks>Counting walks the keys, so a sender counts again only when it has used an eighth of the room that it saw.
-/// One sender therefore never exceeds the limit, and up to eight together do not either.</remarks>
+/// One sender therefore never exceeds the limit, and up to eight together do so by at most a hundredth each.
+/// </remarks>
 internal sealed class Allowance
 {
     private const int Shares = 8;
 
-    // So that a flood of refused commands does not become a flood of counts.
-    private static readonly TimeSpan RefusalAge = TimeSpan.FromMilliseconds(250);
+    // In the last hundredth, the shares would be so small that nearly every command pays for a count.
+    private const int LastPart = 100;
+
+    // So that a flood of refused commands does not become a flood of counts. A count takes etcd about half a
+    // microsecond for each key.
+    private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan PausePerKey = TimeSpan.FromMicroseconds(20);
 
     // A slow sender must also notice what others have added.
     private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(1);
@@ -27,7 +33,7 @@ internal sealed class Allowance
 
         long room = limit - Counted;
         bool isShareUsed = _spent + weight > room / Shares;
-        return room <= 0 ? now - countedAt >= RefusalAge : isShareUsed || now - countedAt >= MaxAge;
+        return room <= limit / LastPart ? IsPauseOver(now) : isShareUsed || now - countedAt >= MaxAge;
     }
 
     public void OnCounted(long weight, TimeSpan now) => (Counted, _spent, _countedAt) = (weight, 0, now);
@@ -35,4 +41,7 @@ internal sealed class Allowance
     public bool HasRoom(int weight, long limit) => Counted + _spent + weight <= limit;
 
     public void Spend(int weight) => _spent += weight;
+
+    public bool IsPauseOver(TimeSpan now) =>
+        _countedAt is not { } countedAt || (now - countedAt >= MinPause && now - countedAt >= PausePerKey * Counted);
 }

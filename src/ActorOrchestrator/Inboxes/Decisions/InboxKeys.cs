@@ -22,6 +22,21 @@ internal sealed class InboxKeys(string root)
 
     public string CursorsPrefix => $"{root}cursor/";
 
+    /// <summary>See <c>StoreQuota</c>.</summary>
+    public string Quota => $"{root}quota";
+
+    public KeyRange AllSeen => KeyRange.Prefix($"{root}seen/");
+
+    /// <summary>Exists when a long search has found no id of release 0.4.0, so that it is not repeated.</summary>
+    public string NoLeasedIds => $"{root}no-leased-ids";
+
+    /// <summary>No escaped id begins like the name for a message without one, or has a slash.</summary>
+    public static string SeenName(string? id, string stamp) => id is null ? $"%-{stamp}" : IdText.Escape(id);
+
+    /// <summary>For a dead letter that is retried. It lies below the key of its id, which stays while it exists.
+    /// </summary>
+    public static string SeenNameOfRetry(string id, string stamp) => $"{IdText.Escape(id)}/{stamp}";
+
     public static string CommandName(long segment, string stamp) => $"{Commands}{Hex(segment)}/{stamp}";
 
     public static string ReminderName(DateTimeOffset dueAt, string stamp) =>
@@ -44,6 +59,9 @@ internal sealed class InboxKeys(string root)
     /// </summary>
     public static string Stamp(long ticks, int sender, int weight) =>
         string.Create(CultureInfo.InvariantCulture, $"{ticks:x16}{sender:x8}-{weight}");
+
+    /// <summary>When an entry was stamped, by its sender's clock; the earliest time if the name has no stamp.</summary>
+    public static DateTimeOffset StampedAt(string name) => TimeOf(Reminders + StampOf(name));
 
     public static int WeightOf(string name) =>
         int.TryParse(name.AsSpan(name.LastIndexOf('-') + 1), CultureInfo.InvariantCulture, out int weight)
@@ -87,10 +105,15 @@ internal sealed class InboxKeys(string root)
     /// <summary>Has the name of a reminder's entry.</summary>
     public string ReminderPointer(string path, string reminder) => $"{root}reminder/{path}/{IdText.Escape(reminder)}";
 
-    /// <summary>Exists, under a lease, while a repetition is ignored. No escaped id begins like a stamp's key.
-    /// </summary>
-    public string Seen(string path, string? id, string stamp) =>
-        id is null ? $"{root}seen/{path}/%-{stamp}" : $"{root}seen/{path}/{IdText.Escape(id)}";
+    /// <summary>Exists while a repetition is ignored. Its value ends with the command's stamp.</summary>
+    /// <param name="name">See <see cref="SeenName"/>.</param>
+    public string Seen(string path, string name) => $"{root}seen/{path}/{name}";
+
+    /// <summary>See <see cref="RememberedId"/>. Another format would get another folder.</summary>
+    public string ExpiryRecord(long unixSeconds, string name) => $"{root}expiry/{Hex(unixSeconds)}/{name}";
+
+    public KeyRange ExpiryRecordsUntil(long unixSeconds) =>
+        KeyRange.Between(ExpiryRecord(0, ""), ExpiryRecord(unixSeconds + 1, ""));
 
     /// <summary>Exists beside a large entry, because etcd can count keys but cannot add up their sizes. Null for an
     /// entry of weight 1.</summary>

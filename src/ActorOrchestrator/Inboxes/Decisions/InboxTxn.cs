@@ -139,4 +139,7 @@ internal sealed record InboxTail(ByteString SpecKey, long SpecCreated, ByteStrin
 
     /// <summary>Whether the job is being deleted, and would never handle a new entry.</summary>
     public required bool IsDeleted { get; init; }
+
+    /// <inheritdoc cref="IInboxLayout.ShouldRun"/>
+    public bool ShouldRun { get; init; }
 }

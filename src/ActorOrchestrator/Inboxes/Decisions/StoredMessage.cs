@@ -134,4 +134,5 @@ internal sealed record MessageHeader(int Version, string Type, DateTimeOffset St
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(MessageHeader))]
+[JsonSerializable(typeof(List<RememberedId>))]
 internal sealed partial class DurableJson : JsonSerializerContext;

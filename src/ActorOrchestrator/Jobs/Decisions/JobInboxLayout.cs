@@ -16,6 +16,9 @@ internal sealed class JobInboxLayout(JobKeys keys) : IInboxLayout
     public bool IsBeingDeleted(KeyState receiver) =>
         receiver.Read(keys.Specs.Form) is Lookup<JobSpec>.Found { Value.Deleted: true };
 
+    public bool ShouldRun(KeyState receiver) =>
+        receiver.Read(keys.Specs.Form) is Lookup<JobSpec>.Found { Value.ShouldRun: true };
+
     public Func<TxnResponse, RunningDelivery?> ReadRunningDelivery(JobAddress address, TxnRequest request)
     {
         request.Success.Add(TxnParts.Read(keys.Claims.At(address).Key));

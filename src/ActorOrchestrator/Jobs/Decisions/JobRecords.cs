@@ -125,6 +125,10 @@ internal sealed record Claim(string Member, DateTimeOffset Since, string Why)
     /// <summary>Whether a move for balance would lose work, or disturb the search for the cause of a crash.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsImmovable { get; init; }
+
+    /// <summary>The lease of the owner's session, if the claim lies under another one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long? Session { get; init; }
 }
 
 /// <summary>The failures of a job. Its holder writes this.</summary>

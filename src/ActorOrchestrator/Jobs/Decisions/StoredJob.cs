@@ -19,6 +19,9 @@ internal sealed record StoredJob(
 
     public Claim? Claim => ValueOf(ClaimKey, Keys.Claims);
 
+    /// <summary>The lease of the session that has the claim; null if none has.</summary>
+    public long? OwnerSession => Claim?.Session ?? ClaimKey?.LeaseId;
+
     public JobReport Report => ValueOf(ReportKey, Keys.Reports) ?? JobReport.Empty;
 
     /// <summary>The messages that an earlier owner has left. Only a claim reads them.</summary>

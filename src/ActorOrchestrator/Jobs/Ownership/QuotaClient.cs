@@ -13,6 +13,9 @@ internal sealed class QuotaClient(JobHost host)
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
+    private readonly StoreQuota _quota =
+        new(new EtcdCommitStore(host.Setting.Etcd), host.Keys.Inbox.Quota, host.Setting.Options.AssumedQuotaBytes);
+
     private TimeSpan _notBefore = TimeSpan.MinValue;
 
     public void OnWrite()
@@ -31,10 +34,11 @@ internal sealed class QuotaClient(JobHost host)
 
     private async Task CheckAsync()
     {
-        StatusResponse? status = null;
+        StoreUsage? usage = null;
         try
         {
-            status = await host.Setting.Etcd.Maintenance.StatusAsync().ConfigureAwait(false);
+            StatusResponse status = await host.Setting.Etcd.Maintenance.StatusAsync().ConfigureAwait(false);
+            usage = await _quota.UsageOfAsync(status).ConfigureAwait(false);
         }
         catch (EtcdException refused) when (refused.Is(EtcdErrorTexts.PermissionDenied))
         {
@@ -45,7 +49,7 @@ internal sealed class QuotaClient(JobHost host)
             // What keeps etcd from answering shows in the writes. What was known last stands.
         }
 
-        host.Later(() => OnStatus(status));
+        host.Later(() => OnUsage(usage));
     }
 
     // Some releases of etcd 3.5 and 3.6 tell their status only to root.
@@ -56,14 +60,13 @@ internal sealed class QuotaClient(JobHost host)
             "AO-JOB-0314", "etcd does not tell its size to this login, so there is no warning before it is full.");
     }
 
-    private void OnStatus(StatusResponse? status)
+    private void OnUsage(StoreUsage? usage)
     {
-        if (status is null)
+        if (usage is null)
         {
             return;
         }
 
-        var usage = StoreUsage.Of(status);
         if (!usage.IsNearlyFull)
         {
             host.Setting.Jobs.Clear("AO-JOB-0314", Subject);

@@ -15,7 +15,6 @@ namespace ActorOrchestrator.Messaging.Mailboxes;
 /// lease is never renewed: when too little of it is left, the next request opens another. So a mailbox that is not used
 /// costs nothing, and whatever goes wrong with a lease or a watch is mended by replacing both.
 /// </para>
-/// <para>This folder is also compiled into DataMigration, so it uses nothing else of the core.</para>
 /// </remarks>
 /// <param name="etcd">It is not disposed.</param>
 /// <param name="folder">What the keys begin with; the leader watches it.</param>

@@ -60,6 +60,8 @@ internal sealed class MailboxLeaseClient
 
     private static CallOptions Idempotent => new() { Repeat = RepeatRule.Idempotent };
 
+    private static CallOptions Once => new() { EndsAtElection = true };
+
     // Nobody waits long for cleaning up: the lease expires, too.
     private static CallOptions Briefly => Idempotent with { Deadline = TimeSpan.FromSeconds(2) };
 
@@ -205,7 +207,7 @@ internal sealed class MailboxLeaseClient
         {
             long watchedFrom = _watcher!.NextRevision;
             request.IsInDoubt = true;
-            TxnResponse stored = await _etcd.Kv.TxnAsync(put, default, cancel).ConfigureAwait(false);
+            TxnResponse stored = await _etcd.Kv.TxnAsync(put, Once, cancel).ConfigureAwait(false);
             request.IsInDoubt = false;
             if (stored.Header.Revision < watchedFrom)
             {

@@ -7,6 +7,7 @@ internal static class StoreAlerts
 {
     public const string FullCode = "AO-ETC-0522";
     public const string NearlyFullCode = "AO-JOB-0314";
+    public const string UncompactedCode = "AO-TRE-2713";
     public const string ClientCertificate = "client certificate";
 
     private const double MiB = 1 << 20;
@@ -53,6 +54,17 @@ internal static class StoreAlerts
 
     private static IEnumerable<Alert> OfQuota(StoreInfo store, DateTimeOffset now)
     {
+        if (store.IsUncompacted)
+        {
+            yield return new Alert(
+                Severity.Warning, Area.Store, "etcd",
+                "etcd is growing, and its history is not compacted in time. Start etcd with "
+                + "--auto-compaction-retention=5m, or less, or set CompactionInterval, which needs the role root.")
+            {
+                Code = UncompactedCode,
+            };
+        }
+
         if (store.Usage is not { IsNearlyFull: true } usage)
         {
             yield break;

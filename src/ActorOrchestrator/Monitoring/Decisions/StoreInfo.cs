@@ -10,6 +10,9 @@ internal sealed record StoreInfo(ImmutableArray<StoreMember> Members, ImmutableA
     [Description("When it will be full at its present growth; null if it does not grow, or that is not known.")]
     public DateTimeOffset? FullAt { get; init; }
 
+    /// <summary>Whether the leader has seen it grow without being compacted.</summary>
+    internal bool IsUncompacted { get; init; }
+
     /// <summary>Of the member that is closest to its quota; null if none has answered.</summary>
     internal StoreUsage? Usage => Endpoints.Select(one => one.Status?.Usage).MaxBy(usage => usage?.Share);
 }

@@ -8,6 +8,8 @@ namespace ActorOrchestrator.Reactors.Txn;
 /// does, since it has to ask the gate before each sending (L8).</summary>
 internal sealed class TxnClient(IEtcdClient etcd, TimeSpan timeout, IPeer loop) : IDisposable
 {
+    private static readonly CallOptions Once = new() { Repeat = RepeatRule.Never, EndsAtElection = true };
+
     private readonly CancellationTokenSource _stopping = new();
 
     /// <param name="number">Comes back with the answer.</param>
@@ -35,7 +37,7 @@ internal sealed class TxnClient(IEtcdClient etcd, TimeSpan timeout, IPeer loop) 
         try
         {
             TxnResponse answer = await etcd.Kv
-                .TxnAsync(request, new CallOptions { Deadline = timeout, Repeat = RepeatRule.Never }, _stopping.Token)
+                .TxnAsync(request, Once with { Deadline = timeout }, _stopping.Token)
                 .ConfigureAwait(false);
             answered = new TxnProtocol.Answered(number, answer, null);
         }

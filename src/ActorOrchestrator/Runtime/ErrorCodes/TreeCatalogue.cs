@@ -133,5 +133,12 @@ internal static class TreeCatalogue
             "etcd refuses the compaction of its history.",
             "CompactionInterval is set, but this login may not compact. Newer releases of etcd need the role root.",
             "Remove CompactionInterval, and start etcd with --auto-compaction-retention instead."),
+        new(
+            "AO-TRE-2713",
+            "etcd is growing, and its history is not compacted in time.",
+            "etcd keeps every old value until it is compacted, and does not compact by default. At four fifths of its "
+                + "quota, commands are refused.",
+            "Start etcd with --auto-compaction-retention=5m, or less for large values. If you cannot change its "
+                + "flags, set CompactionInterval, which needs the role root."),
     ];
 }

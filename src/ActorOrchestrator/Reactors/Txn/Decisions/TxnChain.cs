@@ -9,6 +9,7 @@ namespace ActorOrchestrator.Reactors.Txn;
 internal sealed class TxnChain(TxnForm form, string name)
 {
     private long _markerRevision;
+    private bool _isMarkerLeased;
     private long _made;
 
     public TxnForm Form => form;
@@ -26,6 +27,7 @@ internal sealed class TxnChain(TxnForm form, string name)
     {
         Ledger = new Ledger(at, form.Reserved);
         _markerRevision = at.Reserved.Find(form.Marker)?.ModRevision ?? 0;
+        _isMarkerLeased = at.Reserved.Find(form.Marker)?.LeaseId == form.Lease;
     }
 
     public TxnDraft Next() => Draft(++_made);
@@ -55,5 +57,5 @@ internal sealed class TxnChain(TxnForm form, string name)
             : null;
     }
 
-    private TxnDraft Draft(long number) => new(form, Ledger, $"{name}.{number}", _markerRevision);
+    private TxnDraft Draft(long number) => new(form, Ledger, $"{name}.{number}", _markerRevision, _isMarkerLeased);
 }

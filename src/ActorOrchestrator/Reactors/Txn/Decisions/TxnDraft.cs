@@ -25,7 +25,7 @@ internal sealed class TxnDraft
     private long _bytes;
     private int _writeCount;
 
-    public TxnDraft(TxnForm form, Ledger ledger, string txnId, long markerRevision)
+    public TxnDraft(TxnForm form, Ledger ledger, string txnId, long markerRevision, bool isMarkerLeased = false)
     {
         _form = form;
         _ledger = ledger;
@@ -39,7 +39,7 @@ internal sealed class TxnDraft
 
         _compares.Add(TxnParts.IsAt(form.Marker, markerRevision));
         _reads.Add(TxnParts.Read(form.Marker, withValue: true));
-        _writes[form.Marker] = TxnParts.Put(form.Marker, ByteString.CopyFromUtf8(txnId), form.Lease);
+        _writes[form.Marker] = TxnParts.Put(form.Marker, ByteString.CopyFromUtf8(txnId), form.Lease, isMarkerLeased);
         _writeCount = 1;
         _bytes = _compares.Sum(TxnParts.SizeOf) + _reads.Sum(TxnParts.SizeOf) + TxnParts.SizeOf(_writes[form.Marker]!);
     }
@@ -142,7 +142,9 @@ internal sealed class TxnDraft
         {
             if (wanted is not null)
             {
-                more.Writes[key] = TxnParts.Put(key, wanted.Value, wanted.LeaseId);
+                bool hasLease = wanted.LeaseId != 0 && _ledger.Find(key)?.LeaseId == wanted.LeaseId
+                    && group.Guarded.ContainsKey(key);
+                more.Writes[key] = TxnParts.Put(key, wanted.Value, wanted.LeaseId, hasLease);
                 continue;
             }
 

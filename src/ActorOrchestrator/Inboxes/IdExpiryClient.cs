@@ -1,0 +1,120 @@
+using System.Security.Cryptography;
+using System.Text;
+using ActorOrchestrator.Commits;
+using ActorOrchestrator.Etcd;
+using ActorOrchestrator.Etcd.Protocol;
+using Google.Protobuf;
+
+namespace ActorOrchestrator.Inboxes;
+
+/// <summary>Deletes the ids of commands whose time has passed. Each delete has its own guards, so two processes may do
+/// this at once.</summary>
+internal sealed class IdExpiryClient(ICommitStore store, InboxKeys keys)
+{
+    private const int RecordsPerPage = 100;
+    private const int IdsPerRequest = 100;
+
+    /// <param name="now">The time of day.</param>
+    /// <param name="maxRevision">Newer records stay, whatever the clocks say: their request may still be repeated.
+    /// </param>
+    /// <param name="stop">Ends it between two pages.</param>
+    /// <returns>The revision of the store, and a record that cannot be read, if there is one.</returns>
+    /// <exception cref="EtcdException">A request has failed. The next call continues the work.</exception>
+    public async Task<(long Revision, string? DamagedKey)> ExpireAsync(
+        DateTimeOffset now, long maxRevision, CancellationToken stop)
+    {
+        KeyRange due = keys.ExpiryRecordsUntil(now.ToUnixTimeSeconds());
+        ByteString from = due.Key;
+        string? damagedKey = null;
+        while (true)
+        {
+            var range = new RangeRequest { Key = from, RangeEnd = due.End, Limit = RecordsPerPage };
+            TxnResponse read = await SendAsync([Op.Get(range)]).ConfigureAwait(false);
+            RangeResponse page = read.Responses[0].ResponseRange;
+            List<Record> records = [];
+            foreach (KeyValue stored in page.Kvs.Where(stored => stored.ModRevision <= maxRevision))
+            {
+                if (RememberedId.ParseRecord(stored.Value) is { } ids)
+                {
+                    records.Add(new Record(stored.Key.ToStringUtf8(), ids));
+                }
+                else
+                {
+                    damagedKey = stored.Key.ToStringUtf8();
+                }
+            }
+
+            await ForgetAsync(records, now).ConfigureAwait(false);
+            await ReplaceAsync(records).ConfigureAwait(false);
+            if (!page.More || stop.IsCancellationRequested)
+            {
+                return (read.Header.Revision, damagedKey);
+            }
+
+            from = ByteString.CopyFrom([.. page.Kvs[^1].Key, 0]);
+        }
+    }
+
+    private async Task ForgetAsync(List<Record> records, DateTimeOffset now)
+    {
+        long seconds = now.ToUnixTimeSeconds();
+        records.ForEach(record => record.Kept.AddRange(record.Ids.Where(id => id.Until > seconds)));
+        IEnumerable<(Record, RememberedId)> due =
+            from record in records
+            from id in record.Ids
+            where id.Until <= seconds
+            select (record, id);
+        foreach ((Record Record, RememberedId Id)[] chunk in due.Chunk(IdsPerRequest))
+        {
+            TxnResponse answer = await SendAsync(chunk.Select(one => one.Id.Forget(keys))).ConfigureAwait(false);
+            foreach (((Record record, RememberedId id), ResponseOp result) in chunk.Zip(answer.Responses))
+            {
+                if (RememberedId.IsWaiting(result))
+                {
+                    record.Kept.Add(id.Postponed(now));
+                }
+            }
+        }
+    }
+
+    // The deletes have a request of their own, because a full etcd refuses any request with a put.
+    private async Task ReplaceAsync(List<Record> records)
+    {
+        if (records.FindAll(record => record.Kept.Count == 0) is { Count: > 0 } finished)
+        {
+            await SendAsync(finished.Select(record => Op.Delete(record.Key))).ConfigureAwait(false);
+        }
+
+        Queue<Record> postponed = new(records.Where(record => record.Kept.Count > 0));
+        while (postponed.Count > 0)
+        {
+            var batch = new TxnBatch();
+            while (batch.HasRoom && postponed.TryDequeue(out Record? record))
+            {
+                RequestOp put = RememberedId.PutRecord(keys, record.NextName, record.Kept);
+                batch.Add(new TxnRequest { Success = { Op.Delete(record.Key), put } }, static (_, _) => { });
+            }
+
+            try
+            {
+                await SendAsync(batch.Parts.Select(part => Op.Txn(part.Request))).ConfigureAwait(false);
+            }
+            catch (EtcdException full) when (full.Is(EtcdErrorTexts.NoSpace))
+            {
+                return; // These records stay due, and later pages may still free space.
+            }
+        }
+    }
+
+    private ValueTask<TxnResponse> SendAsync(IEnumerable<RequestOp> operations) =>
+        store.TxnAsync(new TxnRequest { Success = { operations } });
+
+    private sealed record Record(string Key, List<RememberedId> Ids)
+    {
+        public List<RememberedId> Kept { get; } = [];
+
+        /// <summary>Made of the whole key, because two processes can postpone one record to different times, and etcd
+        /// would refuse a request that moves both copies to the same key.</summary>
+        public string NextName => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Key)), 0, 16);
+    }
+}
