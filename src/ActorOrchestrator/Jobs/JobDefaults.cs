@@ -35,6 +35,10 @@ internal static class JobDefaults
         {
             IdleTickInterval = Timeout.InfiniteTimeSpan,
 
+            // A new job must not wait for a tick. Changes are still batched, because no tick starts during a commit.
+            TickInterval = TimeSpan.FromMilliseconds(1),
+            TickBurst = 10,
+
             // A shard for each member would leave an epoch key behind for each process that has ever run.
             ShardSegments = 1,
         };

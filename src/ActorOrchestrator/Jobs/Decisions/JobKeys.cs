@@ -42,6 +42,8 @@ internal sealed class JobKeys
 
     public KeyFamily<string, Claim> Claims { get; }
 
+    public KeyPrefix ClaimsPrefix => KeyPrefix.Own($"{Plan}claim");
+
     /// <summary>By member and job; see <see cref="Assignment"/>.</summary>
     public KeyFamily<string, Assignment> Assignments { get; }
 

@@ -4,21 +4,15 @@ using ActorOrchestrator.Keys;
 namespace ActorOrchestrator.Jobs;
 
 /// <summary>The leader's reactor for jobs: it writes the assignments that <see cref="Placement"/> wants.</summary>
-/// <remarks>It keeps an index of its keys, and plans only the kinds that a change concerns. A job is reassigned at
+/// <remarks>It keeps an index of its keys, and plans only the jobs that a change concerns. A job is reassigned at
 /// once, also while it still runs: its next member waits for the claim.</remarks>
 /// <param name="keys">Of the orchestrator.</param>
 /// <param name="onCounted">Told how many jobs fit nowhere, and how many are quarantined.</param>
 /// <param name="cleanup">Deletes expired jobs and removed schedules.</param>
 internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCleanup cleanup) : IReactor, IDisposable
 {
-    // Each move for balance pauses a job that was well, so only so many are under way.
-    private const int MaxMoving = 64;
-
     // Members that start together are waited for, so that no job moves once for each of them.
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
-
-    // Longer than a rolling restart takes; older displacements say nothing about the next one.
-    private static readonly TimeSpan HopMemory = TimeSpan.FromMinutes(30);
 
     // Two builds that run side by side for longer than this, without a change, are not a deploy.
     private static readonly TimeSpan DeployPause = TimeSpan.FromMinutes(5);
@@ -28,7 +22,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
     private readonly JobExpiry _expiry = new();
     private readonly HashSet<string> _cordoned = new(StringComparer.Ordinal);
     private readonly HashSet<string> _quarantined = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Dictionary<string, Entry>> _kinds = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, KindPlacer> _kinds = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (Offer Offer, long Joined)> _offers = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _loads = new(StringComparer.Ordinal);
     private readonly HashSet<string> _due = new(StringComparer.Ordinal);
@@ -63,12 +57,7 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
         List<PatchGroup> groups = [];
         foreach (string kind in _due.Union(isSettled ? _uneven : [], StringComparer.Ordinal).ToList())
         {
-            int before = groups.Count;
-            Plan(kind, isSettled && _uneven.Contains(kind), context.Now, groups);
-            if (groups.Count == before)
-            {
-                _due.Remove(kind);
-            }
+            groups.AddRange(Plan(kind, isSettled && _uneven.Contains(kind), context.Now));
         }
 
         groups.AddRange(_schedules.Restore(keys, Exists));
@@ -105,15 +94,14 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
         return deletions;
     }
 
-    private bool Exists(string path) =>
-        _kinds.GetValueOrDefault(JobAddress.FromPath(path).Kind)?.GetValueOrDefault(path)?.Spec is not null;
+    private bool Exists(string path) => _kinds.GetValueOrDefault(JobAddress.FromPath(path).Kind)?.Exists(path) is true;
 
     private void Take(EtcdKey key, KeyState? state, TimeSpan now)
     {
         if (keys.Claims.TryParse(key, out string? path))
         {
             Claim? claim = Read(state, keys.Claims);
-            Change(path, job => job.Claim = claim, isDue: claim is { IsFailing: true });
+            Change(path, job => job.Claim = claim);
         }
         else if (keys.Specs.TryParse(key, out path))
         {
@@ -189,37 +177,26 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
     private static T? Read<T>(KeyState? state, KeyFamily<string, T> family)
         where T : class => (state?.Read(family.Form) as Lookup<T>.Found)?.Value;
 
-    private void Change(string path, Action<Entry> change, bool isDue = true)
+    private void Change(string path, Action<PlacedJob> change)
     {
         if (JobAddress.FromPath(path) is not { IsJob: true, Id: not "", Kind: var kind })
         {
             return;
         }
 
-        if (!_kinds.TryGetValue(kind, out Dictionary<string, Entry>? jobs))
+        if (!_kinds.TryGetValue(kind, out KindPlacer? placer))
         {
-            _kinds[kind] = jobs = new(StringComparer.Ordinal);
+            placer = new KindPlacer(
+                keys, new Placement { ExplainWait = kind is ScheduleDefinition.Kind ? ExplainSchedule : null });
+            _kinds[kind] = placer;
         }
 
-        if (!jobs.TryGetValue(path, out Entry? job))
-        {
-            jobs[path] = job = new Entry(path);
-        }
-
-        change(job);
-        if (job is { Spec: null, Claim: null, Places.Count: 0 })
-        {
-            jobs.Remove(path);
-        }
-
-        if (isDue)
-        {
-            _due.Add(kind);
-        }
+        change(placer.Change(path));
+        _due.Add(kind);
     }
 
     // A move puts one key and deletes another, and changes come in the order of keys: so a job has a list of places.
-    private void Assign(Entry job, string? member, KeyState? state, KeyFamily<string, Assignment> family)
+    private void Assign(PlacedJob job, string? member, KeyState? state, KeyFamily<string, Assignment> family)
     {
         int added = -job.Places.RemoveAll(place => string.Equals(place.Member, member, StringComparison.Ordinal));
         if (state is not null)
@@ -238,58 +215,20 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
         }
     }
 
-    private void Plan(string kind, bool mayBalance, DateTimeOffset now, List<PatchGroup> groups)
+    private List<PatchGroup> Plan(string kind, bool mayBalance, DateTimeOffset now)
     {
-        List<Entry> wanted = [];
-        int moving = 0;
-        foreach (Entry job in _kinds[kind].Values)
-        {
-            (job.Member, Assignment? place) = job.Places is [var first, ..] ? first : default;
-            Assignment? recent = place is not null && now - place.At < HopMemory ? place : null;
-            bool isInPlace = string.Equals(job.Member, job.Claim?.Member, StringComparison.Ordinal);
-            (job.Hops, job.FailedOn) = (recent?.Hops ?? 0, recent?.FailedOn ?? []);
-            job.IsFailing = isInPlace && job.Claim is { IsFailing: true } && job.Spec is { ShouldRun: true };
-            job.IsImmovable = job.Claim is { IsImmovable: true };
-            if (job.NeedsMember)
-            {
-                wanted.Add(job);
-                moving += job.Member is null || isInPlace ? 0 : 1;
-            }
-            else if (place is not null)
-            {
-                groups.Add(Write(job, null, null));
-            }
-        }
-
-        PlacementPlan plan = Placement.Plan(wanted, CandidatesFor(kind), mayBalance ? MaxMoving - moving : 0);
-        if (mayBalance && !plan.IsUneven && plan.Moves.All(move => move.To is null))
+        (List<PatchGroup> writes, bool isBalanced) = _kinds[kind].Plan(CandidatesFor(kind), mayBalance, now);
+        Include(_due, kind, writes.Count > 0);
+        if (isBalanced)
         {
             _uneven.Remove(kind);
         }
 
-        var moves = plan.Moves.ToDictionary(move => move.Job);
-        foreach (Entry job in wanted)
-        {
-            Move? move = moves.GetValueOrDefault(job);
-            bool isUnplacedSchedule = kind is ScheduleDefinition.Kind && move is { To: null };
-            if (isUnplacedSchedule && !_schedules.IsOffered(JobAddress.FromPath(job.Path).Id))
-            {
-                move = move! with { Why = ScheduleOffers.NotOffered };
-            }
-
-            if (move is not null && (move.To is not null || !job.WaitsFor(move.Why)))
-            {
-                groups.Add(Write(job, move.To, new Assignment(job.Revision, move.Why, move.Hops, now)
-                {
-                    FailedOn = job.FailedOn.Length > 0 ? job.FailedOn : null,
-                }));
-            }
-            else if (job.Places.Count > 1 || job.Places[0].Value.Revision != job.Revision)
-            {
-                groups.Add(Write(job, job.Member, job.Places[0].Value with { Revision = job.Revision }));
-            }
-        }
+        return writes;
     }
+
+    private string? ExplainSchedule(Placeable job) =>
+        _schedules.IsOffered(JobAddress.FromPath(job.Path).Id) ? null : ScheduleOffers.NotOffered;
 
     private IEnumerable<Candidate> CandidatesFor(string kind)
     {
@@ -310,46 +249,5 @@ internal sealed class JobPlacer(JobKeys keys, Action<int, int> onCounted, IJobCl
                    IsCordoned = _cordoned.Contains(member.Key),
                    IsIncoming = isDeploying && isNew,
                };
-    }
-
-    /// <summary>Leaves a job with this one assignment, or with none.</summary>
-    private PatchGroup Write(Entry job, string? member, Assignment? assignment)
-    {
-        // Its name is short for any id. A conflict is impossible: only this reactor writes these keys.
-        var group = PatchGroup.Named($"place {job.Revision}/{job.Path[..Math.Min(job.Path.Length, 120)]}");
-        foreach ((string? old, _) in job.Places)
-        {
-            if (assignment is null || !string.Equals(old, member, StringComparison.Ordinal))
-            {
-                group = group.Mutate(keys.Assignment(old, job.Path), static _ => Patch.Delete);
-            }
-        }
-
-        return assignment is null ? group : group.Mutate(keys.Assignment(member, job.Path), _ => Patch.Set(assignment));
-    }
-
-    private sealed class Entry(string path) : Placeable(path)
-    {
-        public JobSpec? Spec { get; private set; }
-
-        /// <summary>Of the last spec that it had.</summary>
-        public long Revision { get; private set; }
-
-        public Claim? Claim { get; set; }
-
-        public List<(string? Member, Assignment Value)> Places { get; } = [];
-
-        /// <summary>A deleted job needs a member that removes its keys, in case its holder dies first.</summary>
-        public bool NeedsMember => Spec is { ShouldRun: true } or { Deleted: true };
-
-        public bool WaitsFor(string why) =>
-            Places is [(null, var wait)] && wait.Why.Equals(why, StringComparison.Ordinal);
-
-        public void Want(JobSpec? spec, long? revision)
-        {
-            (Spec, Revision) = (spec, revision ?? Revision);
-            (Weight, Needs, Pin) =
-                spec is { Deleted: false } ? (spec.Weight, spec.Needs ?? [], spec.Pin) : (0, [], null);
-        }
     }
 }

@@ -16,90 +16,155 @@ namespace ActorOrchestrator.Jobs;
 /// A deploy is recognized by members of different builds. During it nothing moves for balance, and displaced jobs go
 /// to the new build, so each job moves once. Only one job moves early, to show whether a new member can run the kind.
 /// </para>
+/// <para>
+/// The loads are kept from one plan to the next. A plan looks at the jobs that have changed, and otherwise at only one
+/// job of each of the <see cref="JobGroups"/>, so its cost does not depend on the number of jobs.
+/// </para>
 /// </remarks>
 internal sealed class Placement
 {
-    private readonly Dictionary<string, Seat> _seats;
-    private readonly List<Move> _moves = [];
+    private readonly Dictionary<Placeable, (Seat Seat, int Weight)> _seated = [];
+    private readonly Queue<Placeable> _added = new();
+    private readonly JobGroups _unassigned = new();
 
-    private Placement(IEnumerable<Candidate> members) =>
-        _seats = members.ToDictionary(member => member.Id, member => new Seat(member), StringComparer.Ordinal);
+    // These have a member, but fail there or are pinned to another.
+    private readonly JobGroups _misplaced = new();
+    private Dictionary<string, Seat> _seats = [];
+    private List<Move> _moves = [];
 
-    /// <param name="jobs">All that should run.</param>
-    /// <param name="members">All that offer the kind, and are not draining.</param>
-    /// <param name="budget">How many jobs may be moved for balance alone.</param>
-    public static PlacementPlan Plan(IReadOnlyCollection<Placeable> jobs, IEnumerable<Candidate> members, int budget)
+    /// <summary>A more specific reason why a job fits nowhere; null if there is none.</summary>
+    public Func<Placeable, string?>? ExplainWait { get; init; }
+
+    /// <summary>Plans once, for a caller that keeps no state.</summary>
+    public static PlacementPlan Plan(IEnumerable<Placeable> jobs, IEnumerable<Candidate> members, int budget)
     {
-        var placement = new Placement(members);
-        List<Placeable> homeless = placement.Keep(jobs);
-        placement.FollowPins(jobs);
-        placement.MoveFailing(jobs);
-        long total = jobs.Sum(job => (long)job.Weight);
-        foreach (Placeable job in homeless.OrderByDescending(job => job.Needs.Length)
-            .ThenByDescending(job => job.Hops).ThenByDescending(job => job.Weight))
-        {
-            placement.Place(job, total);
-        }
-
-        bool isUneven = placement.Balance(budget);
-        return new PlacementPlan(placement._moves, isUneven);
-    }
-
-    private List<Placeable> Keep(IEnumerable<Placeable> jobs)
-    {
-        List<Placeable> homeless = [];
+        var placement = new Placement();
         foreach (Placeable job in jobs)
         {
-            if (SeatOf(job.Member) is { } seat && seat.Takes(job))
+            placement.Add(job);
+        }
+
+        return placement.Plan(members, budget, maxPlaced: int.MaxValue);
+    }
+
+    /// <summary>Adds a job that should run. It must not change or be removed before the next plan.</summary>
+    public void Add(Placeable job) => _added.Enqueue(job);
+
+    /// <summary>Removes a job, if an earlier plan has seen it. To change a job, remove it and add it again.</summary>
+    public void Remove(Placeable job)
+    {
+        _unassigned.Remove(job);
+        _misplaced.Remove(job);
+        if (_seated.Remove(job, out (Seat Seat, int Weight) place))
+        {
+            place.Seat.Jobs.Remove(job);
+            place.Seat.Load -= place.Weight;
+        }
+    }
+
+    /// <remarks>A move may not be carried out, so its job must be removed and added before the next plan.</remarks>
+    /// <param name="members">All that offer the kind, and are not draining.</param>
+    /// <param name="budget">How many jobs may be moved for balance alone.</param>
+    /// <param name="maxPlaced">After this many moves, the other unassigned jobs are left to the next plan.</param>
+    public PlacementPlan Plan(IEnumerable<Candidate> members, int budget, int maxPlaced)
+    {
+        _moves = [];
+        UpdateSeats(members);
+        while (_added.TryDequeue(out Placeable? job))
+        {
+            if (!TryKeep(job))
             {
-                seat.Add(job);
+                _unassigned.Add(job);
+            }
+        }
+
+        _misplaced.TakeWhile(TryFollowPin);
+        _misplaced.TakeWhile(TryMoveFailing);
+        long total = _seats.Values.Sum(seat => seat.Load) + _unassigned.Weight;
+        _unassigned.TakeWhile(job => _moves.Count < maxPlaced && (TryKeep(job) || TryPlace(job, total)));
+
+        // The loads say nothing about balance while jobs are left to place.
+        bool isUneven = _moves.Count >= maxPlaced || Balance(budget);
+        return new PlacementPlan(_moves, isUneven);
+    }
+
+    private void UpdateSeats(IEnumerable<Candidate> members)
+    {
+        Dictionary<string, Seat> outdated = _seats;
+        _seats = new(StringComparer.Ordinal);
+        foreach (Candidate member in members)
+        {
+            if (outdated.TryGetValue(member.Id, out Seat? seat) && seat.KeepsJobsAs(member))
+            {
+                outdated.Remove(member.Id);
+                seat.Of = member;
+                _seats[member.Id] = seat;
             }
             else
             {
-                homeless.Add(job);
+                _seats[member.Id] = new Seat(member);
             }
         }
 
-        return homeless;
+        foreach (Placeable job in outdated.Values.SelectMany(seat => seat.Jobs.All).ToList())
+        {
+            Remove(job);
+            Add(job);
+        }
     }
 
-    private void FollowPins(IEnumerable<Placeable> jobs)
+    private bool TryKeep(Placeable job)
     {
-        foreach (Placeable job in jobs)
+        if (SeatOf(job.Member) is not { } seat || !seat.Takes(job))
         {
-            if (SeatOf(job.Pin) is { } wanted && SeatOf(job.Member) is { } now && wanted != now
-                && wanted.IsOpenTo(job) && now.Remove(job))
-            {
-                Assign(job, wanted, "it was moved there by hand", hops: 0);
-            }
+            return false;
         }
+
+        MoveLoad(job, seat);
+        seat.Jobs.Add(job);
+        if ((job.IsFailing || job.Pin is not null) && !job.IsPinnedTo(seat.Of.Id))
+        {
+            _misplaced.Add(job);
+        }
+
+        return true;
+    }
+
+    private bool TryFollowPin(Placeable job)
+    {
+        if (SeatOf(job.Pin) is not { } pinned || !pinned.IsOpenTo(job))
+        {
+            return false;
+        }
+
+        Assign(job, pinned, "it was moved there by hand", hops: 0);
+        return true;
     }
 
     // A job that has failed on every member stays where it is, and is retried there.
-    private void MoveFailing(IEnumerable<Placeable> jobs)
+    private bool TryMoveFailing(Placeable job)
     {
-        foreach (Placeable job in jobs.Where(job => job.IsFailing))
+        Seat now = _seated[job].Seat;
+        if (!job.IsFailing || Lightest(_seats.Values.Where(seat => seat != now && seat.Suits(job))) is not { } next)
         {
-            if (SeatOf(job.Member) is { } now && !job.IsPinnedTo(now.Of.Id)
-                && Lightest(_seats.Values.Where(seat => seat != now && seat.Suits(job))) is { } next
-                && now.Remove(job))
-            {
-                long[] present = [.. job.FailedOn.Where(joined => _seats.Values.Any(seat => seat.Of.Joined == joined))];
-                job.FailedOn = [.. present.Union([now.Of.Joined])];
-                Assign(job, next, $"it failed on {now.Of.Id}", hops: 0);
-            }
+            return false;
         }
+
+        long[] present = [.. job.FailedOn.Where(joined => _seats.Values.Any(seat => seat.Of.Joined == joined))];
+        job.FailedOn = [.. present.Union([now.Of.Joined])];
+        Assign(job, next, $"it failed on {now.Of.Id}", hops: 0);
+        return true;
     }
 
     private static Seat? Lightest(IEnumerable<Seat> seats) =>
         seats.MinBy(seat => (seat.Load, seat.Of.OtherLoad, -seat.Of.Joined));
 
-    private void Place(Placeable job, long total)
+    /// <returns>False if the job keeps waiting for the same reason.</returns>
+    private bool TryPlace(Placeable job, long total)
     {
-        if (SeatOf(job.Pin) is { } pinned && pinned.IsOpenTo(job))
+        if (TryFollowPin(job))
         {
-            Assign(job, pinned, "it was moved there by hand", hops: 0);
-            return;
+            return true;
         }
 
         long share = (total + _seats.Count - 1) / Math.Max(1, _seats.Count);
@@ -113,7 +178,13 @@ internal sealed class Placement
         best ??= Lightest(suitable) ?? Lightest(_seats.Values.Where(seat => seat.IsOpenTo(job)));
         if (best is null)
         {
-            _moves.Add(new Move(job, null, WhyNowhere(job), job.Hops));
+            string why = ExplainWait?.Invoke(job) ?? WhyNowhere(job);
+            if (why.Equals(job.WhyWaiting, StringComparison.Ordinal))
+            {
+                return false;
+            }
+
+            _moves.Add(new Move(job, null, why, job.Hops));
         }
         else if (job.Member is null)
         {
@@ -124,6 +195,8 @@ internal sealed class Placement
             string left = SeatOf(job.Member) is null ? "left" : "cannot keep it";
             Assign(job, best, $"{job.Member} {left}", job.Hops + 1);
         }
+
+        return true;
     }
 
     /// <returns>Whether a move is left that the budget did not allow.</returns>
@@ -137,7 +210,6 @@ internal sealed class Placement
                 return true;
             }
 
-            from.Remove(job);
             string why = to.NeedsTrial ? "it is the first job of its kind there" : $"{from.Of.Id} had more load";
             Assign(job, to, why, hops: 0);
         }
@@ -153,7 +225,7 @@ internal sealed class Placement
             foreach (Seat other in _seats.Values.Where(seat => !seat.Of.IsIncoming || untried.IsOnTrial)
                 .OrderByDescending(seat => seat.Load))
             {
-                if (other.Jobs.Where(job => MayLeave(job, other) && !job.IsFailing && untried.Suits(job))
+                if (other.Jobs.OneOfEach.Where(job => MayLeave(job, other) && !job.IsFailing && untried.Suits(job))
                     .MinBy(job => (job.FailedOn.Length, job.Weight)) is { } found && !other.IsOnTrial)
                 {
                     return (found, other, untried);
@@ -173,7 +245,7 @@ internal sealed class Placement
             {
                 Seat heavy = byLoad[i];
                 long gap = heavy.Load - light.Load;
-                if (heavy.Jobs.Where(job => MayLeave(job, heavy) && job.Weight < gap && light.Suits(job))
+                if (heavy.Jobs.OneOfEach.Where(job => MayLeave(job, heavy) && job.Weight < gap && light.Suits(job))
                     .MinBy(job => (job.Hops != 1, job.Hops, Math.Abs(gap - (2L * job.Weight)))) is { } found)
                 {
                     return (found, heavy, light);
@@ -210,48 +282,45 @@ internal sealed class Placement
     // A job that this plan has moved is not among the seat's jobs, so it is not moved again by it.
     private void Assign(Placeable job, Seat seat, string why, int hops)
     {
-        seat.Load += job.Weight;
+        MoveLoad(job, seat);
         _moves.Add(new Move(job, seat.Of.Id, why, hops));
+    }
+
+    private void MoveLoad(Placeable job, Seat seat)
+    {
+        Remove(job);
+        _seated[job] = (seat, job.Weight);
+        seat.Load += job.Weight;
     }
 
     private sealed class Seat(Candidate member)
     {
-        public Candidate Of => member;
+        public Candidate Of { get; set; } = member;
 
-        public List<Placeable> Jobs { get; } = [];
+        public JobGroups Jobs { get; } = new();
 
         public long Load { get; set; }
 
-        public bool HasLabels(Placeable job) => job.Needs.Length == 0 || job.Needs.All(member.Labels.Contains);
+        public bool HasLabels(Placeable job) => job.Needs.Length == 0 || job.Needs.All(Of.Labels.Contains);
 
-        public bool Takes(Placeable job) => Load + job.Weight <= member.Capacity && HasLabels(job);
+        public bool Takes(Placeable job) => Load + job.Weight <= Of.Capacity && HasLabels(job);
 
-        public bool IsOnTrial => member.Fitness is Fitness.OnTrial;
+        public bool IsOnTrial => Of.Fitness is Fitness.OnTrial;
 
-        public bool NeedsTrial => Load == 0 && (IsOnTrial || member.IsIncoming);
+        public bool NeedsTrial => Load == 0 && (IsOnTrial || Of.IsIncoming);
 
-        public bool IsOpenTo(Placeable job) => !member.IsCordoned && Takes(job);
+        public bool IsOpenTo(Placeable job) => !Of.IsCordoned && Takes(job);
 
         /// <summary>Whether the job can be expected to run here.</summary>
-        public bool Suits(Placeable job) => IsOpenTo(job) && member.Fitness switch
+        public bool Suits(Placeable job) => IsOpenTo(job) && Of.Fitness switch
         {
-            Fitness.Fit => !job.FailedOn.Contains(member.Joined),
+            Fitness.Fit => !job.FailedOn.Contains(Of.Joined),
             Fitness.OnTrial => Load == 0,
             _ => false,
         };
 
-        public void Add(Placeable job)
-        {
-            Jobs.Add(job);
-            Load += job.Weight;
-        }
-
-        public bool Remove(Placeable job)
-        {
-            bool wasHere = Jobs.Remove(job);
-            Load -= wasHere ? job.Weight : 0;
-            return wasHere;
-        }
+        public bool KeepsJobsAs(Candidate changed) =>
+            Load <= changed.Capacity && Of.Labels.SequenceEqual(changed.Labels, StringComparer.Ordinal);
     }
 }
 
@@ -268,6 +337,9 @@ internal class Placeable(string path)
 
     /// <summary>Where it is assigned; null for nowhere.</summary>
     public string? Member { get; set; }
+
+    /// <summary>The stored reason why it has no member; null if there is none.</summary>
+    public string? WhyWaiting { get; set; }
 
     /// <summary>How often in a row it has had to leave a member, of late.</summary>
     public int Hops { get; set; }
@@ -306,6 +378,6 @@ internal sealed record Candidate(string Id, int Capacity, string[] Labels, long 
 /// <summary>Where a job goes, and why. Without a member, why it fits nowhere.</summary>
 internal sealed record Move(Placeable Job, string? To, string Why, int Hops);
 
-/// <param name="Moves">Every job that changes its member, or has none.</param>
+/// <param name="Moves">Every job that changes its member, or has none for a new reason.</param>
 /// <param name="IsUneven">Whether more would move with a larger budget.</param>
 internal sealed record PlacementPlan(IReadOnlyList<Move> Moves, bool IsUneven);
